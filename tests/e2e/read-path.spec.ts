@@ -1,5 +1,5 @@
-// Tests the read path page: gets by button and by typing, cache and filter settings, the cursor
-// race at any snapshot, the cache during a scan, the sweeps and the exercise.
+// Tests the read path and block cache pages: gets, the merge at any snapshot, the cache during a
+// scan, the sweep and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { QUESTIONS, readsOf } from '../../src/chapters/tree/read-path/count-scenario.ts';
@@ -21,8 +21,6 @@ async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locato
   await toTheEnd(figure);
   return figure;
 }
-
-const openTab = (figure: Locator, name: string) => figure.getByRole('tab', { name }).click();
 
 test('a get descends only as far as its key', async ({ page }) => {
   const figure = await open(page);
@@ -53,29 +51,20 @@ test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' },
   await expect(cache('S3-FIFO cache').getByText('miss', { exact: true })).toHaveCount(0);
 });
 
-test('a get is counted, its block is cached, and other settings change the reads', {
-  tag: '@phone',
-}, async ({ page, hasTouch }) => {
+test('links in the text show false positives and a seek', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
-  await openTab(figure, 'Details');
-  await figure.getByLabel('Any key').fill('order 074');
-  await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
-  await toTheEnd(figure);
-  await expect(sum(figure, 'blocks read')).toHaveText('1');
-  await expect(figure.locator('.figure-caption')).toContainText('boiled crab 74');
-  await figure.getByLabel('Any key').press('Enter');
-  await toTheEnd(figure);
-  await expect(sum(figure, 'blocks read')).toHaveText('0');
-  await expect(sum(figure, 'blocks from the cache')).toHaveText('1');
-  await figure.getByLabel('Cache, blocks').selectOption('0');
-  await toTheEnd(figure);
-  await expect(sum(figure, 'blocks read')).toHaveText('1');
-  await expect(figure.getByText('small queue', { exact: false }).first()).toBeVisible();
+  await press(page.getByRole('link', { name: 'one filter bit per key' }), hasTouch);
+  await expect(figure.locator('.status', { hasText: 'false positive' }).first()).toBeVisible();
+  await press(page.getByRole('link', { name: 'a scan of one key' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('The scan returned 1 key');
   expect(trouble).toEqual([]);
 });
 
-test('the race runs at an earlier snapshot, backward, and reversed by keyboard', async ({
+test('the merge runs at an earlier snapshot, backward, and reversed by keyboard', async ({
   page,
 }) => {
   const figure = await open(page, 'race');
@@ -96,10 +85,7 @@ test('the race runs at an earlier snapshot, backward, and reversed by keyboard',
   await expect(sum(figure, 'seeks')).toHaveText('9');
 });
 
-test('the prediction is answered by the engine, and shown in the cache', async ({
-  page,
-  hasTouch,
-}) => {
+test('the prediction is answered by the engine, and shown in the cache', async ({ page }) => {
   const figure = await open(page, 'block-cache', CACHE);
   const prediction = page.locator('[data-prediction="read-path/scan"]');
   await prediction.getByText('All of them.', { exact: true }).click();
@@ -107,37 +93,32 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   await expect(figure.locator('.figure-caption')).toContainText('S3-FIFO kept 4');
-  await openTab(figure, 'Queues');
-  await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
-  await toTheEnd(figure);
-  await expect(sum(figure, 'hot blocks kept')).toHaveText(/^4, LRU \d$/);
 });
 
 test('a shared read is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await openTab(figure, 'Details');
-  await figure.getByRole('button', { name: 'Get counter' }).click();
+  await figure.getByRole('button', { name: 'Get a missing key' }).click();
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=read-path\./);
   const other = await openElsewhere(browser, page.url());
   await expect(other.locator('[data-figure="read-path"] .figure-caption')).toContainText(
-    '“48”. The get checked 5 sources, and read 3 blocks',
+    'No source has the key',
   );
   await other.context().close();
 });
 
 test('a sweep is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(PAGE);
-  const plot = await startSweep(page, 'reads-by-bits');
+  await page.goto(CACHE);
+  const plot = await startSweep(page, 'reads-by-cache');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
   await expect(plot.getByRole('status')).toContainText('all results match the published values');
   const place = plot.locator('a[data-place="1"]').first();
   await place.focus();
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#f=read-path\./);
+  await expect(page).toHaveURL(/#f=block-cache\./);
 });
 
 test('the exercise points out a wrong number and accepts the right ones', {

@@ -4,8 +4,8 @@
 import Medium from '../../../kit/draw/Medium.svelte';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
 import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
+import type { AskedPlace, ReadState } from '../../../kit/worlds/reads/projection.ts';
 import { type LevelRow, layoutLevels, placeOfKey } from './layout.ts';
-import type { AskedPlace, ReadState } from './projection.ts';
 
 let { now }: { now: ReadState } = $props();
 

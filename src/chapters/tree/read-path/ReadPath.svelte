@@ -8,24 +8,11 @@ await prepare(readPath);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Levels from './Levels.svelte';
 </script>
 
-<Figure
-  scenario={readPath}
-  question="How many tables does a get read?"
-  stageLabel="Levels"
-  stageHeight="24rem"
-  tabs={[{ id: 'details', label: 'Details', body: details }]}
-  actions={({ buttons }, tab) => (tab === 'stage' ? buttons.slice(0, 3) : buttons)}
->
+<Figure scenario={readPath} question="How many tables does a get read?" stageHeight="24rem">
   {#snippet stage(player)}
     <Levels now={player.state} />
   {/snippet}
 </Figure>
-
-{#snippet details(player: PlayerOf<typeof readPath>)}
-  <Lazy load={() => import('./ReadPathStage.svelte')} props={{ player }} />
-{/snippet}

@@ -4,21 +4,21 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { costOf } from './projection.ts';
-import { get, KEYS, type ReadScenario, readPath } from './scenario.ts';
-import { orderKey, type ReadAction } from './world.ts';
+import { costOf } from '../../../kit/worlds/reads/projection.ts';
+import { orderKey, type ReadAction } from '../../../kit/worlds/reads/world.ts';
+import { get, KEYS, readPath } from './scenario.ts';
 
 /** Opens the store with an empty cache that is large enough for every block. */
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 32, bitsPerKey: 16 };
 
-export const countReads: ReadScenario = {
+export const countReads: typeof readPath = {
   ...readPath,
   id: 'count-reads',
   // These gets demonstrate a lookup without caching any block, because they hit the memtable.
   script: [OPEN, get(orderKey(11)), get(orderKey(96))],
-  opening: ['A store is about to open with a cache large enough for all its blocks.'],
+  opening: 'A store is about to open with a cache large enough for all its blocks.',
   poster: (entries) => entries.length,
-  prompt: () => ['The cache is empty, because the gets so far were answered by the memtable.'],
+  prompt: 'The cache is empty, because the gets so far were answered by the memtable.',
   buttons: () => [],
 };
 

@@ -1,84 +1,60 @@
 // Numbers and link targets for the read path page, computed by running the engine.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
+import { OPEN } from '../../../kit/worlds/reads/members.ts';
+import { costOf, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import type { ReadAction } from '../../../kit/worlds/reads/world.ts';
 import { mergeScan } from './merge-scenario.ts';
 import { type MergeAction, NEWEST } from './merge-world.ts';
-import { costOf, hotKept, type ReadState } from './projection.ts';
-import { blockCache, KEYS, readPath } from './scenario.ts';
-import { GETS, readsByBits, readsByCache, SCAN_EVERY } from './sweeps.ts';
-import type { ReadAction } from './world.ts';
+import { get, KEYS, readPath } from './scenario.ts';
 
-export { GETS, KEYS, SCAN_EVERY };
+export { KEYS };
 
-export const KNOWN_CACHE = recorded('read-path/cache', () => measureAll(readsByCache));
-export const KNOWN_BITS = recorded('read-path/bits', () => measureAll(readsByBits));
+const after = (actions: readonly ReadAction[]): ReadState => madeBy(readPath, actions).state;
 
-const OPEN = readPath.script[0] as ReadAction;
+const blocksOf = ({ layout }: ReadState) =>
+  layout.tables.reduce((sum, { blocks }) => sum + blocks.length, 0);
 
-function after(...actions: readonly ReadAction[]): ReadState {
-  return madeBy(readPath, [OPEN, ...actions]).state;
-}
-
-const blocksOf = ({ floors }: ReadState) =>
-  floors.tables.reduce((sum, { blocks }) => sum + blocks.length, 0);
-
-const deep = after({ do: 'get', key: KEYS.deep });
+const deep = after(readPath.script);
 
 /** The first figure's store, and the cost of getting a key from its deepest level. */
 export const STORE = {
-  tables: deep.floors.tables.length,
+  tables: deep.layout.tables.length,
   blocks: blocksOf(deep),
-  cacheBlocks: deep.setup.cacheBlocks,
-  bitsPerKey: deep.setup.bitsPerKey,
   asked: deep.reading?.asked.length ?? 0,
   nos: deep.reading?.asked.filter(({ filter }) => filter === 'no').length ?? 0,
   reads: costOf(deep.reading).reads,
 } as const;
 
-/** The block reads of a seek, and of a get that must apply merge operands. */
-export const SEEK_READS = costOf(after({ do: 'scan', key: KEYS.deep, limit: 1 }).reading).reads;
-export const COUNTER_READS = costOf(after({ do: 'get', key: KEYS.counter }).reading).reads;
+/** A seek, and a get that must apply merge operands, with their block reads. */
+export const SEEK: readonly ReadAction[] = [OPEN, { do: 'scan', key: KEYS.deep, limit: 1 }];
+export const SEEK_READS = costOf(after(SEEK).reading).reads;
+export const GET_COUNTER: readonly ReadAction[] = [OPEN, get(KEYS.counter)];
+export const COUNTER_READS = costOf(after(GET_COUNTER).reading).reads;
 
-/** Measures how many hot blocks survive a full scan in the engine's cache and in an LRU list. */
-export function keptByScan() {
-  const { entries } = run(blockCache, scriptOf(blockCache));
-  const cursor = entries.findIndex(({ event }) => event.type === 'client.scanned') + 1;
-  const scanned = entries.slice(0, cursor).reduce(blockCache.project, blockCache.initial);
-  const end = entries.reduce(blockCache.project, blockCache.initial);
-  const { hot, fifo: kept, lru: keptByLru } = hotKept(scanned);
-  return {
-    hot,
-    scanned: costOf(scanned.reading).reads + costOf(scanned.reading).hits,
-    room: scanned.setup.cacheBlocks,
-    kept,
-    keptByLru,
-    hitsAfter: end.cache.hits - scanned.cache.hits,
-    lruHitsAfter: end.lru.hits - scanned.lru.hits,
-    cursor,
-  };
-}
+/** A get of the missing key, with filters so small that they give false positives. */
+export const WEAK_FILTERS: readonly ReadAction[] = [
+  { do: 'open', cacheBlocks: 8, bitsPerKey: 1 },
+  get(KEYS.missing),
+];
 
-/** The block reads per get with a cache of eight blocks, with and without periodic scans. */
-export const SMALL_CACHE = recorded('read-path/small-cache', () => {
-  const measure = (scanEvery: number) => {
-    const { reads = 0, lru = 0 } = measureAt(readsByCache, { cacheBlocks: 8, scanEvery });
-    return { reads: reads.toFixed(2), lru: lru.toFixed(2) };
+/** The average block reads for a missing key without a cache, by filter bits per key. */
+export const MISSING_READS = recorded('read-path/missing', () => {
+  const readsWith = (bitsPerKey: number): string => {
+    const { totals } = after([
+      { do: 'open', cacheBlocks: 0, bitsPerKey },
+      { do: 'gets', count: 300, asking: 'missing', scanEvery: 0 },
+    ]);
+    return (totals.reads / totals.gets).toFixed(2);
   };
-  return { withScans: measure(SCAN_EVERY), withoutScans: measure(0) };
+  return { 2: readsWith(2), 10: readsWith(10) };
 });
-
-export function missingWith(bitsPerKey: number): string {
-  return (measureAt(readsByBits, { bitsPerKey })['reads'] ?? 0).toFixed(2);
-}
 
 const scanned = madeBy(mergeScan, mergeScan.script).state;
 /** Statistics of the merge figure's scan. */
-export const RACE = {
+export const MERGED = {
   keys: scanned.shown.length,
-  seeks: scanned.seeks,
   steps: scanned.steps,
   entries: scanned.passed.length,
 } as const;

@@ -6,8 +6,13 @@
 //     level 2       | [ | ][ | | ][ |  ]       one row: its tables are disjoint
 //                            ^ the key
 
-import { type AskedPlace, costOf, type ReadState } from './projection.ts';
-import { type MemoryPlan, ORDERS, orderKey, type TablePlan } from './world.ts';
+import { type AskedPlace, costOf, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import {
+  type MemoryPlan,
+  ORDERS,
+  orderKey,
+  type TablePlan,
+} from '../../../kit/worlds/reads/world.ts';
 
 export interface BlockBox {
   readonly key: string;
@@ -35,7 +40,7 @@ export function placeOfKey(key: string): number {
   return (Math.min(Number(number), ORDERS - 1) + 2) / (ORDERS + 3);
 }
 
-export function layoutLevels({ floors, reading }: ReadState): LevelRow[] {
+export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
   const probed = (places: readonly string[]) => ({
     places,
     asked: (reading?.asked ?? []).filter(({ place }) => places.includes(place)),
@@ -54,10 +59,10 @@ export function layoutLevels({ floors, reading }: ReadState): LevelRow[] {
     boxes: tables.flatMap(boxesOf),
     ...probed(tables.map(({ number }) => `table-${number}`)),
   });
-  const level = (depth: number) => floors.tables.filter((table) => table.level === depth);
+  const level = (depth: number) => layout.tables.filter((table) => table.level === depth);
   return [
-    ofMemtable('memtable', floors.memtable),
-    ofMemtable('frozen memtable', floors.frozen),
+    ofMemtable('memtable', layout.memtable),
+    ofMemtable('frozen memtable', layout.frozen),
     ...level(0).map((table) => ofTables(`level 0, table ${table.number}`, [table])),
     ofTables('level 1', level(1)),
     ofTables('level 2', level(2)),

@@ -1,10 +1,8 @@
 // The scenario of the merge figure: a k-way merge in which the cursor with the smallest entry
 // advances next.
 
-import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -27,32 +25,41 @@ import {
   type Version,
 } from './merge-world.ts';
 
-export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent> = {
+export const mergeScan = defineScenario<MergeWorld, MergeAction, MergeState, MergeEvent>({
   id: 'race',
-  version: 1,
-  seed: 1,
   script: [{ do: 'scan', snapshot: NEWEST, backward: false }],
+  actions: {
+    scan: {
+      label: ({ backward }) => `Scan ${backward ? 'backward' : 'forward'}`,
+      fields: { snapshot: integer(0, NEWEST), backward: boolean },
+    },
+    seek: { label: ({ key }) => `Seek ${key}`, fields: { key: oneOf(MERGE_KEYS) } },
+    next: 'Next entry',
+    prev: 'Previous entry',
+  },
   create: (context) => new MergeWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: NO_MERGE,
   project: projectMerge,
-  opening: ['A scan is about to merge five sorted runs.'],
-  narrate,
-  caption,
-  mark,
-  label,
-  buttons,
-  parse: actionParser<MergeAction>({
-    scan: { snapshot: integer(0, NEWEST), backward: boolean },
-    seek: { key: oneOf(MERGE_KEYS) },
-    next: {},
-    prev: {},
-  }),
+  opening: 'A scan is about to merge five sorted runs.',
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'race.merge') + 1,
-  prompt: () => [
+  prompt:
     'Each run has a cursor on its first entry. Press “Scan forward” to merge the runs, or “Next entry” to take one entry at a time.',
-  ],
-};
+  narrate,
+  events: {
+    'race.begin': ({ snapshot }) =>
+      `The merge starts as of #${snapshot}. Entries with higher sequence numbers are invisible.`,
+    'race.cursor': ({ run, move, at }) =>
+      sentence`The cursor for ${RUN_NAMES[run] ?? ''} ${MOVES[move]}: ${at ? versionCode(at) : 'no entries remain'}.`,
+    'race.merge': ({ at }, { state }) =>
+      at === null
+        ? 'Every cursor is exhausted, so the merge ends.'
+        : sentence`The next entry is ${versionCode(at)} from ${RUN_NAMES[runOf(at)] ?? ''}. ${VERDICTS[verdictOn(at, state.snapshot)]}`,
+    'race.show': ({ key, value }) => sentence`The scan returns ${code(key)} = ${value}.`,
+    'race.end': ({ keys }, { state }) =>
+      `The scan returned ${keys} keys, using ${state.seeks} seeks, ${state.steps} cursor steps and ${state.reads} block reads.`,
+  },
+  buttons,
+});
 
 /** The time for a whole scan, slow enough to follow the cursors. */
 const SCAN_MS = 7000;
@@ -67,7 +74,7 @@ function narrate(passage: Passage<MergeAction, MergeState, MergeEvent>): StepDra
     focus: 'cursor',
     caption: `Positioning the cursors takes ${plural(seeks, 'seek')}, one for each run that has to be searched.`,
   };
-  if (action.do !== 'scan') return [seek, { focus: 'current', caption: caption(first, after) }];
+  if (action.do !== 'scan') return [seek, { focus: 'current', caption: passage.describe(first) }];
   return [
     { at: first, focus: 'cursor', caption: 'The scan starts with one cursor in each sorted run.' },
     {
@@ -83,34 +90,6 @@ function narrate(passage: Passage<MergeAction, MergeState, MergeEvent>): StepDra
   ];
 }
 
-function mark({ event }: Recorded<MergeEvent>): Mark | undefined {
-  if (event.type === 'race.begin') return { kind: 'fork', label: `scan ${event.direction}` };
-  if (event.type === 'race.show') return { kind: 'write', label: `${event.key} is returned` };
-  if (event.type === 'table.block.read') return { kind: 'sync', label: 'a block is read' };
-  return undefined;
-}
-
-function caption({ event }: Recorded<MergeEvent>, state: MergeState): Caption {
-  switch (event.type) {
-    case 'race.begin':
-      return sentence`The merge starts as of #${event.snapshot}. Entries with higher sequence numbers are invisible.`;
-    case 'race.cursor':
-      return sentence`The cursor for ${NAMES[event.run] ?? ''} ${MOVES[event.move]}: ${event.at ? versionCode(event.at) : 'no entries remain'}.`;
-    case 'race.merge':
-      return event.at === null
-        ? ['Every cursor is exhausted, so the merge ends.']
-        : sentence`The next entry is ${versionCode(event.at)} from ${NAMES[runOf(event.at)] ?? ''}. ${VERDICTS[verdictOn(event.at, state.snapshot)]}`;
-    case 'race.show':
-      return sentence`The scan returns ${code(event.key)} = ${event.value}.`;
-    case 'race.end':
-      return sentence`The scan returned ${event.keys} keys, using ${state.seeks} seeks, ${state.steps} cursor steps and ${state.reads} block reads.`;
-    case 'table.block.read':
-      return ['The cursor enters a new block, which has to be read.'];
-    default:
-      return [event.type];
-  }
-}
-
 const MOVES: Readonly<Record<Move, string>> = {
   first: 'moves to its first entry',
   last: 'moves to its last entry',
@@ -120,7 +99,7 @@ const MOVES: Readonly<Record<Move, string>> = {
   prev: 'steps back',
 };
 
-const NAMES = RUNS.map(({ name, isMemtable }) =>
+const RUN_NAMES = RUNS.map(({ name, isMemtable }) =>
   isMemtable ? `the ${name === 'memtable' ? name : 'frozen memtable'}` : name,
 );
 
@@ -133,19 +112,6 @@ const VERDICTS: Readonly<Record<Verdict, string>> = {
   tombstone: 'It is a tombstone, so a scan skips the key.',
   'range deleted': 'A range delete covers it, so a scan skips it.',
 };
-
-function label(action: MergeAction): string {
-  switch (action.do) {
-    case 'scan':
-      return `Scan ${action.backward ? 'backward' : 'forward'}`;
-    case 'seek':
-      return `Seek ${action.key}`;
-    case 'next':
-      return 'Next entry';
-    case 'prev':
-      return 'Previous entry';
-  }
-}
 
 function buttons(state: MergeState): ActionButton<MergeAction>[] {
   const { snapshot } = state;

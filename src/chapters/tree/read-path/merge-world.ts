@@ -1,4 +1,4 @@
-// The simulation behind the merge figure: five sorted runs, a cursor in each, and the engine's
+// The world of the merge figure: five sorted runs, a cursor in each, and the engine's
 // merge of those cursors.
 //
 //     memtable   frozen   table 9   level 1    level 2          one traced cursor each
@@ -56,13 +56,13 @@ export interface RunPlan {
 }
 
 const put = (key: string, sequence: number, value: string): Version => ({ key, sequence, value });
-const gone = (key: string, sequence: number): Version => ({ key, sequence, value: null });
+const tombstone = (key: string, sequence: number): Version => ({ key, sequence, value: null });
 
 /** The runs, newest first. An earlier run always holds the newer version of a key. */
 export const RUNS: readonly RunPlan[] = [
   {
     name: 'memtable',
-    tables: [[put('crab', 21, '9'), put('crab', 19, '8'), gone('squid', 20)]],
+    tables: [[put('crab', 21, '9'), put('crab', 19, '8'), tombstone('squid', 20)]],
     isMemtable: true,
     ranges: [],
   },
@@ -81,7 +81,7 @@ export const RUNS: readonly RunPlan[] = [
   {
     name: 'level 1',
     tables: [
-      [gone('eel', 10), put('krill', 11, '40')],
+      [tombstone('eel', 10), put('krill', 11, '40')],
       [put('shrimp', 12, '90'), put('squid', 13, '2')],
     ],
     isMemtable: false,
@@ -139,7 +139,7 @@ export class MergeWorld {
   readonly #sources: readonly (() => Cursor)[];
   readonly #ranges: RangeDeletes;
   #snapshot = NEWEST;
-  #hand: Cursor | undefined;
+  #manualCursor: Cursor | undefined;
 
   constructor({ trace }: Context<MergeEvent>) {
     this.#trace = trace;
@@ -161,7 +161,7 @@ export class MergeWorld {
 
   #scan(snapshot: number, reverse: boolean): void {
     this.#snapshot = snapshot;
-    this.#hand = undefined;
+    this.#manualCursor = undefined;
     this.#trace({ type: 'race.begin', snapshot, direction: reverse ? 'backward' : 'forward' });
     const view = {
       entries: this.#merge(),
@@ -179,15 +179,15 @@ export class MergeWorld {
   }
 
   #move(action: Exclude<MergeAction, { do: 'scan' }>): void {
-    const isNew = this.#hand === undefined;
+    const isNew = this.#manualCursor === undefined;
     if (isNew) this.#trace({ type: 'race.begin', snapshot: this.#snapshot, direction: 'by hand' });
-    const hand = this.#hand ?? this.#merge();
-    this.#hand = hand;
-    if (action.do === 'seek') hand.seek(utf8(action.key), SEQUENCE_MAX);
-    else if (isNew && action.do === 'next') hand.seekToFirst();
-    else if (isNew) hand.seekToLast();
-    else if (hand.valid && action.do === 'next') hand.next();
-    else if (hand.valid) hand.prev();
+    const cursor = this.#manualCursor ?? this.#merge();
+    this.#manualCursor = cursor;
+    if (action.do === 'seek') cursor.seek(utf8(action.key), SEQUENCE_MAX);
+    else if (isNew && action.do === 'next') cursor.seekToFirst();
+    else if (isNew) cursor.seekToLast();
+    else if (cursor.valid && action.do === 'next') cursor.next();
+    else if (cursor.valid) cursor.prev();
   }
 
   #merge(): Cursor {

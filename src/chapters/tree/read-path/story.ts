@@ -3,19 +3,21 @@
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, plural } from '../../../kit/ui/format.ts';
-import { blocks, caption, costText, FALSE_POSITIVE } from './caption.ts';
+import { blocksText, costText } from '../../../kit/worlds/reads/members.ts';
+import { costOf, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import type { ReadAction, ReadEvent } from '../../../kit/worlds/reads/world.ts';
 import { layoutLevels } from './layout.ts';
-import { costOf, type ReadState } from './projection.ts';
-import type { ReadAction, ReadEvent } from './world.ts';
 
-export type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
+type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
+
+const FALSE_POSITIVE = { concept: 'corrupt', text: 'false positive' } as const;
 
 export function narrate(passage: ReadPassage): StepDrafts {
   const { action, before, after, end } = passage;
   const last = passage.entries.at(-1);
   if (!last) return [{ caption: 'The store is not open yet.' }];
-  if (action.do === 'get') return gotten(passage, action.key);
-  const result = { focus: 'disk', caption: caption(last, after) };
+  if (action.do === 'get') return narrateGet(passage, action.key);
+  const result = { focus: 'disk', caption: passage.describe(last) };
   if (action.do === 'open') return [result];
   if (action.do === 'scan')
     return [
@@ -32,12 +34,12 @@ export function narrate(passage: ReadPassage): StepDrafts {
     { until: end, focus: 'memory', caption: 'Each get checks the sources from newest to oldest.' },
     {
       focus: 'disk',
-      caption: `In total, ${gets} read ${blocks(after.totals.reads - before.totals.reads)} from disk and took ${after.totals.hits - before.totals.hits} from the cache.`,
+      caption: `In total, ${gets} read ${blocksText(after.totals.reads - before.totals.reads)} from disk and took ${after.totals.hits - before.totals.hits} from the cache.`,
     },
   ];
 }
 
-function gotten(passage: ReadPassage, key: string): StepDrafts {
+function narrateGet(passage: ReadPassage, key: string): StepDrafts {
   const { reading } = passage.after;
   const asks = passage.all('lookup.ask');
   const asked = reading?.asked ?? [];

@@ -8,14 +8,13 @@ import {
 import {
   AS_OF_EARLIER,
   COUNTER_READS,
-  KNOWN_BITS,
-  KNOWN_CACHE,
-  keptByScan,
-  RACE,
+  MERGED,
+  MISSING_READS,
   SEEK_READS,
   STORE,
   TURN,
   turnSeeks,
+  WEAK_FILTERS,
 } from '../../../../src/chapters/tree/read-path/facts.ts';
 import { layoutLevels, placeOfKey } from '../../../../src/chapters/tree/read-path/layout.ts';
 import { runOf, verdictOn } from '../../../../src/chapters/tree/read-path/merge-projection.ts';
@@ -26,43 +25,24 @@ import {
   NEWEST,
   RUNS,
 } from '../../../../src/chapters/tree/read-path/merge-world.ts';
-import { hotBlocks } from '../../../../src/chapters/tree/read-path/projection.ts';
-import {
-  blockCache,
-  GET_HOT,
-  KEYS,
-  readPath,
-  SCAN,
-  WARM,
-} from '../../../../src/chapters/tree/read-path/scenario.ts';
-import { readsByCache } from '../../../../src/chapters/tree/read-path/sweeps.ts';
+import { KEYS, readPath } from '../../../../src/chapters/tree/read-path/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
 import {
   CACHED_BLOCK_BYTES,
   COUNTER,
+  EXISTING_ORDERS,
   ORDERS,
   orderKey,
   type ReadAction,
-  THERE,
-} from '../../../../src/chapters/tree/read-path/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
-import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
+} from '../../../../src/kit/worlds/reads/world.ts';
+import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
 const read = (...actions: ReadAction[]) => madeBy(readPath, [OPEN, ...actions]);
-
-/** Every event has a sentence that is more than its name. */
-function checkSentences(scenario: AnyScenario, actions: readonly AnyAction[]): void {
-  let state = scenario.initial;
-  for (const entry of madeBy(scenario, actions).entries) {
-    state = scenario.project(state, entry);
-    expect(captionText(scenario.caption(entry, state))).not.toBe(entry.event.type);
-  }
-}
 
 describe('the figure of the read path of a get', () => {
   test('rewinds', { tags: 'extended' }, () => {
@@ -96,12 +76,12 @@ describe('the figure of the read path of a get', () => {
   test('every event has its own caption', () => {
     const many: ReadAction = { do: 'gets', count: 60, asking: 'there', scanEvery: 20 };
     const counter: ReadAction = { do: 'get', key: COUNTER };
-    checkSentences(readPath, [...readPath.script, many, counter]);
+    eventCaptions(readPath, [...readPath.script, many, counter]);
     const small: ReadAction[] = [
       { do: 'open', cacheBlocks: 2, bitsPerKey: 1 },
       { do: 'gets', count: 40, asking: 'missing', scanEvery: 0 },
     ];
-    checkSentences(readPath, small);
+    eventCaptions(readPath, small);
   });
 
   test('finds every order that is there, in the newest version, and no other', {
@@ -110,7 +90,8 @@ describe('the figure of the read path of a get', () => {
     for (let n = 0; n < ORDERS; n++) {
       const { state, error } = read({ do: 'get', key: orderKey(n) });
       expect(error).toBeUndefined();
-      if (THERE.includes(n)) expect(state.reading?.value).toMatch(new RegExp(` crab ${n}$`));
+      if (EXISTING_ORDERS.includes(n))
+        expect(state.reading?.value).toMatch(new RegExp(` crab ${n}$`));
       else expect(state.reading?.value).toBeNull();
     }
     expect(read({ do: 'get', key: COUNTER }).state.reading?.value).toBe('48');
@@ -118,10 +99,10 @@ describe('the figure of the read path of a get', () => {
 
   test('the memtables match the figure, and a scan sees all orders', () => {
     const { state } = read({ do: 'get', key: KEYS.missing });
-    const { memtable, frozen } = state.floors;
+    const { memtable, frozen } = state.layout;
     const names = state.reading?.asked.slice(0, 2).map(({ place }) => place);
     expect(names).toEqual([`memtable-${memtable.number}`, `memtable-${frozen.number}`]);
-    expect(read({ do: 'scan' }).state.reading?.keys).toBe(THERE.length + 1);
+    expect(read({ do: 'scan' }).state.reading?.keys).toBe(EXISTING_ORDERS.length + 1);
   });
 
   test('every level has data, and each block that is read appears in the figure', () => {
@@ -163,45 +144,12 @@ describe('the figure of the read path of a get', () => {
     expect(readPath.parse({ do: 'gets', count: 9, asking: 'hot', scanEvery: 1 })).toBeUndefined();
     expect(readPath.parse({ do: 'scan', key: 'a', limit: 0 })).toBeUndefined();
     expect(readPath.parse({ do: 'scan', key: 'a' })).toBeUndefined();
-    for (const action of [...readPath.script, ...blockCache.script])
+    for (const action of [...readPath.script, { do: 'scan' }, { do: 'get-hot' }])
       expect(readPath.parse({ ...action })).toEqual(action);
   });
 });
 
-describe('the figure of the block cache', () => {
-  test('rewinds', () => checkRewind(blockCache));
-
-  test('every event has its own caption', () => checkSentences(blockCache, blockCache.script));
-
-  test('the suggested press compares what each cache keeps', () => {
-    expect(sentencesOf(blockCache)).toEqual([
-      'The scan uses 25 blocks, once each, and both caches admit the blocks that they don’t have.',
-      'LRU is left with 1 of 4 hot blocks, because the scanned blocks were used more recently.',
-      'S3-FIFO kept 4 of 4, because reused blocks move to its main queue, while new blocks enter the small queue. Now get the hot keys.',
-    ]);
-  });
-
-  test('the hot blocks outlive a scan, as they would not in an LRU list', () => {
-    const { hot, room, scanned, kept, keptByLru, hitsAfter, lruHitsAfter } = keptByScan();
-    expect(hot).toBe(4);
-    expect(scanned).toBeGreaterThan(2 * room);
-    expect(kept).toBe(hot);
-    expect(hitsAfter).toBe(hot);
-    expect(keptByLru).toBeLessThan(hot);
-    expect(lruHitsAfter).toBeLessThan(hitsAfter);
-  });
-
-  test('the latest gets agree with the hit counts of both caches', () => {
-    const { state } = madeBy(blockCache, [...WARM, SCAN, GET_HOT]);
-    const { hot, hitsAfter, lruHitsAfter } = keptByScan();
-    expect(hotBlocks(state).size).toBe(hot);
-    expect(state.latest.filter(({ isHit }) => isHit)).toHaveLength(hitsAfter);
-    expect(state.latest.filter(({ isLruHit }) => isLruHit)).toHaveLength(lruHitsAfter);
-    expect(blockCache.parse({ do: 'get-hot', extra: 1 })).toEqual(GET_HOT);
-  });
-});
-
-describe('the race of cursors', () => {
+describe('the figure of a merge', () => {
   const scanOf = (snapshot: number, backward = false): MergeAction => ({
     do: 'scan',
     snapshot,
@@ -213,7 +161,7 @@ describe('the race of cursors', () => {
     checkRewind(mergeScan, { ...scriptOf(mergeScan), actions: [...TURN, scanOf(9, true)] });
   });
 
-  test('every event has its own caption', () => checkSentences(mergeScan, TURN));
+  test('every event has its own caption', () => void eventCaptions(mergeScan, TURN));
 
   test('the figure agrees with the engine on each entry, at any snapshot and in both directions', () => {
     const all = RUNS.flatMap(({ tables }) => tables.flat());
@@ -231,8 +179,8 @@ describe('the race of cursors', () => {
     const all = RUNS.flatMap(({ tables }) => tables.flat());
     const verdicts = new Set(all.map((version) => verdictOn(version, NEWEST - 1)));
     expect(verdicts.size).toBe(5);
-    expect(RACE.entries).toBe(all.length);
-    expect(RACE.steps).toBe(all.length);
+    expect(MERGED.entries).toBe(all.length);
+    expect(MERGED.steps).toBe(all.length);
   });
 
   test('of two versions of a key, the one in the newer run is newer', () => {
@@ -267,13 +215,9 @@ describe('what the page says', () => {
     expect(COUNTER_READS).toBe(3);
   });
 
-  test('a larger cache and better filters read less', () => {
-    const reads = KNOWN_CACHE.map((values) => values['reads'] ?? 0);
-    expect(reads).toEqual([...reads].sort((a, b) => b - a));
-    const at8 = KNOWN_CACHE[readsByCache.x.values.indexOf(8)] ?? {};
-    expect(at8['reads'] ?? 0).toBeLessThan(at8['lru'] ?? 0);
-    const bits = KNOWN_BITS.map((values) => values['reads'] ?? 0);
-    expect((bits[0] ?? 0) / (bits.at(-1) ?? 1)).toBeGreaterThan(10);
+  test('smaller filters cost more reads', () => {
+    expect(Number(MISSING_READS[2])).toBeGreaterThan(5 * Number(MISSING_READS[10]));
+    expect(madeBy(readPath, WEAK_FILTERS).state.totals.filterMistakes).toBeGreaterThan(0);
   });
 });
 

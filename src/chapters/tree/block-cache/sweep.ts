@@ -1,11 +1,10 @@
-// Parameter sweeps of the block reads per get, against the cache size and the filter's bits per
-// key.
+// A parameter sweep of the block reads per get against the capacity of the cache.
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import { NOTHING_READ, projectReads } from './projection.ts';
-import { blockCache, readPath } from './scenario.ts';
-import type { ReadEvent } from './world.ts';
+import { NOTHING_READ, projectReads } from '../../../kit/worlds/reads/projection.ts';
+import type { ReadEvent } from '../../../kit/worlds/reads/world.ts';
+import { blockCache } from './scenario.ts';
 
 /** The number of gets at each point of a sweep. */
 export const GETS = 300;
@@ -16,14 +15,12 @@ const round = (value: number) => Number(value.toPrecision(6));
 /** Computes the block reads per get with the engine's cache and with an LRU list. */
 function measureReads(entries: readonly Recorded<ReadEvent>[]): Values {
   const { totals } = entries.reduce(projectReads, NOTHING_READ);
-  const { gets, reads, hits, lruHits, filterNos, filterMistakes } = totals;
+  const { gets, reads, hits, lruHits } = totals;
   if (gets === 0) return {};
   return {
     reads: round(reads / gets),
     lru: round((reads + hits - lruHits) / gets),
     hits: round(reads + hits === 0 ? 0 : (hits * 100) / (reads + hits)),
-    nos: round(filterNos / gets),
-    mistakes: round(filterMistakes / gets),
   };
 }
 
@@ -60,23 +57,6 @@ export const readsByCache: Sweep = {
   actions: ({ cacheBlocks = 8, scanEvery = 0 }: Coordinates) => [
     { do: 'open', cacheBlocks, bitsPerKey: 10 },
     { do: 'gets', count: GETS, asking: 'hot', scanEvery },
-  ],
-  measure: measureReads,
-};
-
-export const readsByBits: Sweep = {
-  id: 'reads-by-bits',
-  scenario: readPath,
-  x: {
-    id: 'bitsPerKey',
-    label: 'filter bits per key',
-    values: [2, 3, 4, 5, 6, 8, 10, 12, 16],
-  },
-  measures: [{ id: 'reads', label: 'block reads for a missing key', show: perGet }],
-  asides: [{ id: 'nos', label: 'filters that said no', show: perGet }],
-  actions: ({ bitsPerKey = 10 }: Coordinates) => [
-    { do: 'open', cacheBlocks: 0, bitsPerKey },
-    { do: 'gets', count: GETS, asking: 'missing', scanEvery: 0 },
   ],
   measure: measureReads,
 };

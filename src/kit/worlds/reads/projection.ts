@@ -1,7 +1,7 @@
-// State of the read path figures: the memtables and tables that a read has checked, the blocks that
-// it took from the cache or from files, and the contents of the cache.
+// The state of the store in world.ts: the memtables and tables that a read has checked, the blocks
+// that it took from the cache or from files, and the contents of the cache.
 
-import type { EventOf, Projection, Recorded } from '../../../kit/engine.ts';
+import type { EventOf, Projection, Recorded } from '../../engine.ts';
 import {
   type CacheState,
   cachedKeys,
@@ -10,7 +10,7 @@ import {
   type LruState,
   projectCache,
   projectLru,
-} from '../../../kit/worlds/projections/cache.ts';
+} from '../projections/cache.ts';
 import {
   CACHED_BLOCK_BYTES,
   type ReadEvent,
@@ -52,7 +52,6 @@ export interface Totals {
   readonly gets: number;
   readonly reads: number;
   readonly hits: number;
-  readonly filterNos: number;
   /** The number of Bloom filter false positives. */
   readonly filterMistakes: number;
   /** The number of hits that an LRU cache would have had. */
@@ -67,7 +66,7 @@ export interface Outcome {
 
 export interface ReadState {
   readonly setup: Setup;
-  readonly floors: StoreLayout;
+  readonly layout: StoreLayout;
   readonly reading: Reading | undefined;
   /** The most recently consulted filter's table and answer. */
   readonly filter: { readonly table: number; readonly verdict: 'no' | 'maybe' } | undefined;
@@ -89,14 +88,13 @@ const NO_TOTALS: Totals = {
   gets: 0,
   reads: 0,
   hits: 0,
-  filterNos: 0,
   filterMistakes: 0,
   lruHits: 0,
 };
 
 export const NOTHING_READ: ReadState = {
   setup: { cacheBlocks: 0, bitsPerKey: 0 },
-  floors: {
+  layout: {
     memtable: { number: 0, keys: [] },
     frozen: { number: 0, keys: [] },
     tables: [],
@@ -117,89 +115,87 @@ export const projectReads: Projection<ReadState, Recorded<ReadEvent>> = (state, 
     case 'client.read':
     case 'client.scan':
     case 'client.scanned':
-      return ofClient(state, event);
+      return projectClient(state, event);
     case 'table.bloom':
-      return bloomed(state, event);
+      return { ...state, filter: { table: event.table, verdict: event.verdict } };
     case 'lookup.ask':
-      return asked(state, event);
+      return projectProbe(state, event);
     case 'table.block.read':
-      return touched(state, { block: blockAt(state.floors, event), from: 'file' });
+      return projectBlockUse(state, { block: blockAt(state.layout, event), from: 'file' });
     case 'cache.hit':
-      return cached(
-        touched(state, { block: `${event.table}:${event.block}`, from: 'cache' }),
+      return projectCaches(
+        projectBlockUse(state, { block: `${event.table}:${event.block}`, from: 'cache' }),
         event,
       );
     case 'cache.admit':
     case 'cache.move':
     case 'cache.evict':
     case 'cache.forget':
-      return cached(state, event);
+      return projectCaches(state, event);
     default:
       return state;
   }
 };
 
-function ofClient(state: ReadState, event: ReaderEvent): ReadState {
+function projectClient(state: ReadState, event: ReaderEvent): ReadState {
   switch (event.type) {
     case 'client.open': {
-      const { cacheBlocks, bitsPerKey, floors } = event;
-      return { ...NOTHING_READ, setup: { cacheBlocks, bitsPerKey }, floors };
+      const { cacheBlocks, bitsPerKey, floors: layout } = event;
+      return { ...NOTHING_READ, setup: { cacheBlocks, bitsPerKey }, layout };
     }
     case 'client.get': {
       const { totals } = state;
-      return { ...begun(state, 'get', event.key), totals: { ...totals, gets: totals.gets + 1 } };
+      return {
+        ...beginReading(state, 'get', event.key),
+        totals: { ...totals, gets: totals.gets + 1 },
+      };
     }
     case 'client.scan':
-      return { ...begun(state, 'scan', event.from), latest: [] };
+      return { ...beginReading(state, 'scan', event.from), latest: [] };
     case 'client.read':
-      return changed(state, { value: event.value });
+      return updateReading(state, { value: event.value });
     case 'client.scanned':
-      return changed(state, { keys: event.keys });
+      return updateReading(state, { keys: event.keys });
   }
 }
 
-function begun(state: ReadState, kind: Reading['kind'], key: string): ReadState {
+function beginReading(state: ReadState, kind: Reading['kind'], key: string): ReadState {
   const reading = { kind, key, asked: [], touched: [], value: undefined, keys: undefined };
   return { ...state, reading, filter: undefined };
 }
 
-function changed(state: ReadState, change: Partial<Reading>): ReadState {
+function updateReading(state: ReadState, change: Partial<Reading>): ReadState {
   return state.reading ? { ...state, reading: { ...state.reading, ...change } } : state;
 }
 
-function counted(state: ReadState, name: keyof Totals): ReadState {
+function addToTotal(state: ReadState, name: keyof Totals): ReadState {
   const { reading, totals } = state;
   if (reading?.kind !== 'get') return state;
   return { ...state, totals: { ...totals, [name]: totals[name] + 1 } };
 }
 
-function bloomed(state: ReadState, { table, verdict }: EventOf<'table.bloom'>): ReadState {
-  const next = { ...state, filter: { table, verdict } };
-  return verdict === 'no' ? counted(next, 'filterNos') : next;
-}
-
-function asked(state: ReadState, event: EventOf<'lookup.ask'>): ReadState {
+function projectProbe(state: ReadState, event: EventOf<'lookup.ask'>): ReadState {
   const { run, number, answer, ends } = event;
   const filter = run === 'table' && state.filter?.table === number ? state.filter : undefined;
   const place = { place: `${run}-${number}`, filter: filter?.verdict, answer, ends };
-  const next = changed(state, { asked: [...(state.reading?.asked ?? []), place] });
+  const next = updateReading(state, { asked: [...(state.reading?.asked ?? []), place] });
   const isMistake = filter?.verdict === 'maybe' && answer === 'nothing';
-  return isMistake ? counted(next, 'filterMistakes') : next;
+  return isMistake ? addToTotal(next, 'filterMistakes') : next;
 }
 
-function touched(state: ReadState, block: Touched): ReadState {
-  const next = changed(state, { touched: [...(state.reading?.touched ?? []), block] });
+function projectBlockUse(state: ReadState, block: Touched): ReadState {
+  const next = updateReading(state, { touched: [...(state.reading?.touched ?? []), block] });
   if (state.reading?.kind !== 'get') return next;
   const isHit = block.from === 'cache';
   const isLruHit = state.lru.blocks.some(({ key }) => key === block.block);
   return {
-    ...counted(next, isHit ? 'hits' : 'reads'),
+    ...addToTotal(next, isHit ? 'hits' : 'reads'),
     requests: { ...state.requests, [block.block]: (state.requests[block.block] ?? 0) + 1 },
     latest: [...state.latest, { isHit, isLruHit }].slice(-LATEST_MAX),
   };
 }
 
-function cached(
+function projectCaches(
   state: ReadState,
   event: Extract<ReadEvent, { type: `cache.${string}` }>,
 ): ReadState {
@@ -208,7 +204,7 @@ function cached(
   const capacity = state.setup.cacheBlocks * CACHED_BLOCK_BYTES;
   const lru = projectLru(state.lru, event, capacity, bytesOf);
   const next = { ...state, cache: projectCache(state.cache, event), lru };
-  return lru.hits > state.lru.hits ? counted(next, 'lruHits') : next;
+  return lru.hits > state.lru.hits ? addToTotal(next, 'lruHits') : next;
 }
 
 /** Returns the `table:block` name of the block that starts at `offset`. */

@@ -1,27 +1,30 @@
 // The steps of the block cache figure, which compare the engine's cache with an LRU cache.
 
-import type { StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { blocks } from './caption.ts';
-import { hotKept } from './projection.ts';
-import { narrate, type ReadPassage } from './story.ts';
+import { blocksText } from '../../../kit/worlds/reads/members.ts';
+import { hotKept, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import type { ReadAction, ReadEvent } from '../../../kit/worlds/reads/world.ts';
+
+type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
 
 /** The time for a scan of every block, slow enough to see the evictions. */
 const SCAN_MS = 4500;
 
-export function narrateCaches(passage: ReadPassage): StepDrafts {
+export function narrate(passage: ReadPassage): StepDrafts {
   const { action, entries } = passage;
-  if (action.do === 'open' || entries.length === 0) return narrate(passage);
-  return action.do === 'scan' ? scanned(passage) : gotten(passage);
+  if (entries.length === 0) return [{ caption: 'The store is not open yet.' }];
+  if (action.do === 'open') return [passage.stepAt('client.open', 'disk')];
+  return action.do === 'scan' ? narrateScan(passage) : narrateGets(passage);
 }
 
-function scanned({ before, after, end }: ReadPassage): StepDrafts {
+function narrateScan({ before, after, end }: ReadPassage): StepDrafts {
   const { hot, fifo, lru } = hotKept(after);
   const scan = {
     until: end,
     focus: 'disk',
     motionMs: SCAN_MS,
-    caption: `The scan uses ${blocks(after.reading?.touched.length ?? 0)}, once each, and both caches admit the blocks that they don’t have.`,
+    caption: `The scan uses ${blocksText(after.reading?.touched.length ?? 0)}, once each, and both caches admit the blocks that they don’t have.`,
   };
   if (hot === 0) return [scan];
   const lruReason =
@@ -43,7 +46,7 @@ function scanned({ before, after, end }: ReadPassage): StepDrafts {
   ];
 }
 
-function gotten({ action, before, after, end }: ReadPassage): StepDrafts {
+function narrateGets({ action, before, after, end }: ReadPassage): StepDrafts {
   const since = (name: keyof typeof after.totals) => after.totals[name] - before.totals[name];
   const requests = since('reads') + since('hits');
   const lruReads = requests - since('lruHits');

@@ -1,11 +1,11 @@
 <script lang="ts">
-// The opening stage of the block cache figure: the blocks on disk, and two caches of the same size
+// The stage of the block cache figure: the blocks on disk, and two caches of the same size
 // that receive the same requests. One is the engine's cache, and the other uses LRU eviction.
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
+import { hotBlocks, type ReadState } from '../../../kit/worlds/reads/projection.ts';
 import CacheRow from './CacheRow.svelte';
-import { hotBlocks, type ReadState } from './projection.ts';
 import type { blockCache } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof blockCache> } = $props();
@@ -17,7 +17,7 @@ const isReading = $derived(now.reading?.value === undefined && now.reading?.keys
 const current = $derived(isReading ? now.reading?.touched.at(-1)?.block : undefined);
 /** Every block, ordered by its first key, which is about the order in which a scan reads them. */
 const onDisk = $derived(
-  now.floors.tables
+  now.layout.tables
     .flatMap(({ number, blocks }) =>
       blocks.map(({ firstKey }, index) => ({ id: `${number}:${index}`, firstKey })),
     )

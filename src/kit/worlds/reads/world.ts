@@ -1,5 +1,5 @@
-// The simulation behind the read path figures: a store with data at every level, and a client that
-// reads from it.
+// The world of the read path and block cache figures: a store with data at every level, and a
+// client that reads from it.
 //
 //     memtable          a few orders
 //     frozen memtable   a few orders
@@ -12,21 +12,9 @@
 // 2. Each block holds only a few entries, so there are many blocks. The cache is equally small.
 // 3. Nothing is written or flushed after setup, so the shape of the tree never changes.
 
-import {
-  Batch,
-  type EngineEvent,
-  MemoryFiles,
-  Random,
-  Store,
-  text,
-  utf8,
-} from '../../../kit/engine.ts';
-import type { Context } from '../../../kit/play/scenario.ts';
-import {
-  type LevelsState,
-  NO_LEVELS,
-  projectLevels,
-} from '../../../kit/worlds/projections/levels.ts';
+import { Batch, type EngineEvent, MemoryFiles, Random, Store, text, utf8 } from '../../engine.ts';
+import type { Context } from '../../play/scenario.ts';
+import { type LevelsState, NO_LEVELS, projectLevels } from '../projections/levels.ts';
 
 /** The exclusive upper bound of order numbers. Not every number is present. */
 export const ORDERS = 120;
@@ -112,14 +100,14 @@ const FROZEN = [7, 32, 68, 101];
 const ACTIVE = [11, 54, 96];
 
 /** The numbers of the orders that exist. */
-export const THERE: readonly number[] = orders(
+export const EXISTING_ORDERS: readonly number[] = orders(
   (n) =>
     [LEVEL_2, LEVEL_1, ...LEVEL_0].some((holds) => holds(n)) || [...FROZEN, ...ACTIVE].includes(n),
 );
 /** Suffixes that no stored key has. Appending one yields a missing key near a present one. */
 const ENDINGS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
 /** The hot orders: every tenth one, spread over the key space. */
-const HOT: readonly number[] = THERE.filter((_, index) => index % 10 === 3);
+const HOT: readonly number[] = EXISTING_ORDERS.filter((_, index) => index % 10 === 3);
 
 function orders(holds: (n: number) => boolean): number[] {
   return Array.from({ length: ORDERS }, (_, n) => n).filter(holds);
@@ -128,9 +116,9 @@ function orders(holds: (n: number) => boolean): number[] {
 const BIG_BYTES = 1 << 20;
 /** A memtable limit small enough that the next write freezes the current memtable. */
 const MEMTABLE_BYTES_MIN = 256;
-type Shown = ReadonlySet<EngineEvent['type']>;
+type EventTypes = ReadonlySet<EngineEvent['type']>;
 /** The events that the block cache figure needs. */
-export const OF_BLOCKS: Shown = new Set([
+export const CACHE_EVENT_TYPES: EventTypes = new Set([
   'table.block.read',
   'cache.hit',
   'cache.admit',
@@ -138,20 +126,20 @@ export const OF_BLOCKS: Shown = new Set([
   'cache.evict',
   'cache.forget',
 ]);
-const OF_READS: Shown = new Set([...OF_BLOCKS, 'lookup.ask', 'table.bloom']);
+const READ_EVENT_TYPES: EventTypes = new Set([...CACHE_EVENT_TYPES, 'lookup.ask', 'table.bloom']);
 
 export class ReadWorld {
   readonly #context: Context<ReadEvent>;
-  readonly #shown: Shown;
+  readonly #tracedTypes: EventTypes;
   #store: Store | undefined;
   #random: Random;
-  #isHeard = false;
+  #isTracing = false;
   #levels: LevelsState = NO_LEVELS;
   #blocks = new Map<number, BlockPlan[]>();
 
-  constructor(context: Context<ReadEvent>, shown: Shown = OF_READS) {
+  constructor(context: Context<ReadEvent>, tracedTypes = READ_EVENT_TYPES) {
     this.#context = context;
-    this.#shown = shown;
+    this.#tracedTypes = tracedTypes;
     this.#random = new Random(context.seed);
   }
 
@@ -180,7 +168,7 @@ export class ReadWorld {
     if (this.#store === undefined) return;
     this.#context.trace({ type: 'client.get', key });
     const value = this.#store.get(utf8(key));
-    this.#context.trace({ type: 'client.read', key, value: value ? shown(key, value) : null });
+    this.#context.trace({ type: 'client.read', key, value: value ? valueText(key, value) : null });
   }
 
   #scan(from: string, limit: number): void {
@@ -197,11 +185,11 @@ export class ReadWorld {
     const random = this.#random;
     if (asking === 'missing') return `${orderKey(random.below(ORDERS))}${random.pick(ENDINGS)}`;
     if (asking === 'hot' && random.chance(4, 5)) return orderKey(random.pick(HOT));
-    return orderKey(random.pick(THERE));
+    return orderKey(random.pick(EXISTING_ORDERS));
   }
 
   *#open({ cacheBlocks, bitsPerKey }: Setup): Generator<void> {
-    this.#isHeard = false;
+    this.#isTracing = false;
     this.#blocks = new Map();
     this.#levels = NO_LEVELS;
     this.#random = new Random(this.#context.seed);
@@ -218,16 +206,16 @@ export class ReadWorld {
       stopTables: 64,
       seed: this.#context.seed,
     });
-    const memories = yield* build(store, () => this.#level0());
-    const floors = { ...memories, tables: this.#plans() };
+    const memtables = yield* build(store, () => this.#level0());
+    const floors = { ...memtables, tables: this.#plans() };
     this.#store = store;
     this.#context.trace({ type: 'client.open', cacheBlocks, bitsPerKey, floors });
-    this.#isHeard = true;
+    this.#isTracing = true;
   }
 
   #onEvent(event: EngineEvent): void {
-    if (this.#isHeard) {
-      if (this.#shown.has(event.type)) this.#context.trace(event);
+    if (this.#isTracing) {
+      if (this.#tracedTypes.has(event.type)) this.#context.trace(event);
       return;
     }
     this.#levels = projectLevels(this.#levels, event);
@@ -256,8 +244,8 @@ function* build(
 ): Generator<void, Pick<StoreLayout, 'memtable' | 'frozen'>> {
   const count = (value: number) => Uint8Array.of(value, 0);
   const base = new Batch().put(utf8(COUNTER), count(40));
-  yield* sink(store, LEVEL_2, 'boiled', base, 2, newTables);
-  yield* sink(
+  yield* buildLevel(store, LEVEL_2, 'boiled', base, 2, newTables);
+  yield* buildLevel(
     store,
     LEVEL_1,
     'fried',
@@ -287,32 +275,32 @@ function* build(
  * Writes two overlapping tables and compacts them into `level`. The overlap forces a real merge,
  * which splits its output into several tables.
  */
-function* sink(
+function* buildLevel(
   store: Store,
   holds: (n: number) => boolean,
-  how: string,
+  dish: string,
   batch: Batch,
   level: number,
   newTables: () => number[],
 ): Generator<void> {
   const all = orders(holds);
-  store.write(putAll(batch, all.slice(0, -1), how), 'none');
+  store.write(putAll(batch, all.slice(0, -1), dish), 'none');
   store.flush();
   yield;
   const ends = [all[0] as number, all.at(-1) as number];
-  store.write(putAll(new Batch(), ends, how), 'none');
+  store.write(putAll(new Batch(), ends, dish), 'none');
   store.flush();
   yield;
   store.compactTables(newTables(), level);
   yield;
 }
 
-function putAll(batch: Batch, numbers: readonly number[], how: string): Batch {
-  for (const number of numbers) batch.put(utf8(orderKey(number)), utf8(`${how} crab ${number}`));
+function putAll(batch: Batch, numbers: readonly number[], dish: string): Batch {
+  for (const number of numbers) batch.put(utf8(orderKey(number)), utf8(`${dish} crab ${number}`));
   return batch;
 }
 
 /** Formats a value: the counter as a number, and anything else as text. */
-function shown(key: string, value: Uint8Array): string {
+function valueText(key: string, value: Uint8Array): string {
   return key === COUNTER ? String(value[0]) : text(value);
 }

@@ -1,0 +1,36 @@
+// The scenario of the block cache figure, in which a scan passes through two caches.
+
+import { defineScenario } from '../../../kit/play/scenario.ts';
+import { OPEN, READ_MEMBERS, whenOpen } from '../../../kit/worlds/reads/members.ts';
+import type { ReadState } from '../../../kit/worlds/reads/projection.ts';
+import {
+  CACHE_EVENT_TYPES,
+  type ReadAction,
+  type ReadEvent,
+  ReadWorld,
+} from '../../../kit/worlds/reads/world.ts';
+import { narrate } from './story.ts';
+
+const SCAN: ReadAction = { do: 'scan' };
+const GET_HOT: ReadAction = { do: 'get-hot' };
+
+export const blockCache = defineScenario<ReadWorld, ReadAction, ReadState, ReadEvent>({
+  ...READ_MEMBERS,
+  id: 'block-cache',
+  script: [OPEN, GET_HOT, GET_HOT, GET_HOT, SCAN, GET_HOT],
+  create: (context) => new ReadWorld(context, CACHE_EVENT_TYPES),
+  opening: 'A store is about to open with a cache that holds a third of its blocks.',
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.scan'),
+  prompt:
+    'Both caches hold every hot block, so every get is a hit. Press “Scan everything” to read the whole database once.',
+  narrate,
+  buttons: (state) =>
+    whenOpen(state, [
+      { action: SCAN },
+      { action: GET_HOT, isSuggested: state.reading?.keys !== undefined },
+      {
+        action: { do: 'gets', count: 20, asking: 'there', scanEvery: 0 },
+        label: 'Get 20 random keys',
+      },
+    ]),
+});
