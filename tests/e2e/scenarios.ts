@@ -2,9 +2,10 @@
 // src/site/scenarios.ts.
 
 import { globSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type AnyScenario, scenariosIn } from '../../src/kit/play/scenario.ts';
+import { scenariosIn } from '../../src/kit/play/scenario.ts';
+import type { PageScenario } from '../../src/site/scenarios.ts';
 
 const CHAPTERS = join(import.meta.dirname, '../../src/chapters');
 /** This module imports source files as text, which also requires Vite. */
@@ -12,6 +13,10 @@ const NEEDS_VITE = join('memory', 'typescript', 'scenario.ts');
 
 const modules = globSync('**/{,*-}scenario.ts', { cwd: CHAPTERS })
   .filter((path) => path !== NEEDS_VITE)
-  .map((path) => import(pathToFileURL(join(CHAPTERS, path)).href));
+  .map(async (path) => {
+    const page = path.split(sep).slice(0, 2).join('/');
+    const module = await import(pathToFileURL(join(CHAPTERS, path)).href);
+    return scenariosIn(module).map((scenario) => ({ page, scenario }));
+  });
 
-export const scenarios: readonly AnyScenario[] = (await Promise.all(modules)).flatMap(scenariosIn);
+export const scenarios: readonly PageScenario[] = (await Promise.all(modules)).flat();

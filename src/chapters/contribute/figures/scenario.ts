@@ -44,7 +44,10 @@ export const firstFlush = defineScenario<Store, Action, State>({
     const key = KEYS[memory.length + disk.length];
     return [
       { action: { do: 'flush' }, unavailable: memory.length > 0 ? undefined : 'Put a key first.' },
-      { action: { do: 'put', key: key ?? 'eel' }, unavailable: key ? undefined : 'No key is left.' },
+      {
+        action: { do: 'put', key: key ?? 'eel' },
+        unavailable: key ? undefined : 'No key is left.',
+      },
     ];
   },
 });
