@@ -238,7 +238,8 @@ async function sayLive(browser, home) {
   await figure.dispatchEvent('pointerover');
   await figure.and(page.locator('[data-state="ready"]')).waitFor();
   const all = [];
-  for (const id of (await figure.getAttribute('data-opens')).split(' ')) {
+  const options = figure.getByLabel('Scenario').locator('option');
+  for (const id of await options.evaluateAll((all) => all.map(({ value }) => value))) {
     await openScenario(figure, id);
     const speeds = [];
     for (let i = 0; i < VISITS; i++) speeds.push(await measure(figure, devtools, PLAYING_MS));

@@ -4,8 +4,9 @@ import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 import { linkOf } from '../../scripts/sim/story.ts';
 import { inSlice } from '../../scripts/slices.ts';
-import { run, scriptOf } from '../../src/kit/play/history.ts';
-import { databaseSwarm } from '../../src/labs/database/swarm.ts';
+import { type LiveMoment, openLiveLink, SWARM_ID } from '../../src/labs/live/run/live-link.ts';
+import { LiveRun } from '../../src/labs/live/run/live-run.ts';
+import { replaySetup } from '../../src/labs/live/run/replays.ts';
 import { challengeLinks, hashOfWin } from './challenge-links.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from './firefox.ts';
@@ -61,15 +62,18 @@ test.describe('every page', { tag: '@long' }, () => {
   }
 });
 
-test('Firefox: a swarm run of the database has the same trace hash as in Node', async ({
+test('Firefox: a swarm run of the database ends at the same event as in Node', async ({
   baseURL,
 }) => {
-  const world = databaseSwarm();
   const { hash } = new URL(linkOf({ scenario: 'database', seed: 4 }));
+  const setup = replaySetup(SWARM_ID, 4);
+  const { history, atTicks } = openLiveLink(hash, setup) as LiveMoment;
+  const expected = new LiveRun(setup, history);
+  expected.advanceTo(atTicks);
   await page.goto(`${baseURL}lab/database/${hash}`, { waitUntil: 'load' });
-  await page.waitForSelector('[data-figure="swarm-database"]');
-  const expected = run(world, { ...scriptOf(world), seed: 4 }).hash;
-  expect(await page.evaluate(figureHashes)).toEqual([[world.id, expected]]);
+  await page.waitForSelector('[data-live][data-state="ready"]');
+  const lastEvent = `JSON.stringify(document.querySelector('[data-live]').ferrisLive.run.entries.at(-1))`;
+  expect(await page.evaluate(lastEvent)).toBe(JSON.stringify(expected.entries.at(-1)));
 });
 
 test('Firefox: the console keeps a database in OPFS over a reload', async ({ baseURL }) => {

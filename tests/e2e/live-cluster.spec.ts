@@ -2,6 +2,8 @@
 // because a failover plays for ten seconds.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { type DatabaseConsole, drawDatabase } from '../../engine/index.ts';
+import { linkOf } from '../../scripts/sim/story.ts';
 import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
@@ -164,6 +166,32 @@ test('the run rewinds, forks, and opens from its link', async ({ page }) => {
   await expect(figure).toHaveAttribute('data-state', 'ready');
   expect(await nowTicks(figure)).toBe(sharedTicks);
   expect(await figure.locator('.storage').textContent()).toBe(text);
+});
+
+test('the link of a swarm run opens that run', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE + new URL(linkOf({ scenario: 'database', seed: 4 })).hash);
+  const figure = page.locator('[data-live][data-state="ready"]');
+  await expect(figure).toContainText('Swarm run 4');
+  expect(await nowTicks(figure)).toBe(drawDatabase(4).healTicks);
+  expect(trouble).toEqual([]);
+});
+
+test('a link from the console opens its run', { tag: '@phone' }, async ({ page }) => {
+  await page.goto('lab/tabs/');
+  const link = await page.evaluate(async () => {
+    type Shell = { distributed(options: object): Promise<DatabaseConsole> };
+    const { ferrisdb } = window as unknown as { ferrisdb: Shell };
+    const database = await ferrisdb.distributed({ storage: 8, seed: 11 });
+    database.transfer(0, 1, 30);
+    database.crash(11);
+    return database.link();
+  });
+  await page.goto(link);
+  const figure = page.locator('[data-live][data-state="ready"]');
+  await expect(figure.locator('.live-total b')).toHaveText('$400');
+  await expect(button(figure, 'Storage server S1, off')).toBeVisible();
+  expect(await overflowPx(page)).toBe(0);
 });
 
 test('it plays by itself, hides heartbeats until asked, and stops off screen', async ({ page }) => {

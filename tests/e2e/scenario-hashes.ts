@@ -1,7 +1,6 @@
 // Runs each figure's scenario in Node to compute the trace hash that browsers must match.
 
 import { run, scriptOf } from '../../src/kit/play/history.ts';
-import { labOf } from '../../src/labs/database/scenario.ts';
 import { scenarios } from './scenarios.ts';
 
 const byId = new Map(

@@ -28,7 +28,13 @@ import { CaptionPacer } from '../../kit/play/caption-pacer.ts';
 import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
-import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
+import {
+  type LiveMoment,
+  liveLink,
+  openLiveLink,
+  REPLAY_IDS,
+  seedOfLink,
+} from './run/live-link.ts';
 import { LivePlayer } from './run/live-player.svelte.ts';
 import type { LiveSetup } from './run/setup.ts';
 import { actionName } from './view/faults.ts';
@@ -40,6 +46,7 @@ import { narrate } from './view/narration.ts';
 import type { ZoomPath } from './zoom/instant.ts';
 
 const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
+const LINKED_IDS = [...SETUPS.map(({ id }) => id), ...REPLAY_IDS];
 
 const uid = $props.id();
 const player = new LivePlayer(takeOpening());
@@ -71,6 +78,7 @@ const isSampled = $derived(
   incident !== undefined && player.playing && player.progress === undefined,
 );
 const database = $derived(isSampled ? run.sampledState : frame.state);
+const total = $derived(moneyIn(database));
 const commits = $derived(database.ended.committed);
 const samples = $derived(player.timeline.samples);
 const actions = $derived(run.history.actions);
@@ -105,22 +113,27 @@ onMount(() => {
 
 /** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
 async function openLink(): Promise<boolean> {
-  const linked = SETUPS.find(({ id }) => id === figureOfLink(location.hash));
-  if (linked === undefined) return false;
+  const { hash } = location;
+  const id = figureOfLink(hash) ?? '';
+  if (!LINKED_IDS.includes(id)) return false;
   reveal(root);
   player.pause();
   closeup = undefined;
-  const moment = openLiveLink(location.hash, linked);
-  notice = typeof moment === 'string' ? moment : '';
-  if (typeof moment !== 'string')
-    await player
-      .open(linked, moment)
-      .catch(() => (notice = 'This link contains a run that can’t be replayed.'));
+  try {
+    const linked =
+      SETUPS.find((one) => one.id === id) ??
+      (await import('./run/replays.ts')).replaySetup(id, seedOfLink(hash));
+    const moment = openLiveLink(hash, linked);
+    notice = typeof moment === 'string' ? moment : '';
+    if (typeof moment !== 'string') await player.open(linked, moment);
+  } catch {
+    notice = 'This link contains a run that can’t be replayed.';
+  }
   return true;
 }
 
 async function startOver(next: LiveSetup): Promise<void> {
-  if (SETUPS.some(({ id }) => id === figureOfLink(location.hash)))
+  if (LINKED_IDS.includes(figureOfLink(location.hash) ?? ''))
     history.replaceState(history.state, '', location.pathname + location.search);
   closeup = undefined;
   notice = '';
@@ -175,7 +188,7 @@ function branchName({ history }: LiveMoment): string {
 <figure
   class="figure not-content live"
   data-live="live"
-  data-opens={SETUPS.map(({ id }) => id).join(' ')}
+  data-opens={LINKED_IDS.join(' ')}
   data-width="full"
   data-state={ready ? 'ready' : 'loading'}
   aria-labelledby="{uid}-question"
@@ -183,7 +196,9 @@ function branchName({ history }: LiveMoment): string {
 >
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question">
-      {incident ? `Incident: ${incident.title}` : 'Can you make this bank lose money?'}
+      {incident
+        ? `Incident: ${incident.title}`
+        : (setup.replay?.title ?? 'Can you make this bank lose money?')}
     </p>
     <select
       class="control live-choice"
@@ -191,10 +206,13 @@ function branchName({ history }: LiveMoment): string {
       value={setup.id}
       onchange={({ currentTarget }) => startOver(SETUPS[currentTarget.selectedIndex] ?? SANDBOX)}
     >
-      <option value={SANDBOX.id}>{incident ? 'Back to free play' : 'Fix an incident…'}</option>
+      <option value={SANDBOX.id}>
+        {setup === SANDBOX ? 'Fix an incident…' : 'Back to free play'}
+      </option>
       {#each INCIDENTS as { id, title }, place (id)}<option value={id}>
           {place + 1}. {title}
         </option>{/each}
+      {#if setup.replay}<option value={setup.id} disabled>Linked run</option>{/if}
     </select>
   </header>
   <IncidentLayout {run} {incident} isHidden={closeup !== undefined}>
@@ -210,7 +228,7 @@ function branchName({ history }: LiveMoment): string {
         {#if !incident}
           <p class="live-total">
             <span>Total balance</span>
-            <b>${moneyIn(database) ?? 0}</b>
+            <b>{total === undefined ? '–' : `$${total}`}</b>
             <span>after {commits.toLocaleString('en')} commits</span>
           </p>
           <LiveActions state={database} {setup} {act} />
@@ -266,7 +284,7 @@ function branchName({ history }: LiveMoment): string {
       {player}
       sampleTicks={setup.sampleTicks}
       actions={marks}
-      onreset={() => startOver(setup)}
+      onreset={() => startOver(setup.replay ? SANDBOX : setup)}
       onshare={share}
     />
   </div>

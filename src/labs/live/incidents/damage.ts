@@ -3,8 +3,9 @@
 import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { accountKey } from '../../../kit/engine.ts';
 import { listText } from '../../../kit/ui/format.ts';
+import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import { ACCOUNTS } from './application.ts';
-import type { IncidentDriver } from './incident-driver.ts';
+import type { Monitor } from './monitor.ts';
 
 export const namesOf = (nodes: readonly number[]): string => listText(nodes.map(machineName));
 
@@ -12,7 +13,7 @@ export const slowDiskRisk = (node: number): string =>
   `${machineName(node)}’s disk is still slow, so commits will wait for it whenever ${machineName(node)} leads or another coordinator fails.`;
 
 /** Returns a sentence for each fault, which says what it risks. */
-export function damageOf({ machine, monitor }: IncidentDriver): string[] {
+export function damageOf(machine: DatabaseMachine, monitor: Monitor): string[] {
   const { world, nodes } = machine;
   const isDown = (node: number): boolean => world.node(node).state === 'down';
   const off = (down: readonly number[]): string =>

@@ -148,7 +148,7 @@ export class IncidentDriver implements Driver {
       restored: hasHeld ? { atTicks, service } : this.report?.restored,
       movedAtTicks: this.mover.isIdle ? (this.report?.movedAtTicks ?? 0) : atTicks,
       cause: this.#plan.cause(this),
-      damage: damageOf(this),
+      damage: damageOf(this.machine, this.monitor),
       hasMajority: 2 * up.length > nodes.coordinators.length,
     };
   }

@@ -4,7 +4,7 @@
 //     [{ do: 'run', ticks: 4_500_000 }, { do: 'crash', node: 1 }, { do: 'run', ticks: 200_000 }]
 
 import { DATABASE_BEHAVIOR_VERSION } from '../../../kit/engine.ts';
-import { decodeLink, encodeLink } from '../../../kit/play/link.ts';
+import { decodeLink, encodeLink, type Opened } from '../../../kit/play/link.ts';
 import { type DatabaseAction, parseDatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
@@ -13,6 +13,10 @@ import type { LiveSetup } from './setup.ts';
 /** Opening a link replays the whole run, so its length is limited. */
 export const LINK_TICKS_MAX = 300_000_000;
 const TOO_LONG = 'A link can hold at most five minutes of simulated time.';
+
+export const SWARM_ID = 'swarm-database';
+/** The IDs in the links that `npm run sim` and the console print. See replays.ts. */
+export const REPLAY_IDS = [SWARM_ID, ...[3, 4, 5, 6, 7, 8].map((storage) => `database-${storage}`)];
 
 export interface LiveMoment {
   readonly history: LiveHistory;
@@ -40,9 +44,7 @@ export function liveLink({ history, atTicks }: LiveMoment): string {
 
 /** Decodes an untrusted fragment, or returns a message that explains why it is rejected. */
 export function openLiveLink(fragment: string, setup: LiveSetup): LiveMoment | string {
-  const parse = (given: unknown) => parseAction(given, setup);
-  const scenario = { id: setup.id, version: DATABASE_BEHAVIOR_VERSION, parse };
-  const opened = decodeLink(fragment, scenario as DatabaseScenario);
+  const opened = decode(fragment, (given) => parseAction(given, setup));
   if (!opened.ok) return opened.refusal.message;
   const actions: TimedAction[] = [];
   let atTicks = 0;
@@ -51,20 +53,39 @@ export function openLiveLink(fragment: string, setup: LiveSetup): LiveMoment | s
     else actions.push({ atTicks, action });
   }
   if (atTicks > LINK_TICKS_MAX) return TOO_LONG;
+  // A link that only names a swarm plan shows the end of its faults.
+  if (opened.shared.history.actions.at(-1)?.do === 'stage')
+    atTicks = Math.max(atTicks, setup.replay?.plan?.healTicks ?? 0);
   return { history: { setup: setup.id, seed: opened.shared.history.seed, actions }, atTicks };
 }
 
+/** Returns 0 for an invalid link, which `openLiveLink` then rejects. */
+export function seedOfLink(fragment: string): number {
+  const opened = decode(fragment, (given) => given as DatabaseAction);
+  return opened.ok ? opened.shared.history.seed : 0;
+}
+
+function decode(fragment: string, parse: DatabaseScenario['parse']): Opened<DatabaseAction> {
+  return decodeLink(fragment, { version: DATABASE_BEHAVIOR_VERSION, parse } as DatabaseScenario);
+}
+
 /** Only `run` may advance time, so that the length limit holds. */
-function parseAction(given: unknown, { opening }: LiveSetup): DatabaseAction | undefined {
+function parseAction(given: unknown, { opening, replay }: LiveSetup): DatabaseAction | undefined {
   const { do: verb, ticks } = given as { readonly do: string; readonly ticks?: number };
   if (verb === 'run')
     return Number.isSafeInteger(ticks) && Number(ticks) >= 0
       ? { do: 'run', ticks: Number(ticks) }
       : undefined;
   const action = parseDatabaseAction(given);
+  // A swarm plan also has requests, such as watches and backups, that no figure offers.
+  if (action === undefined) {
+    const json = JSON.stringify(given);
+    const planned = replay?.plan?.actions.find((one) => JSON.stringify(one.action) === json);
+    return planned?.action as DatabaseAction | undefined;
+  }
   const isOpening = opening.some(
-    (one) => one.do === 'stage' && action?.do === 'stage' && one.stage === action.stage,
+    (one) => one.do === 'stage' && action.do === 'stage' && one.stage === action.stage,
   );
-  const takesTime = isOpening || action?.forTicks !== undefined || action?.events !== undefined;
+  const takesTime = isOpening || action.forTicks !== undefined || action.events !== undefined;
   return takesTime ? undefined : action;
 }

@@ -174,7 +174,8 @@ export class LiveRun {
       if (atTicks > nowTicks) return;
       this.#appliedCount++;
       this.#machine.apply(action);
-      if (action.do === 'crash' && action.survive === 'everything')
+      // The console and the swarm tests leave the connections of a killed process open.
+      if (action.do === 'crash' && action.survive === 'everything' && !this.setup.replay)
         this.#machine.hangUp(action.node);
     }
   }

@@ -27,6 +27,18 @@ export interface LiveSetup {
   readonly sample?: (machine: DatabaseMachine) => Sample;
   /** Shows a slow disk or a cut cable only while its machine is selected. */
   readonly hidesFaults?: boolean;
+  /** Set for a run that was made outside this page (replays.ts). */
+  readonly replay?: Replay;
+}
+
+interface Replay {
+  readonly title: string;
+  readonly caption: string;
+  /** The actions of a swarm run, and the time at which its faults end. */
+  readonly plan?: {
+    readonly actions: readonly { readonly action: object }[];
+    readonly healTicks: number;
+  };
 }
 
 export interface Workload {

@@ -58,7 +58,8 @@ export function actionName(action: DatabaseAction): string {
     case 'heal':
       return 'reconnected';
     case 'command':
-      return 'admin' in action.command ? `range ${action.command.admin}` : databaseLabel(action);
+      if ('admin' in action.command) return `range ${action.command.admin}`;
+      return 'run' in action.command ? databaseLabel(action) : 'request';
     default:
       return databaseLabel(action);
   }

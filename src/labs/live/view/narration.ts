@@ -49,6 +49,7 @@ export function narrate(
   const { state, atTicks: nowTicks } = frame;
   const { cluster } = state;
   if (cluster.violation) return `The simulator has stopped: ${cluster.violation.message}.`;
+  if (setup.replay) return setup.replay.caption;
   const unused = unusedSpares(state, setup);
   const viewOf = ({ node }: { readonly node: number }) => nodeOf(cluster, node) as NodeView;
   const severed = setup.hidesFaults ? [] : cluster.network.severed;

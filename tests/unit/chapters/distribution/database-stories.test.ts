@@ -11,7 +11,7 @@ import { onePut, whenToAnswer } from '../../../../src/chapters/operation/one-put
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
-import { labOf } from '../../../../src/labs/database/scenario.ts';
+import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
 
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -93,14 +93,16 @@ test('an early acknowledgment loses the write', () => {
 });
 
 test('the default narration names the fault, its consequences and the outcome', () => {
-  const player = new Player(labOf(5));
+  const script = [...opened(8), { do: 'load', perSecond: 50, forTicks: 300_000 } as const];
+  const options = { id: 'bank', seed: 7, storage: 5, clients: 3, script, opening: '' };
+  const player = new Player(databaseScenario(options));
   player.act({ do: 'crash', node: 1, forTicks: 300_000 });
   expect(sentences(player)).toEqual([
     'A crashes. Commits pause until the other coordinators elect a new leader.',
-    'B wins an election and becomes the leader.',
-    'In 300 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.',
+    'C wins an election and becomes the leader.',
+    'In 307 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.',
   ]);
   player.seek(player.length);
-  player.act({ do: 'crash', node: 2, forTicks: 10_000 });
+  player.act({ do: 'crash', node: 3, forTicks: 10_000 });
   expect(sentences(player).at(-1)).toContain('the coordinators have no majority');
 });

@@ -5,7 +5,8 @@ import { shareLink } from '../../../../engine/console/share-link.ts';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
 import { run } from '../../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
-import { databaseSwarm } from '../../../../src/labs/database/swarm.ts';
+import { openLiveLink, SWARM_ID } from '../../../../src/labs/live/run/live-link.ts';
+import { replaySetup } from '../../../../src/labs/live/run/replays.ts';
 import { clusterOfSize } from '../../../../src/labs/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
@@ -33,10 +34,8 @@ test('a link whose run has changed is refused with an explanation', () => {
 
 test('a version 2 link to the database is refused, but one to a Raft cluster opens', () => {
   const history = { version: 2, seed: 1, actions: [{ do: 'run', ticks: 500_000 }], cursor: 0 };
-  const [database, cluster] = [databaseSwarm(), clusterOfSize(3)];
-  expect(decodeLink(shareLink(database.id, history), database)).toMatchObject({
-    refusal: { kind: 'other version' },
-  });
+  const [database, cluster] = [replaySetup(SWARM_ID, 1), clusterOfSize(3)];
+  expect(openLiveLink(shareLink(database.id, history), database)).toContain('another version');
   expect(decodeLink(shareLink(cluster.id, history), cluster).ok).toBe(true);
 });
 
