@@ -104,7 +104,7 @@ export const STORE_EVENTS: DescriptionsOf<'wal' | 'memtable' | 'store' | 'lookup
       : sentence`The transaction read ${read}, but ${keyCode(changed)} has been written since its snapshot.`;
   },
   'transaction.commit': ({ version }) =>
-    sentence`Nothing that the transaction read has changed, so it is ${{ concept: 'committed' }} at version ${version}.`,
+    sentence`No conflict is detected, so the transaction is ${{ concept: 'committed' }} at version ${version}.`,
   'transaction.conflict': ({ key }) =>
     sentence`The transaction is ${{ concept: 'aborted' }} because of a conflict on ${keyCode(key)}.`,
 };
