@@ -15,7 +15,7 @@ test('a queue forms when the load exceeds the throughput', async ({ page }) => {
   await expect(figure).toContainText(/\d{3} in the queue; the oldest has waited/);
 });
 
-test('the reader’s key ends up in six files, and the timeline’s bar fits', async ({ page }) => {
+test('the reader’s key ends up in six files', async ({ page }) => {
   await page.goto('operation/one-put/');
   const figure = await startFigure(page, 'one-put');
   await figure.getByLabel('Your key').fill('eel');
@@ -24,13 +24,6 @@ test('the reader’s key ends up in six files, and the timeline’s bar fits', a
   await expect(figure.getByText('unsynced', { exact: true })).toHaveCount(3);
   await toTheEnd(figure);
   await expect(figure.locator('.ui-cell[data-concept="durable"]')).toHaveText(Array(6).fill(/eel/));
-
-  await figure.getByRole('tab', { name: 'Ten steps' }).click();
-  const bar = figure.getByText('memtable insert');
-  const widthOf = (element: HTMLElement) => element.offsetWidth;
-  expect(await bar.evaluate(widthOf)).toBeLessThanOrEqual(
-    await bar.locator('..').evaluate(widthOf),
-  );
 });
 
 test('two changes, by pointer and by keyboard, lead to FoundationDB', async ({ page }) => {

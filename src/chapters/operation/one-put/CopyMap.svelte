@@ -11,8 +11,7 @@ import Server from '../../../kit/draw/Server.svelte';
 import ServerRow from '../../../kit/draw/ServerRow.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
-import type { Layer } from './copies.ts';
-import type { PutState } from './scenario.ts';
+import type { Layer, PutState } from './projection.ts';
 import { COORDINATORS, STORAGE } from './world.ts';
 
 let { state }: { state: PutState } = $props();

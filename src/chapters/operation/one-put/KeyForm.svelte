@@ -1,9 +1,9 @@
 <script lang="ts">
 // Lets the reader put a key of their own, which restarts the figure.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { FIRST_KEY, KEY, type PutScenario } from './scenario.ts';
+import { FIRST_KEY, KEY, type onePut } from './scenario.ts';
 
-let { player }: { player: PlayerOf<PutScenario> } = $props();
+let { player }: { player: PlayerOf<typeof onePut> } = $props();
 
 const uid = $props.id();
 const key = $derived(player.state.key || FIRST_KEY);

@@ -8,23 +8,14 @@ await prepare(onePut);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import CopyMap from './CopyMap.svelte';
 import KeyForm from './KeyForm.svelte';
-import type { PieceLink } from './keyed-link.ts';
-import type { PieceId } from './pieces.ts';
-
-let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs: number } =
-  $props();
 </script>
 
 <Figure
   scenario={onePut}
   question="When is a put acknowledged, and what happens afterward?"
-  stageLabel="Copies"
   stageHeight="26rem"
-  tabs={[{ id: 'steps', label: 'Ten steps', body: steps }]}
   source={false}
 >
   {#snippet stage(player)}
@@ -32,7 +23,3 @@ let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs
   {/snippet}
   {#snippet controls(player)}<KeyForm {player} />{/snippet}
 </Figure>
-
-{#snippet steps(player: PlayerOf<typeof onePut>)}
-  <Lazy load={() => import('./PutSteps.svelte')} props={{ player, links, insertUs }} />
-{/snippet}

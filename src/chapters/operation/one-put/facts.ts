@@ -2,11 +2,11 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { msText } from '../../../kit/worlds/time.ts';
-import type { PieceId } from './pieces.ts';
+import type { Phase } from './phases.ts';
 import { onePut } from './scenario.ts';
 
 const { state } = madeBy(onePut, onePut.script);
 
 export const TIMES = Object.fromEntries(
-  Object.entries(state.began).map(([piece, ticks]) => [piece, msText(ticks)]),
-) as Readonly<Record<PieceId, string>>;
+  Object.entries(state.began).map(([phase, ticks]) => [phase, msText(ticks)]),
+) as Readonly<Record<Phase, string>>;

@@ -18,42 +18,12 @@ import {
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { type PieceId, pieceOf } from './pieces.ts';
+import { type FileUse, type Phase, type Place, type PutEvent, phaseOf } from './phases.ts';
 
-/** The purpose of a file, derived from its suffix. */
-export type FileUse = 'raft log' | 'store log' | 'table' | 'other';
-
-interface Place {
-  readonly file: string;
-  readonly use: FileUse;
-}
-
-export type PutEvent =
-  | { readonly type: 'put.begin'; readonly key: string }
-  | {
-      readonly type: 'put.send';
-      readonly name: string;
-      readonly from: number;
-      readonly to: number;
-      readonly sizeBytes: number;
-    }
-  /** Bytes that contain the put were appended to a file. */
-  | ({ readonly type: 'put.write'; readonly sizeBytes: number; readonly isMerge: boolean } & Place)
-  | ({ readonly type: 'put.durable' } & Place)
-  /** The file was deleted, because another file now contains the put. */
-  | ({ readonly type: 'put.delete' } & Place)
-  | { readonly type: 'put.commit'; readonly version: number }
-  | { readonly type: 'put.answer'; readonly version: number }
-  /** A storage server has applied the put to its memtable and serves it to readers. */
-  | { readonly type: 'put.apply'; readonly version: number }
-  /** The number of files on all disks that contain the put. */
-  | { readonly type: 'put.count'; readonly files: number }
-  /** The write is acknowledged at the point that the reader chose. */
-  | { readonly type: 'flag.answer'; readonly piece: PieceId }
-  /** The leader is destroyed with its disk, and all other nodes lose power. */
-  | { readonly type: 'flag.disaster'; readonly leader: number }
-  /** The value that another client reads afterward. */
-  | { readonly type: 'flag.read'; readonly value: string };
+export type PutAction =
+  | { readonly do: 'put'; readonly key: string }
+  /** Acknowledges the write at this phase, and then injects a worst-case failure. */
+  | { readonly do: 'answer'; readonly key: string; readonly piece: Phase };
 
 const WRITER = FIRST_CLIENT;
 const OTHER = FIRST_CLIENT + 1;
@@ -68,7 +38,7 @@ const LIFE_TICKS = ms(1_000);
 const STORE = { memtableBytes: 4096, logBytes: 1 << 16, tableBytes: 1 << 16, level0Tables: 3 };
 
 export class PutWorld {
-  readonly world: World;
+  readonly #cluster: World;
   readonly #context: Context<PutEvent>;
   #node = 0;
   #beganTicks = 0;
@@ -78,7 +48,7 @@ export class PutWorld {
   /** The coordinator that received the client's request. */
   #leader = 0;
   #version = 0;
-  readonly #seen = new Set<PieceId>();
+  readonly #seen = new Set<Phase>();
   /**
    * The files that contain the put, each with the length that must be synced to make it durable.
    */
@@ -89,7 +59,7 @@ export class PutWorld {
 
   constructor(context: Context<PutEvent>) {
     this.#context = context;
-    this.world = databaseWorld({
+    this.#cluster = databaseWorld({
       seed: context.seed,
       coordinators: 3,
       storage: 3,
@@ -101,49 +71,54 @@ export class PutWorld {
       },
       trace: (event) => this.#onEvent(event),
     });
-    this.world.run(ms(500));
+    this.#cluster.run(ms(500));
     // Open each client's session first, so that the put takes a single message.
     for (const client of [WRITER, OTHER]) this.#put(client, 'before', 'x');
-    this.world.run(ms(60));
+    this.#cluster.run(ms(60));
+  }
+
+  apply(action: PutAction): void {
+    if (action.do === 'put') this.#follow(action.key);
+    else this.#acknowledgeAt(action.key, action.piece);
   }
 
   /** Issues the put and follows it for about one second. */
-  follow(key: string): void {
+  #follow(key: string): void {
     this.#begin(key);
-    this.world.run(ms(20));
+    this.#cluster.run(ms(20));
     const value = 'x'.repeat(OTHERS.valueBytes);
     for (let i = 0; i < OTHERS.count; i++) {
       this.#put(OTHER, `other/${i}`, value);
-      this.world.run(OTHERS.everyTicks);
+      this.#cluster.run(OTHERS.everyTicks);
     }
-    this.world.run(this.#beganTicks + LIFE_TICKS - this.world.nowTicks);
-    this.#emit({ type: 'put.count', files: this.filesWithIt() }, 0);
+    this.#cluster.run(this.#beganTicks + LIFE_TICKS - this.#cluster.nowTicks);
+    this.#emit({ type: 'put.count', files: this.#countFiles() }, 0);
   }
 
   /**
-   * Acknowledges the put when it reaches `piece`, and then injects a worst-case failure: the leader
+   * Acknowledges the put when it reaches `phase`, and then injects a worst-case failure: the leader
    * is lost with its disk, and the other servers keep only durable data.
    */
-  answerAt(key: string, piece: PieceId): void {
-    const { world } = this;
+  #acknowledgeAt(key: string, phase: Phase): void {
+    const cluster = this.#cluster;
     this.#begin(key);
-    const endTicks = world.nowTicks + LIFE_TICKS;
-    while (!this.#seen.has(piece) && world.nowTicks < endTicks)
-      world.run(endTicks - world.nowTicks, 1);
-    this.#emit({ type: 'flag.answer', piece }, WRITER);
+    const endTicks = cluster.nowTicks + LIFE_TICKS;
+    while (!this.#seen.has(phase) && cluster.nowTicks < endTicks)
+      cluster.run(endTicks - cluster.nowTicks, 1);
+    this.#emit({ type: 'flag.answer', piece: phase }, WRITER);
     // The client has its acknowledgment, so it will not retry.
-    for (const node of [WRITER, ...SERVERS]) world.act({ do: 'crash', node, survive: 'nothing' });
+    for (const node of [WRITER, ...SERVERS]) cluster.act({ do: 'crash', node, survive: 'nothing' });
     this.#emit({ type: 'flag.disaster', leader: this.#leader }, 0);
-    world.run(ms(10)); // the leader's messages in flight reach no live server
-    for (const node of SERVERS) if (node !== this.#leader) world.act({ do: 'restart', node });
-    world.run(ms(1_500));
-    world.act({ do: 'command', node: OTHER, command: { run: 'get', key } });
-    world.run(ms(1_500));
+    cluster.run(ms(10)); // the leader's messages in flight reach no live server
+    for (const node of SERVERS) if (node !== this.#leader) cluster.act({ do: 'restart', node });
+    cluster.run(ms(1_500));
+    cluster.act({ do: 'command', node: OTHER, command: { run: 'get', key } });
+    cluster.run(ms(1_500));
   }
 
   #begin(key: string): void {
     this.#key = key;
-    this.#beganTicks = this.world.nowTicks;
+    this.#beganTicks = this.#cluster.nowTicks;
     this.#version = 0;
     this.#seen.clear();
     this.#found.clear();
@@ -151,33 +126,33 @@ export class PutWorld {
   }
 
   #put(node: number, key: string, value: string): void {
-    this.world.act({ do: 'command', node, command: { run: 'put', key, value } });
+    this.#cluster.act({ do: 'command', node, command: { run: 'put', key, value } });
   }
 
   /** Counts the files that contain the put by scanning every disk. */
-  filesWithIt(): number {
+  #countFiles(): number {
     let files = 0;
     for (const node of SERVERS) {
-      const { disk } = this.world.node(node);
+      const { disk } = this.#cluster.node(node);
       for (const name of disk.list()) {
         const file = disk.open(name);
         const bytes = new Uint8Array(file.size);
         file.read(0, bytes);
         file.close();
-        if (this.#isIn(bytes)) files++;
+        if (this.#containsPut(bytes)) files++;
       }
     }
     return files;
   }
 
   #emit(event: PutEvent, node = this.#node): void {
-    const piece = pieceOf(event);
-    if (piece) this.#seen.add(piece);
-    this.#context.stamp(node, this.world.nowTicks);
+    const phase = phaseOf(event);
+    if (phase) this.#seen.add(phase);
+    this.#context.stamp(node, this.#cluster.nowTicks);
     this.#context.trace(event);
   }
 
-  #isIn(bytes: Uint8Array): boolean {
+  #containsPut(bytes: Uint8Array): boolean {
     const mark = this.#mark;
     if (mark === undefined) return false;
     for (
@@ -199,7 +174,7 @@ export class PutWorld {
     }
     if (this.#mark === undefined) return;
     if (event.type === 'net.send') this.#onMessage(event);
-    if (event.type === 'file.append' && this.#isIn(event.bytes)) {
+    if (event.type === 'file.append' && this.#containsPut(event.bytes)) {
       const place = { file: event.file, use: USES[event.file.split('.').at(-1) ?? ''] ?? 'other' };
       const endBytes = event.offset + event.bytes.length;
       const isMerge = [...this.#found].some(
@@ -213,7 +188,7 @@ export class PutWorld {
       event.type === 'coordinator.apply' &&
       this.#version === 0 &&
       event.writes &&
-      this.#isIn(event.writes.batch)
+      this.#containsPut(event.writes.batch)
     ) {
       this.#version = event.version;
       this.#emit({ type: 'put.commit', version: event.version });

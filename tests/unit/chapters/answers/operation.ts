@@ -1,9 +1,7 @@
-import { isAnsweredInTime } from '../../../../src/chapters/operation/one-put/flag.ts';
-import type { PieceId } from '../../../../src/chapters/operation/one-put/pieces.ts';
-import {
-  type PutAction,
-  whenToAnswer,
-} from '../../../../src/chapters/operation/one-put/scenario.ts';
+import { isAnsweredInTime } from '../../../../src/chapters/operation/one-put/ack-check.ts';
+import type { Phase } from '../../../../src/chapters/operation/one-put/phases.ts';
+import { whenToAnswer } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import type { PutAction } from '../../../../src/chapters/operation/one-put/world.ts';
 import { type Flips, flipsRight } from '../../../../src/chapters/operation/where-next/flips.ts';
 import {
   type DecisionId,
@@ -12,7 +10,7 @@ import {
 } from '../../../../src/chapters/operation/where-next/products.ts';
 import { answers, byRun, judged } from './table.ts';
 
-const at = (piece: PieceId, key = 'crab'): PutAction[] => [{ do: 'answer', key, piece }];
+const at = (piece: Phase, key = 'crab'): PutAction[] => [{ do: 'answer', key, piece }];
 
 export const placesFlag = answers<readonly PutAction[]>({
   id: 'one-put/place-flag',

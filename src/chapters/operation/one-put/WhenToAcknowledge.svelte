@@ -4,13 +4,13 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
-import { isAnsweredInTime, PLACES } from './flag.ts';
-import type { PieceId } from './pieces.ts';
+import { isAnsweredInTime, PLACES } from './ack-check.ts';
+import type { Phase } from './phases.ts';
 import { FIRST_KEY, whenToAnswer } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
-const answerAt = (piece: PieceId) => [{ do: 'answer', key: FIRST_KEY, piece }] as const;
+const answerAt = (phase: Phase) => [{ do: 'answer', key: FIRST_KEY, piece: phase }] as const;
 </script>
 
 <FigureExercise
@@ -36,9 +36,9 @@ const answerAt = (piece: PieceId) => [{ do: 'answer', key: FIRST_KEY, piece }] a
     <div role="group" aria-label="Actions">
       <table class="ui-table">
         <tbody>
-          {#each PLACES as { piece, label: place } (piece)}
-            {@const at = player.state.began[piece]}
-            <tr data-part="place-{piece}">
+          {#each PLACES as { phase, label: place } (phase)}
+            {@const at = player.state.began[phase]}
+            <tr data-part="place-{phase}">
               <td>{place}</td>
               <td class="number" style:width="4.5rem">{at === undefined ? '' : msText(at)}</td>
               <td style:width="0">
@@ -46,7 +46,7 @@ const answerAt = (piece: PieceId) => [{ do: 'answer', key: FIRST_KEY, piece }] a
                   class="action"
                   type="button"
                   aria-label="Ack when {place}"
-                  onclick={() => player.actInstead(answerAt(piece))}
+                  onclick={() => player.actInstead(answerAt(phase))}
                 >
                   Ack
                 </button>
