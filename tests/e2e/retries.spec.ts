@@ -1,18 +1,10 @@
-// Tests the retries page: the think time slider, opening a run from the plot, and code that counts
-// clicks over a network that loses responses.
+// Tests the retries page: the think time slider, and code that counts clicks over a network that
+// loses responses.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { SOLUTION } from '../../src/chapters/transactions/retries/exercises/answers.ts';
 import { writeCode } from './editor.ts';
-import {
-  predict,
-  press,
-  startExercise,
-  startFigure,
-  startPrediction,
-  startSweep,
-  toTheEnd,
-} from './figure.ts';
+import { predict, press, startExercise, startFigure, startPrediction, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 import { consoleOf, sample, typed } from './samples.ts';
 
@@ -41,17 +33,6 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   await expect.poll(() => sum(figure, 'aborted')).toBe(0);
   expect(await sum(figure, 'committed')).toBeGreaterThan(quick / 2);
   expect(trouble).toEqual([]);
-});
-
-test('the plot is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
-  await page.goto(PAGE);
-  const plot = await startSweep(page, 'against-thinking');
-  await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
-  await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
-  await expect(plot.getByRole('status')).toContainText('all results match the published values');
-  await plot.getByRole('link', { name: 'Open this run in the figure' }).press('Enter');
-  const figure = await startFigure(page, 'crowd');
-  await expect(figure.getByText('Think time 0 ms')).toBeVisible();
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {

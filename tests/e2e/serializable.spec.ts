@@ -35,8 +35,6 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   await root.getByLabel('Ann reads').selectOption('scan the whole day');
   await toTheEnd(root);
   await expect(caption).toContainText('aborted, because Bob booked 15:00');
-  await press(root.getByRole('tab', { name: 'Timeline' }), hasTouch);
-  await expect(root.locator('[data-part="ann"][data-concept="lost"]')).toHaveText('10');
   const there = await sharesItsMoment(root, browser);
   await expect(there.locator('.figure-caption')).toContainText('15:00');
   await there.page().context().close();

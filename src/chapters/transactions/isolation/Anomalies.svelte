@@ -3,10 +3,10 @@
 import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
+import { EXAMPLE_NAMES, EXAMPLES } from './examples.ts';
 import Proof from './Proof.svelte';
 import Stage from './Stage.svelte';
 import { anomalies, LEVELS } from './scenario.ts';
-import { STORIES, STORY_NAMES } from './stories.ts';
 </script>
 
 <Figure scenario={anomalies} question="Which level prevents which anomaly?" stageHeight="26.5rem">
@@ -17,9 +17,9 @@ import { STORIES, STORY_NAMES } from './stories.ts';
     {@const plan = settingsOf(player)}
     <SelectField
       label="Anomaly"
-      options={STORY_NAMES}
+      options={EXAMPLE_NAMES}
       value={plan.story}
-      onchoose={(story) => playWith(player, { story, order: STORIES[story].order })}
+      onchoose={(story) => playWith(player, { story, order: EXAMPLES[story].order })}
     />
     <SelectField
       label="Isolation"

@@ -4,10 +4,10 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
+import { exampleOf } from './examples.ts';
 import Stage from './Stage.svelte';
 import { isolation, LEVELS } from './scenario.ts';
 import { serialOrder } from './schedule.ts';
-import { storyOf } from './stories.ts';
 import Ward from './Ward.svelte';
 
 const player = new Player(isolation);
@@ -15,8 +15,8 @@ const plan = $derived(settingsOf(player));
 
 /** The one button causes the anomaly, then prevents it, and then restores the serial order. */
 function nextButton() {
-  const story = storyOf(plan.story);
-  const serial = serialOrder(story);
+  const example = exampleOf(plan.story);
+  const serial = serialOrder(example);
   if (player.state.finding?.holds === false)
     return {
       label: 'Use serializable',
@@ -24,7 +24,7 @@ function nextButton() {
     };
   return plan.isolation === 'serializable' && plan.order !== serial
     ? { label: 'Separate', action: () => playWith(player, { order: serial }) }
-    : { label: 'Overlap', action: () => playWith(player, { order: story.order }) };
+    : { label: 'Overlap', action: () => playWith(player, { order: example.order }) };
 }
 </script>
 

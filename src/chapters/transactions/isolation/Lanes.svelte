@@ -8,28 +8,28 @@ import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { showWith } from '../../../kit/play/settings.ts';
 import { capitalize } from '../../../kit/ui/format.ts';
+import { exampleOf } from './examples.ts';
 import type { IsolationScenario } from './scenario.ts';
 import { moved, partOf, placed } from './schedule.ts';
-import { storyOf } from './stories.ts';
 
 let { player }: { player: PlayerOf<IsolationScenario> } = $props();
 
 const state = $derived(player.state);
 const plan = $derived(state.plan);
-const clients = $derived(storyOf(plan.story).clients);
+const clients = $derived(exampleOf(plan.story).clients);
 const places = $derived(placed(plan.order));
 const programs = $derived(clients.map((client) => client.program()));
 
 let lanes: HTMLElement;
 /** The card being dragged, identified by its column and step number. */
-let held: string | undefined = $state.raw();
+let dragged: string | undefined = $state.raw();
 let focused = $state.raw({ client: 0, step: 0 });
 
 const placeOf = (client: number, step: number) =>
   places.findIndex((at) => at.client === client && at.step === step);
 
-/** The position of the card that is the tab stop. A new story may not have the focused card. */
-const stop = $derived(Math.max(placeOf(focused.client, focused.step), 0));
+/** The position of the card that is the tab stop. A new example may not have the focused card. */
+const tabStop = $derived(Math.max(placeOf(focused.client, focused.step), 0));
 
 function textOf(client: number, step: number): string {
   return programs[client]?.[step]?.text ?? clients[client]?.end ?? '';
@@ -57,11 +57,11 @@ function onpointerdown(event: PointerEvent, key: string): void {
   const isOnGrip = target.closest('.grip') !== null;
   if (event.button !== 0 || (event.pointerType !== 'mouse' && !isOnGrip)) return;
   card.setPointerCapture(event.pointerId);
-  held = key;
+  dragged = key;
 }
 
 function onpointermove(event: PointerEvent, key: string, place: number): void {
-  if (held !== key) return;
+  if (dragged !== key) return;
   const { top, height } = lanes.getBoundingClientRect();
   const to = Math.floor(((event.clientY - top) / height) * plan.order.length);
   const target = Math.min(Math.max(to, 0), plan.order.length - 1);
@@ -76,18 +76,18 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
   <button
     class="card"
     type="button"
-    tabindex={place === stop ? 0 : -1}
+    tabindex={place === tabStop ? 0 : -1}
     data-moves
     data-part={key}
     data-done={place < state.results.length}
     data-end={end}
-    data-held={held === key}
+    data-dragged={dragged === key}
     style:transform="translateY(calc({place} * var(--row)))"
     onfocus={() => (focused = { client, step })}
     onkeydown={(event) => onkeydown(event, place)}
     onpointerdown={(event) => onpointerdown(event, key)}
     onpointermove={(event) => onpointermove(event, key, place)}
-    onlostpointercapture={() => (held = undefined)}
+    onlostpointercapture={() => (dragged = undefined)}
   >
     <span class="ui-mono sheet">
       <span>{textOf(client, step)}</span>
@@ -158,7 +158,7 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
   border: var(--stroke) solid var(--ink);
 }
 
-.card:is([data-held='true'], :focus-visible) {
+.card:is([data-dragged='true'], :focus-visible) {
   z-index: 1;
   background: var(--accent-wash);
 }

@@ -3,8 +3,8 @@
 
 import Stamp from '../../../kit/draw/Stamp.svelte';
 import { layOutCycle } from './cycle.ts';
-import type { IsolationState } from './scenario.ts';
-import { storyOf } from './stories.ts';
+import { exampleOf } from './examples.ts';
+import type { IsolationState } from './projection.ts';
 
 let { state }: { state: IsolationState } = $props();
 
@@ -28,7 +28,7 @@ const word = $derived(
 const uid = $props.id();
 </script>
 
-<div class="proof" class:triangle={storyOf(plan.story).clients.length > 2}>
+<div class="proof" class:triangle={exampleOf(plan.story).clients.length > 2}>
   <Stamp verdict={isWrong ? 'wrong' : verdict ? 'right' : 'open'} {word} />
   {#if layout.arrows.length > 0}
     <svg

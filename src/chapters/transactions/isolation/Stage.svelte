@@ -2,9 +2,9 @@
 // The stage of the isolation figures: the programs' steps, and the invariant that they must preserve.
 import type { Snippet } from 'svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { exampleOf } from './examples.ts';
 import Lanes from './Lanes.svelte';
 import type { IsolationScenario } from './scenario.ts';
-import { storyOf } from './stories.ts';
 
 interface Props {
   player: PlayerOf<IsolationScenario>;
@@ -24,7 +24,7 @@ const status = $derived(finding === undefined ? 'pending' : finding.holds ? 'hol
   <div class="ui-stack result">
     <div class="rule" data-rule={status} data-part="rule">
       <p class="ui-spread">
-        <b>Rule: {storyOf(plan.story).rule}</b>
+        <b>Rule: {exampleOf(plan.story).rule}</b>
         <b class="ui-mono status">{status}</b>
       </p>
       {#if drawing}{@render drawing()}{:else}<p class="ui-note">{finding?.found}&nbsp;</p>{/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
-// Draws the committed state of the write skew story: each doctor is either in the hospital or at
+// Draws the committed state of the write skew example: each doctor is either in the hospital or at
 // home. A dashed outline marks a departure that has been written but not yet committed.
 import { doctorsOf } from './doctors.ts';
-import type { IsolationState } from './scenario.ts';
+import type { IsolationState } from './projection.ts';
 
 let { state }: { state: IsolationState } = $props();
 

@@ -1,10 +1,11 @@
-// The write skew story in the doctors' terms: where each doctor is, and why.
+// The write skew example in the doctors' terms: where each doctor is, and why.
 
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize } from '../../../kit/ui/format.ts';
-import type { IsolationPassage, IsolationState } from './scenario.ts';
+import { EXAMPLES } from './examples.ts';
+import type { IsolationState } from './projection.ts';
 import { partOf, placed } from './schedule.ts';
-import { STORIES } from './stories.ts';
+import type { IsolationPassage } from './story.ts';
 
 interface Doctor {
   readonly name: string;
@@ -16,7 +17,7 @@ interface Doctor {
 
 export function doctorsOf({ plan, results, ends }: IsolationState): Doctor[] {
   const steps = placed(plan.order);
-  return STORIES['Write skew'].clients.map(({ name }, client) => {
+  return EXAMPLES['Write skew'].clients.map(({ name }, client) => {
     const hasWritten = results.some(
       (one, i) => steps[i]?.client === client && one.endsWith('at home'),
     );

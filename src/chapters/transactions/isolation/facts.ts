@@ -4,20 +4,20 @@
 import type { Isolation } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
+import { EXAMPLE_NAMES, EXAMPLES, type ExampleName } from './examples.ts';
 import { isolation, LEVELS } from './scenario.ts';
 import { serialOrder } from './schedule.ts';
-import { STORIES, STORY_NAMES, type StoryName } from './stories.ts';
 
 export interface BrokenOrders {
-  readonly story: StoryName;
+  readonly story: ExampleName;
   readonly orders: number;
   /** The number of interleavings that violate the invariant. */
   readonly broken: Readonly<Record<Isolation, number>>;
 }
 
 function allBroken(): BrokenOrders[] {
-  return STORY_NAMES.map((story) => {
-    const orders = ordersOf([...serialOrder(STORIES[story])]);
+  return EXAMPLE_NAMES.map((story) => {
+    const orders = ordersOf([...serialOrder(EXAMPLES[story])]);
     const broken = LEVELS.map(
       (level) => [level, orders.filter((order) => isBroken(story, level, order)).length] as const,
     );
@@ -29,7 +29,7 @@ function allBroken(): BrokenOrders[] {
   });
 }
 
-function isBroken(story: StoryName, level: Isolation, order: string): boolean {
+function isBroken(story: ExampleName, level: Isolation, order: string): boolean {
   const { state } = madeBy(isolation, [{ do: 'run', story, isolation: level, order }]);
   return state.finding?.holds === false;
 }

@@ -5,7 +5,7 @@
 //
 // The permutations of the letters are therefore exactly the possible interleavings.
 
-import type { Story } from './stories.ts';
+import type { Example } from './examples.ts';
 
 /** A step at its position in the schedule. */
 export interface PlacedStep {
@@ -39,10 +39,10 @@ export function moved(order: string, from: number, to: number): string {
 }
 
 /** Returns the schedule that runs the programs one after another. */
-export function serialOrder({ clients }: Story): string {
+export function serialOrder({ clients }: Example): string {
   return clients.map((client, i) => letterOf(i).repeat(client.program().length + 1)).join('');
 }
 
-export function isOrderOf(story: Story, order: unknown): order is string {
-  return typeof order === 'string' && [...order].sort().join('') === serialOrder(story);
+export function isOrderOf(example: Example, order: unknown): order is string {
+  return typeof order === 'string' && [...order].sort().join('') === serialOrder(example);
 }

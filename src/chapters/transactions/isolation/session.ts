@@ -1,4 +1,4 @@
-// A transaction wrapper for the story programs. It records every read and write, and this record is
+// A transaction wrapper for the example programs. It records every read and write, and this record is
 // the checker's only input.
 
 import {

@@ -1,5 +1,5 @@
-// Runs a story's programs on a store in the reader's schedule, and passes their reads and writes to
-// the serializability checker.
+// Runs an example's programs on a store in the reader's schedule, and passes their reads and writes
+// to the serializability checker.
 //
 // A transaction takes its snapshot at its first step. Aborted transactions are not retried, so the
 // history contains only the steps in the figure.
@@ -18,31 +18,34 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { type PlacedStep, placed } from './schedule.ts';
-import { Session } from './session.ts';
 import {
   type Client,
+  type Example,
+  type ExampleName,
+  exampleOf,
   type Finding,
   type ProgramStep,
-  type Story,
-  type StoryName,
-  storyOf,
-} from './stories.ts';
+} from './examples.ts';
+import { type PlacedStep, placed } from './schedule.ts';
+import { Session } from './session.ts';
 
 export interface IsolationAction {
   readonly do: 'run';
-  readonly story: StoryName;
+  readonly story: ExampleName;
   readonly isolation: Isolation;
   readonly order: string;
 }
 
-/** The figure's own events, in addition to the engine's commit events. */
-export type IsolationEvent =
+/** The figure's own events. */
+export type ScheduleEvent =
   | { readonly type: 'schedule.begin'; readonly plan: IsolationAction }
   | { readonly type: 'client.step'; readonly at: PlacedStep; readonly result: string }
   | { readonly type: 'client.end'; readonly at: PlacedStep; readonly end: End }
   | ({ readonly type: 'rule.check' } & Finding)
-  | { readonly type: 'check.verdict'; readonly verdict: SerializableVerdict }
+  | { readonly type: 'check.verdict'; readonly verdict: SerializableVerdict };
+
+export type IsolationEvent =
+  | ScheduleEvent
   | Extract<EngineEvent, { type: 'transaction.commit' | 'transaction.conflict' }>;
 
 export type End = 'committed' | 'refused' | 'rolled back';
@@ -59,15 +62,15 @@ export function runSchedule(
   { trace, stamp }: Context<IsolationEvent>,
   plan: IsolationAction,
 ): void {
-  const story = storyOf(plan.story);
+  const example = exampleOf(plan.story);
   stamp(0, 0);
   trace({ type: 'schedule.begin', plan });
   const store = Store.open({ files: new MemoryFiles() });
   const committer = new Committer(store, (event) => {
     if (event.type === 'transaction.commit' || event.type === 'transaction.conflict') trace(event);
   });
-  const before = prepare(store, story);
-  const running = story.clients.map((client): Running => ({ client, steps: client.program() }));
+  const before = prepare(store, example);
+  const running = example.clients.map((client): Running => ({ client, steps: client.program() }));
   for (const [place, at] of placed(plan.order).entries()) {
     stamp(at.client + 1, place + 1);
     const one = running[at.client] as Running;
@@ -77,7 +80,7 @@ export function runSchedule(
   }
   stamp(0, plan.order.length + 1);
   const records = [before, ...running.flatMap(({ record }) => record ?? [])];
-  trace({ type: 'rule.check', ...judge(story, store, records) });
+  trace({ type: 'rule.check', ...judge(example, store, records) });
   trace({ type: 'check.verdict', verdict: checkSerializable(records) });
   store.close();
 }
@@ -96,9 +99,9 @@ function runStep(
   return { type: 'client.end', at, end };
 }
 
-function judge(story: Story, store: Store, records: readonly TransactionRecord[]): Finding {
+function judge(example: Example, store: Store, records: readonly TransactionRecord[]): Finding {
   const of = (client: string) => records.find((record) => record.client === client);
-  return story.judge({
+  return example.judge({
     value: (key) => text(store.get(utf8(key)) ?? utf8('nothing')),
     committed: (client) => of(client)?.outcome === 'ok',
     read: (client, key) => lastRead(of(client), key),
@@ -106,7 +109,7 @@ function judge(story: Story, store: Store, records: readonly TransactionRecord[]
 }
 
 /** Writes the initial values in a separate transaction. */
-function prepare(store: Store, { initial }: Story): TransactionRecord {
+function prepare(store: Store, { initial }: Example): TransactionRecord {
   const batch = new Batch();
   const pairs = Object.entries(initial);
   for (const [key, value] of pairs) batch.put(utf8(key), utf8(value));

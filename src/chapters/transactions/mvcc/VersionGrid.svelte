@@ -37,13 +37,15 @@ let grid: HTMLElement;
 let focused = $state(0);
 
 const rows = $derived(
-  keys.map((key) => ({ key, its: versions.filter((version) => version.key === key) })),
+  keys.map((key) => ({ key, keyVersions: versions.filter((version) => version.key === key) })),
 );
 const isDropped = ({ sequence }: Version) => dropped.includes(sequence);
 /** The bar that is the tab stop. */
-const stop = $derived.by(() => {
-  const there = rows.flatMap(({ its }) => its).filter((version) => !isDropped(version));
-  return (there.find(({ sequence }) => sequence === focused) ?? there[0])?.sequence;
+const tabStop = $derived.by(() => {
+  const markable = rows
+    .flatMap(({ keyVersions }) => keyVersions)
+    .filter((version) => !isDropped(version));
+  return (markable.find(({ sequence }) => sequence === focused) ?? markable[0])?.sequence;
 });
 const conceptOf = (version: Version) =>
   isDropped(version) ? 'lost' : isSolid(version) ? 'version' : 'aborted';
@@ -84,9 +86,9 @@ function describe(version: Version): string {
       {index + 1}
     </span>
   {/each}
-  {#each rows as { key, its }, row (key)}
+  {#each rows as { key, keyVersions }, row (key)}
     <span class="ui-note" style:grid-area="{row + 3} / 1">{key}</span>
-    {#each its as version (version.sequence)}
+    {#each keyVersions as version (version.sequence)}
       {#if onmark && !isDropped(version)}
         <button
           class="shape bar"
@@ -96,7 +98,7 @@ function describe(version: Version): string {
           aria-pressed={marked.includes(version.sequence)}
           aria-label={describe(version)}
           style="grid-row: {row + 3}; {placeOf(version)}"
-          tabindex={version.sequence === stop ? 0 : -1}
+          tabindex={version.sequence === tabStop ? 0 : -1}
           onfocus={() => (focused = version.sequence)}
           onkeydown={(event) => rove(event, grid, 'row')}
           onclick={() => onmark(version.sequence)}

@@ -3,10 +3,9 @@
 // After each write, the store is scanned at every sequence number from 1. The figure therefore
 // shows actual engine results, and demonstrates that old snapshots do not change.
 
-import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../kit/engine.ts';
-import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import { Batch, MemoryFiles, Store, text, utf8 } from '../../../kit/engine.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
+import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
@@ -38,8 +37,8 @@ export class AsOfWorld {
     this.#store = Store.open({ files: new MemoryFiles(), seed, compaction: 'none' });
   }
 
-  apply({ do: what, key }: AsOfAction): void {
-    const value = what === 'delete' ? null : nextPrice(this.#versions, key);
+  apply({ do: verb, key }: AsOfAction): void {
+    const value = verb === 'delete' ? null : nextPrice(this.#versions, key);
     const batch = new Batch();
     if (value === null) batch.delete(utf8(key));
     else batch.put(utf8(key), utf8(value));
@@ -67,10 +66,8 @@ export class AsOfWorld {
 
 const put = (key: string): AsOfAction => ({ do: 'put', key });
 
-export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
+export const asOf = defineScenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent>({
   id: 'as-of',
-  version: 1,
-  seed: 1,
   script: [
     put('crab'),
     put('eel'),
@@ -81,27 +78,27 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
     put('tuna'),
     put('crab'),
   ],
+  actions: {
+    put: { label: ({ key }) => `Raise the price of ${key}`, fields: { key: oneOf(KEYS) } },
+    delete: { label: ({ key }) => `Delete ${key}`, fields: { key: oneOf(KEYS) } },
+  },
   create: (context) => new AsOfWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: { versions: [], found: [] },
   project: ({ versions }, { event }) => ({
     versions: [...versions, event.version],
     found: event.found,
   }),
-  opening: ['The price list starts empty. Each write gets the next sequence number.'],
+  opening: 'The price list starts empty. Each write gets the next sequence number.',
+  prompt: sentence`The reader sees only the ${{ concept: 'version', text: 'versions' }} in its column. Raise the price of crab: does the reader’s result change?`,
   narrate,
-  caption,
-  prompt: () => [
-    'The reader sees only the ',
-    { concept: 'version', text: 'versions' },
-    ' in its column. Raise the price of crab: does the reader’s result change?',
-  ],
-  mark: ({ event: { version } }) =>
-    version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
-  label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
+  events: {
+    'client.version'({ version: { key, sequence, value } }) {
+      const effect = value === null ? `marks ${key} as deleted` : `sets ${key} to $${value}`;
+      return sentence`Write ${sequence} adds a ${{ concept: 'version' }} that ${effect}. It overwrites nothing.`;
+    },
+  },
   buttons,
-  parse: actionParser<AsOfAction>({ put: { key: oneOf(KEYS) }, delete: { key: oneOf(KEYS) } }),
-};
+});
 
 function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts {
   const write = passage.find('client.version');
@@ -110,7 +107,7 @@ function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts
   const isUpdate = passage.before.versions.some((version) => version.key === key);
   const seen = value === null ? `no ${key}` : `${key} at $${value}`;
   return [
-    { caption: caption(write), at: write, focus: `version-${sequence}` },
+    passage.stepAt(write, `version-${sequence}`),
     isUpdate && {
       caption: `A new reader sees ${seen}. A reader that started earlier ignores write ${sequence}, so its result does not change.`,
       focus: 'results',
@@ -118,22 +115,12 @@ function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts
   ];
 }
 
-function caption({ event }: Recorded<AsOfEvent>): Caption {
-  const { key, sequence, value } = event.version;
-  const effect = value === null ? `marks ${key} as deleted` : `sets ${key} to $${value}`;
-  return sentence`Write ${sequence} adds a ${{ concept: 'version' }} that ${effect}. It overwrites nothing.`;
-}
-
 function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {
-  const isFull = versions.length >= VERSIONS_MAX;
-  const newest = versions.findLast(({ key }) => key === 'eel');
-  const full = 'The figure has no room for more.';
-  const gone = 'There is no eel to delete.';
+  const full = versions.length >= VERSIONS_MAX ? 'The figure has no room for more.' : undefined;
+  const eel = versions.findLast(({ key }) => key === 'eel');
+  const gone = eel?.value ? undefined : 'There is no eel to delete.';
   return [
-    { action: put('crab'), ...(isFull && { unavailable: full }) },
-    {
-      action: { do: 'delete', key: 'eel' },
-      ...(isFull ? { unavailable: full } : !newest?.value && { unavailable: gone }),
-    },
+    { action: put('crab'), unavailable: full },
+    { action: { do: 'delete', key: 'eel' }, unavailable: full ?? gone },
   ];
 }

@@ -9,9 +9,8 @@
 // every write since the reader opened, so the sizes are not PostgreSQL's.
 
 import type { Recorded, Snapshot } from '../../../kit/engine.ts';
-import { actionParser } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import { OneRunStore } from './one-run-store.ts';
 
@@ -63,11 +62,11 @@ export class BloatWorld {
     };
   }
 
-  apply({ do: what }: BloatAction): void | Iterator<void> {
+  apply({ do: verb }: BloatAction): void | Iterator<void> {
     const isHeld = this.#held.length > 0;
-    if (what === 'round') return this.#round(isHeld);
-    if (what === 'open' && !isHeld) this.#open();
-    else if (what === 'close' && isHeld) this.#close();
+    if (verb === 'round') return this.#round(isHeld);
+    if (verb === 'open' && !isHeld) this.#open();
+    else if (verb === 'close' && isHeld) this.#close();
   }
 
   #open(): void {
@@ -111,10 +110,21 @@ export class BloatWorld {
 
 const ROUND: BloatAction = { do: 'round' };
 
-export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = {
+const EVENTS: Descriptions<BloatEvent, BloatState> = {
+  'reader.open': ({ version }) =>
+    `A reader opens at version ${version}, and its program forgets to close it.`,
+  'reader.close': () =>
+    sentence`The reader is closed, so the next compaction drops the old ${{ concept: 'version', text: 'versions' }}.`,
+  'client.round'({ versions: { none, exact, oldest } }, { state }) {
+    const round = `After round ${state.rounds.length} and its compaction,`;
+    return exact === none && oldest === none
+      ? `${round} each store keeps only the newest version of its ${none} keys.`
+      : `${round} the open reader makes one store keep ${exact} versions instead of ${none}. PostgreSQL’s rule keeps ${oldest}.`;
+  },
+};
+
+export const bloat = defineScenario<BloatWorld, BloatAction, BloatState, BloatEvent>({
   id: 'bloat',
-  version: 1,
-  seed: 1,
   script: [
     ROUND,
     ROUND,
@@ -123,58 +133,25 @@ export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = 
     { do: 'close' },
     ROUND,
   ],
+  actions: { round: 'Write a round', open: 'Open a reader', close: 'Close the reader' },
   create: (context) => new BloatWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: { rounds: [], isHeld: false },
   project,
-  opening: ['Three stores start empty and receive the same writes.'],
-  narrate: ({ entries: [entry], after }) => [
-    entry
-      ? { caption: caption(entry, after), focus: after.isHeld ? ['exact', 'oldest'] : RULES }
-      : { caption: `The reader is already ${after.isHeld ? 'open' : 'closed'}.` },
-  ],
-  caption,
-  mark,
-  label: ({ do: what }) => LABELS[what],
+  opening: 'Three stores start empty and receive the same writes.',
+  narrate(passage) {
+    const { isHeld } = passage.after;
+    const step = passage.stepAt(passage.entries[0], isHeld ? ['exact', 'oldest'] : RULES);
+    return [step ?? { caption: `The reader is already ${isHeld ? 'open' : 'closed'}.` }];
+  },
+  events: EVENTS,
   buttons,
-  parse: actionParser<BloatAction>({ round: {}, open: {}, close: {} }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'reader.close'),
-};
-
-const LABELS: Record<BloatAction['do'], string> = {
-  round: 'Write a round',
-  open: 'Open a reader',
-  close: 'Close the reader',
-};
+});
 
 function project(state: BloatState, { event }: Recorded<BloatEvent>): BloatState {
   if (event.type !== 'client.round') return { ...state, isHeld: event.type === 'reader.open' };
   const { bytes, versions } = event;
   return { ...state, rounds: [...state.rounds, { bytes, versions, isHeld: state.isHeld }] };
-}
-
-function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Caption {
-  if (event.type !== 'client.round') {
-    return event.type === 'reader.open'
-      ? [`A reader opens at version ${event.version}, and its program forgets to close it.`]
-      : sentence`The reader is closed, so the next compaction drops the old ${{ concept: 'version', text: 'versions' }}.`;
-  }
-  const { none, exact, oldest } = event.versions;
-  const round = `After round ${rounds.length} and its compaction, `;
-  return exact === none && oldest === none
-    ? [round, `each store keeps only the newest version of its ${none} keys.`]
-    : [
-        round,
-        `the open reader makes one store keep ${exact} versions instead of ${none}. PostgreSQL’s rule keeps ${oldest}.`,
-      ];
-}
-
-function mark({ event }: Recorded<BloatEvent>): Mark | undefined {
-  if (event.type === 'client.round') return undefined;
-  return {
-    kind: 'fork',
-    label: event.type === 'reader.open' ? 'a reader opens' : 'the reader closes',
-  };
 }
 
 function buttons({ rounds, isHeld }: BloatState): ActionButton<BloatAction>[] {

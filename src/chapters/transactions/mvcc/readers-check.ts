@@ -14,7 +14,7 @@ import {
 } from './readers-scenario.ts';
 
 /** The version that two snapshots hold. */
-const TWICE = 3;
+const SHARED_VERSION = 3;
 
 export function knowsWhatMayGo({
   state: { compactions, held },
@@ -24,19 +24,21 @@ export function knowsWhatMayGo({
     return incorrect(`${wrong} Rewind to before the compaction and try again.`);
   const last = compactions.at(-1);
   if (last === undefined) return undecided('Mark versions, then press Compact.');
-  const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
+  const readersOf = (at: readonly number[]) =>
+    at.filter((version) => version === SHARED_VERSION).length;
   const right =
     last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listText(last.dropped)}.`;
   if (compactions.some((one) => readersOf(one.held) === 1)) {
     const why =
       readersOf(last.held) === 1
-        ? `Closing one reader at ${TWICE} freed nothing, because the other needed the same versions.`
-        : `The versions at ${TWICE} were needed until both of their readers had closed.`;
+        ? `Closing one reader at ${SHARED_VERSION} freed nothing, because the other needed the same versions.`
+        : `The versions at ${SHARED_VERSION} were needed until both of their readers had closed.`;
     return correct(`${right} ${why}`);
   }
   if (readersOf(held) === 0)
-    return undecided(`Both readers at ${TWICE} are closed. Rewind and close only one.`);
-  const next = readersOf(held) === 2 ? `Now close one reader at ${TWICE}, mark` : 'Now mark';
+    return undecided(`Both readers at ${SHARED_VERSION} are closed. Rewind and close only one.`);
+  const next =
+    readersOf(held) === 2 ? `Now close one reader at ${SHARED_VERSION}, mark` : 'Now mark';
   return undecided(`${right} ${next} any versions that this frees, and compact again.`);
 }
 
@@ -47,8 +49,8 @@ function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
   if (kept.length > 0) {
     const [version = 0] = kept;
     const reader = held.find((one) => one >= version);
-    const who = reader === undefined ? 'a new reader' : `a reader at ${reader}`;
-    return `The compaction kept ${listText(kept)}: ${who} sees version ${version}.`;
+    const readerText = reader === undefined ? 'a new reader' : `a reader at ${reader}`;
+    return `The compaction kept ${listText(kept)}: ${readerText} sees version ${version}.`;
   }
   if (missed.length === 0) return undefined;
   return `The compaction also dropped ${listText(missed)}, which no reader can see.`;
@@ -57,6 +59,6 @@ function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
 export const SOLUTION: readonly ReadersAction[] = [
   ...readers.script,
   { do: 'compact', marked: [1, 4, 8] },
-  { do: 'close', version: TWICE },
+  { do: 'close', version: SHARED_VERSION },
   { do: 'compact', marked: [] },
 ];

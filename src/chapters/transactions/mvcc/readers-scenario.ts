@@ -5,10 +5,10 @@
 // comparing the tables before and after.
 
 import type { Recorded, Snapshot } from '../../../kit/engine.ts';
-import { actionParser, integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import { OneRunStore } from './one-run-store.ts';
 import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
@@ -96,10 +96,23 @@ export class ReadersWorld {
 const put = (key: string): ReadersAction => ({ do: 'put', key });
 const OPEN: ReadersAction = { do: 'open' };
 
-export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, ReadersEvent> = {
+const EVENTS: Descriptions<ReadersEvent, ReadersState> = {
+  'client.put': ({ version: { key, sequence, value } }) =>
+    sentence`Write ${sequence} sets ${code(key)} to ${String(value)}.`,
+  'reader.open': ({ version }) => `A reader opens and holds version ${version}.`,
+  'reader.close'({ version }, { state }) {
+    const others = state.held.filter((held) => held === version).length;
+    const rest = others === 0 ? 'No reader holds it now.' : `It is still held by ${others} more.`;
+    return `A reader at version ${version} closes. ${rest}`;
+  },
+  'client.compact': ({ dropped }) =>
+    dropped.length === 0
+      ? 'The compaction dropped nothing, because a reader can see every remaining version.'
+      : sentence`The compaction ${{ concept: 'lost', text: 'dropped' }} ${listText(dropped)}, which no reader can see.`,
+};
+
+export const readers = defineScenario<ReadersWorld, ReadersAction, ReadersState, ReadersEvent>({
   id: 'readers',
-  version: 1,
-  seed: 1,
   script: [
     ...['crab', 'eel', 'crab'].map(put),
     OPEN,
@@ -108,27 +121,29 @@ export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, Reader
     OPEN,
     ...['crab', 'eel', 'crab'].map(put),
   ],
+  actions: {
+    put: { label: ({ key }) => `Put ${key}`, fields: { key: oneOf(KEYS) } },
+    open: 'Open a reader',
+    close: {
+      label: ({ version }) => `Close a reader at ${version}`,
+      fields: { version: integer() },
+    },
+    compact: { label: 'Compact', fields: { marked: listOf(integer(), VERSIONS_MAX) } },
+  },
   create: (context) => new ReadersWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: { versions: [], held: [], dropped: [], compactions: [] },
   project,
-  opening: ['The price list starts empty. Readers will open between the writes.'],
-  narrate,
-  caption,
-  mark,
-  label,
+  opening: 'The price list starts empty. Readers will open between the writes.',
+  prompt:
+    'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
+  narrate(passage) {
+    const [entry] = passage.entries;
+    return [entry ? passage.stepAt(entry, partsOf(entry.event)) : { caption: 'Nothing changes.' }];
+  },
+  events: EVENTS,
   buttons: ({ held }) =>
     [...new Set(held)].map((version) => ({ action: { do: 'close', version } })),
-  parse: actionParser<ReadersAction>({
-    put: { key: oneOf(KEYS) },
-    open: {},
-    close: { version: integer() },
-    compact: { marked: listOf(integer(), VERSIONS_MAX) },
-  }),
-  prompt: () => [
-    'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
-  ],
-};
+});
 
 function project(state: ReadersState, { event }: Recorded<ReadersEvent>): ReadersState {
   switch (event.type) {
@@ -151,62 +166,8 @@ function project(state: ReadersState, { event }: Recorded<ReadersEvent>): Reader
   }
 }
 
-function narrate({
-  entries: [entry],
-  after,
-}: Passage<ReadersAction, ReadersState, ReadersEvent>): StepDrafts {
-  return [
-    entry
-      ? { caption: caption(entry, after), focus: partsOf(entry.event) }
-      : { caption: 'Nothing changes.' },
-  ];
-}
-
 function partsOf(event: ReadersEvent): string | string[] {
   if (event.type === 'client.put') return `version-${event.version.sequence}`;
   if (event.type !== 'client.compact') return `reader-${event.version}`;
   return event.dropped.map((sequence) => `version-${sequence}`);
-}
-
-function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Caption {
-  switch (event.type) {
-    case 'client.put': {
-      const { key, sequence, value } = event.version;
-      return [`Write ${sequence} sets `, { code: key }, ` to ${value}.`];
-    }
-    case 'reader.open':
-      return [`A reader opens and holds version ${event.version}.`];
-    case 'reader.close': {
-      const others = held.filter((version) => version === event.version).length;
-      const rest = others === 0 ? 'No reader holds it now.' : `It is still held by ${others} more.`;
-      return [`A reader at version ${event.version} closes. ${rest}`];
-    }
-    case 'client.compact':
-      return event.dropped.length === 0
-        ? ['The compaction dropped nothing, because a reader can see every remaining version.']
-        : [
-            'The compaction ',
-            { concept: 'lost', text: 'dropped' },
-            ` ${listText(event.dropped)}, which no reader can see.`,
-          ];
-  }
-}
-
-function mark({ event }: Recorded<ReadersEvent>): Mark | undefined {
-  if (event.type === 'reader.open')
-    return { kind: 'fork', label: `a reader opens at ${event.version}` };
-  return event.type === 'client.compact' ? { kind: 'write', label: 'a compaction' } : undefined;
-}
-
-function label(action: ReadersAction): string {
-  switch (action.do) {
-    case 'put':
-      return `Put ${action.key}`;
-    case 'open':
-      return 'Open a reader';
-    case 'close':
-      return `Close a reader at ${action.version}`;
-    case 'compact':
-      return 'Compact';
-  }
 }

@@ -1,7 +1,7 @@
 // Scenarios: two requests that run the same program, in an order that the reader chooses.
 
-import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import { integer, oneOf } from '../../../kit/play/action-schema.ts';
+import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import { AMOUNTS, CREDIT, NAMES, PROGRAMS, programOf, type RaceId } from './programs.ts';
@@ -56,11 +56,20 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
     world.trace({ type: 'race.begin', view: world.run.view });
   }
 
-  return {
+  return defineScenario({
     id: `race-${race}`,
-    version: 1,
-    seed: 1,
     script: [begin('None')],
+    actions: {
+      begin: {
+        label: ({ repair }) => `Repair: ${repair}`,
+        fields: { repair: oneOf(Object.keys(PROGRAMS[race])) },
+      },
+      step: {
+        label: ({ client }) => `Advance ${NAMES[client]}`,
+        fields: { client: integer(0, 1) },
+      },
+      overlap: 'Overlap',
+    },
     create: ({ trace }) => ({ run: new RaceRun(race, 'None'), trace }),
     apply(world, action) {
       if (action.do === 'begin') return restart(world, action.repair);
@@ -78,8 +87,8 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
     },
     initial,
     project: (_, { event }) => event.view,
-    opening: [ideaOf(initial)],
-    prompt: () => [ideaOf(initial)],
+    opening: ideaOf(initial),
+    prompt: ideaOf(initial),
     narrate(passage) {
       const { action, after } = passage;
       if (action.do === 'begin') return [{ caption: ideaOf(after), focus: 'program' }];
@@ -98,20 +107,11 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
       }
       return [...steps, isOver(after) && { caption: resultText(race, after), focus: 'table' }];
     },
-    caption: ({ event }) => [
-      event.type === 'race.begin' ? ideaOf(event.view) : `${NAMES[event.client]} ${event.phrase}.`,
-    ],
-    label(action) {
-      if (action.do === 'begin') return `Repair: ${action.repair}`;
-      return action.do === 'step' ? `Advance ${NAMES[action.client]}` : 'Overlap';
+    events: {
+      'race.begin': ({ view }) => ideaOf(view),
+      'race.statement': ({ client, phrase }) => `${NAMES[client]} ${phrase}.`,
     },
-    buttons: () => [{ action: { do: 'overlap' } }],
-    parse: actionParser<RaceAction>({
-      begin: { repair: oneOf(Object.keys(PROGRAMS[race])) },
-      step: { client: integer(0, 1) },
-      overlap: {},
-    }),
-  };
+  });
 }
 
 export const lostUpdateRace = scenarioOf('lost-update');

@@ -1,13 +1,12 @@
 <script lang="ts">
 // The stage of the contention figure: a timeline with a row per client and a bar per attempt, from
 // its read to its commit or abort. The totals are below it.
-import { CLIENTS, type Try } from './crowd.ts';
-import { type CrowdState, partOf, WINDOW_MS, wastedPercent } from './scenario.ts';
+import { type Attempt, CLIENTS } from './crowd.ts';
+import { busyPercent, type CrowdState, partOf, WINDOW_MS, wastedPercent } from './scenario.ts';
 
 let { state: now }: { state: CrowdState } = $props();
 
 const startMs = $derived(Math.max(0, now.nowMs - WINDOW_MS));
-const busyShare = $derived(Math.round((100 * now.busyMs) / Math.max(now.nowMs, 1)));
 /** A vertical line at each commit. Atomic adds read nothing, so a commit invalidates none of them. */
 const commitLines = $derived(
   now.recent
@@ -15,7 +14,7 @@ const commitLines = $derived(
     .map(({ endedMs }) => `M${endedMs} 0V${CLIENTS}`)
     .join(''),
 );
-const placeOf = ({ client, beganMs, endedMs }: Try) => ({
+const placeOf = ({ client, beganMs, endedMs }: Attempt) => ({
   x: beganMs,
   y: client + 0.14,
   width: endedMs - beganMs,
@@ -54,7 +53,7 @@ const placeOf = ({ client, beganMs, endedMs }: Try) => ({
   </div>
   <div>
     <dt class="concept" data-concept="aborted">aborted</dt>
-    <dd>{now.refused}</dd>
+    <dd>{now.aborted}</dd>
   </div>
   <div>
     <dt>wasted</dt>
@@ -62,7 +61,7 @@ const placeOf = ({ client, beganMs, endedMs }: Try) => ({
   </div>
   <div>
     <dt>store busy</dt>
-    <dd>{Math.min(busyShare, 100)}%</dd>
+    <dd>{busyPercent(now)}%</dd>
   </div>
 </dl>
 

@@ -43,7 +43,7 @@ export interface CrowdSetup {
 }
 
 /** One attempt of a transaction, traced when it commits or aborts. */
-export interface Try {
+export interface Attempt {
   readonly client: number;
   readonly beganMs: number;
   readonly endedMs: number;
@@ -54,7 +54,7 @@ export interface Try {
 
 export type CrowdEvent =
   | ({ readonly type: 'crowd.begin' } & CrowdSetup)
-  | ({ readonly type: 'client.try'; readonly busyMs: number } & Try)
+  | ({ readonly type: 'client.try'; readonly busyMs: number } & Attempt)
   | { readonly type: 'crowd.end'; readonly counter: number; readonly busyMs: number };
 
 const COUNTER = utf8('counter');
@@ -96,11 +96,11 @@ export class Crowd {
   #rest(client: number, nowMs: number, restMs: number): void {
     const ms = nowMs + (restMs * this.#random.below(1000)) / 1000;
     this.#agenda.add(ms, (then) => {
-      this.#try(client, then, new Retries(LIMITS, this.#random, then));
+      this.#attempt(client, then, new Retries(LIMITS, this.#random, then));
     });
   }
 
-  #try(client: number, nowMs: number, retries: Retries): void {
+  #attempt(client: number, nowMs: number, retries: Retries): void {
     this.#request(nowMs, (beganMs) => {
       const tx = new StoreTransaction(this.#store, this.#committer);
       this.#addOne(tx);
@@ -119,20 +119,20 @@ export class Crowd {
             busyMs,
           });
           if (isCommitted) this.#rest(client, endedMs + REST_MS / 2, REST_MS);
-          else this.#tryAgain(client, endedMs, retries);
+          else this.#retry(client, endedMs, retries);
         });
       });
     });
   }
 
-  #tryAgain(client: number, nowMs: number, retries: Retries): void {
+  #retry(client: number, nowMs: number, retries: Retries): void {
     const pauseMs = retries.pauseMs(nowMs);
     if (pauseMs === undefined) {
       this.#rest(client, nowMs, REST_MS);
       return;
     }
     const againMs = this.#setup.program === 'at-once' ? nowMs : nowMs + pauseMs;
-    this.#agenda.add(againMs, (then) => this.#try(client, then, retries));
+    this.#agenda.add(againMs, (then) => this.#attempt(client, then, retries));
   }
 
   #thinkMs(client: number): number {

@@ -1,27 +1,21 @@
 // Numbers quoted on the page, each from a run that the figure can open.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { recorded } from '../../../kit/recorded.ts';
-import { measureAll } from '../../../kit/sweep/sweep.ts';
 import { type CrowdSetup, type Program, REQUEST_MS } from './crowd.ts';
-import { type CrowdAction, crowd } from './scenario.ts';
-import { againstThinking, measureCrowd } from './sweeps.ts';
-
-/** Precomputed results, which the plot shows until it is measured again. */
-export const KNOWN_THINKING = recorded('retries/thinking', () => measureAll(againstThinking));
+import { busyPercent, type CrowdAction, crowd } from './scenario.ts';
 
 export interface Second {
   readonly actions: readonly CrowdAction[];
   readonly committed: number;
-  readonly refused: number;
+  readonly aborted: number;
   /** The store's utilization, in percent. */
   readonly busy: number;
 }
 
 function secondOf(setup: CrowdSetup): Second {
   const actions: readonly CrowdAction[] = [{ do: 'run', ...setup }];
-  const { committed = 0, refused = 0, busy = 0 } = measureCrowd(madeBy(crowd, actions).entries);
-  return { actions, committed, refused, busy };
+  const { state } = madeBy(crowd, actions);
+  return { actions, committed: state.committed, aborted: state.aborted, busy: busyPercent(state) };
 }
 
 export const second = (thinkMs: number, program: Program = 'pauses'): Second =>

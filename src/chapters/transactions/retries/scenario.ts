@@ -1,13 +1,14 @@
 // Scenario: twenty clients contend for one counter for a second, with an event per attempt.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
+  type Attempt,
   Crowd,
   type CrowdEvent,
   type CrowdSetup,
@@ -15,7 +16,6 @@ import {
   type Program,
   REQUEST_MS,
   RUN_MS,
-  type Try,
 } from './crowd.ts';
 
 export type CrowdAction = { readonly do: 'run' } & CrowdSetup;
@@ -31,9 +31,9 @@ export interface CrowdState {
   readonly setup: CrowdSetup;
   readonly nowMs: number;
   /** The attempts that ended within the window, in order of completion. */
-  readonly recent: readonly Try[];
+  readonly recent: readonly Attempt[];
   readonly committed: number;
-  readonly refused: number;
+  readonly aborted: number;
   /** The time that the store has spent serving requests. */
   readonly busyMs: number;
   /** The final value of the counter. */
@@ -44,45 +44,65 @@ const SCRIPT: CrowdAction = { do: 'run', thinkMs: 0, program: 'pauses' };
 /** The suggested run, in which most attempts abort. */
 export const CONTENDED: CrowdAction = { ...SCRIPT, thinkMs: 10 };
 
-export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, CrowdEvent> = {
-  id: 'crowd',
-  version: 1,
-  seed: 1,
-  script: [SCRIPT],
-  create: (context) => context,
-  apply: ({ seed, trace }, { do: _, ...setup }) => new Crowd(setup, seed, trace).run(),
-  initial: begun(SCRIPT),
-  project,
-  opening: ['Twenty clients are about to increment the same counter repeatedly.'],
-  prompt: ({ committed }) => [
-    `With no think time, the clients commit ${committed} increments per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
-  ],
-  narrate,
-  caption,
-  label: ({ thinkMs, program }) => `${thinkMs} ms, ${PROGRAM_NAMES[program]}`,
-  buttons: () => [],
-  parse: actionParser<CrowdAction>({
-    run: {
-      thinkMs: oneOf(THINK_MS),
-      program: oneOf(PROGRAMS),
-      longMs: optional(oneOf(LONG_MS)),
-      requestMs: optional(oneOf(REQUEST_MS)),
-    },
-  }),
-};
-
 export const PROGRAM_NAMES: Readonly<Record<Program, string>> = {
   pauses: 'get and put',
   'at-once': 'get and put, no backoff',
   add: 'add, without reading',
 };
 
-export function wastedPercent({ committed, refused }: CrowdState): number {
-  return Math.round((100 * refused) / (committed + refused || 1));
+const ABORTED = { concept: 'aborted' } as const;
+
+const EVENTS: Descriptions<CrowdEvent, CrowdState> = {
+  'crowd.begin': ({ thinkMs }) =>
+    `The clients start. Each thinks for ${thinkMs} ms between reading and writing.`,
+  'client.try'({ client, beganMs, endedMs, isCommitted, number }) {
+    const attempt = `Client ${client + 1}, attempt ${number}, from ${beganMs.toFixed(1)} to ${endedMs.toFixed(1)} ms`;
+    return isCommitted
+      ? sentence`${attempt}: ${{ concept: 'version', text: 'committed' }}.`
+      : sentence`${attempt}: ${ABORTED}, because the counter changed after the read.`;
+  },
+  'crowd.end': ({ counter }, { state }) =>
+    state.aborted === 0
+      ? `After one second, the counter is ${counter}. No attempt conflicted, so no work was wasted.`
+      : sentence`After one second, the counter is ${counter}. Of all attempts, ${wastedPercent(state)}% ${ABORTED}, because another client committed after their read.`,
+};
+
+export const crowd = defineScenario<Context<CrowdEvent>, CrowdAction, CrowdState, CrowdEvent>({
+  id: 'crowd',
+  script: [SCRIPT],
+  actions: {
+    run: {
+      label: ({ thinkMs, program }) => `${thinkMs} ms, ${PROGRAM_NAMES[program]}`,
+      fields: {
+        thinkMs: oneOf(THINK_MS),
+        program: oneOf(PROGRAMS),
+        longMs: optional(oneOf(LONG_MS)),
+        requestMs: optional(oneOf(REQUEST_MS)),
+      },
+    },
+  },
+  create: (context) => context,
+  apply: ({ seed, trace }, { do: _, ...setup }) => new Crowd(setup, seed, trace).run(),
+  initial: begun(SCRIPT),
+  project,
+  opening: 'Twenty clients are about to increment the same counter repeatedly.',
+  prompt: ({ committed }) =>
+    `With no think time, the clients commit ${committed} increments per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
+  narrate,
+  events: EVENTS,
+});
+
+export function wastedPercent({ committed, aborted }: CrowdState): number {
+  return Math.round((100 * aborted) / (committed + aborted || 1));
+}
+
+/** Returns the store's utilization so far. */
+export function busyPercent({ busyMs, nowMs }: CrowdState): number {
+  return Math.min(Math.round((100 * busyMs) / Math.max(nowMs, 1)), 100);
 }
 
 function begun(setup: CrowdSetup): CrowdState {
-  return { setup, nowMs: 0, recent: [], committed: 0, refused: 0, busyMs: 0, counter: undefined };
+  return { setup, nowMs: 0, recent: [], committed: 0, aborted: 0, busyMs: 0, counter: undefined };
 }
 
 function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState {
@@ -97,17 +117,17 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
     nowMs: endedMs,
     recent: [...recent, { client, beganMs, endedMs, isCommitted, number }],
     committed: state.committed + (isCommitted ? 1 : 0),
-    refused: state.refused + (isCommitted ? 0 : 1),
+    aborted: state.aborted + (isCommitted ? 0 : 1),
     busyMs,
   };
 }
 
 /** Returns the name by which a step highlights the bar of an attempt. */
-export const partOf = ({ client, beganMs }: Try): string => `attempt-${client}-${beganMs}`;
+export const partOf = ({ client, beganMs }: Attempt): string => `attempt-${client}-${beganMs}`;
 
 /** Returns the commit that invalidated the most attempts, followed by those attempts. */
-function costliestCommit(attempts: readonly Try[]): Try[] {
-  const invalidatedBy = ({ endedMs }: Try) =>
+function costliestCommit(attempts: readonly Attempt[]): Attempt[] {
+  const invalidatedBy = ({ endedMs }: Attempt) =>
     attempts.filter((one) => !one.isCommitted && one.beganMs < endedMs && endedMs < one.endedMs);
   const [group = []] = attempts
     .filter(({ isCommitted }) => isCommitted)
@@ -121,7 +141,7 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
   const shown = passage.all('client.try').findLast(({ event }) => event.endedMs <= WINDOW_MS);
   const end = passage.find('crowd.end');
   if (!shown || !end) return [];
-  const { recent, refused } = passage.stateAfter(shown);
+  const { recent, aborted } = passage.stateAfter(shown);
   const [winner, ...losers] = costliestCommit(recent);
   const wait = program === 'at-once' ? 'retries at once' : 'backs off and retries';
   return [
@@ -138,26 +158,11 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
       caption: `When one client commits, ${plural(losers.length, 'other client')} ${losers.length === 1 ? 'has' : 'have'} already read the old value, and must abort.`,
       focus: [winner, ...losers].map(partOf),
     },
-    refused > 0 && {
+    aborted > 0 && {
       caption: `After each abort the client ${wait}, and the others keep committing.`,
       until: end.index,
       focus: 'attempts',
     },
-    { caption: caption(end, passage.after), focus: 'totals' },
+    { caption: passage.describe(end), focus: 'totals' },
   ];
-}
-
-function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
-  if (event.type === 'crowd.begin')
-    return [`The clients start. Each thinks for ${event.thinkMs} ms between reading and writing.`];
-  if (event.type === 'crowd.end') {
-    const total = `After one second, the counter is ${event.counter}. `;
-    if (state.refused === 0) return [total, 'No attempt conflicted, so no work was wasted.'];
-    return sentence`${total}Of all attempts, ${wastedPercent(state)}% ${{ concept: 'aborted' }}, because another client committed after their read.`;
-  }
-  const { client, beganMs, endedMs, isCommitted, number } = event;
-  const who = `Client ${client + 1}, attempt ${number}, from ${beganMs.toFixed(1)} to ${endedMs.toFixed(1)} ms: `;
-  return isCommitted
-    ? [who, { concept: 'version', text: 'committed' }, '.']
-    : sentence`${who}${{ concept: 'aborted', text: 'aborted' }}, because the counter changed after the read.`;
 }

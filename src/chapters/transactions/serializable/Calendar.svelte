@@ -4,17 +4,18 @@
 import { rove } from '../../../kit/draw/roving.ts';
 import { BOOKED_HOUR, clock, FIRST_HOUR, HOURS, WANTED_HOUR } from './reads.ts';
 import { setBooking, type ValidationPlayer } from './replan.ts';
-import { annsBooking } from './scenario.ts';
 
 let { player }: { player: ValidationPlayer } = $props();
+
+const CONCEPTS = { 'not committed': 'volatile', committed: 'version', aborted: 'lost' };
 
 let calendar: HTMLElement | undefined = $state.raw();
 let focusedHour = $state(FIRST_HOUR);
 
 const now = $derived(player.state);
-const { status, concept } = $derived(annsBooking(now));
+const status = $derived(now.result ?? 'not committed');
 const rowOf = (hour: number) => hour - FIRST_HOUR + 1;
-const isBooked = (hour: number) => now.others.some((other) => other.hour === hour);
+const isBooked = (hour: number) => now.others.includes(hour);
 </script>
 
 <div class="calendar" role="group" aria-label="Meeting room calendar" bind:this={calendar}>
@@ -32,7 +33,12 @@ const isBooked = (hour: number) => now.others.some((other) => other.hour === hou
     </div>
   {/each}
   <span class="slot" style:grid-row={rowOf(WANTED_HOUR)}>
-    <b class="shape card" data-part="ann" data-concept={concept} class:absent={!now.hasAsked}>
+    <b
+      class="shape card"
+      data-part="ann"
+      data-concept={CONCEPTS[status]}
+      class:absent={!now.hasAsked}
+    >
       <span>Ann: {status}</span>
     </b>
   </span>
@@ -79,7 +85,7 @@ const isBooked = (hour: number) => now.others.some((other) => other.hour === hou
   border: 2.5px solid var(--edge);
 }
 
-.frame[data-result='refused'] {
+.frame[data-result='aborted'] {
   --edge: var(--c-corrupt);
   background: var(--c-corrupt-wash);
 }

@@ -2,21 +2,18 @@
 // Figure: validating a transaction's read set against concurrent commits.
 import { settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Calendar from './Calendar.svelte';
 import { READ_NAMES } from './reads.ts';
-import { commitWith, type ValidationPlayer } from './replan.ts';
+import { commitWith } from './replan.ts';
 import { validation } from './scenario.ts';
 </script>
 
 <Figure
   scenario={validation}
   question="Can Ann still book the room?"
-  stageLabel="Room"
   stageHeight="24.5rem"
   actions={(player) => [{ label: 'Commit Ann’s booking', action: () => commitWith(player, {}) }]}
-  tabs={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
   {#snippet stage(player)}<Calendar {player} />{/snippet}
   {#snippet controls(player)}
@@ -28,7 +25,3 @@ import { validation } from './scenario.ts';
     />
   {/snippet}
 </Figure>
-
-{#snippet timeline(player: ValidationPlayer)}
-  <Lazy load={() => import('./Timeline.svelte')} props={{ player }} />
-{/snippet}

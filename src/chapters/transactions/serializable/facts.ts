@@ -5,19 +5,19 @@ import { recorded } from '../../../kit/recorded.ts';
 import { HOURS, READ_NAMES, type ReadName } from './reads.ts';
 import { validation } from './scenario.ts';
 
-export interface Refusals {
+export interface Conflicts {
   readonly read: ReadName;
   /** The hours at which a concurrent booking aborts this transaction. */
   readonly hours: readonly number[];
 }
 
-const refusals = (): Refusals[] =>
+const conflicts = (): Conflicts[] =>
   READ_NAMES.map((read) => ({
     read,
     hours: HOURS.filter((hour) => {
       const { state } = madeBy(validation, [{ do: 'run', read, others: [hour] }]);
-      return state.result === 'refused';
+      return state.result === 'aborted';
     }),
   }));
 
-export const REFUSALS = recorded('serializable/refusals', refusals);
+export const CONFLICTS = recorded('serializable/conflicts', conflicts);

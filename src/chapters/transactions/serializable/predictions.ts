@@ -28,6 +28,6 @@ export const insertIntoGap: PredictionDeclaration = {
       why: 'The read set covers the whole range, including the gaps, and the new key falls in a gap.',
     },
   ],
-  answer: state.result === 'refused' ? 'refused' : 'commits',
+  answer: state.result === 'aborted' ? 'refused' : 'commits',
   see: linkToRun(validation.id, history),
 };

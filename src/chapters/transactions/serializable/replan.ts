@@ -2,10 +2,10 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { settingsOf, showWith } from '../../../kit/play/settings.ts';
-import type { ValidationScenario } from './scenario.ts';
+import type { validation } from './scenario.ts';
 import type { ValidationAction } from './world.ts';
 
-export type ValidationPlayer = PlayerOf<ValidationScenario>;
+export type ValidationPlayer = PlayerOf<typeof validation>;
 
 export function commitWith(player: ValidationPlayer, changed: Partial<ValidationAction>): void {
   showWith(player, changed);

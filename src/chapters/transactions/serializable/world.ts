@@ -38,13 +38,15 @@ type Decision = Extract<
   { type: 'transaction.check' | 'transaction.commit' | 'transaction.conflict' }
 >;
 
-export type ValidationEvent =
+/** The figure's own events. */
+export type BookingEvent =
   | { readonly type: 'client.begin'; readonly plan: ValidationAction; readonly since: number }
   /** `spans` is the read set. */
   | { readonly type: 'client.read'; readonly found: number; readonly spans: readonly HourSpan[] }
   | { readonly type: 'client.other'; readonly hour: number; readonly version: number }
-  | { readonly type: 'client.ask' }
-  | Decision;
+  | { readonly type: 'client.ask' };
+
+export type ValidationEvent = BookingEvent | Decision;
 
 /** Runs a plan on a fresh calendar. */
 export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAction): void {

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { layOutCycle } from '../../../../src/chapters/transactions/isolation/cycle.ts';
 import { doctorsOf } from '../../../../src/chapters/transactions/isolation/doctors.ts';
+import {
+  EXAMPLE_NAMES,
+  EXAMPLES,
+  type ExampleName,
+} from '../../../../src/chapters/transactions/isolation/examples.ts';
 import { BROKEN_ORDERS } from '../../../../src/chapters/transactions/isolation/facts.ts';
 import {
   anomalies,
@@ -13,19 +18,13 @@ import {
   moved,
   placed,
 } from '../../../../src/chapters/transactions/isolation/schedule.ts';
-import {
-  STORIES,
-  STORY_NAMES,
-  type StoryName,
-} from '../../../../src/chapters/transactions/isolation/stories.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
 import { sentencesAfter } from '../sentences.ts';
 
-const stateOf = (story: StoryName, level: (typeof LEVELS)[number], order: string) =>
+const stateOf = (story: ExampleName, level: (typeof LEVELS)[number], order: string) =>
   madeBy(anomalies, [{ do: 'run', story, isolation: level, order }]).state;
 
 test('rewinds, with every story at every level', () => {
@@ -34,9 +33,9 @@ test('rewinds, with every story at every level', () => {
     orders.map((order) => ({ ...BOTH_LEAVE, isolation: level, order })),
   );
   checkRewind(isolation, { ...scriptOf(isolation), actions: doctors });
-  const actions = STORY_NAMES.flatMap((story) =>
+  const actions = EXAMPLE_NAMES.flatMap((story) =>
     LEVELS.map((level) => {
-      const { order } = STORIES[story];
+      const { order } = EXAMPLES[story];
       return { do: 'run', story, isolation: level, order } as const;
     }),
   );
@@ -53,7 +52,7 @@ test('the doctors: the script preserves the invariant, and one move breaks it', 
 
 describe('each story, in every order at every level', () => {
   /** The weakest level that prevents it. */
-  const prevented: Record<StoryName, number> = {
+  const prevented: Record<ExampleName, number> = {
     'Dirty read': 0,
     'Lost update': 1,
     'Read skew': 1,
@@ -63,7 +62,7 @@ describe('each story, in every order at every level', () => {
   };
   const all = BROKEN_ORDERS;
 
-  test.each(STORY_NAMES)('%s', (story) => {
+  test.each(EXAMPLE_NAMES)('%s', (story) => {
     const { broken, orders } = all.find((one) => one.story === story) ?? {};
     for (const [i, level] of LEVELS.entries()) {
       expect((broken?.[level] ?? 0) > 0, level).toBe(i < prevented[story]);
@@ -71,9 +70,9 @@ describe('each story, in every order at every level', () => {
     }
   });
 
-  test.each(STORY_NAMES)('%s: the initial order shows the anomaly', (story) => {
+  test.each(EXAMPLE_NAMES)('%s: the initial order shows the anomaly', (story) => {
     for (const [i, level] of LEVELS.entries()) {
-      const { finding, verdict } = stateOf(story, level, STORIES[story].order);
+      const { finding, verdict } = stateOf(story, level, EXAMPLES[story].order);
       const isBroken = i < prevented[story];
       expect(finding?.holds).toBe(!isBroken);
       expect(verdict?.verdict === 'not serializable').toBe(isBroken);
@@ -92,9 +91,9 @@ test('moving a step pushes other steps of its transaction, so every order stays 
     '01',
     '11',
   ]);
-  expect(isOrderOf(STORIES['Write skew'], 'ababab')).toBe(true);
+  expect(isOrderOf(EXAMPLES['Write skew'], 'ababab')).toBe(true);
   for (const order of ['ababa', 'abcabc', '', 7, null])
-    expect(isOrderOf(STORIES['Write skew'], order)).toBe(false);
+    expect(isOrderOf(EXAMPLES['Write skew'], order)).toBe(false);
 });
 
 test('invalid actions in a link are rejected', () => {
@@ -113,8 +112,7 @@ test('invalid actions in a link are rejected', () => {
 test('the isolation level determines which transaction aborts, and why', () => {
   const said = (level: 'snapshot' | 'serializable') => {
     const action = { ...BOTH_LEAVE, story: 'Lost update', isolation: level } as const;
-    const { entries, state } = madeBy(isolation, [action]);
-    return entries.map((entry) => captionText(isolation.caption(entry, state))).join('\n');
+    return sentencesAfter(isolation, (player) => player.actInstead([action])).join('\n');
   };
   expect(said('snapshot')).toContain('Bob cannot commit: balance, which it writes,');
   expect(said('serializable')).toContain('Bob cannot commit: balance, which it read,');
@@ -134,7 +132,7 @@ test('the doctors are drawn where the store has them, in every order and at ever
 
 test('the cycle is drawn within its bounds, with each arrow from one box to the next', () => {
   for (const story of ['Write skew', 'Read-only anomaly'] as const) {
-    const { verdict } = stateOf(story, 'snapshot', STORIES[story].order);
+    const { verdict } = stateOf(story, 'snapshot', EXAMPLES[story].order);
     const { width, height, nodes, arrows } = layOutCycle(verdict?.anomaly?.cycle ?? []);
     expect(arrows).toHaveLength(nodes.length);
     for (const [i, arrow] of arrows.entries())

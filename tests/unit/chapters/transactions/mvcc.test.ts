@@ -16,10 +16,9 @@ import { SOLUTION } from '../../../../src/chapters/transactions/mvcc/readers-che
 import { readers } from '../../../../src/chapters/transactions/mvcc/readers-scenario.ts';
 import { endOf, VERSIONS_MAX } from '../../../../src/chapters/transactions/mvcc/versions.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 test.each([asOf, readers, bloat])('$id rewinds', (scenario) => {
   checkRewind<unknown, never, unknown, never>(scenario as never);
@@ -73,9 +72,9 @@ describe('readers and compaction', () => {
   });
 
   test('a compaction reports what it dropped', () => {
-    const { entries, state } = madeBy(readers, SOLUTION);
+    const { state } = madeBy(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
-    const said = entries.map((entry) => captionText(readers.caption(entry, state)));
+    const said = eventCaptions(readers, SOLUTION);
     expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8, which no reader can see.');
     expect(said.at(-1)).toBe(
       'The compaction dropped nothing, because a reader can see every remaining version.',

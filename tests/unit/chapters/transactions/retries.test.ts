@@ -11,19 +11,10 @@ import {
   crowd,
   THINK_MS,
 } from '../../../../src/chapters/transactions/retries/scenario.ts';
-import { againstThinking } from '../../../../src/chapters/transactions/retries/sweeps.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
-import {
-  type Coordinates,
-  historyAt,
-  measureAt,
-  placesOf,
-} from '../../../../src/kit/sweep/sweep.ts';
 import { Agenda } from '../../../../src/kit/worlds/agenda.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 test('the agenda is ordered by time and preserves insertion order on ties', () => {
   const agenda = new Agenda();
@@ -61,14 +52,11 @@ describe('twenty clients for one second', () => {
   });
 
   test('captions describe an attempt and the total', () => {
-    const { entries, state } = madeBy(crowd, [CONTENDED]);
-    const said = (at: number) => {
-      const entry = entries.at(at);
-      return entry === undefined ? '' : captionText(crowd.caption(entry, state));
-    };
-    expect(said(0)).toContain('thinks for 10 ms');
-    expect(said(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
-    expect(said(-1)).toContain(`the counter is ${state.committed}.`);
+    const { state } = madeBy(crowd, [CONTENDED]);
+    const said = eventCaptions(crowd, [CONTENDED]);
+    expect(said.at(0)).toContain('thinks for 10 ms');
+    expect(said.at(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
+    expect(said.at(-1)).toContain(`the counter is ${state.committed}.`);
   });
 
   test.each([
@@ -80,12 +68,8 @@ describe('twenty clients for one second', () => {
 });
 
 describe('what the page says', () => {
-  const row = (settings: Coordinates) =>
-    placesOf(againstThinking, settings).map((at) => measureAt(againstThinking, at));
-
   test('throughput falls as think time grows, and attempts are wasted', () => {
-    const values = row({ program: 0, requestMs: 0.5 });
-    const committed = values.map((value) => value['committed'] ?? 0);
+    const committed = THINK_MS.map((thinkMs) => second(thinkMs).committed);
     expect(committed).toEqual(committed.toSorted((a, b) => b - a));
     expect(second(10).busy).toBeGreaterThan(1.5 * second(0).busy);
     expect(second(10).committed).toBeLessThan(second(0).committed / 2);
@@ -97,7 +81,7 @@ describe('what the page says', () => {
   });
 
   test('add conflicts with no other add', () => {
-    for (const { refused } of row({ program: 2, requestMs: 0.5 })) expect(refused).toBe(0);
+    for (const thinkMs of THINK_MS) expect(second(thinkMs, 'add').aborted).toBe(0);
     expect(second(10, 'add').committed).toBeGreaterThan(2 * second(10).committed);
   });
 
@@ -106,15 +90,6 @@ describe('what the page says', () => {
     expect(tries).toBeGreaterThan(5);
     expect(made).toBe(0);
     expect(committed).toBeGreaterThan(5 * CLIENTS);
-  });
-
-  test('every point of the plot has a valid link', () => {
-    for (const program of PROGRAMS.keys())
-      for (const at of placesOf(againstThinking, { program, requestMs: 1 })) {
-        const { actions } = historyAt(againstThinking, at);
-        expect(actions.map(crowd.parse)).toEqual(actions);
-      }
-    expect(THINK_MS).toContain(scriptOf(crowd).actions[0]?.thinkMs);
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REFUSALS } from '../../../../src/chapters/transactions/serializable/facts.ts';
+import { CONFLICTS } from '../../../../src/chapters/transactions/serializable/facts.ts';
 import {
   HOURS,
   READ_NAMES,
@@ -8,10 +8,9 @@ import {
 import { commitWith } from '../../../../src/chapters/transactions/serializable/replan.ts';
 import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;
 const stateOf = (read: ReadName, ...others: number[]) =>
@@ -27,11 +26,11 @@ test('the poster poses the question, and the script answers it', () => {
   const { entries, state } = madeBy(validation, validation.script);
   const poster = validation.poster?.(entries) ?? 0;
   expect(entries[poster - 1]?.event.type).toBe('client.ask');
-  expect(state).toMatchObject({ result: 'refused', conflictHour: 11 });
+  expect(state).toMatchObject({ result: 'aborted', conflictHour: 11 });
 });
 
 test('a transaction aborts exactly when another commit writes to a range that it read', () => {
-  for (const { read, hours } of REFUSALS) {
+  for (const { read, hours } of CONFLICTS) {
     const { spans } = stateOf(read);
     const inside = HOURS.filter((hour) => spans.some(({ from, to }) => hour >= from && hour < to));
     expect(hours, read).toEqual(inside);
@@ -47,10 +46,7 @@ test('the read range ends where the scan ended', () => {
 });
 
 test('the reason names the hour that was written', () => {
-  const { entries, state } = madeBy(validation, validation.script);
-  const said = entries.map((entry) => captionText(validation.caption(entry, state)));
-  expect(said.at(-2)).toBe('In the range 9:00 up to 12:00, 11:00 was written after version 1.');
-  expect(said.at(-1)).toContain('aborted, because Bob booked 11:00 after she read it');
+  expect(eventCaptions(validation).at(-2)).toContain('"room 11:00" has been written since');
 });
 
 test('invalid actions in a link are rejected', () => {

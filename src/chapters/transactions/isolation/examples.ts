@@ -1,5 +1,5 @@
-// The stories of the isolation figures: short concurrent programs, and an invariant that holds when
-// they run serially.
+// The examples of the isolation figures: short concurrent programs, and an invariant that holds
+// when they run serially.
 //
 //     ann   who is on call? 2     two: I leave      commit
 //     bob        who is on call? 2      two: I leave       commit
@@ -37,7 +37,7 @@ export interface Finding {
   readonly found: string;
 }
 
-export interface Story {
+export interface Example {
   readonly initial: Readonly<Record<string, string>>;
   readonly clients: readonly Client[];
   readonly rule: string;
@@ -107,7 +107,7 @@ const reader = (name: string, ...keys: readonly string[]): Client => ({
   end: 'commit',
 });
 
-export const STORIES = {
+export const EXAMPLES = {
   'Write skew': {
     initial: { ann: 'on call', bob: 'on call' },
     clients: [doctor('ann'), doctor('bob')],
@@ -218,11 +218,11 @@ export const STORIES = {
     },
     order: 'abbccaa',
   },
-} as const satisfies Readonly<Record<string, Story>>;
+} as const satisfies Readonly<Record<string, Example>>;
 
-export type StoryName = keyof typeof STORIES;
-export const STORY_NAMES = Object.keys(STORIES) as StoryName[];
-export const storyOf = (name: StoryName): Story => STORIES[name];
+export type ExampleName = keyof typeof EXAMPLES;
+export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as ExampleName[];
+export const exampleOf = (name: ExampleName): Example => EXAMPLES[name];
 
 function step(text: string, run: (tx: Session) => string): ProgramStep {
   return { text, run };

@@ -1,0 +1,43 @@
+// The state of a schedule: the results of the steps so far, and the verdicts at the end.
+
+import type { Recorded, SerializableVerdict } from '../../../kit/engine.ts';
+import type { Finding } from './examples.ts';
+import type { End, IsolationAction, IsolationEvent } from './world.ts';
+
+export interface IsolationState {
+  readonly plan: IsolationAction;
+  /** The result of each step, in execution order. */
+  readonly results: readonly string[];
+  /** Keyed by client index. */
+  readonly ends: Readonly<Record<number, End>>;
+  readonly finding: Finding | undefined;
+  readonly verdict: SerializableVerdict | undefined;
+}
+
+const endLabel = (end: End) => (end === 'refused' ? 'aborted' : end);
+
+export function begun(plan: IsolationAction): IsolationState {
+  return { plan, results: [], ends: {}, finding: undefined, verdict: undefined };
+}
+
+export function project(
+  state: IsolationState,
+  { event }: Recorded<IsolationEvent>,
+): IsolationState {
+  switch (event.type) {
+    case 'schedule.begin':
+      return begun(event.plan);
+    case 'client.step':
+      return { ...state, results: [...state.results, event.result] };
+    case 'client.end': {
+      const ends = { ...state.ends, [event.at.client]: event.end };
+      return { ...state, results: [...state.results, endLabel(event.end)], ends };
+    }
+    case 'rule.check':
+      return { ...state, finding: { holds: event.holds, found: event.found } };
+    case 'check.verdict':
+      return { ...state, verdict: event.verdict };
+    default:
+      return state;
+  }
+}

@@ -1,0 +1,67 @@
+// The steps of a schedule, and the descriptions of its events.
+
+import { type Recorded, text } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { capitalize, listText } from '../../../kit/ui/format.ts';
+import { exampleOf } from './examples.ts';
+import type { IsolationState } from './projection.ts';
+import { partOf } from './schedule.ts';
+import type { End, IsolationAction, IsolationEvent, ScheduleEvent } from './world.ts';
+
+export type IsolationPassage = Passage<IsolationAction, IsolationState, IsolationEvent>;
+
+/** Narrates each transaction when it ends, and then the invariant. */
+export function narrateSchedule(passage: IsolationPassage): StepDrafts {
+  const { action, after } = passage;
+  const { clients } = exampleOf(action.story);
+  const transactions = passage.all('client.end').map((ended) => {
+    const { at, end } = ended.event;
+    const steps = passage.all('client.step').filter(({ node }) => node === ended.node);
+    const program = clients[at.client]?.program() ?? [];
+    const ran = steps.map(({ event }) => `“${program[event.at.step]?.text}” (${event.result})`);
+    const conflict = passage.find('transaction.conflict', ({ node }) => node === ended.node);
+    const name = capitalize(clients[at.client]?.name ?? '');
+    return {
+      caption: conflict
+        ? sentence`${name} cannot commit: ${code(text(conflict.event.key))}, which it ${action.isolation === 'snapshot' ? 'writes' : 'read'}, was changed by a concurrent transaction.`
+        : `${name} runs ${listText(ran)}, and then ${end === 'committed' ? 'commits' : 'rolls back'}.`,
+      at: ended,
+      focus: [...steps, ended].map(({ event }) => partOf(event.at)),
+    };
+  });
+  const anomaly = after.verdict?.anomaly?.name;
+  const outcome = `The rule ${after.finding?.holds ? 'holds' : 'is broken'}: ${after.finding?.found}. `;
+  const caption: Caption = anomaly
+    ? [outcome, 'No serial order explains this ', { concept: 'corrupt', text: anomaly }, '.']
+    : [outcome, 'A serial order gives the same result.'];
+  return [...transactions, { caption, focus: 'rule' }];
+}
+
+/** Returns the name of the client that emitted an event. Every example has them in this order. */
+export function clientOf({ node }: Recorded<IsolationEvent>): string | undefined {
+  return ['Ann', 'Bob', 'Cy'][node - 1];
+}
+
+const ENDS: Readonly<Record<End, string>> = {
+  committed: 'The commit is complete, so other transactions can see its writes.',
+  refused: 'The aborted transaction’s writes are discarded, and the program can retry.',
+  'rolled back': 'The transaction rolls back. Its writes were never visible to other transactions.',
+};
+
+export const ISOLATION_EVENTS: Descriptions<ScheduleEvent, IsolationState> = {
+  'schedule.begin': ({ plan }) =>
+    sentence`${plan.order.length} steps run in this order, at isolation level ${code(plan.isolation)}.`,
+  'client.step'({ at, result }, { state }) {
+    const step = exampleOf(state.plan.story).clients[at.client]?.program()[at.step];
+    return sentence`${code(step?.text ?? '')} → ${result}.`;
+  },
+  'client.end': ({ end }) => ENDS[end],
+  'rule.check': ({ holds, found }) => `The rule ${holds ? 'holds' : 'is broken'}: ${found}.`,
+  'check.verdict': ({ verdict: { verdict, anomaly } }) =>
+    verdict === 'not serializable'
+      ? sentence`${{ concept: 'corrupt', text: `Not serializable: ${anomaly?.name}` }}. ${anomaly?.reasons.join('; ') ?? ''}.`
+      : 'This order is serializable, because running the committed transactions one at a time gives the same result.',
+};
