@@ -31,9 +31,8 @@ test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   await expect(figure).toContainText('The seed no longer determines the outcome');
   const leaders = await figure.getByText(/^\s*. is the leader\s*$/).allTextContents();
   expect(new Set(leaders).size).toBeGreaterThan(1);
-  await figure.getByRole('tab', { name: 'Side by side' }).click();
-  await expect(figure).toContainText('≠');
+  await expect(figure).toContainText('different hash');
   await figure.getByRole('button', { name: 'Use only the seed' }).click();
   await toTheEnd(figure);
-  await expect(figure).not.toContainText('≠');
+  await expect(figure).not.toContainText('different hash');
 });

@@ -1,8 +1,5 @@
 <script lang="ts">
 // A picture of the pending requests, one square each: in flight, or waiting for a connection.
-import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
-import { axisTicks, scaleOf } from '../../../kit/sweep/scale.ts';
-import { RUN_MS, SLICE_MS } from './requests.ts';
 import { type LoadState, p99Of, shortMs } from './scenario.ts';
 
 interface Props {
@@ -14,11 +11,6 @@ let { state: now, limitMs }: Props = $props();
 
 /** More squares than fit in the picture. */
 const SQUARES_MAX = 420;
-/** The scale is the same for all runs that fit it, so that they can be compared. */
-const scale = $derived(scaleOf([0, 500, ...now.ages]));
-const path = $derived(
-  now.ages.map((ms, i) => `${i === 0 ? 'M' : 'L'}${i + 1} ${1 - scale.place(ms)}`).join(''),
-);
 const p99 = $derived(p99Of(now));
 </script>
 
@@ -53,17 +45,6 @@ const p99 = $derived(p99Of(now));
       {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{/each}
     </div>
   </div>
-  <div class="history ui-stack" aria-hidden="true">
-    <p class="ui-note">Age of the oldest request during the {RUN_MS / 1000} seconds</p>
-    <ChartFrame
-      ticks={axisTicks(scale, (tick) => `${tick} ms`).filter(
-        (_, i, all) => i === 0 || i === all.length - 1,
-      )}
-      lines={[path]}
-      width={RUN_MS / SLICE_MS}
-      height={1}
-    />
-  </div>
 </div>
 
 <style>
@@ -74,7 +55,7 @@ const p99 = $derived(p99Of(now));
 }
 
 .squares {
-  --square: clamp(6px, 1.2cqw, 9px);
+  --square: clamp(6px, 1.2cqw, 12px);
   display: flex;
   flex-wrap: wrap;
   gap: 2px;
@@ -83,7 +64,7 @@ const p99 = $derived(p99Of(now));
 
 .waiting {
   --tone: var(--accent);
-  height: calc(7 * (var(--square) + 2px) + 4px);
+  height: calc(var(--rows, 7) * (var(--square) + 2px) + 4px);
   padding: 3px;
   overflow: hidden;
   background: var(--band);
@@ -99,17 +80,9 @@ i {
   background: var(--line);
 }
 
-.history {
-  --chart-height: 6rem;
-  --scale-width: 3.5rem;
-  --line-0: var(--accent);
-  margin-block-start: var(--space-3);
-}
-
-/* The number above the queue is enough where there is little room. */
-@container figure (width < 40rem) {
-  .history {
-    display: none;
+@container figure (width >= 40rem) {
+  .waiting {
+    --rows: 14;
   }
 }
 </style>

@@ -25,9 +25,11 @@ const SCRIPT: LoadAction = {
   queueMax: null,
 };
 
-export const burst = loadScenario('burst', SCRIPT, [
+export const burst = loadScenario(
+  'burst',
+  SCRIPT,
   'The request rate will be five times higher for half a second.',
-]);
+);
 
 export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
   const { perSecond, burstPerSecond } = state.setup;

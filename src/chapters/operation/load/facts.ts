@@ -41,7 +41,7 @@ function measureCurves(): Curves {
  * Latency during a half-second burst with an unbounded queue: the true p99, and three statistics
  * that could be reported in its place.
  */
-export const TOLD = (() => {
+export const BURST_LATENCY = (() => {
   const { answers } = madeBy(burst, burst.script).state;
   const ms = answers.map((answer) => answer.ms);
   const windows = Array.from({ length: RUN_MS / WINDOW_MS }, (_, i) =>

@@ -1,9 +1,9 @@
 // A scenario that applies two seconds of load to the replicated store, in slices of 10 ms.
 
 import { Histogram, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
 import { type Answer, type LoadSetup, Requests, RUN_MS, SLICE_MS, type Slice } from './requests.ts';
@@ -16,14 +16,11 @@ export type LoadEvent =
 
 export interface LoadState {
   readonly setup: LoadSetup;
-  readonly nowMs: number;
   readonly answers: readonly Answer[];
   readonly refused: number;
   readonly sent: number;
   readonly waiting: number;
   readonly oldestMs: number;
-  /** The age of the oldest request at the end of each slice so far. */
-  readonly ages: readonly number[];
 }
 
 export const LOADS: readonly number[] = [50, 100, 150, 200, 250, 300, 350, 400, 450, 500];
@@ -37,13 +34,33 @@ export const QUEUE_LIMIT = 10;
 
 export type LoadScenario = Scenario<Context<LoadEvent>, LoadAction, LoadState, LoadEvent>;
 
+const EVENTS: Descriptions<LoadEvent> = {
+  'load.begin': ({ perSecond }) => `Requests start to arrive at ${perSecond} per second.`,
+  'load.slice'({ nowMs, sent, waiting, oldestMs, answers }) {
+    const pending =
+      sent + waiting === 0
+        ? 'No requests are pending.'
+        : `${plural(sent + waiting, 'is', 'are')} pending, and the oldest has waited ${shortMs(oldestMs)}.`;
+    return `After ${nowMs} ms: ${plural(answers.length, 'request')} completed in the last ${SLICE_MS} ms. ${pending}`;
+  },
+};
+
 /** Creates a load scenario. The first figure and the exercise use different loads. */
-export function loadScenario(id: string, script: LoadAction, opening: Caption): LoadScenario {
-  return {
+export function loadScenario(id: string, script: LoadAction, opening: string): LoadScenario {
+  return defineScenario({
     id,
-    version: 1,
-    seed: 1,
     script: [script],
+    actions: {
+      run: {
+        label: ({ perSecond }) => `${perSecond} requests per second`,
+        fields: {
+          perSecond: oneOf(LOADS),
+          burstPerSecond: optional(oneOf(BURSTS)),
+          connections: oneOf(CONNECTIONS),
+          queueMax: oneOf(QUEUES),
+        },
+      },
+    },
     opening,
     create: (context) => context,
     *apply({ seed, trace, stamp }, { do: _, ...setup }) {
@@ -60,27 +77,18 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
     initial: begun(script),
     project,
     narrate,
-    caption,
-    label: ({ perSecond }) => `${perSecond} requests per second`,
-    buttons: () => [], // each of the figure's controls starts a new run
-    parse: actionParser<LoadAction>({
-      run: {
-        perSecond: oneOf(LOADS),
-        burstPerSecond: optional(oneOf(BURSTS)),
-        connections: oneOf(CONNECTIONS),
-        queueMax: oneOf(QUEUES),
-      },
-    }),
-  };
+    events: EVENTS,
+  });
 }
 
 export const load: LoadScenario = {
-  ...loadScenario('load', { do: 'run', perSecond: 200, connections: 8, queueMax: null }, [
+  ...loadScenario(
+    'load',
+    { do: 'run', perSecond: 200, connections: 8, queueMax: null },
     'The load is about to start. Each request writes one key.',
-  ]),
-  prompt: ({ setup }) => [
+  ),
+  prompt: ({ setup }) =>
     `At ${setup.perSecond} requests per second, the servers keep up. Press “Raise the load” and watch the queue.`,
-  ],
 };
 
 /** Returns a percentile of latencies given in milliseconds. */
@@ -106,28 +114,24 @@ function begun({ perSecond, burstPerSecond, connections, queueMax }: LoadSetup):
   const burst = burstPerSecond === undefined ? {} : { burstPerSecond };
   return {
     setup: { perSecond, ...burst, connections, queueMax },
-    nowMs: 0,
     answers: [],
     refused: 0,
     sent: 0,
     waiting: 0,
     oldestMs: 0,
-    ages: [],
   };
 }
 
 function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
   if (event.type === 'load.begin') return begun(event);
-  const { nowMs, answers, refused, sent, waiting, oldestMs } = event;
+  const { answers, refused, sent, waiting, oldestMs } = event;
   return {
     setup: state.setup,
-    nowMs,
     sent,
     waiting,
     oldestMs,
     answers: answers.length === 0 ? state.answers : [...state.answers, ...answers],
     refused: state.refused + refused,
-    ages: [...state.ages, oldestMs],
   };
 }
 
@@ -190,21 +194,4 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
       `After two seconds, ${waiting} requests are queued, and the wait has raised the p99 latency to ${p99}.`,
     ),
   ];
-}
-
-function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {
-  if (event.type === 'load.begin')
-    return [`Requests start to arrive at ${event.perSecond} per second.`];
-  const { nowMs, sent, waiting, oldestMs, answers } = event;
-  const unanswered = sent + waiting;
-  const rest =
-    unanswered === 0
-      ? 'No requests are pending.'
-      : `${unanswered} ${unanswered === 1 ? 'is' : 'are'} pending, and the oldest has waited ${shortMs(oldestMs)}.`;
-  if (nowMs < RUN_MS)
-    return [
-      `After ${nowMs} ms: ${plural(answers.length, 'request')} completed in the last ${SLICE_MS} ms. ${rest}`,
-    ];
-  const refused = state.refused > 0 ? `, ${state.refused} rejected` : '';
-  return [`After two seconds: ${state.answers.length} requests completed${refused}. ${rest}`];
 }

@@ -1,14 +1,13 @@
 <script lang="ts" module>
-// Figure: two simulation runs of the same seed, side by side.
+// Figure: two simulation runs of the same seed, one above the other.
 import { prepare } from '../../../kit/play/history.ts';
-import { twins } from './twins-scenario.ts';
+import { twins } from './scenario.ts';
 
 await prepare(twins);
 </script>
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import TwinsLanes from './TwinsLanes.svelte';
 import { divergentClocks } from './twin-run.ts';
@@ -26,9 +25,7 @@ function buttons(player: PlayerOf<typeof twins>) {
 <Figure
   scenario={twins}
   question="Does the same seed give the same run?"
-  stageLabel="Two runs"
   stageHeight="23rem"
-  tabs={[{ id: 'compare', label: 'Side by side', body: compare }]}
   actions={buttons}
   source={false}
 >
@@ -36,7 +33,3 @@ function buttons(player: PlayerOf<typeof twins>) {
     <TwinsLanes {player} />
   {/snippet}
 </Figure>
-
-{#snippet compare(player: PlayerOf<typeof twins>)}
-  <Lazy load={() => import('./TwinsEvents.svelte')} props={{ state: player.state }} />
-{/snippet}

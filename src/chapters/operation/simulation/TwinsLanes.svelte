@@ -3,15 +3,16 @@
 import { isClient, letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { LANES, lanesOf, xOfMs, yOf } from './lanes.ts';
+import type { twins } from './scenario.ts';
 import { RUN_MS } from './twin-run.ts';
-import { RUN_NAMES, type twins } from './twins-scenario.ts';
 
 let { player }: { player: PlayerOf<typeof twins> } = $props();
 
 const SIDES = [0, 1] as const;
+const RUN_NAMES = ['First run', 'Second run'] as const;
 
 const now = $derived(player.state);
-const isSame = $derived(now.partedAt === undefined);
+const isSame = $derived(now.divergedAt === undefined);
 const rows = $derived(
   player.entries.flatMap(({ event }) => (event.type === 'twins.event' ? [event.lines] : [])),
 );

@@ -3,11 +3,11 @@
 
 import { drawSwarm, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { type MakeSwarm, SCENARIOS } from './search.ts';
+import { type MakeSwarm, SWARMS } from './search.ts';
 import { watchSymptoms } from './symptoms.ts';
 
 export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
-  const { everything } = SCENARIOS;
+  const { everything } = SWARMS;
   return clusterScenario({
     id,
     seed: 1,

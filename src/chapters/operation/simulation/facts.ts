@@ -1,10 +1,11 @@
 // Numbers quoted on the page, computed by running its first figure.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { twins } from './twins-scenario.ts';
+import { twins } from './scenario.ts';
 
 /** The number of events in each of the two runs. */
 export const TWIN_EVENTS = madeBy(twins, twins.script).state.count;
 
 /** The first event at which the runs diverge. It is the same for any clock readings. */
-export const PARTED = madeBy(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state.partedAt;
+export const DIVERGED_AT = madeBy(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state
+  .divergedAt;

@@ -33,7 +33,7 @@ const SHRINK_RUNS_MAX = 800;
 const BASE = { ...SWARM_SCENARIOS.get('raft-3')!, clients: 2, keys: 1 } as const;
 const isCrash = (kind: FaultKind) => kind.startsWith('crash');
 
-export const SCENARIOS: Readonly<Record<Faults, SwarmScenario>> = {
+export const SWARMS: Readonly<Record<Faults, SwarmScenario>> = {
   everything: BASE,
   'no crashes': { ...BASE, faults: BASE.faults.filter((kind) => !isCrash(kind)) },
 };
@@ -46,12 +46,12 @@ export interface Outcome {
 
 /** Runs a seed's whole plan, or only the actions in `run`. */
 export function runSeed(make: MakeSwarm, faults: Faults, seed: number, run?: TimedRun): Outcome {
-  const scenario = SCENARIOS[faults];
-  const plan = drawSwarm(seed, scenario);
+  const swarm = SWARMS[faults];
+  const plan = drawSwarm(seed, swarm);
   const watch = watchSymptoms();
   let node = 0;
   let found: Violation | undefined;
-  const world = make(scenario, plan, {
+  const world = make(swarm, plan, {
     stamp: (id) => {
       node = id;
     },
@@ -70,7 +70,7 @@ export function wholeRun(
   seed: number,
   { ticks }: Pick<Outcome, 'ticks'>,
 ): TimedRun {
-  const { actions } = drawSwarm(seed, SCENARIOS[faults]);
+  const { actions } = drawSwarm(seed, SWARMS[faults]);
   return { actions: actions.filter(({ atTicks }) => atTicks <= ticks), endTicks: ticks };
 }
 

@@ -20,7 +20,7 @@ const PHONE_LABELS: Readonly<Record<string, string>> = {
 };
 
 let grid: HTMLElement | undefined = $state();
-let stop = $state('log synced');
+let tabStop = $state('log synced');
 
 function onkeydown(event: KeyboardEvent, row: number, column: number): void {
   const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
@@ -42,8 +42,8 @@ function onkeydown(event: KeyboardEvent, row: number, column: number): void {
         <button
           type="button"
           aria-pressed={choices[id] === option}
-          tabindex={stop === `${id} ${option}` ? 0 : -1}
-          onfocus={() => (stop = `${id} ${option}`)}
+          tabindex={tabStop === `${id} ${option}` ? 0 : -1}
+          onfocus={() => (tabStop = `${id} ${option}`)}
           onclick={() => choices[id] !== option && onchoose(id, option)}
           onkeydown={(event) => onkeydown(event, row, column)}
         >

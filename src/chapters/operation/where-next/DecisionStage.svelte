@@ -4,13 +4,13 @@
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import DecisionGrid from './DecisionGrid.svelte';
 import { closest, DECISIONS, nearest, PRODUCTS } from './products.ts';
-import { type decisions, isWhole } from './scenario.ts';
+import { type decisions, isComplete } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof decisions> } = $props();
 
 const now = $derived(player.state);
-const ranking = $derived(isWhole(now.choices) ? nearest(now.choices) : []);
-const best = $derived(isWhole(now.choices) ? closest(now.choices) : undefined);
+const ranking = $derived(isComplete(now.choices) ? nearest(now.choices) : []);
+const best = $derived(isComplete(now.choices) ? closest(now.choices) : undefined);
 </script>
 
 <p class="closest" data-part="closest">

@@ -1,9 +1,7 @@
 // Scenario: a database described by seven design decisions. The script makes FerrisDB's choices.
 // The reader changes them one at a time, and each change runs an experiment on the engine.
 
-import type { Recorded } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText } from '../../../kit/ui/format.ts';
 import {
@@ -46,15 +44,14 @@ const decide = (decision: DecisionId, option: string): DecideAction => ({
 const decisionOf = (id: DecisionId) => DECISIONS.find((one) => one.id === id) as Decision;
 
 /** Reports whether all seven decisions have been made. */
-export function isWhole(choices: Partial<Choices>): choices is Choices {
+export function isComplete(choices: Partial<Choices>): choices is Choices {
   return DECISIONS.every(({ id }) => choices[id] !== undefined);
 }
 
-export const decisions: Scenario<Trace, DecideAction, DecisionState, DecisionEvent> = {
+export const decisions = defineScenario<Trace, DecideAction, DecisionState, DecisionEvent>({
   id: 'decisions',
-  version: 1,
-  seed: 1,
   script: DECISIONS.map(({ id }) => decide(id, FERRIS.choices[id])),
+  actions: { parse, label: textOf },
   create: ({ trace }) => trace,
   apply(trace, { decision, option }) {
     const effect = tryOut(decision, option as never);
@@ -64,22 +61,20 @@ export const decisions: Scenario<Trace, DecideAction, DecisionState, DecisionEve
   project: ({ choices }, { event }) => ({
     choices: { ...choices, [event.decision]: event.option },
   }),
-  opening: ['Seven decisions define a database. None has been made yet.'],
+  opening: 'Seven decisions define a database. None has been made yet.',
   narrate,
-  caption,
-  prompt: () => [
+  events: { 'decision.tried': (event) => `${textOf(event)}. ${event.effect}` },
+  prompt:
     'These are FerrisDB’s seven choices. Press “Switch to a B-tree”, or select any other option, to see what it costs.',
-  ],
-  mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
-  label: (action) => textOf(action),
   buttons,
-  parse(given) {
-    const { do: verb, decision, option } = given as Record<string, unknown>;
-    const known = DECISIONS.find(({ id }) => id === decision);
-    if (verb !== 'decide' || known === undefined || typeof option !== 'string') return undefined;
-    return Object.hasOwn(known.options, option) ? decide(known.id, option) : undefined;
-  },
-};
+});
+
+function parse(given: unknown): DecideAction | undefined {
+  const { do: verb, decision, option } = given as Record<string, unknown>;
+  const known = DECISIONS.find(({ id }) => id === decision);
+  if (verb !== 'decide' || known === undefined || typeof option !== 'string') return undefined;
+  return Object.hasOwn(known.options, option) ? decide(known.id, option) : undefined;
+}
 
 function textOf({ decision, option }: Pick<DecideAction, 'decision' | 'option'>): string {
   const known = decisionOf(decision);
@@ -103,7 +98,7 @@ function narrate(passage: Passage<DecideAction, DecisionState, DecisionEvent>): 
   const [at] = passage.entries;
   const { choices } = passage.after;
   const effect = at && { caption: at.event.effect, focus: at.event.decision };
-  if (!isWhole(choices)) return [effect];
+  if (!isComplete(choices)) return [effect];
   const { product, differs } = closest(choices);
   const names = listText(differs.map(({ name }) => name));
   const caption =
@@ -111,8 +106,4 @@ function narrate(passage: Passage<DecideAction, DecisionState, DecisionEvent>): 
       ? `These are the seven choices that ${product.name} makes.`
       : `Apart from FerrisDB, the closest database is ${product.name}, which differs in ${names}.`;
   return [{ caption, at, focus: ['closest', ...differs.map(({ id }) => id)] }, effect];
-}
-
-function caption({ event }: Recorded<DecisionEvent>): Caption {
-  return [`${textOf(event)}. ${event.effect}`];
 }

@@ -4,7 +4,7 @@
 import { untrack } from 'svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import IncidentRun from './IncidentRun.svelte';
-import { type Incident, incidentScenario } from './incident.ts';
+import { type Incident, incidentScenario } from './incident-scenario.ts';
 
 let { incident, question }: { incident: Incident; question: string } = $props();
 

@@ -3,7 +3,7 @@
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import ServerRow from '../../../kit/draw/ServerRow.svelte';
-import type { Frame } from './incident.ts';
+import type { Frame } from './incident-scenario.ts';
 
 interface Props {
   title: string;

@@ -3,12 +3,12 @@
 
 import { swarmWorld } from 'virtual:engine-without/a-leader-whose-disk-hangs-leads-on';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
-import { foundScenario, put, START } from './world.ts';
+import { pastBugScenario, put, START } from './past-bug-scenario.ts';
 
-export const hangingDisk = foundScenario({
+export const hangingDisk = pastBugScenario({
   id: 'hanging-disk',
   make: swarmWorld,
-  opening: ['Three servers start. In this version, the leader doesn’t monitor its own disk.'],
+  opening: 'Three servers start. In this version, the leader doesn’t monitor its own disk.',
   script: [
     ...START,
     { do: 'disk', node: 1, fault: 'stuck', forTicks: 10 * TICKS_PER_MS },

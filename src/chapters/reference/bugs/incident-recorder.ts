@@ -2,7 +2,7 @@
 // frame of each simulated cluster after every step.
 
 import { Deployment, FIRST_STORAGE, TICKS_PER_MS } from '../../../kit/engine.ts';
-import type { Frame, Incident, RequestFrame, ServerFrame, StepText } from './incident.ts';
+import type { Frame, Incident, RequestFrame, ServerFrame, StepText } from './incident-scenario.ts';
 
 export const [A, B, C] = [1, 2, 3];
 export const SERVERS = [A, B, C];

@@ -2,12 +2,12 @@
 
 import { swarmWorld } from 'virtual:engine-without/a-change-of-members-that-gets-no-majority';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
-import { CLIENT, foundScenario, put, START } from './world.ts';
+import { CLIENT, pastBugScenario, put, START } from './past-bug-scenario.ts';
 
-export const mistypedMember = foundScenario({
+export const mistypedMember = pastBugScenario({
   id: 'mistyped-member',
   make: swarmWorld,
-  opening: ['Three servers start. In this version, the leader accepts any membership change.'],
+  opening: 'Three servers start. In this version, the leader accepts any membership change.',
   script: [
     ...START,
     { do: 'crash', node: 3, forTicks: 100 * TICKS_PER_MS },

@@ -6,7 +6,6 @@ import { Deployment as WithoutIdentity } from 'virtual:database-without/a-wiped-
 import { Deployment as WithoutAvoidance } from 'virtual:database-without/reads-do-not-avoid-dead-replicas';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type Deployment, text } from '../../../kit/engine.ts';
-import type { Incident, RequestFrame } from './incident.ts';
 import {
   A,
   B,
@@ -17,6 +16,7 @@ import {
   type ServerObservation,
   type Step,
 } from './incident-recorder.ts';
+import type { Incident, RequestFrame } from './incident-scenario.ts';
 
 const KIB = 1_024;
 const SETTLE_MS = 1_000;
@@ -46,7 +46,7 @@ function operate(act: (cluster: Deployment) => void, settleMs = SETTLE_MS): Step
 
 function setUp(caption: string, value: string): Step {
   const run = operate((cluster) => cluster.request({ run: 'put', key: 'k', value }));
-  return { action: 'Start', caption, mark: 'sync', run };
+  return { action: 'Start', caption, run };
 }
 
 /** Names the servers that are down, so that the list of requests is readable without a replay. */
@@ -71,7 +71,7 @@ function write(name: string, values: readonly string[]): Step['run'] {
 function writeBatch(caption: string): Step {
   const values = new Array(BATCH_KIB / VALUE_KIB).fill('x'.repeat(VALUE_KIB * KIB));
   const run = write(`write ${BATCH_KIB} KiB`, values);
-  return { action: `Write ${BATCH_KIB} KiB`, caption, mark: 'write', run };
+  return { action: `Write ${BATCH_KIB} KiB`, caption, run };
 }
 
 function readRepeatedly(cluster: Deployment) {
@@ -106,7 +106,7 @@ function timedReads(caption: string): Step {
       bar: totalMs / FULL_BAR_MS,
     };
   };
-  return { action: `Read k ${READS} times`, caption, mark: 'write', run };
+  return { action: `Read k ${READS} times`, caption, run };
 }
 
 /** The last value of `k` in the server's Raft log. */
@@ -144,19 +144,16 @@ const WIPED_COORDINATOR: Script = {
     {
       action: 'Stop C',
       caption: 'Server C stops. A and B are still a majority.',
-      mark: 'crash',
       run: operate((cluster) => cluster.kill(C)),
     },
     {
       action: 'Write k = new',
       caption: 'The client writes k = new, which reaches the logs of A and B.',
-      mark: 'write',
       run: write('put k new', ['new']),
     },
     {
       action: 'Stop A and B',
       caption: 'Servers A and B stop. Both have the write on disk.',
-      mark: 'crash',
       run: operate((cluster) => {
         cluster.kill(A);
         cluster.kill(B);
@@ -165,13 +162,11 @@ const WIPED_COORDINATOR: Script = {
     {
       action: 'Wipe B’s disk',
       caption: 'The operator replaces B’s disk with an empty one. Only A has the write now.',
-      mark: 'error',
       run: operate((cluster) => cluster.wipe(B)),
     },
     {
       action: 'Restart B and C',
       caption: 'B and C restart. Without the fix, C becomes the leader. With it, B is rejected.',
-      mark: 'sync',
       run: operate((cluster) => {
         cluster.start(B);
         cluster.start(C);
@@ -180,19 +175,16 @@ const WIPED_COORDINATOR: Script = {
     {
       action: 'Read k',
       caption: 'The client reads k while A is still down.',
-      mark: 'write',
       run: readOnce,
     },
     {
       action: 'Restart A',
       caption: 'A restarts with its disk intact. Without the fix, the leader overwrites A’s log.',
-      mark: 'sync',
       run: operate((cluster) => cluster.start(A)),
     },
     {
       action: `Read k ${READS} times`,
       caption: 'The client reads k after all three servers have restarted.',
-      mark: 'write',
       run: countStaleReads,
     },
   ],
@@ -208,7 +200,6 @@ const ONE_SERVER_DOWN: Script = {
     {
       action: 'Stop C',
       caption: 'Server C stops, and there is no spare server to replace it.',
-      mark: 'crash',
       run: operate((cluster) => cluster.kill(C), OUTAGE_MS),
     },
     writeBatch('The write stays in the tail, because C has not stored it.'),
@@ -227,7 +218,6 @@ const DEAD_REPLICA_READS: Script = {
     {
       action: 'Stop C',
       caption: 'Server C loses power. The client is not notified.',
-      mark: 'crash',
       run: operate((cluster) => cluster.kill(C)),
     },
     timedReads('A read that is sent to C times out and is retried on another replica.'),

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { ANSWERED, CURVES, OVERLOAD, TOLD } from '../../../../src/chapters/operation/load/facts.ts';
+import {
+  ANSWERED,
+  BURST_LATENCY,
+  CURVES,
+  OVERLOAD,
+} from '../../../../src/chapters/operation/load/facts.ts';
 import { type LoadAction, load, p99Of } from '../../../../src/chapters/operation/load/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { eventCaptions } from '../sentences.ts';
 
 const stateOf = (part: Partial<LoadAction>) =>
   madeBy(load, [{ ...(load.script[0] as LoadAction), ...part }]).state;
@@ -23,10 +28,8 @@ describe('two seconds of load', () => {
   });
 
   test('captions report pending requests', () => {
-    const { entries, state } = madeBy(load, [{ do: 'run', ...OVERLOAD }]);
-    const last = entries.at(-1)!;
-    expect(captionText(load.caption(last, state))).toMatch(
-      /^After two seconds: \d+ requests completed\. \d+ are pending, and the oldest has waited \d+ ms\.$/,
+    expect(eventCaptions(load, [{ do: 'run', ...OVERLOAD }]).at(-1)).toMatch(
+      /^After 2000 ms: \d+ requests? completed in the last 10 ms\. \d+ are pending, and the oldest has waited \d+ ms\.$/,
     );
   });
 
@@ -53,7 +56,7 @@ describe('what the page says', () => {
   });
 
   test('averages and timers that start late hide the queueing delay', () => {
-    const { p99, mean, meanOfP99s, sentP99 } = TOLD;
+    const { p99, mean, meanOfP99s, sentP99 } = BURST_LATENCY;
     expect(mean).toBeLessThan(p99 / 2);
     expect(meanOfP99s).toBeLessThan(p99 / 2);
     expect(sentP99).toBeLessThan(p99 / 20);

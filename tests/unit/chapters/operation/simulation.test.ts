@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { swarmWorld, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { bugScenario } from '../../../../src/chapters/operation/simulation/bug-scenario.ts';
 import { BUGS } from '../../../../src/chapters/operation/simulation/bugs.ts';
-import { PARTED } from '../../../../src/chapters/operation/simulation/facts.ts';
+import { DIVERGED_AT } from '../../../../src/chapters/operation/simulation/facts.ts';
+import {
+  type Row,
+  type TwinsAction,
+  twins,
+} from '../../../../src/chapters/operation/simulation/scenario.ts';
 import {
   actionsOf,
   runSeed,
@@ -10,37 +15,29 @@ import {
   wholeRun,
 } from '../../../../src/chapters/operation/simulation/search.ts';
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
-import {
-  type TwinsAction,
-  twins,
-} from '../../../../src/chapters/operation/simulation/twins-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the same seed twice', () => {
   test('rewinds', () => void checkRewind(twins));
 
   test('every event is the same', () => {
     const { state, entries } = madeBy(twins, twins.script);
-    expect(state.partedAt).toBeUndefined();
+    expect(state.divergedAt).toBeUndefined();
     expect(state.count, 'the caption and the player count alike').toBe(entries.length);
-    const [first, second] = state.rows.at(-1)!.lines;
-    expect(first!.hash).toBe(second!.hash);
-    expect(entries.filter((entry) => twins.mark?.(entry)?.kind === 'sync')).toHaveLength(1);
+    const last = entries.at(-1)!.event as Row;
+    expect(last.lines[0]!.hash).toBe(last.lines[1]!.hash);
   });
 
   test('a real clock makes the runs diverge at C’s timeout, and a link preserves the clock reading', () => {
     const actions: TwinsAction[] = [
       { do: 'run', number: 3, clocks: [1_767_000_000_000, 1_767_000_000_033] },
     ];
-    const { state, entries } = madeBy(twins, actions);
-    expect(state.partedAt).toBe(PARTED);
-    const said = captionText(
-      twins.caption(entries[state.partedAt! - 1]!, { ...state, count: PARTED!, leaders: [0, 0] }),
-    );
+    const { state } = madeBy(twins, actions);
+    expect(state.divergedAt).toBe(DIVERGED_AT);
+    const said = eventCaptions(twins, actions)[state.divergedAt! - 1];
     expect(said).toMatch(
       /is the first that differs\. First run: C sets its election timeout .* Second run: C sets its election timeout/,
     );
@@ -49,7 +46,7 @@ describe('the same seed twice', () => {
 
   test('equal clocks give equal runs', () => {
     const { state } = madeBy(twins, [{ do: 'run', number: 3, clocks: [5, 5] }]);
-    expect(state.partedAt).toBeUndefined();
+    expect(state.divergedAt).toBeUndefined();
   });
 
   test.each([

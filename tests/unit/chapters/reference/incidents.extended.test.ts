@@ -6,7 +6,7 @@ import {
   type Frame,
   type Incident,
   incidentScenario,
-} from '../../../../src/chapters/reference/bugs/incident.ts';
+} from '../../../../src/chapters/reference/bugs/incident-scenario.ts';
 import {
   deadReplicaReads,
   oneServerDown,

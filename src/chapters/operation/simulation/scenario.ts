@@ -2,9 +2,9 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, integer, listOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { integer, listOf, optional } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { type Clocks, isElected, type Line, runInSteps } from './twin-run.ts';
@@ -29,83 +29,79 @@ export interface Row {
 }
 
 export interface TwinsState {
-  readonly clocks: Clocks | undefined;
   /** The number of events so far. Like the player, it counts the start of the runs as one. */
   readonly count: number;
-  /** The most recent pairs. */
-  readonly rows: readonly Row[];
   /** The first pair that differs, counted from 1. */
-  readonly partedAt: number | undefined;
+  readonly divergedAt: number | undefined;
   /** The server that each run elected last, or 0. */
   readonly leaders: readonly [first: number, second: number];
 }
 
-/** The number of visible rows. */
-const ROWS = 7;
-/** The names of the two runs. */
-export const RUN_NAMES = ['First run', 'Second run'] as const;
-
 const NUMBERS_MAX = 1_000_000;
-const BEGUN = { count: 1, rows: [], partedAt: undefined, leaders: [0, 0] } as const;
+const BEGUN: TwinsState = { count: 1, divergedAt: undefined, leaders: [0, 0] };
 
-export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, TwinsEvent> = {
+const textOf = (line: Line | undefined): string => line?.text ?? 'no more events.';
+
+const EVENTS: Descriptions<TwinsEvent, TwinsState> = {
+  'twins.begin': ({ clocks }) =>
+    clocks
+      ? 'Server C takes its seed from the real clock. Everything else uses the same seed in both runs.'
+      : 'Both runs begin with the same seed.',
+  'twins.event'({ lines: [first, second], parts }, { state: { count, divergedAt }, timeTicks }) {
+    if (divergedAt === undefined)
+      return `The runs are identical through event ${count}, at ${msText(timeTicks)}: ${textOf(first)}`;
+    return `Event ${count}${parts ? ' is the first that differs' : ''}. First run: ${textOf(first)} Second run: ${textOf(second)}`;
+  },
+};
+
+export const twins = defineScenario<Context<TwinsEvent>, TwinsAction, TwinsState, TwinsEvent>({
   id: 'twins',
-  version: 1,
   seed: 7,
   script: [{ do: 'run', number: 1 }],
+  actions: {
+    run: {
+      label: ({ clocks }) => (clocks ? 'Two runs with a clock' : 'Two runs'),
+      fields: { number: integer(0, NUMBERS_MAX), clocks: optional(areClocks) },
+    },
+  },
   create: (context) => context,
   *apply({ seed, trace, stamp }, { clocks }) {
     trace({ type: 'twins.begin', clocks });
     const first = yield* runInSteps(seed, clocks?.[0]);
     const second = yield* runInSteps(seed, clocks?.[1]);
-    const partsAt = first.findIndex(({ hash }, i) => hash !== second[i]?.hash);
+    const firstDifferent = first.findIndex(({ hash }, i) => hash !== second[i]?.hash);
     for (let i = 0; i < Math.max(first.length, second.length); i++) {
       const { node = 0, timeTicks = 0 } = first[i] ?? second[i] ?? {};
       stamp(node, timeTicks);
-      trace({ type: 'twins.event', lines: [first[i], second[i]], parts: i === partsAt });
+      trace({ type: 'twins.event', lines: [first[i], second[i]], parts: i === firstDifferent });
     }
   },
-  initial: { clocks: undefined, ...BEGUN },
+  initial: BEGUN,
   project,
-  opening: ['The same cluster is about to run twice.'],
+  opening: 'The same cluster is about to run twice.',
   narrate,
-  caption,
-  prompt: ({ count }) => [
+  events: EVENTS,
+  prompt: ({ count }) =>
     `With one seed, all ${count} events of the two runs are identical, to the microsecond. Now let server C read the real clock.`,
-  ],
-  mark,
-  label: ({ clocks }) => (clocks ? 'Two runs with a clock' : 'Two runs'),
-  // The figure's buttons replace the run, and one of them reads the real clock.
-  buttons: () => [],
-  parse: actionParser<TwinsAction>({
-    run: { number: integer(0, NUMBERS_MAX), clocks: optional(areClocks) },
-  }),
-};
-
-/** Compares the events themselves, because the running hashes differ forever after a divergence. */
-export function isSame({ lines: [first, second], parts }: Row): boolean {
-  return !parts && first?.timeTicks === second?.timeTicks && first?.text === second?.text;
-}
+});
 
 function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState {
-  if (event.type === 'twins.begin') return { clocks: event.clocks, ...BEGUN };
+  if (event.type === 'twins.begin') return BEGUN;
   const count = state.count + 1;
   const { lines, parts } = event;
   const leaderIn = (side: 0 | 1) =>
     lines[side] && isElected(lines[side].event) ? lines[side].node : state.leaders[side];
   return {
-    ...state,
     count,
-    rows: [...state.rows, { lines, parts }].slice(-ROWS),
-    partedAt: parts ? count : state.partedAt,
+    divergedAt: parts ? count : state.divergedAt,
     leaders: [leaderIn(0), leaderIn(1)],
   };
 }
 
 function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDrafts {
   const { after, end } = passage;
-  const parted = passage.find('twins.event', ({ event }) => event.parts);
-  if (!parted)
+  const diverged = passage.find('twins.event', ({ event }) => event.parts);
+  if (!diverged)
     return [
       {
         caption: 'Both runs derive every timeout and every message delay from the same seed.',
@@ -118,13 +114,13 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
       },
     ];
   const [first, second] = after.leaders.map(letterOf);
-  const timeouts = parted.event.lines.flatMap((line) =>
+  const timeouts = diverged.event.lines.flatMap((line) =>
     line?.event.type === 'raft.timer' ? msText(line.event.timeoutTicks) : [],
   );
   return [
     {
       caption: `Server C picks its election timeout with the real clock, so the runs differ: ${timeouts.join(' against ')}.`,
-      at: parted,
+      at: diverged,
       focus: 'timeout-3',
     },
     {
@@ -141,34 +137,6 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
       focus: 'leader',
     },
   ];
-}
-
-function caption({ event }: Recorded<TwinsEvent>, state: TwinsState): Caption {
-  const { count, partedAt } = state;
-  if (event.type === 'twins.begin')
-    return event.clocks
-      ? [
-          'Server C takes its seed from the real clock. Everything else uses the same seed in both runs.',
-        ]
-      : ['Both runs begin with the same seed.'];
-  const [first, second] = event.lines;
-  if (partedAt === undefined)
-    return [
-      `The runs are identical through event ${count}, at ${msText(first?.timeTicks ?? 0)}: ${first?.text}`,
-    ];
-  const which = partedAt === count ? `Event ${count} is the first that differs` : `Event ${count}`;
-  return [`${which}. First run: ${textOf(first)} Second run: ${textOf(second)}`];
-}
-
-function textOf(line: Line | undefined): string {
-  return line?.text ?? 'no more events.';
-}
-
-function mark({ event }: Recorded<TwinsEvent>): Mark | undefined {
-  if (event.type === 'twins.begin') return undefined;
-  if (event.parts) return { kind: 'error', label: 'the runs diverge' };
-  const elected = event.lines.find((line) => isElected(line?.event));
-  return elected && { kind: 'sync', label: `${letterOf(elected.node)} is elected` };
 }
 
 function areClocks(given: unknown): given is Clocks {

@@ -17,7 +17,7 @@ import {
   clusterScenario,
 } from '../../../kit/worlds/raft/scenario.ts';
 
-const gaveUp = ({ event }: Recorded<WorldEvent>) =>
+const isUnanswered = ({ event }: Recorded<WorldEvent>) =>
   event.type === 'client.return' && event.outcome === 'unknown';
 
 const THREE = { ...SWARM_SCENARIOS.get('raft-3')!, clients: 1 };
@@ -38,12 +38,12 @@ export const START: readonly ClusterAction[] = [
   put('1', 50),
 ];
 
-export interface FoundOptions extends Pick<ClusterOptions, 'id' | 'script' | 'opening'> {
+export interface PastBugOptions extends Pick<ClusterOptions, 'id' | 'script' | 'opening'> {
   /** Creates a world on the engine with the bug. */
   readonly make: typeof swarmWorld;
 }
 
-export function foundScenario({ make, ...options }: FoundOptions): ClusterScenario {
+export function pastBugScenario({ make, ...options }: PastBugOptions): ClusterScenario {
   return clusterScenario({
     ...options,
     seed: 6, // A becomes leader, and followers redirect clients to it
@@ -54,6 +54,6 @@ export function foundScenario({ make, ...options }: FoundOptions): ClusterScenar
     buttons: ['run', 'put', 'get'],
     forTicks: 1_000 * TICKS_PER_MS,
     ticksPerMs: 400,
-    poster: (entries) => entries.findLastIndex(gaveUp) + 1,
+    poster: (entries) => entries.findLastIndex(isUnanswered) + 1,
   });
 }

@@ -2,8 +2,7 @@
 // it. Both runs are recorded when the site is built (record-incidents.ts), so the page does not
 // have to download two distributed databases for each figure.
 
-import { actionParser } from '../../../kit/play/action-schema.ts';
-import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 
 export interface ServerFrame {
   readonly status: 'leader' | 'follower' | 'down' | 'evicted' | 'waiting' | 'rejected';
@@ -33,7 +32,6 @@ export interface StepText {
   /** The label of the button that plays the step. */
   readonly action: string;
   readonly caption: string;
-  readonly mark: Mark['kind'];
 }
 
 export interface IncidentStep extends StepText {
@@ -55,14 +53,10 @@ export type IncidentScenario = Scenario<Playhead, Replay, IncidentStep, Incident
 
 export function incidentScenario({ id, steps }: Incident): IncidentScenario {
   const [initial, ...later] = steps as [IncidentStep, ...IncidentStep[]];
-  const captionOf = (step: IncidentStep, previous: IncidentStep) => [
-    step.caption + outcomeText(step, previous),
-  ];
-  return {
+  return defineScenario({
     id,
-    version: 1,
-    seed: 1,
     script: later.map(() => ({ do: 'next' })),
+    actions: { next: 'Replay', replay: 'Replay' },
     create: (context) => ({ ...context, played: 0 }),
     apply(playhead, action) {
       const played = action.do === 'next' ? later.slice(playhead.played, ++playhead.played) : later;
@@ -70,18 +64,15 @@ export function incidentScenario({ id, steps }: Incident): IncidentScenario {
     },
     initial,
     project: (_state, { event }) => event,
-    opening: [initial.caption],
+    opening: initial.caption,
     narrate: (passage) =>
       passage.entries.slice(-1).map((last) => ({
-        caption: captionOf(last.event, passage.stateBefore(last)),
+        caption: last.event.caption + outcomeText(last.event, passage.stateBefore(last)),
         focus: changedParts(last.event, passage.stateBefore(last)),
       })),
-    caption: ({ event, index }) => captionOf(event, steps[index] ?? initial),
-    mark: ({ event }) => ({ kind: event.mark, label: event.action }),
-    label: () => 'Replay',
+    events: { 'incident.step': ({ caption }) => caption },
     buttons: () => [],
-    parse: actionParser<Replay>({ next: {}, replay: {} }),
-  };
+  });
 }
 
 /** Returns the step's request if it made one, or else the servers that it changed in either run. */
