@@ -21,7 +21,7 @@ test('the store is compared with the engine, and a layout parses its files', asy
   await race.hover();
   await race.getByRole('button', { name: 'Start' }).click();
   await expect(race).toContainText('Measuring the solution to step 12');
-  await expect(race.locator('[data-who="yours"]').first()).toContainText(/\d ops\/s/);
+  await expect(race.locator('[data-contender="yours"]').first()).toContainText(/\d ops\/s/);
   await race.getByRole('button', { name: 'Stop' }).click();
   await expect(race).toContainText('Stopped.');
 

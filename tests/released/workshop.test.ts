@@ -7,7 +7,7 @@ import { programOf } from '../../src/kit/runner/program-in-node.ts';
 import { harnessOf } from '../../src/workshop/checks/harness.ts';
 import { flush, many, SORTED } from '../../src/workshop/checks/tables.ts';
 import { straight } from '../../src/workshop/judge/cases.ts';
-import { play } from '../../src/workshop/judge/play.ts';
+import { executeRun } from '../../src/workshop/judge/execute-run.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { readLayout } from '../../src/workshop/work/layout-text.ts';
 import { byCode } from '../unit/chapters/answers/table.ts';
@@ -52,7 +52,7 @@ test('a draft that throws on a reversed range is told how to fix it', async () =
   const { draft } = draftsIn(readFixture(THROWS_ON_REVERSED, 'workshop.json').progress).at(-1)!;
   const program = (await programOf(draft, 'open')) as Program;
   const run = straight(...many(50), flush, { do: 'scan', from: 'z', to: 'a' });
-  expect(play(program, run, SORTED)?.message).toContain('Check for this first and return []');
+  expect(executeRun(program, run, SORTED)?.message).toContain('Check for this first and return []');
 });
 
 test.each(releasesWith('raft-workshop.json'))(

@@ -1,8 +1,8 @@
 // Test cases for steps 1 to 4: a single log file that survives crashes and corruption.
 
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
+import type { Rules } from '../judge/execute-run.ts';
 import { get, put } from '../judge/lives.ts';
-import type { Rules } from '../judge/play.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
 

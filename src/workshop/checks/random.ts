@@ -2,7 +2,7 @@
 // other cases test one feature at a time, and miss the mistakes that need two.
 
 import { holdsAtRandom } from '../judge/cases.ts';
-import type { Rules } from '../judge/play.ts';
+import type { Rules } from '../judge/execute-run.ts';
 import { type Method, randomRuns, type Workload } from '../judge/random-runs.ts';
 import type { Check } from './check.ts';
 

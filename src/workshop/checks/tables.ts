@@ -2,8 +2,8 @@
 
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
+import type { Rules } from '../judge/execute-run.ts';
 import { type Call, get, put, remove } from '../judge/lives.ts';
-import type { Rules } from '../judge/play.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
 import { ANY_TEXT, CLOSE } from './one-file.ts';

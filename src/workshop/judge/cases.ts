@@ -1,8 +1,8 @@
 // Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
 import type { Case, Failure, Program } from '../../kit/runner/harness.ts';
+import { executeRun, type Fault, type Rules } from './execute-run.ts';
 import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
-import { type Fault, play, type Rules } from './play.ts';
 import { Recorder } from './recorder.ts';
 import { ARGUMENTS, OPERATIONS, type Pass, shortened } from './shorten.ts';
 
@@ -23,7 +23,7 @@ export function holds(
   const judge = (program: Program, all: Iterable<Run>): Failure | undefined => {
     const explored = new Set<string>();
     for (const run of all) {
-      const fault = play(program, run, rules, { explored });
+      const fault = executeRun(program, run, rules, { explored });
       if (!fault) continue;
       const isSame = (other: Fault) => formOf(other) === formOf(fault);
       return failureOf(program, rules, { run, fault }, OPERATIONS, isSame);
@@ -41,7 +41,7 @@ export function holds(
 export function holdsAtRandom(title: string, rules: Rules, runs: () => Iterable<Run>): Case {
   const judge = (program: Program): Failure | undefined => {
     for (const run of runs()) {
-      const fault = play(program, run, rules);
+      const fault = executeRun(program, run, rules);
       if (fault)
         return failureOf(program, rules, { run, fault }, [...OPERATIONS, ...ARGUMENTS], () => true);
     }
@@ -61,13 +61,13 @@ function failureOf(
   let isSlow = first.fault.isEndless; // interrupting a loop costs as much as thousands of runs
   const shortest = shortened(first.run, passes, (shorter) => {
     if (isSlow) return false;
-    const fault = play(program, shorter, rules);
+    const fault = executeRun(program, shorter, rules);
     isSlow = fault?.isEndless;
     return fault !== undefined && accepts(fault);
   });
   const recorder = new Recorder(program);
   const { message, line } =
-    recorder.capture(() => play(program, shortest, rules, { recorder })) ?? first.fault;
+    recorder.capture(() => executeRun(program, shortest, rules, { recorder })) ?? first.fault;
   return { message, run: recorder.entries, ...(line !== undefined && { line }) };
 }
 
@@ -138,7 +138,7 @@ function cutPoints(
   calls: readonly Call[],
 ): (readonly [prefix: readonly Call[], atChange: number])[] {
   const counts: number[] = [];
-  play(program, [...earlier, { calls }], rules, { onchanges: (count) => counts.push(count) });
+  executeRun(program, [...earlier, { calls }], rules, { onchanges: (count) => counts.push(count) });
   const skipped = earlier.reduce((sum, life) => sum + 1 + life.calls.length, 0);
   const during = counts
     .slice(skipped)

@@ -102,7 +102,7 @@ function recorded(
   { get, value }: PhantomValue,
 ): Failure {
   const recorder = new Recorder(program);
-  const play = (disk: FaultyFiles, asked: readonly Call[]) => {
+  const runCalls = (disk: FaultyFiles, asked: readonly Call[]) => {
     recorder.add({ event: { type: 'program.start' } });
     recorder.add({ event: { type: 'program.call', call: 'open(files)' } });
     const store = new ReaderStore(program, tracedFiles(disk, recorder.trace));
@@ -114,10 +114,10 @@ function recorded(
   recorder.capture(() => {
     program.reseed();
     const written = new FaultyFiles({ trace: recorder.trace });
-    play(written, calls);
+    runCalls(written, calls);
     const disk = written.reopen();
     damage(disk, place);
-    play(disk, [get]);
+    runCalls(disk, [get]);
   });
   const message = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never written to that key.`;
   recorder.add({ event: { type: 'program.wrong', message } });

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { nodeFiles } from '../../../engine/node.ts';
+import { describeEvent } from '../../kit/events/describe.ts';
 import { captionText } from '../../kit/play/caption.ts';
 import type { RecordedRun } from '../../kit/runner/recorded-run.ts';
 import { scenarioOf } from '../../kit/runner/run/scenario.ts';
@@ -38,14 +39,15 @@ export function supportTypeScript(): void {
 
 /** Formats a run's events as captions, each below the line of code that caused it. */
 function describeRun(run: RecordedRun, code: string): string {
-  const { initial, project, caption } = scenarioOf(run);
+  const scenario = scenarioOf(run);
+  const entries = run.map(({ event }, index) => ({ index, node: 0, timeTicks: 0, event }));
   const lines = code.split('\n');
-  let state = initial;
+  let state = scenario.initial;
   let shown: number | undefined;
-  const text = run.flatMap(({ event, line }, index) => {
-    const entry = { index, node: 0, timeTicks: 0, event: { ...event, ...(line && { line }) } };
-    state = project(state, entry);
-    const sentence = `    ${captionText(caption(entry, state))}`;
+  const text = entries.flatMap((entry) => {
+    const line = run[entry.index]?.line;
+    state = scenario.project(state, entry);
+    const sentence = `    ${captionText(describeEvent(entry, entries, scenario, () => state))}`;
     if (line === undefined || line === shown) return [sentence];
     shown = line;
     return [`${String(line).padStart(4)}  ${lines[line - 1]?.trim()}`, sentence];

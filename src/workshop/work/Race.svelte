@@ -7,9 +7,9 @@ import RunButton from '../../kit/runner/RunButton.svelte';
 import { cssPercent, grouped } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
 import { ownProgram, programWorker } from './own-program.ts';
-import type { Measured, Work } from './race.ts';
+import type { Measured, Workload } from './race.ts';
 
-const WORKS: Readonly<Record<Work, string>> = {
+const WORKLOADS: Readonly<Record<Workload, string>> = {
   put: 'synced, one at a time',
   get: 'of one key',
   scan: 'of 100 entries',
@@ -74,14 +74,14 @@ function shown({ perSecond }: Measured): string {
     </label>
   </div>
   <dl class="ui-columns">
-    {#each Object.entries(WORKS) as [work, description] (work)}
-      {@const results = measured.filter((one) => one.work === work)}
+    {#each Object.entries(WORKLOADS) as [workload, description] (workload)}
+      {@const results = measured.filter((one) => one.workload === workload)}
       {@const max = Math.max(...results.map(({ perSecond }) => perSecond))}
       <div>
-        <dt class="ui-note"><b class="ui-mono">{work}</b> {description}</dt>
-        {#each Object.entries(NAMES) as [who, name] (who)}
-          {@const one = results.find((each) => each.who === who)}
-          <dd data-who={who}>
+        <dt class="ui-note"><b class="ui-mono">{workload}</b> {description}</dt>
+        {#each Object.entries(NAMES) as [contender, name] (contender)}
+          {@const one = results.find((each) => each.contender === contender)}
+          <dd data-contender={contender}>
             {name}
             <i style:width={one ? cssPercent(one.perSecond, max) : 0}></i>
             <span class="ui-mono">{one ? shown(one) : '–'}</span>
@@ -110,7 +110,7 @@ i {
   background: var(--ink-soft);
 }
 
-[data-who='yours'] i {
+[data-contender='yours'] i {
   background: var(--accent);
 }
 

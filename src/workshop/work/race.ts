@@ -13,17 +13,17 @@ interface BenchmarkedStore {
   flush?(): void;
 }
 
-export type Work = 'put' | 'get' | 'scan' | 'open';
+export type Workload = 'put' | 'get' | 'scan' | 'open';
 
 export interface Measured {
-  readonly who: 'yours' | 'engine';
-  readonly work: Work;
+  readonly contender: 'yours' | 'engine';
+  readonly workload: Workload;
   /** Operations per second. */
   readonly perSecond: number;
 }
 
 const ENTRIES_MAX = 20_000;
-const WORK_MS = 1_500;
+const WORKLOAD_MS = 1_500;
 /** Calls between rounds of storage backend maintenance. A flush creates a few files. */
 const SLICE = 50;
 const FLUSH_EVERY = 2_000;
@@ -36,15 +36,20 @@ const keyOf = (number: number) => `user-${String(number).padStart(6, '0')}`;
 const scattered = (n: number, count: number) => (n * 7919) % count;
 
 export async function race(
-  who: Measured['who'],
+  contender: Measured['contender'],
   volume: Volume,
   open: (files: Files) => BenchmarkedStore,
   onMeasured: (measured: Measured) => void,
 ): Promise<void> {
   let store = open(volume.files);
-  const time = async (work: Work, act: (n: number) => void, most?: number, slice?: number) => {
+  const time = async (
+    workload: Workload,
+    act: (n: number) => void,
+    most?: number,
+    slice?: number,
+  ) => {
     const { perSecond, done } = await measure(volume, act, most, slice);
-    onMeasured({ who, work, perSecond });
+    onMeasured({ contender, workload, perSecond });
     return done;
   };
 
@@ -83,9 +88,9 @@ async function measure(
   let done = 0;
   const startedMs = performance.now();
   let spentMs = 0;
-  while (done < most && spentMs < WORK_MS) {
+  while (done < most && spentMs < WORKLOAD_MS) {
     const until = Math.min(done + slice, most);
-    while (done < until && performance.now() - startedMs < WORK_MS) act(done++);
+    while (done < until && performance.now() - startedMs < WORKLOAD_MS) act(done++);
     if (volume.upkeepDue) await volume.upkeep();
     spentMs = performance.now() - startedMs;
   }

@@ -14,13 +14,13 @@ export interface CreatedFile {
 
 async function raceBoth({ text, on }: { text: string; on: 'memory' | 'opfs' }): Promise<void> {
   const program = await loadInBrowser(text, 'open');
-  for (const who of ['yours', 'engine'] as const) {
-    const source = on === 'opfs' ? opfsFiles(`workshop-${who}`) : memoryFiles();
+  for (const contender of ['yours', 'engine'] as const) {
+    const source = on === 'opfs' ? opfsFiles(`workshop-${contender}`) : memoryFiles();
     await source.destroy();
     const volume = await source.mount();
-    const open = who === 'yours' ? yours(program) : engine();
+    const open = contender === 'yours' ? yours(program) : engine();
     try {
-      await race(who, volume, open, progressPoster<Measured>());
+      await race(contender, volume, open, progressPoster<Measured>());
     } finally {
       await volume.close();
       await source.destroy();

@@ -72,7 +72,7 @@ describe('a storage project in Node', () => {
   test('test.js prints the failing run with the responsible lines', () => {
     const { stdout, status } = node('test.js', '4');
     expect(stdout).toContain('this.log.append(frame(encode(key, value)));');
-    expect(stdout).toContain('The power fails. The directory was not synced, so log may be lost.');
+    expect(stdout).toContain('log is lost, because its name was not durable.');
     expect(status).toBe(1);
   });
 

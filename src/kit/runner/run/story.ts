@@ -2,13 +2,31 @@
 // call that exposes it, and the failure message.
 
 import type { Recorded } from '../../engine.ts';
+import type { Descriptions } from '../../events/description.ts';
+import type { Caption } from '../../play/caption.ts';
+import { DURABLE, VOLATILE } from '../../play/concepts.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
-import { caption } from './captions.ts';
-import type { RunEvent, RunState } from './scenario.ts';
+import { plural } from '../../ui/format.ts';
+import type { ProgramEvent } from '../recorded-run.ts';
+import type { RunEvent, RunState } from './projection.ts';
 
 type Entry = Recorded<RunEvent>;
 
 const FAULTS = ['power.cut', 'disk.rot', 'disk.error'];
+
+export const PROGRAM_EVENTS: Descriptions<ProgramEvent, RunState> = {
+  'program.start': (_, { state }) =>
+    state.starts === 1
+      ? 'Your program starts. The disk is empty.'
+      : 'Your program restarts with only the data on disk.',
+  'program.call': ({ call }) => sentence`${code(call)} is called.`,
+  'program.return': ({ call, value }) => sentence`${code(call)} returns ${code(value)}.`,
+  'program.throw': ({ call, message }) => sentence`${code(call)} throws: ${message}`,
+  'program.log': ({ text }, { state }) => sentence`${code(state.call)} prints ${code(text)}`,
+  'program.mute': ({ scope }) => `The remaining output of this ${scope} is omitted.`,
+  'program.wrong': ({ message }) => message,
+};
 
 export function narrate(passage: Passage<unknown, RunState, RunEvent>): StepDrafts {
   const { entries } = passage;
@@ -18,7 +36,7 @@ export function narrate(passage: Passage<unknown, RunState, RunEvent>): StepDraf
     );
   const stepAt = (at: Entry): StepDraft => ({
     at,
-    caption: caption(at, passage.stateAfter(at)),
+    caption: sentenceOf(at.event, passage.stateAfter(at)) ?? passage.describe(at),
     focus: at.event.line === undefined ? 'files' : 'source',
   });
 
@@ -35,4 +53,33 @@ export function narrate(passage: Passage<unknown, RunState, RunEvent>): StepDraf
   const story = [write, fault, damage ?? restart, result].filter((entry) => entry !== undefined);
   const verdict = entries.at(-1);
   return [...story.sort((a, b) => a.index - b.index).map(stepAt), verdict && stepAt(verdict)];
+}
+
+/** Returns the sentence of a write or a power cut, which relates it to the reader's call. */
+function sentenceOf(event: RunEvent, state: RunState): Caption | undefined {
+  const call = code(state.call);
+  if (event.type === 'file.append')
+    return sentence`${call} appends ${plural(event.bytes.length, 'byte')} to ${code(event.file)}. The data is ${VOLATILE}.`;
+  if (event.type === 'file.delete')
+    return sentence`${call} deletes ${code(event.file)}. Until the directory is synced, a power cut can undo the deletion.`;
+  if (event.type !== 'power.cut') return undefined;
+  // A power cut that has a line number interrupted a call.
+  const during = event.line === undefined ? '' : sentence` during ${call}`;
+  return sentence`The power fails${during}. ${unsyncedText(state)}`;
+}
+
+/** Describes what a power cut may lose. */
+function unsyncedText({ files: { files }, deleted }: RunState): Caption {
+  const created = files.filter(({ named }) => named === 'volatile').map(({ name }) => name);
+  if (created.length > 0)
+    return sentence`The directory was not synced, so ${code(created.join(', '))} may be lost.`;
+  const volatileBytes = files
+    .flatMap(({ segments }) => segments)
+    .filter(({ state }) => state === 'volatile' || state === 'asked')
+    .reduce((sum, { size }) => sum + size, 0);
+  if (volatileBytes > 0)
+    return sentence`${plural(volatileBytes, 'byte was', 'bytes were')} ${VOLATILE}.`;
+  return deleted.length > 0
+    ? sentence`The directory was not synced, so ${code(deleted.join(', '))} may reappear after being deleted.`
+    : sentence`All bytes were ${DURABLE}.`;
 }

@@ -23,17 +23,17 @@ test('a store that never syncs: the figure opens at the power cut and ends with 
   expect(told).toEqual([
     'Your program starts. The disk is empty.',
     'open(files) is called.',
-    'open(files) creates the file log. Its name is volatile.',
+    'The program creates log. Its name is volatile until the directory is synced.',
     'put("bo", "2000") is called.',
-    'put("bo", "2000") appends 22 bytes to log. They are volatile.',
-    'The power fails. The directory was not synced, so log may be lost.',
-    'The file log is lost because its name was not synced.',
-    'Power is restored. The figure shows the data that survived.',
+    'The program appends 22 bytes to log at offset 0. They are volatile until they are synced.',
+    'The power fails, and everything in memory is lost.',
+    'log is lost, because its name was not durable.',
+    'Power is restored. Only the files on disk remain.',
     'Your program restarts with only the data on disk.',
     'open(files) is called.',
-    'open(files) creates the file log. Its name is volatile.',
+    'The program creates log. Its name is volatile until the directory is synced.',
     'get("bo") is called.',
-    'get("bo") reads 0 bytes from log.',
+    'The program reads 0 bytes of log at offset 0.',
     'After the power cut, get("bo") returns undefined. The put was acknowledged, so the value should be "2000". ' +
       'The name of the file "log" had not been synced with syncDirectory.',
   ]);
@@ -43,9 +43,9 @@ test('the run is summarized as the write, the fault, the damage and the verdict'
   const player = await playerOf(4, 'solutions/03-checksums');
   player.seek(0);
   expect(player.stepsAhead().map(({ caption }) => captionText(caption))).toEqual([
-    'put("bo", "2000") appends 22 bytes to log. They are volatile.',
+    'put("bo", "2000") appends 22 bytes to log. The data is volatile.',
     'The power fails. The directory was not synced, so log may be lost.',
-    'The file log is lost because its name was not synced.',
+    'log is lost, because its name was not durable.',
     expect.stringContaining('After the power cut, get("bo") returns undefined.'),
   ]);
 });

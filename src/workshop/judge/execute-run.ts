@@ -45,7 +45,7 @@ export interface Fault {
   readonly isEndless?: boolean;
 }
 
-export interface PlayOptions {
+export interface RunOptions {
   readonly recorder?: Recorder;
   /**
    * The states that other runs reached after a power cut. Many cuts leave the same data on the
@@ -57,11 +57,11 @@ export interface PlayOptions {
 }
 
 /** Executes a run and returns its failure, if any. */
-export function play(
+export function executeRun(
   program: Program,
   run: Run,
   rules: Rules,
-  options: PlayOptions = {},
+  options: RunOptions = {},
 ): Fault | undefined {
   const { recorder, explored } = options;
   program.reseed();
@@ -89,7 +89,7 @@ class Machine {
   readonly #program: Program;
   readonly #rules: Rules;
   readonly #recorder: Recorder | undefined;
-  readonly #onchanges: PlayOptions['onchanges'];
+  readonly #onchanges: RunOptions['onchanges'];
   readonly #timeline = new Timeline();
   #disk: FaultyFiles;
   #store: ReaderStore | undefined;
@@ -105,7 +105,7 @@ class Machine {
   #wasSynced = true;
   #isOpening = false;
 
-  constructor(program: Program, rules: Rules, { recorder, onchanges }: PlayOptions, seed: number) {
+  constructor(program: Program, rules: Rules, { recorder, onchanges }: RunOptions, seed: number) {
     this.#program = program;
     this.#rules = rules;
     this.#recorder = recorder;
