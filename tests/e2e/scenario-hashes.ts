@@ -3,12 +3,7 @@
 import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { scenarios } from './scenarios.ts';
 
-const byId = new Map(
-  [...scenarios.map(({ scenario }) => scenario), labOf(5)].map((scenario) => [
-    scenario.id,
-    scenario,
-  ]),
-);
+const byId = new Map(scenarios.map(({ scenario }) => [scenario.id, scenario]));
 
 /** The `data-figure` values that have a known trace hash. */
 export const hashedFigures: ReadonlySet<string> = new Set(byId.keys());
