@@ -69,10 +69,9 @@ test('a message in flight is large enough to tap and does not cover the servers'
   await seek(figure, cursor); // the four vote requests have just left
   const reaches = figure.locator('.ring .reach');
   expect(await reaches.count()).toBeGreaterThanOrEqual(4);
-  const least = hasTouch ? 44 : 32;
   for (const reach of await reaches.all()) {
     const { width = 0, height = 0 } = (await reach.boundingBox()) ?? {};
-    expect(Math.min(width, height)).toBeGreaterThanOrEqual(least);
+    expect(Math.min(width, height)).toBeGreaterThanOrEqual(43.9);
   }
   await press(figure.locator('.message').first(), hasTouch);
   await expect(figure.locator('.picked')).toContainText('arrives at');

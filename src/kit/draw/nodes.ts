@@ -1,4 +1,4 @@
-// Labels, descriptions and shapes for nodes and messages, shared by all cluster drawings.
+// Labels and descriptions for nodes and messages, shared by all cluster drawings.
 
 import { listText } from '../ui/format.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
@@ -49,13 +49,6 @@ export function faultText(node: NodeView): string | undefined {
   return `clock ${node.ratePpm > 0 ? '+' : '−'}${Math.abs(node.ratePpm) / 10_000}%`;
 }
 
-/** Returns the remaining part of the election timeout, from 0 to 1, if the timer is running. */
-export function timerLeft({ timer }: NodeView, nowTicks: number): number | undefined {
-  if (!timer) return undefined;
-  const left = (timer.endsAtTicks - nowTicks) / (timer.endsAtTicks - timer.setAtTicks || 1);
-  return Math.min(1, Math.max(0, left));
-}
-
 /** Describes a node for screen readers. */
 export function nodeText(node: NodeView): string {
   const { id, machine, role, term, log } = node;
@@ -76,13 +69,3 @@ export function messageText(message: MessageView): string {
   const second = message.copyOf ? 'second copy of ' : '';
   return `${second}${what}, from ${letterOf(from)} to ${letterOf(to)}, ${end}`;
 }
-
-/** An SVG outline for each kind of message, centered on (0, 0). */
-export const MESSAGE_SHAPES: Readonly<Record<MessageView['kind'], string>> = {
-  election: 'M0-7.5L7.5 0L0 7.5L-7.5 0Z',
-  entries: 'M-5.5-5.5H5.5V5.5H-5.5Z',
-  heartbeat: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0Z',
-  snapshot: 'M-8-6H8V6H-8ZM-8-1.5H8',
-  client: 'M-6 5.5L0-6.5L6 5.5Z',
-  other: 'M-5 0L0-5L5 0L0 5ZM-5-5L5 5',
-};

@@ -28,7 +28,7 @@ export function cablesItem(
 
 <script lang="ts">
 // A small panel of actions, drawn inside a `.machine-map` next to a machine. Escape or a press
-// elsewhere closes it.
+// elsewhere closes it. `--menu-top` overrides its vertical position.
 import { on } from 'svelte/events';
 import { type Place, ROWS } from '../draw/cluster/layout.ts';
 
@@ -75,8 +75,9 @@ function moveFocus(event: KeyboardEvent): void {
 
 /** Closes the menu, and returns the focus to its machine. */
 export function close(): void {
+  const machine = `[data-machine="${node}"], .server[data-node="${node}"]`;
   if (map().contains(document.activeElement))
-    map().querySelector<HTMLElement>(`[data-machine="${node}"]`)?.focus({ preventScroll: true });
+    map().querySelector<HTMLElement>(machine)?.focus({ preventScroll: true });
   onclose();
 }
 
@@ -123,7 +124,7 @@ function onpointerdown({ target }: PointerEvent): void {
 .menu {
   --width: min(19.5rem, 100cqw);
   position: absolute;
-  top: calc(var(--y) * var(--unit));
+  top: var(--menu-top, calc(var(--y) * var(--unit)));
   left: clamp(0px, var(--x) - var(--width) / 2, 100cqw - var(--width));
   z-index: 4;
   width: var(--width);

@@ -1,20 +1,18 @@
 <script lang="ts">
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import { majority } from '../../../kit/engine.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import { type Labeler, pairsOf, type Spots, voteLabel } from '../../../kit/worlds/raft/scene.ts';
+import { voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { candidatesOf } from '../../../kit/worlds/raft/situation.ts';
 import Tally from '../../../kit/worlds/raft/Tally.svelte';
+import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { votersOf } from './story.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 
-const SPOTS: Spots = { 1: [50, 17], 2: [87, 46], 3: [74, 88], 4: [26, 88], 5: [13, 46] };
-const LINKS = pairsOf([1, 2, 3, 4, 5]);
 const labelOf: Labeler = (message) => voteLabel(message) ?? (message.isReply ? undefined : '');
 
 const runner = $derived(
@@ -33,30 +31,22 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
   needed={majority(now.nodes.length)}
 />
 <div class="ring">
-  <Scene state={now} {nowTicks} spots={SPOTS} links={LINKS} {labelOf} labelMargin={0.36}>
-    {#each now.nodes as node (node.id)}
-      <RaftServer {node} spot={SPOTS[node.id]} {nowTicks}>{statusOf(node)}</RaftServer>
-    {/each}
+  <RaftCluster view={labeledView(now, labelOf)} {nowTicks}>
+    {#snippet inside({ id })}{statusOf(now.nodes[id - 1] as NodeView)}{/snippet}
     {#if now.nodes[0]?.timer}<p class="hint">election timer →</p>{/if}
-  </Scene>
+  </RaftCluster>
 </div>
 
 <style>
 .ring {
   --link: var(--line);
-  --server-width: 5.9em;
+  --server-height: 4.2em;
 
   max-width: 34rem;
   margin-inline: auto;
 }
 
-/* On a phone, a label is wider than the gap between two servers. */
-.ring :global(.packet:not(.dot)) {
-  z-index: 2;
-}
-
 .hint {
-  position: absolute;
   inset: 17% calc(50% + 3.3em) auto auto;
   translate: 0 -50%;
   color: var(--ink-soft);

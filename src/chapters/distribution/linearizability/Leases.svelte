@@ -16,20 +16,18 @@ const FROM_TICKS = 450_000;
 const TO_TICKS = 2_000_000;
 </script>
 
-<div style:--ring="21rem">
-  <PairFigure
-    scenario={leases}
-    names={['Lease reads', 'ReadIndex reads']}
-    question="C doesn’t know that it was deposed. What does it return?"
-    stageHeight="37rem"
-  >
-    {#snippet below(player, side, { clients })}
-      <Judgment
-        entries={eventsOf(player.entries.slice(0, player.cursor), side)}
-        lanes={clients.map(letterOf)}
-        fromTicks={FROM_TICKS}
-        toTicks={TO_TICKS}
-      />
-    {/snippet}
-  </PairFigure>
-</div>
+<PairFigure
+  scenario={leases}
+  names={['Lease reads', 'ReadIndex reads']}
+  question="C doesn’t know that it was deposed. What does it return?"
+  stageHeight="37rem"
+>
+  {#snippet below(player, side, { clients })}
+    <Judgment
+      entries={eventsOf(player.entries.slice(0, player.cursor), side)}
+      lanes={clients.map(letterOf)}
+      fromTicks={FROM_TICKS}
+      toTicks={TO_TICKS}
+    />
+  {/snippet}
+</PairFigure>

@@ -1,12 +1,12 @@
 <script lang="ts">
 // Draws a membership change: an outline around the old voters and another around the new voters,
 // with the leader's progress toward a majority of each.
-import { isLearner } from '../../../kit/draw/nodes.ts';
-import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import type { Spots } from '../../../kit/draw/raft-layout.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import { confirmsEntries, type Labeler, type Spots } from '../../../kit/worlds/raft/scene.ts';
+import { confirmsEntries } from '../../../kit/worlds/raft/scene.ts';
 import Tally from '../../../kit/worlds/raft/Tally.svelte';
+import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { changeOf } from './quorums.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
@@ -52,7 +52,13 @@ const outlines = $derived(
       <Tally label={nextName} part="new" counted={next.counted} needed={next.needed} />
     </div>
   </div>
-  <Scene state={now} {nowTicks} spots={SPOTS} {links} {labelOf}>
+  <RaftCluster
+    view={labeledView(now, labelOf)}
+    {nowTicks}
+    layout={{ spots: SPOTS, links }}
+    hasTimers={false}
+    isCompact
+  >
     {#snippet ground()}
       {#each outlines as { set, path, widthPx } (set)}
         <g data-set={set}>
@@ -66,12 +72,10 @@ const outlines = $derived(
         {set === 'old' ? 'old set' : nextName.toLowerCase()}
       </b>
     {/each}
-    {#each now.nodes as node (node.id)}
-      <RaftServer {node} spot={SPOTS[node.id]} isCompact>
-        {members.includes(node.id) ? 'voter' : isLearner(node) ? 'learner' : 'no vote'}
-      </RaftServer>
-    {/each}
-  </Scene>
+    {#snippet inside({ id, role })}
+      {members.includes(id) ? 'voter' : role === 'learner' ? role : 'no vote'}
+    {/snippet}
+  </RaftCluster>
 </div>
 
 <style>
@@ -122,7 +126,6 @@ const outlines = $derived(
 }
 
 .name {
-  position: absolute;
   inset: 28% auto auto 16%;
   padding-inline: 0.4em;
   translate: -50% -50%;

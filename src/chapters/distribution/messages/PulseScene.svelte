@@ -1,42 +1,46 @@
 <script lang="ts">
 // Draws C's heartbeats traveling to A and B, and what each of them concludes.
 import { lettersText } from '../../../kit/draw/nodes.ts';
-import RaftServer from '../../../kit/draw/RaftServer.svelte';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import type { Labeler, Spots } from '../../../kit/worlds/raft/scene.ts';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
+import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import Monitor from './Monitor.svelte';
 import type { MessagesState } from './projection.ts';
 import { C, conditionOf, suspectsOf } from './story.ts';
 
 let { state: now, nowTicks }: { state: MessagesState; nowTicks: number } = $props();
 
-const SPOTS: Spots = { 1: [24, 74], 2: [76, 74], [C]: [50, 13] };
-/** Where the links meet A and B, on their top edges. */
-const PORTS: Spots = { ...SPOTS, 1: [24, 54], 2: [76, 54] };
-const LINKS = [
-  [1, C],
-  [2, C],
-] as const;
+const LAYOUT: RaftLayout = {
+  spots: { 1: [24, 74], 2: [76, 74], [C]: [50, 13] },
+  ports: { 1: [24, 54], 2: [76, 54] },
+  sizes: { 1: ['47%', '50%'], 2: ['47%', '50%'], [C]: ['10em', '4.7em'] },
+  links: [
+    [1, C],
+    [2, C],
+  ],
+};
 const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 </script>
 
 <div class="pulse">
-  <Scene state={now.cluster} {nowTicks} spots={PORTS} links={LINKS} {labelOf}>
-    <p class="ui-note">heartbeats</p>
-    {#each now.cluster.nodes as node (node.id)}
-      {#if node.id === C}
+  <RaftCluster
+    view={labeledView(now.cluster, labelOf)}
+    {nowTicks}
+    layout={LAYOUT}
+    hasTimers={false}
+  >
+    {#snippet inside({ id })}
+      {@const node = now.cluster.nodes[id - 1]}
+      {#if node?.id === C}
         {@const suspects = suspectsOf(now, C)}
-        <RaftServer {node} spot={SPOTS[C]} --server-width="10em" --server-height="4.7em">
-          <span>Actually <b>{conditionOf(node)}</b></span>
-          {#if suspects.length > 0}suspects {lettersText(suspects)}{/if}
-        </RaftServer>
+        <span>Actually <b>{conditionOf(node)}</b></span>
+        {#if suspects.length > 0}suspects {lettersText(suspects)}{/if}
       {:else}
-        <RaftServer {node} spot={SPOTS[node.id]} --server-width="47%" --server-height="50%">
-          <Monitor state={now} {nowTicks} by={node.id} />
-        </RaftServer>
+        <Monitor state={now} {nowTicks} by={id} />
       {/if}
-    {/each}
-  </Scene>
+    {/snippet}
+    <p class="ui-note">heartbeats</p>
+  </RaftCluster>
 </div>
 
 <style>
@@ -49,7 +53,6 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 }
 
 p {
-  position: absolute;
   inset: 38% auto auto 50%;
   translate: -50%;
 }

@@ -3,29 +3,28 @@
 // back until the two agree.
 import Medium from '../../../kit/draw/Medium.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { SavedView } from '../../../kit/worlds/projections/cluster-node.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import {
-  confirmsEntries,
-  type Labeler,
-  type Spots,
-  voteLabel,
-} from '../../../kit/worlds/raft/scene.ts';
+import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
+import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { A, B, C } from './scenario.ts';
 import { heldBy, voterIn } from './story.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 
-/** B's spot is where its links end, on its top edge. */
-const SPOTS: Spots = { [A]: [12, 14], [B]: [50, 56], [C]: [88, 14] };
-const LINKS = [
-  [A, B],
-  [B, C],
-] as const;
+const LAYOUT: RaftLayout = {
+  spots: { [A]: [12, 14], [B]: [50, 76], [C]: [88, 14] },
+  ports: { [B]: [50, 56] },
+  sizes: { [B]: ['100%', '48%'] },
+  links: [
+    [A, B],
+    [B, C],
+  ],
+};
 
 const labelOf: Labeler = (message, state) => {
   if (message.from !== B && message.to !== B) return undefined;
@@ -46,33 +45,33 @@ const held = $derived(heldBy(voter));
 {/snippet}
 
 <div class="voter">
-  <Scene state={now} {nowTicks} spots={SPOTS} links={LINKS} {labelOf}>
-    {#each now.nodes.filter(({ id }) => id !== B) as node (node.id)}
-      <RaftServer {node} spot={SPOTS[node.id]}>
-        {node.machine === 'down' ? 'down' : node.role.replace('pre-', '')}
-      </RaftServer>
-    {/each}
-    <RaftServer node={voter} spot={[50, 76]} --server-width="100%" --server-height="48%">
-      <div class="inside">
-        <Medium kind="memory" isOff={voter.machine === 'down'}>
-          {@render record({ ...voter, lastIndex: lastIndex(voter.log) }, 'volatile')}
-        </Medium>
-        <p class="sync" class:running={held}>fsync<b>→</b>{held ? 'running' : 'idle'}</p>
-        <Medium kind="disk">{@render record(voter.saved, 'durable')}</Medium>
-      </div>
-    </RaftServer>
+  <RaftCluster view={labeledView(now, labelOf)} {nowTicks} layout={LAYOUT} hasTimers={false}>
+    {#snippet inside({ id, machine, role })}
+      {#if id === B}
+        <div class="inside">
+          <Medium kind="memory" isOff={voter.machine === 'down'}>
+            {@render record({ ...voter, lastIndex: lastIndex(voter.log) }, 'volatile')}
+          </Medium>
+          <p class="sync" class:running={held}>fsync<b>→</b>{held ? 'running' : 'idle'}</p>
+          <Medium kind="disk">{@render record(voter.saved, 'durable')}</Medium>
+        </div>
+      {:else}
+        {machine === 'down' ? 'down' : role}
+      {/if}
+    {/snippet}
     {#if held}
       <p class="held">
         not sent yet
         <b>{held === 'vote' ? `vote for ${letterOf(voter.vote)}` : 'stored'}</b>
       </p>
     {/if}
-  </Scene>
+  </RaftCluster>
 </div>
 
 <style>
 .voter {
   --scene-height: 19.5rem;
+  --server-height: 4.2em;
 
   max-width: 36rem;
   margin-inline: auto;
@@ -107,7 +106,6 @@ const held = $derived(heldBy(voter));
 
 /* The response waits where its flight will start. */
 .held {
-  position: absolute;
   inset: auto auto 50% 50%;
   translate: -50%;
 }

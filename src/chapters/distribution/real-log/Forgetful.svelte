@@ -4,11 +4,9 @@ import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';
 import { DISK_NAMES, forgetful } from './scenario.ts';
 </script>
 
-<div style:--ring="21rem">
-  <PairFigure
-    scenario={forgetful}
-    names={DISK_NAMES}
-    question="B votes and then loses power. Does it vote again?"
-    watched
-  />
-</div>
+<PairFigure
+  scenario={forgetful}
+  names={DISK_NAMES}
+  question="B votes and then loses power. Does it vote again?"
+  watched
+/>

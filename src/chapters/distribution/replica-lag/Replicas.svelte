@@ -1,20 +1,15 @@
 <script lang="ts">
 // Draws a trial: three servers with their logs, the clients, and the messages between them.
 import Cells from '../../../kit/draw/Cells.svelte';
-import Laptop from '../../../kit/draw/Laptop.svelte';
-import Server from '../../../kit/draw/Server.svelte';
-import { clusterProjection } from '../../../kit/worlds/projections/cluster.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import type { Spots } from '../../../kit/worlds/raft/scene.ts';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import type { Spots } from '../../../kit/draw/raft-layout.ts';
+import type { DrawnServer, RaftView } from '../../../kit/draw/raft-view.ts';
 import { seesUpdate } from './check.ts';
 import { nameOf } from './story.ts';
 import { A, ANN, B, BOB, C, type Call, NEW, OLD, SERVERS } from './trial.ts';
 import type { TrialView } from './view.ts';
 
 let { view, nowTicks }: { view: TrialView; nowTicks: number } = $props();
-
-/** The scene takes the state of a Raft cluster, but draws only its network. */
-const NO_CLUSTER = clusterProjection({ servers: [] }).initial;
 
 const hasBob = $derived(view.trial.story === 'partition');
 const [top, middle] = $derived(hasBob ? [17, 55] : [23, 82]);
@@ -32,6 +27,33 @@ const links = $derived([
   [hasBob ? BOB : ANN, view.leader === B ? B : C],
 ] as const);
 
+const cluster: RaftView = $derived({
+  servers: SERVERS.map(serverOf),
+  clients: (hasBob ? [ANN, BOB] : [ANN]).map((id) => ({
+    id,
+    name: nameOf(id),
+    ...screenOf(view.calls[id]),
+  })),
+  messages: view.network.messages
+    .filter(({ fate }) => fate === 'flying')
+    .map((message) => ({ ...message, label: message.note })),
+  severed: view.network.severed,
+});
+
+function serverOf(id: number): DrawnServer {
+  const isDown = id === view.down;
+  const role = id === view.leader && !isDown ? 'leader' : 'follower';
+  const isBehind = (view.logs[id]?.length ?? 0) < (view.logs[view.leader]?.length ?? 0);
+  return {
+    id,
+    name: nameOf(id),
+    label: isDown ? undefined : role,
+    machine: isDown ? 'down' : 'up',
+    role,
+    warning: isBehind ? 'behind' : undefined,
+  };
+}
+
 function screenOf(call: Call | undefined) {
   if (!call) return { call: 'Profile', stage: `City: ${OLD}` };
   const { request, response, waitedMs } = call;
@@ -45,57 +67,36 @@ function screenOf(call: Call | undefined) {
 </script>
 
 <div class="replicas" class:tall={hasBob}>
-  <Scene
-    state={{ ...NO_CLUSTER, network: view.network }}
-    {nowTicks}
-    {spots}
-    {links}
-    labelOf={({ note }) => note}
-    labelMargin={0.36}
-  >
+  <RaftCluster view={cluster} {nowTicks} layout={{ spots, links, clearance: 23 }}>
     {#snippet ground()}
       {#if view.network.severed.length > 0}<path class="wall" d="M100 35H56V100" />{/if}
     {/snippet}
-    {#each SERVERS as id (id)}
+    {#snippet inside({ id })}
       {@const log = view.logs[id] ?? []}
-      {@const isLeader = id === view.leader && id !== view.down}
-      {@const isBehind = log.length < (view.logs[view.leader]?.length ?? 0)}
-      <div class="spot" style:left="{spots[id]?.[0]}%" style:top="{spots[id]?.[1]}%">
-        <Server
-          node={id}
-          name={nameOf(id)}
-          label={id === view.down ? undefined : isLeader ? 'leader' : 'follower'}
-          warning={isBehind ? 'behind' : undefined}
-          isDown={id === view.down}
-          {isLeader}
-        >
-          <div class="log ui-note">
-            log
-            <Cells
-              label="Log of {nameOf(id)}"
-              cells={log.map((detail, at) => ({
-                key: `record-${id}-${at}`,
-                label: at + 1,
-                detail,
-                concept: 'durable',
-              }))}
-            />
-          </div>
-        </Server>
+      <div class="log ui-note">
+        log
+        <Cells
+          label="Log of {nameOf(id)}"
+          cells={log.map((detail, at) => ({
+            key: `record-${id}-${at}`,
+            label: at + 1,
+            detail,
+            concept: 'durable',
+          }))}
+        />
       </div>
-    {/each}
-    {#each hasBob ? [ANN, BOB] : [ANN] as id (id)}
-      <div class="spot client" style:left="{spots[id]?.[0]}%" style:top="{spots[id]?.[1]}%">
-        <Laptop name={nameOf(id)} part="node-{id}" {...screenOf(view.calls[id])} />
-      </div>
-    {/each}
-  </Scene>
+    {/snippet}
+  </RaftCluster>
 </div>
 
 <style>
 .replicas {
   --scene-height: 17rem;
   --scene-height-wide: var(--scene-height);
+  --server-width: clamp(5.75rem, 31cqw, 8.5rem);
+  --server-height: 5.4rem;
+  --client-width: var(--server-width);
+  --client-height: 4rem;
 
   max-width: 36rem;
   margin-inline: auto;
@@ -105,18 +106,9 @@ function screenOf(call: Call | undefined) {
   --scene-height: 23rem;
 }
 
-.spot {
-  position: absolute;
-  width: clamp(5.75rem, 31%, 8.5rem);
-  height: 5.4rem;
-  translate: -50% -50%;
-}
-
-.client {
-  height: 4rem;
-}
-
 .log {
+  width: calc(var(--server-width) - 3px);
+  text-align: start;
   padding: 1px 3px;
 }
 

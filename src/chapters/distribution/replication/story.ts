@@ -19,13 +19,9 @@ import {
   eventSteps,
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
-import {
-  confirmedBy,
-  confirmsEntries,
-  type Labeler,
-  restartButton,
-} from '../../../kit/worlds/raft/scene.ts';
+import { confirmedBy, confirmsEntries, restartButton } from '../../../kit/worlds/raft/scene.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
+import type { Labeler } from '../../../kit/worlds/raft/view.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
 export interface Write {

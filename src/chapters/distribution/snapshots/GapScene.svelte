@@ -3,13 +3,13 @@
 
 import Log from '../../../kit/draw/Log.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import type { Labeler, Spots } from '../../../kit/worlds/raft/scene.ts';
+import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { C, CHUNK_BYTES } from './scenario.ts';
 import { catchUpOf, chunkOf } from './story.ts';
 
@@ -22,7 +22,10 @@ const BLOCK_WIDTH = 5;
 const { source, follower, isCut, needsSnapshot, transfer } = $derived(catchUpOf(now));
 const has = $derived(lastIndex(follower.log));
 const last = $derived(Math.max(lastIndex(source.log), has));
-const spots: Spots = $derived({ [source.id]: [50, 22], [C]: [50, 82] });
+const layout: RaftLayout = $derived({
+  spots: { [source.id]: [50, 22], [C]: [50, 82] },
+  links: [[source.id, C]],
+});
 const columns = $derived(
   Array.from(
     { length: Math.max(COLUMNS_MIN, last) },
@@ -68,41 +71,42 @@ const labelOf: Labeler = (message) => {
   {/each}
 {/snippet}
 
+{#snippet gap()}
+  {#if needsSnapshot}
+    <p
+      class="discarded"
+      data-part="gap"
+      style:grid-column={span(has + 1, source.log.base)}
+      style:--filled={transfer && cssPercent(transfer.receivedBytes, transfer.totalBytes)}
+    >
+      <b>{range(has + 1, source.log.base)} missing</b>
+      {transfer?.receivedBytes
+        ? `${transfer.receivedBytes} of ${transfer.totalBytes} bytes`
+        : `not in ${letterOf(source.id)}’s log`}
+    </p>
+  {/if}
+  {#each source.log.entries.filter(({ index }) => index > has) as { index } (index)}
+    <p class="missing" style:grid-column={span(index, index)}>{index}</p>
+  {/each}
+{/snippet}
+
 <div class="gap" style:--columns={columns}>
-  <Scene state={now} {nowTicks} {spots} links={[[source.id, C]]} {labelOf}>
-    <RaftServer node={source} spot={spots[source.id]}>
-      <Log><div class="cells">{@render cells(source)}</div></Log>
-    </RaftServer>
+  <RaftCluster view={labeledView(now, labelOf)} {nowTicks} {layout} hasTimers={false}>
+    {#snippet inside({ id })}
+      <Log>
+        <div class="cells">
+          {@render cells(id === C ? follower : source)}
+          {#if id === C}{@render gap()}{/if}
+        </div>
+      </Log>
+    {/snippet}
     <p class="lag">
       {#if isCut}<b class="ui-bad">link cut</b>{/if}
       <span>
         C is {has < last ? `${plural(last - has, 'entry', 'entries')} behind` : 'up to date'}
       </span>
     </p>
-    <RaftServer node={follower} spot={spots[C]}>
-      <Log>
-        <div class="cells">
-          {@render cells(follower)}
-          {#if needsSnapshot}
-            <p
-              class="discarded"
-              data-part="gap"
-              style:grid-column={span(has + 1, source.log.base)}
-              style:--filled={transfer && cssPercent(transfer.receivedBytes, transfer.totalBytes)}
-            >
-              <b>{range(has + 1, source.log.base)} missing</b>
-              {transfer?.receivedBytes
-                ? `${transfer.receivedBytes} of ${transfer.totalBytes} bytes`
-                : `not in ${letterOf(source.id)}’s log`}
-            </p>
-          {/if}
-          {#each source.log.entries.filter(({ index }) => index > has) as { index } (index)}
-            <p class="missing" style:grid-column={span(index, index)}>{index}</p>
-          {/each}
-        </div>
-      </Log>
-    </RaftServer>
-  </Scene>
+  </RaftCluster>
 </div>
 
 <style>
@@ -147,7 +151,6 @@ const labelOf: Labeler = (message) => {
 }
 
 .lag {
-  position: absolute;
   inset: 52% 0 auto auto;
   display: grid;
   justify-items: end;

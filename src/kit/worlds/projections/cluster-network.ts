@@ -8,7 +8,7 @@
 
 import type { DropReason, SimEvent } from '../../engine.ts';
 
-/** The category of a message, which determines its shape in every drawing. */
+/** The category of a message, which determines its color in every drawing. */
 export type MessageKind = 'election' | 'entries' | 'heartbeat' | 'snapshot' | 'client' | 'other';
 
 export interface MessageView {
@@ -20,7 +20,6 @@ export interface MessageView {
   readonly name: string;
   readonly note: string;
   readonly kind: MessageKind;
-  /** Responses are drawn hollow. */
   readonly isReply: boolean;
   readonly sizeBytes: number;
   readonly sentAtTicks: number;

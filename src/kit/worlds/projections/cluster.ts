@@ -1,5 +1,5 @@
-// Projects simulation events into a cluster's state: servers, network and client operations. Ring,
-// SpaceTime, LogMatrix, TermTape and ClientHistory draw this state.
+// Projects simulation events into a cluster's state: servers, network and client operations.
+// RaftCluster, SpaceTime, LogMatrix, TermTape and ClientHistory draw this state.
 //
 //     const { initial, project } = clusterProjection({ servers: [1, 2, 3], clients: [100] });
 //     state = project(state, entry)

@@ -20,8 +20,7 @@ import type { Snippet } from 'svelte';
 import { liveHistory } from '../../draw/client-history.ts';
 import type { Selection } from '../../draw/cluster-selection.ts';
 import LogMatrix from '../../draw/LogMatrix.svelte';
-import RingKey from '../../draw/RingKey.svelte';
-import Ring from '../../draw/Ring.svelte';
+import RaftCluster from '../../draw/RaftCluster.svelte';
 import TermTape from '../../draw/TermTape.svelte';
 import type { Button } from '../../ui/Actions.svelte';
 import Figure from '../../ui/Figure.svelte';
@@ -33,6 +32,7 @@ import { beforeActing, buttonsFor } from './picked.ts';
 import Picked from './Picked.svelte';
 import Violation from './Violation.svelte';
 import type { ClusterScenario } from './scenario.ts';
+import { fullView } from './view.ts';
 
 type ClusterPlayer = PlayerOf<ClusterScenario>;
 
@@ -71,7 +71,7 @@ let {
   opening,
   openingLabel = 'Overview',
   openingButtons,
-  stageHeight = opening ? '20rem' : '28.6rem',
+  stageHeight = opening ? '20rem' : '24rem',
   windowTicks = 160_000,
   forTicks = 400_000,
   pick,
@@ -90,15 +90,6 @@ const LABELS: Readonly<Record<TabId, string>> = {
 let selected: Selection | undefined = $state.raw(pick ? { kind: 'node', id: pick } : undefined);
 /** The server whose files are shown: the selected server, or else the initial one. */
 const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
-
-/** The message kinds to show. Snapshots are included only if the run compacts a log. */
-const kinds = $derived([
-  ...(['election', 'entries', 'heartbeat'] as const),
-  ...(player.entries.some(({ event }) => event.type === 'raft.compact')
-    ? (['snapshot'] as const)
-    : []),
-  'client' as const,
-]);
 
 function onselect(selection: Selection | undefined): void {
   player.pause();
@@ -163,8 +154,8 @@ const otherTabs = $derived(
 
 {#snippet ring(player: ClusterPlayer)}
   <div class="ring-and-words">
-    <Ring
-      state={player.state}
+    <RaftCluster
+      view={fullView(player.state)}
       nowTicks={player.nowTicks}
       {selected}
       {onselect}
@@ -185,7 +176,6 @@ const otherTabs = $derived(
         {act}
         advice="Select a server or a message to act on it. Draw a line across the ring to partition the network."
       />
-      <RingKey {kinds} />
     </div>
   </div>
 {/snippet}
@@ -230,8 +220,10 @@ const otherTabs = $derived(
 
 <style>
 .ring-and-words {
+  --link: var(--line);
+
   display: grid;
-  grid-template-columns: minmax(0, 30rem) minmax(0, 1fr);
+  grid-template-columns: minmax(0, 32rem) minmax(0, 1fr);
   gap: var(--space-6);
   align-items: start;
 }

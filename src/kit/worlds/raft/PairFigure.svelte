@@ -4,13 +4,14 @@
 //
 //     <PairFigure scenario={preVote} names={['without pre-vote', 'with pre-vote']} question="..." />
 import type { Snippet } from 'svelte';
-import Ring from '../../draw/Ring.svelte';
+import RaftCluster from '../../draw/RaftCluster.svelte';
 import TermTape from '../../draw/TermTape.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import Figure from '../../ui/Figure.svelte';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { PairScenario, Side } from './pair.ts';
 import Violation from './Violation.svelte';
+import { fullView } from './view.ts';
 
 type PairPlayer = PlayerOf<PairScenario>;
 
@@ -43,16 +44,18 @@ const termOf = (player: PairPlayer, side: number) =>
 
 <Figure {player} {question} stageLabel="Side by side" {stageHeight} source={false}>
   {#snippet stage(player)}
-    <div class="ui-columns">
+    <div class="ui-columns" style:--gap="var(--space-3) 3rem">
       {#each SIDES as side (side)}
         {@const state = player.state.sides[side]}
         <section class="ui-stack" aria-label={names[side]}>
           <p class="ui-spread" data-part="side-{side}">
             <b>{names[side]}</b><span class="ui-note">highest term {termOf(player, side)}</span>
           </p>
-          <div class="ring">
-            <Ring {state} nowTicks={player.nowTicks} partPrefix="side-{side}-" />
-          </div>
+          <RaftCluster
+            view={fullView(state)}
+            nowTicks={player.nowTicks}
+            partPrefix="side-{side}-"
+          />
           {@render below(player, side, state)}
         </section>
       {/each}
@@ -72,10 +75,9 @@ const termOf = (player: PairPlayer, side: number) =>
 {/snippet}
 
 <style>
-.ring {
-  width: 100%;
-  max-width: var(--ring, none);
-  margin-inline: auto;
+section {
+  --link: var(--line);
+  --scene-height-wide: 19rem;
 }
 
 .broken {

@@ -1,7 +1,7 @@
 // Decides which events of a cluster deserve a step of their own, and how much each one matters.
 
 import { letterOf, lettersText } from '../../draw/nodes.ts';
-import { groupsOf } from '../../draw/ring.ts';
+import { groupsOf } from '../../draw/raft-layout.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { sentence } from '../../play/sentence.ts';

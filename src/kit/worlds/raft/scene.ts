@@ -1,4 +1,4 @@
-// Pure helpers for Scene.svelte and for the opening drawings that use it.
+// Pure helpers for the opening drawings of the Raft chapters.
 
 import { letterOf } from '../../draw/nodes.ts';
 import type { ActionButton } from '../../play/scenario.ts';
@@ -7,13 +7,6 @@ import { entryAt } from '../projections/cluster-log.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import type { ClusterAction } from './actions.ts';
-
-/** A position, in percent of the scene's width and height. */
-export type Spot = readonly [x: number, y: number];
-export type Spots = Readonly<Record<number, Spot>>;
-
-/** Returns a message's label, an empty string to draw it as a dot, or undefined to hide it. */
-export type Labeler = (message: MessageView, state: ClusterState) => string | undefined;
 
 /** Returns the button that restarts the first crashed server. */
 export function restartButton(
@@ -26,11 +19,6 @@ export function restartButton(
     action: { do: 'restart', node: down?.id ?? 0, forTicks },
     unavailable: down ? undefined : 'All servers are up.',
   };
-}
-
-/** Lists every pair of the given nodes. */
-export function pairsOf(ids: readonly number[]): (readonly [number, number])[] {
-  return ids.flatMap((one, at) => ids.slice(at + 1).map((other) => [one, other] as const));
 }
 
 /** Labels vote requests and their responses. */

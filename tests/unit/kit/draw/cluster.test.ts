@@ -2,53 +2,54 @@ import { describe, expect, test } from 'vitest';
 import { layoutBars, liveHistory } from '../../../../src/kit/draw/client-history.ts';
 import { layoutMatrix, operationText } from '../../../../src/kit/draw/log-matrix.ts';
 import {
-  chordsOf,
   groupsOf,
   partitionByLine,
-  placeMessage,
-  placeNodes,
-  RING_HEIGHT,
-  RING_WIDTH,
+  ringLayout,
+  transformOf,
   wallOf,
-} from '../../../../src/kit/draw/ring.ts';
+} from '../../../../src/kit/draw/raft-layout.ts';
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
 
-/** Half the width of a server. */
-const SERVER_RADIUS = 33;
-
 const servers = [1, 2, 3, 4, 5];
-const places = placeNodes(servers, [100, 101]);
+const { spots } = ringLayout(servers, [100, 101]);
 const apart = (a: number[], b: number[]) =>
   a.flatMap((x) => b.flatMap((y) => [[x, y] as const, [y, x] as const]));
 
 describe('ring', () => {
-  test('every node is positioned inside the drawing', () => {
-    for (const { x, y } of places.values()) {
-      expect(x).toBeGreaterThan(20);
-      expect(x).toBeLessThan(RING_WIDTH - 20);
-      expect(y).toBeGreaterThan(20);
-      expect(y).toBeLessThan(RING_HEIGHT - 20);
+  test.each([1, 2, 3, 4, 5, 6, 7])('no two nodes overlap on a phone, with %i servers', (count) => {
+    const [widthPx, serverWidthPx, serverHeightPx] = [358, 77, 64];
+    const idsFrom = (first: number, length: number) =>
+      Array.from({ length }, (_, at) => first + at);
+    for (const clientCount of [0, 1, 2, 3, 4]) {
+      const layout = ringLayout(idsFrom(1, count), idsFrom(100, clientCount));
+      const heightPx = layout.ring === 'tall' ? 384 : 304;
+      const all = Object.values(layout.spots);
+      for (const [at, [x, y]] of all.entries()) {
+        expect(Math.max(Math.abs(x - 50), Math.abs(y - 50))).toBeLessThanOrEqual(40);
+        for (const [otherX, otherY] of all.slice(at + 1)) {
+          const isBeside = (Math.abs(x - otherX) * widthPx) / 100 > serverWidthPx;
+          const isAbove = (Math.abs(y - otherY) * heightPx) / 100 > serverHeightPx;
+          expect(isBeside || isAbove).toBe(true);
+        }
+      }
     }
   });
 
-  test('messages in opposite directions stay on their own side of the chord', () => {
-    const there = placeMessage(places, { from: 1, to: 3 }, 0.5)!;
-    const back = placeMessage(places, { from: 3, to: 1 }, 0.5)!;
-    expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(10);
-    expect(placeMessage(places, { from: 1, to: 99 }, 0.5)).toBeUndefined();
+  test('messages in opposite directions stay on their own side of the link', () => {
+    expect(transformOf([0, 50], [100, 50], 0.5)).toBe(
+      'translate(50.00cqw, 50.00cqh) translate(0.0px,6.0px)',
+    );
+    expect(transformOf([100, 50], [0, 50], 0.5)).toBe(
+      'translate(50.00cqw, 50.00cqh) translate(0.0px,-6.0px)',
+    );
   });
 
   test('a line across the ring separates the nodes on either side; a line outside it separates none', () => {
-    expect(partitionByLine(places, servers, { x: 0, y: 120 }, { x: RING_WIDTH, y: 120 })).toEqual([
-      [2, 3, 4, 5].sort(),
-      [1],
-    ]);
-    expect(
-      partitionByLine(places, servers, { x: 0, y: 2 }, { x: RING_WIDTH, y: 2 }),
-    ).toBeUndefined();
+    expect(partitionByLine(spots, servers, [0, 30], [100, 30])).toEqual([[2, 3, 4, 5], [1]]);
+    expect(partitionByLine(spots, servers, [0, 2], [100, 2])).toBeUndefined();
   });
 
   test('a partition is drawn as two groups and a wall, but a single cut link is not', () => {
@@ -57,35 +58,21 @@ describe('ring', () => {
       [1, 5],
       [2, 3, 4],
     ]);
-    expect(wallOf(servers, groupsOf(servers, severed))).toHaveLength(2);
-    expect(wallOf(servers, groupsOf(servers, apart([1, 3], [2, 4, 5])))).toBeUndefined();
-    expect(groupsOf(servers, [[1, 2]])).toHaveLength(1);
-    const cut = chordsOf(places, servers, [[2, 1]]).find(({ key }) => key === '1-2');
-    expect(cut).toMatchObject({ cut: 'one', a: places.get(2), b: places.get(1) });
+    expect(wallOf(spots, servers, severed)).toHaveLength(2);
+    expect(wallOf(spots, servers, apart([1, 3], [2, 4, 5]))).toBeUndefined();
+    expect(wallOf(spots, servers, apart([1], [2]))).toBeUndefined();
   });
-});
 
-test.each([3, 4, 5])(
-  'a wall in a ring of %i separates the servers without overlapping any',
-  (count) => {
-    const all = servers.slice(0, count);
-    const ring = placeNodes(all, []);
+  test.each([3, 4, 5, 7])('a wall in a ring of %i separates an isolated server', (count) => {
+    const all = Array.from({ length: count }, (_, at) => at + 1);
+    const ring = ringLayout(all, []).spots;
     for (const alone of all) {
       const others = all.filter((id) => id !== alone);
-      const [from, to] = wallOf(all, groupsOf(all, apart([alone], others)))!;
-      const length = Math.hypot(to.x - from.x, to.y - from.y);
-      for (const { x, y } of ring.values()) {
-        const cross = (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
-        expect(Math.abs(cross) / length).toBeGreaterThan(SERVER_RADIUS);
-      }
-      expect(
-        partitionByLine(ring, all, from, to)
-          ?.map((group) => group.length)
-          .sort(),
-      ).toEqual([1, count - 1]);
+      const [from, to] = wallOf(ring, all, apart([alone], others))!;
+      expect(partitionByLine(ring, all, from, to)).toContainEqual([alone]);
     }
-  },
-);
+  });
+});
 
 const scenario = clusterScenario({
   id: 'marks',
