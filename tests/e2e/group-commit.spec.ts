@@ -8,7 +8,9 @@ import { watchForTrouble } from './pages.ts';
 const PAGE = 'durability/group-commit/';
 
 const sum = (root: Locator, name: string) =>
-  root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
+  root
+    .locator('[data-part="totals"] > div', { has: root.page().getByText(name, { exact: true }) })
+    .locator('dd');
 
 test('without group commit, every write needs its own sync', { tag: '@phone' }, async ({
   page,
@@ -36,10 +38,10 @@ test('menus change the rules, and buttons add clients', { tag: '@phone' }, async
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const groups = await startFigure(page, 'group-commit');
-  await groups.getByRole('tab', { name: 'Timeline' }).click();
+  await groups.getByRole('tab', { name: 'Settings' }).click();
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(groups, 'completed')).toHaveText('24');
+  await expect(sum(groups, 'writes durable')).toHaveText('24');
   await expect(sum(groups, 'syncs')).toHaveText('24');
   await groups.getByLabel('Max group size').selectOption('64');
   await toTheEnd(groups);
@@ -48,7 +50,7 @@ test('menus change the rules, and buttons add clients', { tag: '@phone' }, async
   await press(groups.getByRole('button', { name: '10 clients at once' }), hasTouch);
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(groups, 'completed')).toHaveText('34');
+  await expect(sum(groups, 'writes durable')).toHaveText('34');
   expect(trouble).toEqual([]);
 });
 
@@ -75,7 +77,7 @@ test('a sweep measured in a worker matches the numbers from the build', async ({
 
 test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const plot = await startSweep(page, 'waiting-for-company');
+  const plot = await startSweep(page, 'latency-against-group');
   // A worker that is slow to arrive, so that there is time to cancel.
   await page.route(/sweep-worker/, async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -99,7 +101,7 @@ test('a point opens its run in the figure', { tag: '@phone' }, async ({ page, ha
   if (hasTouch) await second.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=group-commit\./);
   const groups = await startFigure(page, 'group-commit');
-  await groups.getByRole('tab', { name: 'Timeline' }).click();
+  await groups.getByRole('tab', { name: 'Settings' }).click();
   await expect(groups.getByLabel('Max group size')).toHaveValue('2');
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
@@ -108,13 +110,12 @@ test('a point opens its run in the figure', { tag: '@phone' }, async ({ page, ha
 
 test('the points of a plot are one tab stop, navigated with the arrow keys', async ({ page }) => {
   await page.goto(PAGE);
-  const plot = await startSweep(page, 'waiting-for-company');
-  await plot.getByLabel('Shown').focus();
+  const plot = await startSweep(page, 'latency-against-group');
+  await plot.getByLabel('A client').focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowDown');
-  await expect(plot.locator('a[data-place="7"]')).toBeFocused();
-  await expect(plot.locator('.where')).toContainText('0.5 ms');
+  await expect(plot.locator('a[data-place="1"]')).toBeFocused();
+  await expect(plot.locator('.where')).toHaveText('max group size: 2');
   await page.keyboard.press('Tab');
   await expect(plot.getByRole('link', { name: 'Open this run' })).toBeFocused();
   await page.keyboard.press('Shift+Tab');
@@ -131,7 +132,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
   const verdict = await predict(prediction, 'Far more than five', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const groups = await startFigure(page, 'group-commit');
-  await groups.getByRole('tab', { name: 'Timeline' }).click();
+  await groups.getByRole('tab', { name: 'Settings' }).click();
   await expect(groups.getByLabel('Max group size')).toHaveValue('1');
 });
 
@@ -148,15 +149,4 @@ test('the exercise is solved by choosing rules', async ({ page }) => {
   await task.getByLabel('Commit delay').selectOption('40');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
-});
-
-test('the header of a new log is one press away from its picture', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
-  await page.goto(PAGE);
-  const logs = await startFigure(page, 'rotation');
-  await press(logs.getByRole('tab', { name: 'Bytes' }), hasTouch);
-  await expect(logs.getByRole('listbox')).toBeVisible();
-  await expect(logs).toContainText('linkB');
 });

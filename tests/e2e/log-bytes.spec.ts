@@ -105,15 +105,14 @@ test('a share link shows the same damage in a fresh profile', async ({ page, bro
   await fresh.close();
 });
 
-test('a prediction is answered by the two logs', async ({ page, hasTouch }) => {
+test('a prediction is answered by the figure', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const logs = await startFigure(page, 'same-flip');
+  const log = await startFigure(page, 'log-bytes');
   const prediction = await startPrediction(page, 'log-bytes/flip-second');
   const verdict = await predict(prediction, 'It opens with four writes', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
   await expect(prediction.locator('[data-verdict="right"]')).toContainText('It refuses');
-  await expect(logs.getByRole('region', { name: 'sync full' })).toContainText('refuses to open');
-  await expect(logs.getByRole('region', { name: 'sync none' })).toContainText('torn tail');
+  await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
 });
 
 test('an exercise is solved by changing two bytes', { tag: '@phone' }, async ({

@@ -8,7 +8,8 @@ import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import OrderRows from './OrderRows.svelte';
-import { type PromiseAction, promise, SYNCS } from './scenario.ts';
+import { acknowledgedWrites, SYNCS } from './scenario.ts';
+import type { OrdersAction } from './world.ts';
 
 const MODES: Record<SyncMode, string> = {
   none: 'Acknowledges at once, and does not sync.',
@@ -16,10 +17,10 @@ const MODES: Record<SyncMode, string> = {
   full: 'Syncs first, and then acknowledges.',
 };
 
-const player = new Player(promise);
+const player = new Player(acknowledgedWrites);
 let sync: SyncMode = $state('none');
 
-const buttons: Button<PromiseAction>[] = $derived([
+const buttons: Button<OrdersAction>[] = $derived([
   {
     action: () => cutAndRestart(player, { do: 'restart', survive: 'nothing' }),
     label: 'Cut the power',

@@ -3,8 +3,8 @@
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import { LIED_TO, losesPromised } from './checks.ts';
-import Promises from './Promise.svelte';
-import { promiseAtStart } from './scenario.ts';
+import OrdersFigure from './OrdersFigure.svelte';
+import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
@@ -13,7 +13,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   id="files-sync-crash/lose-promised"
   {label}
   title="Lose a “durable” write"
-  scenario={promiseAtStart}
+  scenario={noOrders}
   check={losesPromised}
   hints={[
     'With sync full, the store acknowledges a write only after the disk confirms it. You need a false confirmation.',
@@ -27,7 +27,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <Promises
+    <OrdersFigure
       {player}
       id="lose-promised"
       question="Can a store guarantee durability on a disk that lies?"

@@ -3,8 +3,8 @@
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import { losesUnsynced, UNSYNCED } from './checks.ts';
-import Promises from './Promise.svelte';
-import { promiseAtStart } from './scenario.ts';
+import OrdersFigure from './OrdersFigure.svelte';
+import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
@@ -13,7 +13,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   id="files-sync-crash/lose-unsynced"
   {label}
   title="Lose an acknowledged write"
-  scenario={promiseAtStart}
+  scenario={noOrders}
   check={losesUnsynced}
   hints={[
     'Which sync mode acknowledges a write without syncing it?',
@@ -26,6 +26,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <Promises {player} id="lose-unsynced" question="What does an acknowledgment guarantee?" />
+    <OrdersFigure {player} id="lose-unsynced" question="What does an acknowledgment guarantee?" />
   {/snippet}
 </HistoryExercise>

@@ -6,12 +6,12 @@ import Medium from '../../../kit/draw/Medium.svelte';
 import {
   acknowledgmentOf,
   clientWrites,
-  type PromiseState,
+  type OrdersState,
   recordOf,
   verdictOf,
 } from './projection.ts';
 
-let { state }: { state: PromiseState } = $props();
+let { state }: { state: OrdersState } = $props();
 
 const ROWS_MIN = 4;
 const RESPONSES = {
@@ -49,14 +49,14 @@ const isOff = $derived(store.phase === 'off');
   <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'} />
   <ol aria-label="Orders">
     {#each writes as write (write.id)}
-      {@const told = acknowledgmentOf(write)}
+      {@const response = acknowledgmentOf(write)}
       {@const verdict = verdictOf(write, store)}
       {@const record = recordOf(write, store)}
       {@const isErased =
         LANES[record] < 1 &&
-        (isOff || verdict !== undefined || (record === 'sent' && told !== 'waiting'))}
-      <li data-told={told} data-outcome={verdict} data-part="order-{write.id}">
-        <Laptop name="sync {write.sync}" call="Order {write.id}" {...RESPONSES[told]} />
+        (isOff || verdict !== undefined || (record === 'sent' && response !== 'waiting'))}
+      <li data-told={response} data-outcome={verdict} data-part="order-{write.id}">
+        <Laptop name="sync {write.sync}" call="Order {write.id}" {...RESPONSES[response]} />
         {#if verdict}<b class="outcome">{OUTCOMES[verdict]}</b>{/if}
         {#if !isErased}
           <div class="carrier" data-moves style:transform="translateX({LANES[record] * 100}%)">

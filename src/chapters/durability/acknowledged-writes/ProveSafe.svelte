@@ -7,9 +7,9 @@ import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { losesNothing, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
-import Promises from './Promise.svelte';
+import OrdersFigure from './OrdersFigure.svelte';
 import { type Proof, prove } from './prove.ts';
-import { promiseAtStart } from './scenario.ts';
+import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
@@ -21,11 +21,11 @@ const TOTALS = [
   ['cuts', 'crash points'],
   ['acknowledged', 'acknowledged'],
   ['lost', 'acknowledged and lost'],
-  ['untold', 'not acknowledged'],
-  ['untoldKept', 'not acknowledged, but kept'],
+  ['unacknowledged', 'not acknowledged'],
+  ['unacknowledgedKept', 'not acknowledged, but kept'],
 ] as const;
 
-const player = new Player(promiseAtStart);
+const player = new Player(noOrders);
 let proof: Proof | undefined = $state.raw();
 let running = $state(false);
 let exercise: ReturnType<typeof Exercise<Proof>>;
@@ -74,7 +74,7 @@ function showLoss(): void {
 }
 
 function playSolution(): void {
-  player.replace({ ...scriptOf(promiseAtStart), actions: SAFE }, 'solution');
+  player.replace({ ...scriptOf(noOrders), actions: SAFE }, 'solution');
   player.play();
 }
 </script>
@@ -98,7 +98,7 @@ function playSolution(): void {
   {children}
 >
   {#snippet arena()}
-    <Promises
+    <OrdersFigure
       {player}
       id="prove-safe"
       question="Can you write three orders that survive any power cut?"

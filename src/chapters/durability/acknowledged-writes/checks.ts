@@ -11,20 +11,19 @@ import type { StoreState } from '../../../kit/worlds/projections/store.ts';
 import {
   acknowledgmentOf,
   clientWrites,
-  type PromiseEvent,
-  type PromiseState,
+  type OrdersState,
   writesWithVerdict,
 } from './projection.ts';
 import type { Proof } from './prove.ts';
-import type { PromiseAction } from './scenario.ts';
+import type { OrdersAction, OrdersEvent } from './world.ts';
 
-type Made = HistoryResult<PromiseAction, PromiseState, PromiseEvent>;
+type Submission = HistoryResult<OrdersAction, OrdersState, OrdersEvent>;
 
 /** Setup opens the store once, so only a second open is a restart. */
 const wasRestarted = ({ opens }: StoreState) => opens > 1;
 
 /** Reports whether the disk was lying during any write or power cut. */
-function hasLied({ history }: Made): boolean {
+function hasLied({ history }: Submission): boolean {
   let lies = false;
   return history.actions.some((action) => {
     if (action.do === 'lie') lies = action.lies;
@@ -38,11 +37,11 @@ function tooEarly(store: StoreState): Verdict | undefined {
 }
 
 /** Passes if an acknowledged write was lost although the disk never lied. */
-export function losesUnsynced(made: Made): Verdict {
-  const { store } = made.state;
+export function losesUnsynced(submission: Submission): Verdict {
+  const { store } = submission.state;
   const early = tooEarly(store);
   if (early) return early;
-  if (hasLied(made))
+  if (hasLied(submission))
     return incorrect('The disk lied in this run. This exercise requires an honest disk.');
   const [lost] = writesWithVerdict(store, 'lost');
   if (lost === undefined) return incorrect(nothingMissing(store));
@@ -56,7 +55,7 @@ export function losesUnsynced(made: Made): Verdict {
 }
 
 /** Passes if a write that was acknowledged as durable was lost. */
-export function losesPromised({ state: { store } }: Made): Verdict {
+export function losesPromised({ state: { store } }: Submission): Verdict {
   const early = tooEarly(store);
   if (early) return early;
   const [broken] = writesWithVerdict(store, 'broken');
@@ -75,11 +74,11 @@ export function losesPromised({ state: { store } }: Made): Verdict {
 }
 
 function nothingMissing(store: StoreState): string {
-  const told = clientWrites(store).filter((write) =>
+  const acknowledged = clientWrites(store).filter((write) =>
     /^(durable|written)$/.test(acknowledgmentOf(write)),
   );
-  if (told.length === 0) return 'No order had been acknowledged before the power cut.';
-  return `Every acknowledged order survived: ${told.map(({ id }) => id).join(', ')}.`;
+  if (acknowledged.length === 0) return 'No order had been acknowledged before the power cut.';
+  return `Every acknowledged order survived: ${acknowledged.map(({ id }) => id).join(', ')}.`;
 }
 
 /** The minimum number of acknowledged orders for a meaningful crash test. */
@@ -95,7 +94,7 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
     return incorrect([
       `In ${runs} runs, ${lost} acknowledged orders were `,
       LOST,
-      `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
+      `. The first was order ${loss.write}, acknowledged as “${loss.response}”.`,
     ]);
   return correct(
     `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
@@ -104,20 +103,20 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
 
 // Solutions.
 
-export const UNSYNCED: readonly PromiseAction[] = [
+export const UNSYNCED: readonly OrdersAction[] = [
   { do: 'write', sync: 'none' },
   { do: 'cut' },
   { do: 'restart', survive: 'nothing' },
 ];
 
-export const LIED_TO: readonly PromiseAction[] = [
+export const LIED_TO: readonly OrdersAction[] = [
   { do: 'lie', lies: true },
   { do: 'write', sync: 'full' },
   { do: 'cut' },
   { do: 'restart', survive: 'nothing' },
 ];
 
-export const SAFE: readonly PromiseAction[] = [
+export const SAFE: readonly OrdersAction[] = [
   { do: 'write', sync: 'full' },
   { do: 'write', sync: 'full' },
   { do: 'write', sync: 'full' },

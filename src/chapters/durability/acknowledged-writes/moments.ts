@@ -1,11 +1,11 @@
 // Histories of the acknowledged-writes figure that the page links to.
 
-import type { PromiseAction } from './scenario.ts';
+import type { OrdersAction } from './world.ts';
 
-const FULL: PromiseAction = { do: 'write', sync: 'full' };
+const FULL: OrdersAction = { do: 'write', sync: 'full' };
 
 /** The power fails while an order waits for its sync. The order survives unacknowledged. */
-export const KEPT_UNACKNOWLEDGED: readonly PromiseAction[] = [
+export const KEPT_UNACKNOWLEDGED: readonly OrdersAction[] = [
   FULL,
   FULL,
   { do: 'cut', after: 5 },
@@ -25,5 +25,5 @@ export const LIE_DETECTED = {
     FULL,
     { do: 'cut' },
     { do: 'restart', survive: 'chance' },
-  ] as readonly PromiseAction[],
+  ] as readonly OrdersAction[],
 };

@@ -16,29 +16,22 @@ import {
   type WriteState,
 } from '../../../kit/worlds/projections/store.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+import type { OrdersEvent } from './world.ts';
 
-/** Events that this figure emits when the reader injects a disk fault. */
-export type DiskEvent =
-  | { readonly type: 'disk.habit'; readonly lies: boolean }
-  /** The next sync will fail with an error. */
-  | { readonly type: 'disk.plan' };
-
-export type PromiseEvent = StoreFigureEvent | DiskEvent;
-
-export interface PromiseState {
+export interface OrdersState {
   readonly store: StoreState;
   readonly lies: boolean;
   readonly syncWillFail: boolean;
 }
 
-export const projectPromise: Projection<PromiseState, Recorded<PromiseEvent>> = (state, entry) => {
+export const projectOrders: Projection<OrdersState, Recorded<OrdersEvent>> = (state, entry) => {
   const { event } = entry;
   if (event.type === 'disk.habit') return { ...state, lies: event.lies };
   if (event.type === 'disk.plan') return { ...state, syncWillFail: true };
   const store = projectStore(state.store, entry as Recorded<StoreFigureEvent>);
-  const spent = event.type === 'disk.error' || event.type === 'power.cut';
-  if (store === state.store && !spent) return state;
-  return { ...state, store, syncWillFail: state.syncWillFail && !spent };
+  const endsFault = event.type === 'disk.error' || event.type === 'power.cut';
+  if (store === state.store && !endsFault) return state;
+  return { ...state, store, syncWillFail: state.syncWillFail && !endsFault };
 };
 
 /** The acknowledgment that the client has received for a write. */
@@ -50,15 +43,15 @@ export function acknowledgmentOf({ stage, promised }: WriteState): Acknowledgmen
   return stage === 'cut short' ? 'nothing' : 'waiting';
 }
 
-export type PromiseVerdict = 'kept' | 'broken' | 'lost' | 'gone';
+export type OrderVerdict = 'kept' | 'broken' | 'lost' | 'gone';
 
 /** Returns the write's verdict, or undefined until a restart has decided it. */
-export function verdictOf(write: WriteState, { phase }: StoreState): PromiseVerdict | undefined {
+export function verdictOf(write: WriteState, { phase }: StoreState): OrderVerdict | undefined {
   const fate = phase === 'refused' ? 'lost' : write.fate;
   if (fate !== 'lost') return fate && 'kept';
-  const told = acknowledgmentOf(write);
-  if (told === 'durable') return 'broken';
-  return told === 'written' ? 'lost' : 'gone';
+  const response = acknowledgmentOf(write);
+  if (response === 'durable') return 'broken';
+  return response === 'written' ? 'lost' : 'gone';
 }
 
 /** Returns the client's writes, which exclude the write made during setup. */
@@ -67,7 +60,7 @@ export function clientWrites({ writes }: StoreState): readonly WriteState[] {
 }
 
 /** Returns the client's writes that have the given verdict. */
-export function writesWithVerdict(store: StoreState, verdict: PromiseVerdict): WriteState[] {
+export function writesWithVerdict(store: StoreState, verdict: OrderVerdict): WriteState[] {
   return clientWrites(store).filter((write) => verdictOf(write, store) === verdict);
 }
 

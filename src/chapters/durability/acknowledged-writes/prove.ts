@@ -11,19 +11,14 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import { actionsAt, type History, run } from '../../../kit/play/history.ts';
 import type { Survival } from '../../../kit/worlds/store/world.ts';
-import {
-  acknowledgmentOf,
-  clientWrites,
-  type PromiseEvent,
-  type PromiseState,
-  verdictOf,
-} from './projection.ts';
-import { type PromiseAction, promise } from './scenario.ts';
+import { acknowledgmentOf, clientWrites, type OrdersState, verdictOf } from './projection.ts';
+import { acknowledgedWrites } from './scenario.ts';
+import type { OrdersAction, OrdersEvent } from './world.ts';
 
 export interface Loss {
-  readonly history: History<PromiseAction>;
+  readonly history: History<OrdersAction>;
   readonly write: number;
-  readonly told: 'durable' | 'written';
+  readonly response: 'durable' | 'written';
 }
 
 /** The results accumulated so far. */
@@ -36,8 +31,8 @@ export interface Proof {
   readonly acknowledged: number;
   readonly lost: number;
   /** Unacknowledged orders, and how many of them survived anyway. */
-  readonly untold: number;
-  readonly untoldKept: number;
+  readonly unacknowledged: number;
+  readonly unacknowledgedKept: number;
   /** The first run that lost an acknowledged order. */
   readonly loss: Loss | undefined;
   /** The number of orders acknowledged in the history itself. */
@@ -50,8 +45,8 @@ const FIXED: readonly Survival[] = ['nothing', 'torn', 'everything'];
  * Tries every crash point of `history` with three fixed disk outcomes and `seeds` random ones.
  * Yields the accumulated results after each run.
  */
-export function* prove(history: History<PromiseAction>, seeds: number): Generator<Proof, Proof> {
-  const whole = run(promise, history);
+export function* prove(history: History<OrdersAction>, seeds: number): Generator<Proof, Proof> {
+  const whole = run(acknowledgedWrites, history);
   const cuts = whole.entries.length + 1;
   let proof: Proof = {
     runs: 0,
@@ -59,8 +54,8 @@ export function* prove(history: History<PromiseAction>, seeds: number): Generato
     cuts,
     acknowledged: 0,
     lost: 0,
-    untold: 0,
-    untoldKept: 0,
+    unacknowledged: 0,
+    unacknowledgedKept: 0,
     loss: undefined,
     orders: acknowledgedIn(stateAfter(whole.entries)),
   };
@@ -77,33 +72,41 @@ export function* prove(history: History<PromiseAction>, seeds: number): Generato
   return proof;
 }
 
-function restart(survive: Survival): PromiseAction {
+function restart(survive: Survival): OrdersAction {
   return { do: 'restart', survive };
 }
 
-function withRun(proof: Proof, history: History<PromiseAction>): Proof {
-  const { store } = stateAfter(run(promise, history).entries);
-  let { acknowledged, lost, untold, untoldKept, loss } = proof;
+function withRun(proof: Proof, history: History<OrdersAction>): Proof {
+  const { store } = stateAfter(run(acknowledgedWrites, history).entries);
+  let { acknowledged, lost, unacknowledged, unacknowledgedKept, loss } = proof;
   for (const write of clientWrites(store)) {
-    const told = acknowledgmentOf(write);
+    const response = acknowledgmentOf(write);
     const verdict = verdictOf(write, store);
-    if (told !== 'durable' && told !== 'written') {
-      untold++;
-      if (verdict === 'kept') untoldKept++;
+    if (response !== 'durable' && response !== 'written') {
+      unacknowledged++;
+      if (verdict === 'kept') unacknowledgedKept++;
       continue;
     }
     acknowledged++;
     if (verdict === 'kept') continue;
     lost++;
-    loss ??= { history, write: write.id, told };
+    loss ??= { history, write: write.id, response };
   }
-  return { ...proof, runs: proof.runs + 1, acknowledged, lost, untold, untoldKept, loss };
+  return {
+    ...proof,
+    runs: proof.runs + 1,
+    acknowledged,
+    lost,
+    unacknowledged,
+    unacknowledgedKept,
+    loss,
+  };
 }
 
-function acknowledgedIn({ store }: PromiseState): number {
+function acknowledgedIn({ store }: OrdersState): number {
   return clientWrites(store).filter(({ stage }) => stage === 'acknowledged').length;
 }
 
-function stateAfter(entries: readonly Recorded<PromiseEvent>[]): PromiseState {
-  return entries.reduce(promise.project, promise.initial);
+function stateAfter(entries: readonly Recorded<OrdersEvent>[]): OrdersState {
+  return entries.reduce(acknowledgedWrites.project, acknowledgedWrites.initial);
 }

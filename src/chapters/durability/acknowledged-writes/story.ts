@@ -7,17 +7,10 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { capitalize, listText } from '../../../kit/ui/format.ts';
 import { numbered } from '../../../kit/ui/numbered.ts';
 import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
-import { caption, POWER_CUT } from './caption.ts';
-import {
-  clientWrites,
-  type PromiseEvent,
-  type PromiseState,
-  recordOf,
-  writesWithVerdict,
-} from './projection.ts';
-import type { PromiseAction } from './scenario.ts';
+import { clientWrites, type OrdersState, recordOf, writesWithVerdict } from './projection.ts';
+import type { OrdersAction, OrdersEvent } from './world.ts';
 
-type PromisePassage = Passage<PromiseAction, PromiseState, PromiseEvent>;
+type OrdersPassage = Passage<OrdersAction, OrdersState, OrdersEvent>;
 
 const namesOf = (writes: readonly WriteState[]) =>
   numbered(
@@ -26,15 +19,16 @@ const namesOf = (writes: readonly WriteState[]) =>
   );
 const partsOf = (writes: readonly WriteState[]) => writes.map(({ id }) => `order-${id}`);
 
-export function narrate(passage: PromisePassage): StepDrafts {
-  const { action, entries, after } = passage;
+export function narrate(passage: OrdersPassage): StepDrafts {
+  const { action, entries } = passage;
   if (action.do === 'write') return written(passage);
   if (action.do === 'restart') return restarted(passage);
-  if (action.do === 'cut') return [{ caption: POWER_CUT, focus: 'memory' }];
-  return entries.map((entry) => ({ caption: caption(entry, after), focus: 'disk' }));
+  if (action.do === 'cut')
+    return [{ caption: 'The power fails. Restart to see which orders survive.', focus: 'memory' }];
+  return entries.map((entry) => passage.stepAt(entry, 'disk'));
 }
 
-function written(passage: PromisePassage): StepDrafts {
+function written(passage: OrdersPassage): StepDrafts {
   const { store, lies } = passage.after;
   const write = passage.find('client.write') && store.writes.at(-1);
   if (!write) return [{ caption: 'The store is not open, so it accepts no order.', focus: 'disk' }];
@@ -68,7 +62,7 @@ function policyOf({ id, sync, promised }: WriteState, lies: boolean): string {
   return `acknowledges order ${id} at once, ${later}`;
 }
 
-function restarted(passage: PromisePassage): StepDrafts {
+function restarted(passage: OrdersPassage): StepDrafts {
   const { before, after } = passage;
   const unsynced = clientWrites(before.store).filter(
     (write) => !write.fate && /volatile|asked/.test(recordOf(write, before.store)),

@@ -3,8 +3,8 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { RECORD_BYTES } from '../../../kit/worlds/disk/machine.ts';
 import { disk } from '../../../kit/worlds/disk/scenario.ts';
+import { RECORD_BYTES } from '../../../kit/worlds/disk/world.ts';
 
 const { history, state } = madeBy(disk, [
   ...disk.script,

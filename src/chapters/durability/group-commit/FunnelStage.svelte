@@ -1,12 +1,17 @@
 <script lang="ts">
-// The opening view of the group commit figure: writes arrive one by one and leave in shared syncs.
+// The drawing of the group commit figure: writes arrive one by one and leave in shared syncs.
 import { cssPercent } from '../../../kit/ui/format.ts';
-import { msText } from './caption.ts';
 import { FLOOR_Y, funnelOf, RAIL_Y } from './funnel.ts';
-import { latenciesOf, syncsDone } from './projection.ts';
+import { latenciesOf, percentile, syncsDone } from './projection.ts';
 import { type GroupPlayer, rulesOf } from './settings.ts';
+import { msText } from './time.ts';
 
-let { player }: { player: GroupPlayer } = $props();
+interface Props {
+  player: GroupPlayer;
+  /** Reports latency as percentiles, in place of the longest wait. */
+  showsPercentiles?: boolean;
+}
+let { player, showsPercentiles = false }: Props = $props();
 
 /** Narrower syncs have no room for their write count. */
 const LABELED_WIDTH_MIN = 1 / 30;
@@ -25,7 +30,9 @@ const paths = $derived(
 const totals = $derived({
   'writes durable': latencies.length,
   syncs: syncsDone(player.state),
-  'longest wait': msText(latencies.at(-1) ?? 0),
+  ...(showsPercentiles
+    ? { p50: msText(percentile(latencies, 50) ?? 0), p99: msText(percentile(latencies, 99) ?? 0) }
+    : { 'longest wait': msText(latencies.at(-1) ?? 0) }),
 });
 </script>
 
@@ -170,5 +177,11 @@ dd {
   font-size: 1.5rem;
   font-weight: 600;
   line-height: 1.1;
+}
+
+@container figure (width < 40rem) {
+  dl:has(> :nth-child(4)) dd {
+    font-size: 1.125rem;
+  }
 }
 </style>

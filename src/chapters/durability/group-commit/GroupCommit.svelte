@@ -4,7 +4,6 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import FunnelStage from './FunnelStage.svelte';
-import GroupStage from './GroupStage.svelte';
 import Settings from './Settings.svelte';
 import { groupCommit, LOADS, loadUnder, RULES } from './scenario.ts';
 import { loadOf, rulesOf } from './settings.ts';
@@ -30,7 +29,7 @@ function resize(clients: number): void {
   question="How many writes can share one sync?"
   stageLabel="Groups"
   actions={(_, tab) => (tab === 'stage' ? [toggle] : player.buttons)}
-  tabs={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
+  tabs={[{ id: 'settings', label: 'Settings', body: withPercentiles }]}
 >
   {#snippet stage()}<FunnelStage {player} />{/snippet}
   {#snippet controls(_, tab)}
@@ -47,4 +46,4 @@ function resize(clients: number): void {
   {/snippet}
 </Figure>
 
-{#snippet timeline()}<GroupStage {player} />{/snippet}
+{#snippet withPercentiles()}<FunnelStage {player} showsPercentiles />{/snippet}

@@ -3,7 +3,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { meetsP99, SOLUTION } from './check.ts';
-import GroupStage from './GroupStage.svelte';
+import FunnelStage from './FunnelStage.svelte';
 import Settings from './Settings.svelte';
 import { meetP99 } from './scenario.ts';
 
@@ -28,9 +28,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   }}
   {children}
   question="Which settings give both low latency and few syncs?"
-  stageHeight="24rem"
   actions="none"
 >
-  {#snippet stage(player)}<GroupStage {player} />{/snippet}
+  {#snippet stage(player)}<FunnelStage {player} showsPercentiles />{/snippet}
   {#snippet controls(player)}<Settings {player} isExercise />{/snippet}
 </FigureExercise>

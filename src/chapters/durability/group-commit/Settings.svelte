@@ -2,9 +2,9 @@
 // Menus for the load, the disk and the rules of group commit. A change reruns the same clients.
 import { rerunWith } from '../../../kit/play/settings.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { msText } from './caption.ts';
-import type { Rules } from './machine.ts';
 import { type GroupPlayer, loadOf, rulesOf } from './settings.ts';
+import { msText } from './time.ts';
+import type { Rules } from './world.ts';
 
 interface Props {
   player: GroupPlayer;

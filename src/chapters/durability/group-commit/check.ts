@@ -3,10 +3,10 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { msText } from './caption.ts';
-import type { GroupEvent } from './machine.ts';
 import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
-import { type GroupAction, loadUnder, meetP99 } from './scenario.ts';
+import { loadUnder, meetP99 } from './scenario.ts';
+import { msText } from './time.ts';
+import type { GroupAction, GroupEvent } from './world.ts';
 
 export const P99_TICKS_MAX = 65;
 export const SYNCS_MAX = 14;
@@ -14,18 +14,18 @@ export const SYNCS_MAX = 14;
 /** Reports whether the history uses the exercise's disk and load. An easier load must not pass. */
 function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>): boolean {
   const [rules, load, ...rest] = history.actions;
-  const [asked, given] = meetP99.script;
-  if (rules?.do !== 'rules' || asked?.do !== 'rules' || rest.length > 0) return false;
-  const sameDisk = rules.syncTicks === asked.syncTicks && rules.logBytes === asked.logBytes;
-  return sameDisk && JSON.stringify(load) === JSON.stringify(given);
+  const [taskRules, taskLoad] = meetP99.script;
+  if (rules?.do !== 'rules' || taskRules?.do !== 'rules' || rest.length > 0) return false;
+  const sameDisk = rules.syncTicks === taskRules.syncTicks && rules.logBytes === taskRules.logBytes;
+  return sameDisk && JSON.stringify(load) === JSON.stringify(taskLoad);
 }
 
-export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
-  if (!isTask(made))
+export function meetsP99(result: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
+  if (!isTask(result))
     return incorrect('The disk or the workload differs from the exercise. Start over.');
-  const latencies = latenciesOf(made.state);
+  const latencies = latenciesOf(result.state);
   const p99 = percentile(latencies, 99) ?? 0;
-  const syncs = syncsDone(made.state);
+  const syncs = syncsDone(result.state);
   const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;
   const costly = syncs > SYNCS_MAX;

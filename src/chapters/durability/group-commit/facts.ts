@@ -3,15 +3,13 @@
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
-import { msText } from './caption.ts';
-import { TICKS_PER_MS } from './machine.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
-import { commitDelaySweep, latencyAgainstGroup, measureLoad } from './sweeps.ts';
+import { latencyAgainstGroup, measureLoad } from './sweeps.ts';
+import { msText, TICKS_PER_MS } from './time.ts';
 
 export const KNOWN_LATENCY = recorded('group-commit/latency', () =>
   measureAll(latencyAgainstGroup),
 );
-export const KNOWN_WAITING = recorded('group-commit/waiting', () => measureAll(commitDelaySweep));
 
 const load = groupCommit.script.find((action) => action.do === 'serve');
 
@@ -24,8 +22,9 @@ export const CLIENTS_A_SECOND = Math.round((1000 * TICKS_PER_MS) / (load?.everyT
 
 /** The first figure's load, with a separate sync for each client. */
 export const ALONE = loadUnder({ groupMax: 1 }, {});
+export const SMALL_LOG_BYTES = 512;
 /** The same load with a log small enough to rotate. */
-export const ROTATING = loadUnder({ logBytes: 512 }, {});
+export const ROTATING = loadUnder({ logBytes: SMALL_LOG_BYTES }, {});
 
 const runOf = (actions: typeof ALONE) => run(groupCommit, { ...scriptOf(groupCommit), actions });
 
@@ -42,11 +41,11 @@ export const TOGETHER_SYNCS = Math.round(((together['syncs'] ?? 0) * CLIENTS) / 
 export const ROTATION_CURSOR =
   runOf(ROTATING).entries.findIndex(({ event }) => event.type === 'file.create') + 1;
 
-/** Measures one point of `commitDelaySweep`. */
-function placed(everyTicks: number, waitTicks: number) {
-  const values = measureAt(commitDelaySweep, { everyTicks, waitTicks });
+/** Measures the sweep's load with this arrival interval and commit delay. */
+function measureDelay(everyTicks: number, waitTicks: number) {
+  const values = measureAt(latencyAgainstGroup, { everyTicks, waitTicks });
   return { p99: msText(values['p99'] ?? 0), syncs: values['syncs'] ?? 0 };
 }
-export const IDLE = { every: msText(40), at: placed(40, 0), waiting: placed(40, 40) };
-export const BUSY = { every: msText(2), at: placed(2, 0), waiting: placed(2, 40) };
+export const IDLE = { every: msText(40), at: measureDelay(40, 0), waiting: measureDelay(40, 40) };
+export const BUSY = { every: msText(2), at: measureDelay(2, 0), waiting: measureDelay(2, 40) };
 export const WAIT = msText(40);

@@ -59,8 +59,8 @@ export function funnelOf(state: GroupState, final: GroupState): Funnel {
   const boxOfGroup = new Map<number, SyncBox>();
   const boxes = state.syncs
     .filter(({ beganTicks }) => beganTicks !== NOT_YET)
-    .map(({ kind, group, beganTicks, doneTicks }) => {
-      const writes = kind === 'records' ? (sizes[group] ?? 0) : 0;
+    .map(({ hasWrites, group, beganTicks, doneTicks }) => {
+      const writes = hasWrites ? (sizes[group] ?? 0) : 0;
       const height = writes * pitch + 2 * PADDING;
       const isDone = doneTicks !== NOT_YET;
       const box = { x: xOf(beganTicks), width: xOf(syncTicks), height, writes, isDone };

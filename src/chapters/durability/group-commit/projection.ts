@@ -3,8 +3,8 @@
 //     client    arrived ───── queue ─────> written ── its group's sync ──> answered
 //     disk                 idle           busy: one sync after the other
 
-import type { EventOf, Recorded } from '../../../kit/engine.ts';
-import type { GroupEvent, Rules } from './machine.ts';
+import { FileHeader, type Recorded } from '../../../kit/engine.ts';
+import type { GroupEvent, Rules } from './world.ts';
 
 /** The timestamp of something that has not happened yet. */
 export const NOT_YET = -1;
@@ -12,18 +12,14 @@ export const NOT_YET = -1;
 export interface ClientState {
   readonly id: number;
   readonly arrivedTicks: number;
-  /** The time at which the client's write was appended to the log. */
-  readonly writtenTicks: number;
   readonly answeredTicks: number;
-  /** The zero-based index of the client's group. */
+  /** The zero-based index of the client's group, or `NOT_YET` while its write is queued. */
   readonly group: number;
 }
 
-/** The purpose of a sync: a group's records, or the header or directory entry of a new log. */
-export type SyncKind = 'records' | 'header' | 'name';
-
 export interface SyncState {
-  readonly kind: SyncKind;
+  /** False for the sync of a new log's header or name. */
+  readonly hasWrites: boolean;
   /** The time at which the disk started this sync. The disk performs one sync at a time. */
   readonly beganTicks: number;
   readonly doneTicks: number;
@@ -31,23 +27,13 @@ export interface SyncState {
   readonly group: number;
 }
 
-export interface GroupedRecord {
-  readonly client: number;
-  readonly log: number;
-  readonly offset: number;
-  readonly size: number;
-}
-
 export interface GroupState {
   readonly rules: Rules | undefined;
   readonly nowTicks: number;
   readonly clients: readonly ClientState[];
   readonly syncs: readonly SyncState[];
-  readonly records: readonly GroupedRecord[];
   /** The number of groups started. */
   readonly groups: number;
-  readonly log: number;
-  readonly durableBytes: number;
 }
 
 export const NO_GROUPS: GroupState = {
@@ -55,10 +41,7 @@ export const NO_GROUPS: GroupState = {
   nowTicks: 0,
   clients: [],
   syncs: [],
-  records: [],
   groups: 0,
-  log: 0,
-  durableBytes: 0,
 };
 
 export function projectGroups(given: GroupState, entry: Recorded<GroupEvent>): GroupState {
@@ -76,27 +59,21 @@ export function projectGroups(given: GroupState, entry: Recorded<GroupEvent>): G
     case 'store.write.begin':
       return { ...state, groups: state.groups + 1 };
     case 'wal.append':
-      return appended(state, event);
-    case 'wal.create':
-      return { ...state, log: event.log, durableBytes: 0 };
+      return appended(state);
     case 'file.sync':
-      return asked(state, event.size === HEADER_BYTES ? 'header' : 'records');
+      return syncRequested(state, event.size > FileHeader.size);
     case 'directory.sync':
-      return asked(state, 'name');
+      return syncRequested(state, false);
     case 'file.durable':
-      return done({ ...state, durableBytes: event.durableBytes });
     case 'directory.durable':
-      return done(state);
+      return syncCompleted(state);
     default:
       return state;
   }
 }
 
-/** The size of a log header. A sync of exactly this size belongs to a newly created log. */
-const HEADER_BYTES = 64;
-
 function arrived(id: number, arrivedTicks: number): ClientState {
-  return { id, arrivedTicks, writtenTicks: NOT_YET, answeredTicks: NOT_YET, group: NOT_YET };
+  return { id, arrivedTicks, answeredTicks: NOT_YET, group: NOT_YET };
 }
 
 function changeClient(state: GroupState, id: number, change: Partial<ClientState>): GroupState {
@@ -107,24 +84,21 @@ function changeClient(state: GroupState, id: number, change: Partial<ClientState
 }
 
 /** Assigns the record to the oldest queued client, because writes are appended in arrival order. */
-function appended(state: GroupState, { log, offset, size }: EventOf<'wal.append'>): GroupState {
-  const next = state.clients.find(({ writtenTicks }) => writtenTicks === NOT_YET);
-  if (next === undefined) return state;
-  const change = { writtenTicks: state.nowTicks, group: state.groups - 1 };
-  const records = [...state.records, { client: next.id, log, offset, size }];
-  return { ...changeClient(state, next.id, change), records, log };
+function appended(state: GroupState): GroupState {
+  const next = state.clients.find(({ group }) => group === NOT_YET);
+  return next ? changeClient(state, next.id, { group: state.groups - 1 }) : state;
 }
 
-function asked(state: GroupState, kind: SyncKind): GroupState {
+function syncRequested(state: GroupState, hasWrites: boolean): GroupState {
   const idle = state.syncs.at(-1)?.doneTicks !== NOT_YET;
   const beganTicks = idle ? state.nowTicks : NOT_YET;
   const group = Math.max(state.groups - 1, 0);
-  const sync = { kind, beganTicks, doneTicks: NOT_YET, group };
+  const sync = { hasWrites, beganTicks, doneTicks: NOT_YET, group };
   return { ...state, syncs: [...state.syncs, sync] };
 }
 
 /** Completes the oldest pending sync and starts the next one. */
-function done(state: GroupState): GroupState {
+function syncCompleted(state: GroupState): GroupState {
   const at = state.syncs.findIndex(({ doneTicks }) => doneTicks === NOT_YET);
   if (at < 0) return state;
   const syncs = state.syncs.map((sync, index) => {
@@ -134,7 +108,7 @@ function done(state: GroupState): GroupState {
   return { ...state, syncs };
 }
 
-// Queries used by the figure, the checks and the sweeps.
+// Queries used by the figure, the check and the sweep.
 
 /** Returns the latencies of the acknowledged writes, in ticks and in ascending order. */
 export function latenciesOf({ clients }: GroupState): number[] {
@@ -150,7 +124,7 @@ export function percentile(sorted: readonly number[], percent: number): number |
 }
 
 export function waitingCount({ clients }: GroupState): number {
-  return clients.filter(({ writtenTicks }) => writtenTicks === NOT_YET).length;
+  return clients.filter(({ group }) => group === NOT_YET).length;
 }
 
 export function syncsDone({ syncs }: GroupState): number {

@@ -1,16 +1,15 @@
 // The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, boolean, integer } from '../../../kit/play/action-schema.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { caption, msText, OPENING } from './caption.ts';
-import { type GroupEvent, type Load, Machine, type Rules } from './machine.ts';
-import { type GroupState, NO_GROUPS, projectGroups, waitingCount } from './projection.ts';
+import { boolean, integer } from '../../../kit/play/action-schema.ts';
+import { DURABLE } from '../../../kit/play/concepts.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { type GroupState, NO_GROUPS, NOT_YET, projectGroups, waitingCount } from './projection.ts';
 import { narrate } from './story.ts';
-
-export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load);
-
-export type GroupScenario = Scenario<Machine, GroupAction, GroupState, GroupEvent>;
+import { msText } from './time.ts';
+import { type GroupAction, type GroupEvent, GroupWorld, type Load, type Rules } from './world.ts';
 
 /** The limit on clients: more than a figure can show distinctly, and more than a sweep uses. */
 const CLIENTS_MAX = 400;
@@ -35,46 +34,64 @@ export function loadUnder(rules: Partial<Rules>, load: Partial<Load>): GroupActi
   ];
 }
 
-export const groupCommit: GroupScenario = {
+export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, GroupEvent>({
   id: 'group-commit',
-  version: 1,
   seed: 6,
   script: loadUnder({ groupMax: 1 }, {}),
-  create: (context) => new Machine(context),
-  apply(machine, action) {
-    if (action.do === 'rules') machine.start(action);
-    else machine.serve(action);
+  actions: {
+    rules: {
+      label: ({ syncTicks }) => `A disk with syncs of ${msText(syncTicks)}`,
+      fields: {
+        syncTicks: integer(1, 1000),
+        groupMax: integer(1, CLIENTS_MAX),
+        waitTicks: integer(0, 1000),
+        logBytes: integer(256, LOG_BYTES),
+      },
+    },
+    serve: {
+      label: ({ clients, everyTicks }) =>
+        everyTicks === 0 ? `${clients} clients at once` : `${clients} clients, one by one`,
+      fields: { clients: integer(1, CLIENTS_MAX), everyTicks: integer(0, 1000), even: boolean },
+    },
   },
+
+  create: (context) => new GroupWorld(context),
+
   initial: NO_GROUPS,
   project: projectGroups,
-  opening: OPENING,
-  narrate,
-  caption,
-  mark,
-  label,
-  buttons,
-  parse: actionParser<GroupAction>({
-    rules: {
-      syncTicks: integer(1, 1000),
-      groupMax: integer(1, CLIENTS_MAX),
-      waitTicks: integer(0, 1000),
-      logBytes: integer(256, LOG_BYTES),
-    },
-    serve: { clients: integer(1, CLIENTS_MAX), everyTicks: integer(0, 1000), even: boolean },
-  }),
+
+  opening: 'The store is open and the disk is idle. Clients are about to arrive.',
   poster: (entries) => afterArrival(entries, LOAD.clients),
-  prompt: (state) => [
+  prompt: (state) =>
     `Each write gets its own sync, so ${waitingCount(state)} of ${state.clients.length} writes are still waiting for the disk. Turn on group commit.`,
-  ],
-};
+  narrate,
+  events: {
+    'client.rules'({ syncTicks, groupMax, waitTicks }) {
+      const sharing =
+        groupMax === 1
+          ? 'Each write gets its own sync'
+          : `Up to ${plural(groupMax, 'write')} share a sync`;
+      const delay = waitTicks > 0 ? `, with a commit delay of ${msText(waitTicks)}` : '';
+      return `A sync on this disk takes ${msText(syncTicks)}. ${sharing}${delay}.`;
+    },
+    'client.arrive': ({ client }, { state }) =>
+      state.syncs.at(-1)?.doneTicks === NOT_YET
+        ? `Client ${client} arrives while the disk is busy, so its write joins the queue.`
+        : `Client ${client} arrives while the disk is idle.`,
+    'client.answer': ({ client, waitedTicks }) =>
+      sentence`The store acknowledges client ${client}’s write as ${DURABLE} after ${msText(waitedTicks)}.`,
+  },
+
+  buttons,
+});
 
 /** The exercise's scenario: 60 clients that arrive about one millisecond apart. */
-export const meetP99: GroupScenario = {
+export const meetP99: typeof groupCommit = {
   ...groupCommit,
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
   poster: (entries) => afterArrival(entries, 9),
-  prompt: () => ['Each write gets its own sync, so the queue keeps growing. Change the settings.'],
+  prompt: 'Each write gets its own sync, so the queue keeps growing. Change the settings.',
 };
 
 /** Returns the cursor just after client number `count` arrives. */
@@ -83,21 +100,6 @@ function afterArrival(entries: readonly Recorded<GroupEvent>[], count: number): 
     ({ event }) => event.type === 'client.arrive' && event.client === count,
   );
   return at + 1 || entries.length;
-}
-
-function mark({ event }: Recorded<GroupEvent>): Mark | undefined {
-  if (event.type === 'store.write.begin')
-    return { kind: 'write', label: `a group of ${event.count} starts` };
-  if (event.type === 'store.write.acknowledge')
-    return { kind: 'sync', label: 'a group is durable' };
-  if (event.type === 'wal.create') return { kind: 'fork', label: `log ${event.log} begins` };
-  return undefined;
-}
-
-function label(action: GroupAction): string {
-  if (action.do === 'rules') return `A disk with syncs of ${msText(action.syncTicks)}`;
-  const { clients, everyTicks } = action;
-  return everyTicks === 0 ? `${clients} clients at once` : `${clients} clients, one by one`;
 }
 
 function buttons({ clients, rules }: GroupState): ActionButton<GroupAction>[] {

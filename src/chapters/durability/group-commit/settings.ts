@@ -1,8 +1,8 @@
-// Reads and changes the settings of the group commit figure, for both of its views.
+// Reads the settings of the group commit figure from its history.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import type { Load, Rules } from './machine.ts';
 import { type groupCommit, RULES } from './scenario.ts';
+import type { Load, Rules } from './world.ts';
 
 export type GroupPlayer = PlayerOf<typeof groupCommit>;
 

@@ -2,17 +2,13 @@
 
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { caption, msText } from './caption.ts';
-import type { GroupEvent } from './machine.ts';
 import { type GroupState, syncsDone, waitingCount } from './projection.ts';
-import type { GroupAction } from './scenario.ts';
+import { msText } from './time.ts';
+import type { GroupAction, GroupEvent } from './world.ts';
 
 export function narrate(passage: Passage<GroupAction, GroupState, GroupEvent>): StepDrafts {
   const { action, before, after, end } = passage;
-  if (action.do === 'rules')
-    return passage
-      .all('client.rules')
-      .map((at) => ({ caption: caption(at, after), focus: 'syncs' }));
+  if (action.do === 'rules') return [passage.stepAt('client.rules', 'syncs')];
   const isShared = after.rules?.groupMax !== 1;
   // The first sync during which a queue forms, and the group that follows it.
   const busy = passage.find(

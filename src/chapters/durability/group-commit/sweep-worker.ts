@@ -1,6 +1,6 @@
-// The worker that computes the group commit sweeps.
+// The worker that computes the group commit sweep.
 
 import { serveSweep } from '../../../kit/sweep/serve.ts';
-import { commitDelaySweep, latencyAgainstGroup } from './sweeps.ts';
+import { latencyAgainstGroup } from './sweeps.ts';
 
-serveSweep(latencyAgainstGroup, commitDelaySweep);
+serveSweep(latencyAgainstGroup);

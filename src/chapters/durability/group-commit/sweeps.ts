@@ -1,9 +1,7 @@
-// Parameter sweeps for group commit: latency against the group size and against the commit delay.
+// A parameter sweep for group commit: latency against the maximum group size.
 
 import { Fold, type Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import { msText } from './caption.ts';
-import { type GroupEvent, TICKS_PER_MS } from './machine.ts';
 import {
   type GroupState,
   latenciesOf,
@@ -13,6 +11,8 @@ import {
   syncsDone,
 } from './projection.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
+import { msText, TICKS_PER_MS } from './time.ts';
+import type { GroupEvent } from './world.ts';
 
 /** Enough clients for a 99th percentile, which excludes the slowest two. */
 const CLIENTS = 200;
@@ -56,21 +56,6 @@ export const latencyAgainstGroup: Sweep = {
   ],
   measures: [P50, P99],
   asides: [RATE, SYNCS],
-  actions: runAt,
-  measure: measureLoad,
-};
-
-export const commitDelaySweep: Sweep = {
-  id: 'waiting-for-company',
-  scenario: groupCommit,
-  x: {
-    id: 'waitTicks',
-    label: 'commit delay',
-    values: [0, 5, 10, 20, 40, 80],
-    show: msText,
-  },
-  y: { id: 'everyTicks', label: 'a client every', values: ARRIVALS, show: msText },
-  measures: [SYNCS, P99, P50, RATE],
   actions: runAt,
   measure: measureLoad,
 };

@@ -14,14 +14,14 @@ import type { LogBytesState } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';
 import type { LogAction, LogEvent } from './world.ts';
 
-type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
+type Submission = HistoryResult<LogAction, LogBytesState, LogEvent>;
 
 interface Task {
   readonly name: keyof typeof SOLUTIONS;
   readonly id: string;
   readonly title: string;
   readonly task: string;
-  readonly check: Check<Made>;
+  readonly check: Check<Submission>;
   readonly hints: readonly string[];
   readonly message: string;
 }
@@ -72,7 +72,7 @@ const TASKS: readonly Task[] = [
 let { label1, label2, label3 }: Record<`label${1 | 2 | 3}`, string> = $props();
 
 const player = new Player(logBytes);
-const exercises: ReturnType<typeof Exercise<Made>>[] = [];
+const exercises: ReturnType<typeof Exercise<Submission>>[] = [];
 
 // All three verdicts depend on the log's contents, so any change resets them.
 $effect(() => {
@@ -82,12 +82,12 @@ $effect(() => {
   });
 });
 
-function made(): Made {
+function submission(): Submission {
   const { history, entries, error } = player.run;
   return { history, entries, state: player.stateAt(player.length), error };
 }
 
-function playSolution(name: Task['name']): void {
+function showSolution(name: Task['name']): void {
   const actions = [...SCRIPT, ...SOLUTIONS[name]];
   player.replace({ ...scriptOf(logBytes), actions }, 'solution');
   player.seek(player.length);
@@ -117,13 +117,13 @@ function playSolution(name: Task['name']): void {
   >
     <p>{task}</p>
     {#snippet arena(judge)}
-      <button class="action" type="button" onclick={() => judge(made())}>
+      <button class="action" type="button" onclick={() => judge(submission())}>
         Check the log above
       </button>
     {/snippet}
     {#snippet solution()}
       <p>{message}</p>
-      <button class="action" type="button" onclick={() => playSolution(name)}>
+      <button class="action" type="button" onclick={() => showSolution(name)}>
         Show it in the log above
       </button>
     {/snippet}

@@ -5,7 +5,7 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import LogStage from './LogStage.svelte';
-import { lastChangeOf, logOf } from './projection.ts';
+import { lastChangeOf } from './projection.ts';
 import RecordsStage from './RecordsStage.svelte';
 import { flipOf, logBytes } from './scenario.ts';
 import type { LogAction } from './world.ts';
@@ -15,7 +15,7 @@ const LAST_BYTE = 243;
 const FIRST_SELECTED = 1;
 
 const player = new Player(logBytes);
-const log = $derived(logOf(player.state, 'full'));
+const log = $derived(player.state.log);
 const change = $derived(lastChangeOf(player.entries, player.cursor));
 
 /** The index of the selected record. A change to the log selects the record that it damaged. */
@@ -33,7 +33,7 @@ const flip: Button<LogAction> = $derived.by(() => {
   const record = log.records[selected];
   const isWhole = record && record.offset + record.size <= log.bytes.length;
   return {
-    action: flipOf(player.state, record?.write ?? -1, 'payload'),
+    action: flipOf(player.state, record?.write ?? -1),
     label: 'Flip a bit',
     kind: 'fault',
     unavailable: isWhole ? undefined : 'The file ends before the end of this record.',

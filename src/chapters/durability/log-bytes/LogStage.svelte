@@ -1,11 +1,12 @@
 <script lang="ts">
-// The stage of the log bytes figure: a hex editor for one log, above the result of recovering it.
+// The Bytes tab of the log figure: a hex editor for one log, above the result of recovering it.
 // It shows the default recovery mode, or all four modes on request.
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../../kit/draw/hex-grid.ts';
+import type { RecoveryMode } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rowsOf } from './outcome.ts';
-import { caseOf, logOf } from './projection.ts';
+import { recoveryOf } from './projection.ts';
 import Result from './Result.svelte';
 import type { logBytes } from './scenario.ts';
 import { spansOf } from './spans.ts';
@@ -16,22 +17,22 @@ interface Props {
   player: PlayerOf<typeof logBytes>;
   /** The offset of the initially selected byte. */
   start?: number;
-  /** The number of 16-byte rows shown without scrolling. The default fits the script's log. */
-  rows?: number;
 }
-let { player, start = 0, rows = 7 }: Props = $props();
+let { player, start = 0 }: Props = $props();
 
+/** The number of rows of bytes that are shown without scrolling. */
+const ROWS = 7;
 const ROWS_NARROW = 6;
 
 // svelte-ignore state_referenced_locally (where the reader begins)
 let selected = $state(start);
-let chosen = $state(DEFAULT_MODE);
+let chosen: RecoveryMode = $state(DEFAULT_MODE);
 let isComparing = $state(false);
 let widthPx = $state(960);
 
-const log = $derived(logOf(player.state, 'full'));
-const cases = $derived(
-  isComparing ? player.state.cases.toReversed() : [caseOf(player.state, DEFAULT_MODE)],
+const log = $derived(player.state.log);
+const recoveries = $derived(
+  isComparing ? player.state.recoveries.toReversed() : [recoveryOf(player.state, DEFAULT_MODE)],
 );
 const spans = $derived(spansOf(log));
 const leaves = $derived(leavesOf(spans));
@@ -75,7 +76,7 @@ const conceptAt = (offset: number) =>
 
 <div
   class="ui-stack stage"
-  style:--rows={rows}
+  style:--rows={ROWS}
   style:--rows-narrow={ROWS_NARROW}
   bind:clientWidth={widthPx}
 >
@@ -85,23 +86,23 @@ const conceptAt = (offset: number) =>
     {conceptAt}
     {current}
     label="the log"
-    rowsMax={widthPx < 640 ? ROWS_NARROW : rows}
+    rowsMax={widthPx < 640 ? ROWS_NARROW : ROWS}
     onwrite={write}
     bind:selected
   />
   <p class="ui-note" role="note">
     {#if field}<b class="ui-mono">{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
   </p>
-  <div class="outcome" data-part="verdicts outcome-full">
+  <div class="outcome" data-part="verdicts outcome">
     <Verdicts
       {log}
-      {cases}
+      {recoveries}
       {chosen}
       selected={at}
-      onchoose={(id) => (chosen = id)}
+      onchoose={(mode) => (chosen = mode)}
       onselect={(offset) => (selected = offset)}
     />
-    <Result {log} each={caseOf(player.state, chosen)} />
+    <Result {log} recovery={recoveryOf(player.state, chosen)} />
   </div>
   <div class="ui-row full-rows" role="group" aria-label="Changes to the file">
     <button

@@ -5,7 +5,7 @@ import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import { type Fate, fateOf, keptWrites, rowsOf } from './outcome.ts';
-import { caseOf, type LogBytesState, logOf } from './projection.ts';
+import { type LogBytesState, recoveryOf } from './projection.ts';
 import RecordCloseUp from './RecordCloseUp.svelte';
 import { characterOf, fieldsOf, isChanged } from './record-view.ts';
 import { DEFAULT_MODE, WRITES } from './world.ts';
@@ -16,7 +16,7 @@ interface Props {
   selected: number;
   onselect: (index: number) => void;
 }
-let { state: now, selected, onselect }: Props = $props();
+let { state: figure, selected, onselect }: Props = $props();
 
 const FATES: Record<Fate, string> = {
   kept: 'valid',
@@ -27,8 +27,8 @@ const FATES: Record<Fate, string> = {
 
 let tape: HTMLElement | undefined = $state();
 
-const log = $derived(logOf(now, 'full'));
-const recovery = $derived(caseOf(now, DEFAULT_MODE));
+const log = $derived(figure.log);
+const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
 const records = $derived(
   log.records.map((record, index) => {
     const row = rowsOf(log)[index + 1];
@@ -41,7 +41,7 @@ const records = $derived(
 const record = $derived(records[selected]);
 const kept = $derived(keptWrites(recovery, log));
 const isWhole = $derived(recovery.phase === 'opened' && kept === records.length);
-const [outcome, tone] = $derived(
+const [outcome, outcomeClass] = $derived(
   {
     waiting: ['The store has not read this log yet', ''],
     opening: ['Recovery is reading the log', ''],
@@ -98,7 +98,7 @@ const [outcome, tone] = $derived(
     </Log>
   </Medium>
   {#if record}<RecordCloseUp {log} {record} fields={record.fields} number={selected + 1} />{/if}
-  <p class="outcome {tone}" data-part="outcome-full">{outcome}</p>
+  <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
 </div>
 
 <style>

@@ -2,19 +2,19 @@
 // The result of one recovery: the store's contents compared with what was written, or the error
 // that prevented the store from opening.
 import { resultOf } from './outcome.ts';
-import type { CaseState, LogState } from './projection.ts';
+import type { LogState, RecoveryState } from './projection.ts';
 
-let { log, each }: { log: LogState; each: CaseState } = $props();
+let { log, recovery }: { log: LogState; recovery: RecoveryState } = $props();
 
-const rows = $derived(resultOf(each, log));
-const verb = $derived(each.phase === 'refused' ? 'refuses' : 'recovers');
+const rows = $derived(resultOf(recovery, log));
+const verb = $derived(recovery.phase === 'refused' ? 'refuses' : 'recovers');
 </script>
 
-<div class="result ui-panel" role="group" aria-label="What {each.id} {verb}">
-  <p class="ui-field"><b class="ui-mono">{each.id}</b> {verb}</p>
-  {#if each.error}
-    <p class="ui-bad">{each.error.message}.</p>
-  {:else if each.phase === 'opened'}
+<div class="result ui-panel" role="group" aria-label="What {recovery.mode} {verb}">
+  <p class="ui-field"><b class="ui-mono">{recovery.mode}</b> {verb}</p>
+  {#if recovery.error}
+    <p class="ui-bad">{recovery.error.message}.</p>
+  {:else if recovery.phase === 'opened'}
     <dl>
       {#each rows as { key, value, remark, right } (key)}
         <dt><span class="field" data-field="key">{key}</span></dt>

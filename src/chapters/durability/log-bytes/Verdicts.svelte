@@ -1,45 +1,45 @@
 <script lang="ts">
-// A table of recovery outcomes, with a row per part of the log and a column per case. Selecting a
+// A table of recovery outcomes, with a row per part of the log and a column per mode. Selecting a
 // column shows the recovered data, and selecting a row selects its bytes. The columns form one tab
-// stop and the rows another; arrow keys move within each.
+// tabStop and the rows another; arrow keys move within each.
 import { rove } from '../../../kit/draw/roving.ts';
+import type { RecoveryMode } from '../../../kit/engine.ts';
 import { FATE_CONCEPTS, fateOf, type Row, rowsOf, verdictText } from './outcome.ts';
-import type { CaseState, LogState } from './projection.ts';
+import type { LogState, RecoveryState } from './projection.ts';
 
 interface Props {
   log: LogState;
-  cases: readonly CaseState[];
-  /** The ID of the selected case. */
-  chosen: string;
+  recoveries: readonly RecoveryState[];
+  chosen: RecoveryMode;
   /** Offset of the selected byte. */
   selected: number;
-  onchoose: (id: string) => void;
+  onchoose: (mode: RecoveryMode) => void;
   onselect: (offset: number) => void;
 }
-let { log, cases, chosen, selected, onchoose, onselect }: Props = $props();
+let { log, recoveries, chosen, selected, onchoose, onselect }: Props = $props();
 
 let head: HTMLElement | undefined = $state();
 let body: HTMLElement | undefined = $state();
 
 const rows = $derived(rowsOf(log));
 const holdsSelected = ({ offset, size }: Row) => selected >= offset && selected < offset + size;
-const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
+const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
 </script>
 
-<table class="ui-table" data-alone={cases.length === 1 ? '' : undefined}>
+<table class="ui-table" data-alone={recoveries.length === 1 ? '' : undefined}>
   <thead bind:this={head}>
     <tr>
       <td></td>
-      {#each cases as each (each.id)}
+      {#each recoveries as recovery (recovery.mode)}
         <th scope="col">
           <button
             type="button"
-            tabindex={each.id === chosen ? 0 : -1}
-            aria-pressed={each.id === chosen}
+            tabindex={recovery.mode === chosen ? 0 : -1}
+            aria-pressed={recovery.mode === chosen}
             onkeydown={(event) => rove(event, head, 'row')}
-            onclick={() => onchoose(each.id)}
+            onclick={() => onchoose(recovery.mode)}
           >
-            {cases.length === 1 ? 'what recovery finds' : each.id}
+            {recoveries.length === 1 ? 'what recovery finds' : recovery.mode}
           </button>
         </th>
       {/each}
@@ -51,7 +51,7 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
         <th scope="row" class="ui-mono">
           <button
             type="button"
-            tabindex={index === stop ? 0 : -1}
+            tabindex={index === tabStop ? 0 : -1}
             onkeydown={(event) => rove(event, body, 'column')}
             onclick={() => onselect(row.offset)}
           >
@@ -59,8 +59,8 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
             {row.label}
           </button>
         </th>
-        {#each cases as each (each.id)}
-          {@const fate = fateOf(each, log, row)}
+        {#each recoveries as recovery (recovery.mode)}
+          {@const fate = fateOf(recovery, log, row)}
           {@const concept = fate && FATE_CONCEPTS[fate]}
           <td>
             {#if concept}<span class="concept" data-concept={concept}>
@@ -74,8 +74,8 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
   <tfoot>
     <tr>
       <th scope="row">the store</th>
-      {#each cases as each (each.id)}
-        {@const { opens, verdict } = verdictText(each)}
+      {#each recoveries as recovery (recovery.mode)}
+        {@const { opens, verdict } = verdictText(recovery)}
         <td>
           <b class:ui-bad={opens === 'refuses'}>{opens}</b> <span class="ui-note">{verdict}</span>
         </td>

@@ -6,28 +6,28 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { keptWrites } from './outcome.ts';
-import { type CaseState, caseOf, type LogBytesState, logOf } from './projection.ts';
+import { type LogBytesState, type RecoveryState, recoveryOf } from './projection.ts';
 import type { LogAction, LogEvent } from './world.ts';
 
-type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
+type Submission = HistoryResult<LogAction, LogBytesState, LogEvent>;
 
 interface Outcome {
-  readonly each: CaseState;
+  readonly recovery: RecoveryState;
   /** The number of original writes that were recovered, out of `all`. */
   readonly kept: number;
   readonly all: number;
 }
 
 function outcome(state: LogBytesState, mode: RecoveryMode): Outcome {
-  const each = caseOf(state, mode);
-  const log = logOf(state, each.sync);
-  return { each, kept: keptWrites(each, log), all: log.records.length };
+  const recovery = recoveryOf(state, mode);
+  const log = state.log;
+  return { recovery, kept: keptWrites(recovery, log), all: log.records.length };
 }
 
 /** Returns a verdict unless the log has all five writes and 1 to `bytesMax` changed bytes. */
-function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
+function tooEarly({ state, error }: Submission, bytesMax = Number.POSITIVE_INFINITY) {
   if (error !== undefined) return undecided(`The run stopped: ${error.message}`);
-  const { records, bytes, written } = logOf(state, 'full');
+  const { records, bytes, written } = state.log;
   if (records.length < 5) return undecided('This log doesn’t contain all five writes yet.');
   const longer = bytes.length > written.length ? bytes : written;
   const changed = longer.reduce((sum, _, at) => sum + (bytes[at] === written[at] ? 0 : 1), 0);
@@ -39,33 +39,33 @@ function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
 }
 
 /** Passes if the default mode fails to open but 'skip-corrupt' recovers every write. */
-export function losesNothing(made: Made): Verdict {
-  const early = tooEarly(made, 1);
+export function losesNothing(submission: Submission): Verdict {
+  const early = tooEarly(submission, 1);
   if (early !== undefined) return early;
-  const usual = outcome(made.state, 'tolerate-torn-tail');
-  const skip = outcome(made.state, 'skip-corrupt');
-  if (usual.each.phase === 'opened')
+  const usual = outcome(submission.state, 'tolerate-torn-tail');
+  const skip = outcome(submission.state, 'skip-corrupt');
+  if (usual.recovery.phase === 'opened')
     return incorrect(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept < skip.all)
     return incorrect(
       `skip-corrupt recovers ${skip.kept} of ${skip.all} writes, so a record is damaged.`,
     );
-  const cautious = outcome(made.state, 'point-in-time');
+  const cautious = outcome(submission.state, 'point-in-time');
   const message = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
   return correct(message);
 }
 
 /** Passes if 'skip-corrupt' loses exactly one write and so resurrects a deleted key. */
-export function raisesTheDead(made: Made): Verdict {
-  const early = tooEarly(made, 1);
+export function raisesTheDead(submission: Submission): Verdict {
+  const early = tooEarly(submission, 1);
   if (early !== undefined) return early;
-  const usual = outcome(made.state, 'tolerate-torn-tail');
-  const skip = outcome(made.state, 'skip-corrupt');
-  if (usual.each.phase === 'opened')
+  const usual = outcome(submission.state, 'tolerate-torn-tail');
+  const skip = outcome(submission.state, 'skip-corrupt');
+  if (usual.recovery.phase === 'opened')
     return incorrect(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept !== skip.all - 1)
     return incorrect(`skip-corrupt loses ${skip.all - skip.kept} writes, not one.`);
-  if (!skip.each.entries.some(([key]) => key === 'eel'))
+  if (!skip.recovery.entries.some(([key]) => key === 'eel'))
     return incorrect(`skip-corrupt loses one write, but eel is still deleted.`);
   return correct(
     'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
@@ -73,16 +73,16 @@ export function raisesTheDead(made: Made): Verdict {
 }
 
 /** Passes if the default mode opens without the last two writes and the file size is unchanged. */
-export function losesTheLastTwo(made: Made): Verdict {
-  const early = tooEarly(made);
+export function losesTheLastTwo(submission: Submission): Verdict {
+  const early = tooEarly(submission);
   if (early !== undefined) return early;
-  const { each, kept, all } = outcome(made.state, 'tolerate-torn-tail');
-  const { bytes, written } = logOf(made.state, 'full');
-  if (each.phase === 'refused' && each.bad[0]?.reason === 'file header')
+  const { recovery, kept, all } = outcome(submission.state, 'tolerate-torn-tail');
+  const { bytes, written } = submission.state.log;
+  if (recovery.phase === 'refused' && recovery.bad[0]?.reason === 'file header')
     return incorrect('The default mode refuses to open, because the file header is damaged.');
-  if (each.phase === 'refused')
+  if (recovery.phase === 'refused')
     return incorrect(
-      `The default mode refuses to open, because a record after byte ${each.bad[0]?.offset} still shows that the damaged bytes were durable.`,
+      `The default mode refuses to open, because a record after byte ${recovery.bad[0]?.offset} still shows that the damaged bytes were durable.`,
     );
   if (kept !== all - 2) return incorrect(`The default mode opens with ${kept} of ${all} writes.`);
   if (bytes.length !== written.length)

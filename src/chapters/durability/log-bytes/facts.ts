@@ -11,15 +11,18 @@ import {
   writeVarint,
 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { logOf, type WrittenRecord } from './projection.ts';
+import type { WrittenRecord } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';
 
-const log = logOf(madeBy(logBytes, SCRIPT).state, 'full');
+const log = madeBy(logBytes, SCRIPT).state.log;
 const first = log.records[0] as WrittenRecord;
 const last = log.records.at(-1) as WrittenRecord;
 
 /** The layout tables that the page prints. */
 export const LAYOUTS = { batchHeader: BatchHeader, fileHeader: FileHeader, frame: RecordFrame };
+
+/** The position of each record, and the durable length that its frame stores. */
+export const RECORDS = log.records;
 
 export const HEADER_BYTES = FileHeader.size;
 export const FRAME_BYTES = RecordFrame.size;

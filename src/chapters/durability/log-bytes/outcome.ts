@@ -1,7 +1,7 @@
-// Recovery outcomes derived from the figure's state, shared by the drawing and the captions.
+// Recovery outcomes derived from the figure's state, for its drawings and sentences.
 
 import type { Concept } from '../../../kit/play/caption.ts';
-import type { CaseState, LogState, WrittenRecord } from './projection.ts';
+import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
 import { WRITES } from './world.ts';
 
 /**
@@ -50,19 +50,19 @@ function rowOf({ write, offset, size }: WrittenRecord): Row {
   return { key: `record ${write + 1}`, label: writeText(write), offset, size };
 }
 
-/** Returns the fate of a part of the log in this case, or undefined if it is not yet known. */
+/** Returns the fate of a part of the log in one recovery, or undefined if it is not yet known. */
 export function fateOf(
-  each: CaseState,
+  recovery: RecoveryState,
   log: LogState,
   { key, offset, size }: Row,
 ): Fate | undefined {
-  const { phase, bad, replayed } = each;
+  const { phase, bad, replayed } = recovery;
   if (phase === 'waiting') return undefined;
   if (bad.some((place) => place.offset === offset)) return 'bad';
   if (phase === 'refused') return 'unread';
   if (replayed.includes(offset)) return 'kept';
   if (phase === 'opening') return undefined;
-  if (key === 'header') return each.replayed.length > 0 ? 'kept' : 'lost';
+  if (key === 'header') return recovery.replayed.length > 0 ? 'kept' : 'lost';
   return isDamaged(log, offset, size) ? 'bad' : 'lost';
 }
 
@@ -74,19 +74,17 @@ function isDamaged({ bytes, written }: LogState, offset: number, size: number): 
 }
 
 /** Returns the number of recovered writes. */
-export function keptWrites(each: CaseState, { records }: LogState): number {
-  return records.filter(({ offset }) => each.replayed.includes(offset)).length;
+export function keptWrites(recovery: RecoveryState, { records }: LogState): number {
+  return records.filter(({ offset }) => recovery.replayed.includes(offset)).length;
 }
 
-/** Returns the display text for the engine's verdict on a log. */
-export function verdictLabel(verdict: string | undefined): string {
-  return verdict === 'whole' ? 'intact' : (verdict ?? '');
-}
-
-/** Returns the footer of a case's column: whether the store opens, and the verdict on the log. */
-export function verdictText({ phase, verdict }: CaseState): { opens: string; verdict: string } {
+/** Returns the footer of a mode's column: whether the store opens, and the verdict on the log. */
+export function verdictText({ phase, verdict }: RecoveryState): { opens: string; verdict: string } {
   if (phase === 'waiting' || phase === 'opening') return { opens: '', verdict: '' };
-  return { opens: phase === 'opened' ? 'opens' : 'refuses', verdict: verdictLabel(verdict) };
+  return {
+    opens: phase === 'opened' ? 'opens' : 'refuses',
+    verdict: verdict === 'whole' ? 'intact' : (verdict ?? ''),
+  };
 }
 
 /** A key of the recovered store, compared with its expected value. */
@@ -99,7 +97,7 @@ export interface ResultRow {
 }
 
 /** Returns a row for each key that is present after recovery or should be. */
-export function resultOf({ entries }: CaseState, { records }: LogState): ResultRow[] {
+export function resultOf({ entries }: RecoveryState, { records }: LogState): ResultRow[] {
   const now = new Map(entries);
   const last = new Map<string, string | null>();
   for (const { write } of records) last.set(...(WRITES[write] as [string, string | null]));

@@ -1,21 +1,21 @@
-// The predictions of the log chapter. The engine computes the answers, and SameFlip shows them.
+// The predictions of the log chapter. The engine computes the answers, and the figure shows them.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { keptWrites } from './outcome.ts';
-import { caseOf, logOf } from './projection.ts';
-import { flipOf, SCRIPT, sameFlip } from './scenario.ts';
+import { recoveryOf } from './projection.ts';
+import { flipOf, logBytes, SCRIPT } from './scenario.ts';
+import { DEFAULT_MODE } from './world.ts';
 
 /** Flips a bit of one record. The answer is `refuses`, or `opens-N` for N recovered writes. */
 function outcomeOfFlip(write: number): Pick<PredictionDeclaration, 'answer' | 'see'> {
-  const flip = flipOf(madeBy(sameFlip, SCRIPT).state, write, 'payload');
-  const { history, state } = madeBy(sameFlip, [...SCRIPT, flip]);
-  const each = caseOf(state, 'sync full');
+  const flip = flipOf(madeBy(logBytes, SCRIPT).state, write);
+  const { history, state } = madeBy(logBytes, [...SCRIPT, flip]);
+  const recovery = recoveryOf(state, DEFAULT_MODE);
   return {
-    answer:
-      each.phase === 'refused' ? 'refuses' : `opens-${keptWrites(each, logOf(state, 'full'))}`,
-    see: linkToRun(sameFlip.id, history),
+    answer: recovery.phase === 'refused' ? 'refuses' : `opens-${keptWrites(recovery, state.log)}`,
+    see: linkToRun(logBytes.id, history),
   };
 }
 

@@ -1,33 +1,22 @@
-// Scenarios of the log bytes figures: one log in four recovery modes, and one bit flip in two logs.
+// The scenario of the log bytes figure: one log, which the reader damages, in four recovery modes.
 
+import { equalBytes, hex } from '../../../kit/engine.ts';
+import { integer } from '../../../kit/play/action-schema.ts';
+import type { CaptionSource } from '../../../kit/play/caption.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { keptWrites, writeText } from './outcome.ts';
 import {
-  equalBytes,
-  hex,
-  type Recorded,
-  RecordFrame,
-  type RecoveryMode,
-} from '../../../kit/engine.ts';
-import { actionParser, integer } from '../../../kit/play/action-schema.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
-import { CHECKSUM, caption } from './caption.ts';
-import { writeText } from './outcome.ts';
-import { initialState, type LogBytesState, type LogState, projectLogBytes } from './projection.ts';
-import { narrate } from './story.ts';
-import {
-  type Case,
-  DEFAULT_MODE,
-  type LogAction,
-  type LogEvent,
-  LogWorld,
-  SHOWN_BYTES_MAX,
-  WRITES,
-} from './world.ts';
-
-export type LogScenario = Scenario<LogWorld, LogAction, LogBytesState, LogEvent>;
-
-/** The default mode runs last so that a run ends on its outcome. Figures list it first. */
-const MODES: readonly RecoveryMode[] = ['skip-corrupt', 'point-in-time', 'absolute', DEFAULT_MODE];
+  EMPTY_LOG,
+  type LogBytesState,
+  type LogChange,
+  type LogState,
+  projectLogBytes,
+  recoveryOf,
+} from './projection.ts';
+import { CHECKSUM, narrate } from './story.ts';
+import { type LogAction, type LogEvent, LogWorld, SHOWN_BYTES_MAX, WRITES } from './world.ts';
 
 /** All writes, followed by an initial recovery. */
 export const SCRIPT: readonly LogAction[] = [
@@ -35,89 +24,70 @@ export const SCRIPT: readonly LogAction[] = [
   { do: 'recover' },
 ];
 
-/** One log, synced after each write, in the four recovery modes. */
-export const logBytes: LogScenario = {
-  ...logScenario(
-    'log-bytes',
-    MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
-  ),
-  prompt: () =>
-    sentence`Every record matches its ${CHECKSUM}, so recovery replays all five writes. Flip a bit to simulate a faulty disk.`,
-};
+const position = integer(0, SHOWN_BYTES_MAX - 1);
 
-/** Two logs with the same writes, one always synced and one never, in the default recovery mode. */
-export const sameFlip = logScenario('same-flip', [
-  { id: 'sync full', sync: 'full', mode: 'tolerate-torn-tail' },
-  { id: 'sync none', sync: 'none', mode: 'tolerate-torn-tail' },
-]);
+export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEvent>({
+  id: 'log-bytes',
+  script: SCRIPT,
+  actions: {
+    write: {
+      label: ({ write }) => writeText(write),
+      fields: { write: integer(0, WRITES.length - 1) },
+    },
+    recover: 'Open the store',
+    set: {
+      label: ({ offset, value }) => `Byte ${offset} to ${hex(Uint8Array.of(value))}`,
+      fields: { offset: position, value: integer(0, 255) },
+    },
+    truncate: { label: ({ size }) => `Truncate at ${size}`, fields: { size: position } },
+    copy: { label: 'Append a copy', fields: { offset: position, size: position } },
+    mend: 'Restore all bytes',
+  },
 
-function logScenario(id: string, cases: readonly Case[]): LogScenario {
-  const position = integer(0, SHOWN_BYTES_MAX - 1);
-  return {
-    id,
-    version: 1,
-    seed: 1,
-    script: SCRIPT,
-    create: (context) => new LogWorld(cases, context),
-    apply: (world, action) => world.apply(action),
-    initial: initialState(cases),
-    project: projectLogBytes,
-    opening: ['The store is empty and has no log yet.'],
-    narrate,
-    caption,
-    mark,
-    label,
-    buttons,
-    parse: actionParser<LogAction>({
-      write: { write: integer(0, WRITES.length - 1) },
-      recover: {},
-      set: { offset: position, value: integer(0, 255) },
-      truncate: { size: position },
-      copy: { offset: position, size: position },
-      mend: {},
-    }),
-  };
+  create: (context) => new LogWorld(context),
+
+  initial: EMPTY_LOG,
+  project: projectLogBytes,
+
+  opening: 'The store is empty and has no log yet.',
+  prompt: sentence`Every record matches its ${CHECKSUM}, so recovery replays all five writes. Flip a bit to simulate a faulty disk.`,
+  narrate,
+  events: {
+    'log.write': ({ write, sync }) =>
+      sentence`Write ${write + 1} is ${code(writeText(write))}, with sync ${code(sync)}.`,
+    'log.change': (change, { state }) => describeChange(change, state.log),
+    'log.open': (event) => sentence`The engine opens a store on this log with ${code(event.case)}.`,
+    'log.outcome'({ case: mode, error }, { state }) {
+      const kept = keptWrites(recoveryOf(state, mode), state.log);
+      const result = error
+        ? 'refuses to open'
+        : `opens with ${kept} of ${state.log.records.length} writes`;
+      return sentence`With ${code(mode)}, the store ${result}.`;
+    },
+  },
+
+  buttons: ({ log }) => [
+    {
+      action: { do: 'mend' },
+      unavailable: equalBytes(log.bytes, log.written) ? 'The log is undamaged.' : undefined,
+    },
+  ],
+});
+
+function describeChange({ offset, bytes, size }: LogChange, { written }: LogState): CaptionSource {
+  if (bytes.length === 0) return `The file now ends at byte ${size}.`;
+  if (offset >= written.length)
+    return `${bytes.length} bytes are appended to the file at offset ${offset}.`;
+  const original = written.subarray(offset, offset + bytes.length);
+  if (equalBytes(bytes, original))
+    return `${plural(bytes.length, 'byte')} at offset ${offset} ${bytes.length === 1 ? 'is' : 'are'} restored.`;
+  return sentence`Byte ${offset} is now ${code(hex(bytes))} instead of ${code(hex(original))}.`;
 }
 
-function mark({ event }: Recorded<LogEvent>): Mark | undefined {
-  if (event.type === 'log.write') return { kind: 'write', label: writeText(event.write) };
-  if (event.type === 'log.change') return { kind: 'error', label: 'the file is changed' };
-  return undefined;
-}
-
-function label(action: LogAction): string {
-  switch (action.do) {
-    case 'write':
-      return writeText(action.write);
-    case 'recover':
-      return 'Open the store';
-    case 'set':
-      return `Byte ${action.offset} to ${hex(Uint8Array.of(action.value))}`;
-    case 'truncate':
-      return `Truncate at ${action.size}`;
-    case 'copy':
-      return 'Append a copy';
-    case 'mend':
-      return 'Restore all bytes';
-  }
-}
-
-function buttons(state: LogBytesState): ActionButton<LogAction>[] {
-  const isChanged = state.logs.some(({ bytes, written }) => !equalBytes(bytes, written));
-  const unavailable = { unavailable: 'The log is undamaged.' };
-  return [{ action: { do: 'mend' }, ...(isChanged ? {} : unavailable) }];
-}
-
-/** Returns the action that flips the lowest bit of the last byte of a record's frame or payload. */
-export function flipOf(
-  { logs }: LogBytesState,
-  write: number,
-  part: 'frame' | 'payload',
-): LogAction {
-  const log = logs[0] as LogState;
+/** Returns the action that flips the lowest bit of the last byte of a write's record. */
+export function flipOf({ log }: LogBytesState, write: number): LogAction {
   const record = log.records.find((each) => each.write === write);
   if (record === undefined) return { do: 'recover' };
-  const { offset: start, size } = record;
-  const offset = part === 'frame' ? start + RecordFrame.size - 1 : start + size - 1;
+  const offset = record.offset + record.size - 1;
   return { do: 'set', offset, value: (log.bytes[offset] ?? 0) ^ 1 };
 }

@@ -1,16 +1,13 @@
-// The simulation behind the log bytes figures. A store logs five writes, and the reader can then
+// The world of the log bytes figure. A store logs five writes, and the reader can then
 // edit any byte of the log.
 //
-//     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one per case
+//     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one per mode
 //                        original           edited                └──> recovered data
 //
-// A case is a combination of sync mode and recovery mode. A figure compares several cases: one log
-// in four recovery modes, or two logs in one mode. Each case opens its own store on a copy of the
-// files, so recovery cannot modify the log on display. Only events about logs are forwarded;
-// memtable and manifest events are dropped.
+// Each recovery mode opens its own store on a copy of the files, so recovery cannot modify the log
+// on display. Only events about logs are forwarded; memtable and manifest events are dropped.
 
 import {
-  Batch,
   type EngineEvent,
   equalBytes,
   FerrisError,
@@ -23,15 +20,12 @@ import {
   type SyncMode,
   text,
   tracedFiles,
-  utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-
-/** A key and its value; null deletes the key. */
-export type Write = readonly [key: string, value: string | null];
+import { type ClientOperation, toBatch } from '../../../kit/worlds/store/world.ts';
 
 /** The script's writes. Each is a separate batch and therefore a separate record. */
-export const WRITES: readonly Write[] = [
+export const WRITES: readonly ClientOperation[] = [
   ['crab', 'red'],
   ['eel', '7'],
   ['crab', 'blue'],
@@ -44,12 +38,15 @@ export const SHOWN_BYTES_MAX = 512;
 
 export const DEFAULT_MODE = 'tolerate-torn-tail';
 
-/** A combination of sync mode and recovery mode. */
-export interface Case {
-  readonly id: string;
-  readonly sync: SyncMode;
-  readonly mode: RecoveryMode;
-}
+/** The default mode runs last so that a run ends on its outcome. The figure lists it first. */
+export const MODES: readonly RecoveryMode[] = [
+  'skip-corrupt',
+  'point-in-time',
+  'absolute',
+  DEFAULT_MODE,
+];
+
+const SYNC: SyncMode = 'full';
 
 export type LogAction =
   /** Performs one of `WRITES`. Ignored once the log has been recovered or edited. */
@@ -65,9 +62,8 @@ export type LogAction =
 
 /** Events that the figure emits in addition to the engine's. */
 export type LogFigureEvent =
-  /** A write is sent to the log with this sync mode. */
   | { readonly type: 'log.write'; readonly sync: SyncMode; readonly write: number }
-  /** The reader edited a log's bytes directly. */
+  /** The reader edited the log's bytes directly. */
   | {
       readonly type: 'log.change';
       readonly sync: SyncMode;
@@ -75,11 +71,11 @@ export type LogFigureEvent =
       readonly bytes: Uint8Array;
       readonly size: number;
     }
-  | { readonly type: 'log.open'; readonly case: string }
+  | { readonly type: 'log.open'; readonly case: RecoveryMode }
   /** The result of a recovery: all keys and values, or the error. */
   | {
       readonly type: 'log.outcome';
-      readonly case: string;
+      readonly case: RecoveryMode;
       readonly entries: readonly (readonly [key: string, value: string])[];
       readonly error?: { readonly code: string; readonly message: string };
     };
@@ -88,20 +84,17 @@ export type LogEvent = EngineEvent | LogFigureEvent;
 
 /** The memtable is tiny because every recovery allocates a new one. */
 const OPTIONS: Omit<StoreOptions, 'files'> = { memtableBytes: 4096 };
-const HEARD = /^wal\./;
 const WAL = /\.wal$/;
 
-/** One log: the store that writes it, and the editable bytes once writing has stopped. */
-class Subject {
-  readonly sync: SyncMode;
+/** The store that writes the log, and the editable bytes once writing has stopped. */
+export class LogWorld {
   readonly #files = new MemoryFiles();
   readonly #trace: (event: LogEvent) => void;
   readonly #store: Store;
-  #open = true;
+  #isWriting = true;
   #bytes = new Uint8Array(0);
 
-  constructor(sync: SyncMode, trace: (event: LogEvent) => void) {
-    this.sync = sync;
+  constructor({ trace }: Context<LogEvent>) {
     this.#trace = trace;
     const files = tracedFiles(this.#files, (event) => {
       if (event.type === 'file.append' && WAL.test(event.file)) trace(event);
@@ -109,18 +102,23 @@ class Subject {
     this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#onEvent(event) });
   }
 
-  write(write: number): void {
-    const [key, value] = WRITES[write] as Write;
-    if (!this.#open) return;
-    const batch = new Batch();
-    if (value === null) batch.delete(utf8(key));
-    else batch.put(utf8(key), utf8(value));
-    this.#trace({ type: 'log.write', sync: this.sync, write });
-    this.#store.write(batch, this.sync);
+  apply(action: LogAction): void {
+    if (action.do === 'write') {
+      this.#write(action.write);
+      return;
+    }
+    this.#stopWriting();
+    this.#change(action);
+    for (const mode of MODES) this.#recover(mode);
   }
 
-  change(action: LogAction): void {
-    this.#stopWriting();
+  #write(write: number): void {
+    if (!this.#isWriting) return;
+    this.#trace({ type: 'log.write', sync: SYNC, write });
+    this.#store.write(toBatch([WRITES[write] as ClientOperation]), SYNC);
+  }
+
+  #change(action: LogAction): void {
     const before = this.#bytes;
     const after = changed(action, before, () => this.#written());
     if (after === undefined || equalBytes(before, after)) return;
@@ -128,34 +126,33 @@ class Subject {
     const offset = firstDifference(before, after);
     const end = after.length === before.length ? lastDifference(before, after) : after.length;
     const bytes = after.slice(offset, end);
-    this.#trace({ type: 'log.change', sync: this.sync, offset, bytes, size: after.length });
+    this.#trace({ type: 'log.change', sync: SYNC, offset, bytes, size: after.length });
   }
 
   /** Opens a store on a copy of the files, including the edited log, and traces the outcome. */
-  recover({ id, mode }: Case): void {
-    this.#stopWriting();
-    this.#trace({ type: 'log.open', case: id });
+  #recover(mode: RecoveryMode): void {
+    this.#trace({ type: 'log.open', case: mode });
     try {
       const trace = (event: EngineEvent) => this.#onEvent(event);
       const store = Store.open({ ...OPTIONS, files: this.#copy(), recovery: mode, trace });
-      this.#trace({ type: 'log.outcome', case: id, entries: entriesOf(store) });
+      this.#trace({ type: 'log.outcome', case: mode, entries: entriesOf(store) });
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       const { code, message } = error;
-      this.#trace({ type: 'log.outcome', case: id, entries: [], error: { code, message } });
+      this.#trace({ type: 'log.outcome', case: mode, entries: [], error: { code, message } });
     }
   }
 
   #onEvent(event: EngineEvent): void {
-    if (HEARD.test(event.type)) this.#trace(event);
+    if (event.type.startsWith('wal.')) this.#trace(event);
   }
 
   /**
    * Simulates a process exit, which preserves all written bytes whether or not they were synced.
    */
   #stopWriting(): void {
-    if (!this.#open) return;
-    this.#open = false;
+    if (!this.#isWriting) return;
+    this.#isWriting = false;
     this.#bytes = this.#written();
   }
 
@@ -172,28 +169,6 @@ class Subject {
       file.close();
     }
     return copy;
-  }
-}
-
-/** The logs of a figure, one for each sync mode that its cases use. */
-export class LogWorld {
-  readonly #cases: readonly Case[];
-  readonly #subjects: readonly Subject[];
-
-  constructor(cases: readonly Case[], { trace }: Context<LogEvent>) {
-    this.#cases = cases;
-    const syncs = [...new Set(cases.map(({ sync }) => sync))];
-    this.#subjects = syncs.map((sync) => new Subject(sync, trace));
-  }
-
-  apply(action: LogAction): void {
-    if (action.do === 'write') {
-      for (const subject of this.#subjects) subject.write(action.write);
-      return;
-    }
-    if (action.do !== 'recover') for (const subject of this.#subjects) subject.change(action);
-    for (const each of this.#cases)
-      this.#subjects.find(({ sync }) => sync === each.sync)?.recover(each);
   }
 }
 

@@ -10,10 +10,8 @@ await prepare(crashAnywhere);
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import CrashStage from './CrashStage.svelte';
-import { crash, cutOf, diskOf, rerun } from './commands.ts';
+import { crash, cutCursorOf, diskOf, rerun } from './commands.ts';
 import PrefixStage from './PrefixStage.svelte';
-import { ROLL_MAX } from './world.ts';
 
 const KEEPS = [
   ['nothing', 'lost'],
@@ -24,46 +22,25 @@ const KEEPS = [
 const player = new Player(crashAnywhere);
 const disk = $derived(diskOf(player));
 
-/** The first tab plays the recovery after a change. The second charts every crash point at once. */
-const changeIn = (tab: string) => (tab === 'stage' ? crash : rerun);
-
-function actions(_: unknown, tab: string) {
-  const lie = {
-    action: () => changeIn(tab)(player, { lies: !disk.lies }),
+const buttons = $derived([
+  player.cursor > cutCursorOf(player)
+    ? { action: () => rerun(player), label: 'Undo the cut' }
+    : { action: () => crash(player), label: 'Cut the power', kind: 'fault' as const },
+  {
+    action: () => crash(player, { lies: !disk.lies }),
     label: disk.lies ? 'Use an honest disk' : 'Use a lying disk',
-  };
-  if (tab !== 'stage') {
-    const roll = (disk.roll + 1) % (ROLL_MAX + 1);
-    const rollAgain = {
-      action: () => rerun(player, { keeps: 'chance', roll }),
-      label: 'Roll again',
-    };
-    return [rollAgain, lie, ...player.buttons];
-  }
-  const power =
-    player.cursor > cutOf(player)
-      ? { action: () => rerun(player), label: 'Undo the cut' }
-      : { action: () => crash(player), label: 'Cut the power', kind: 'fault' as const };
-  return [power, lie];
-}
+  },
+]);
 </script>
 
-<Figure
-  {player}
-  question="If the power fails now, which writes survive?"
-  stageLabel="Writes"
-  {actions}
-  tabs={[{ id: 'details', label: 'Details', body: details }]}
->
+<Figure {player} question="If the power fails now, which writes survive?" actions={() => buttons}>
   {#snippet stage()}<PrefixStage {player} />{/snippet}
-  {#snippet controls(_, tab)}
+  {#snippet controls()}
     <RadioRow
       label="Unsynced data is"
       options={KEEPS}
       value={disk.keeps}
-      onchoose={(keeps) => changeIn(tab)(player, { keeps })}
+      onchoose={(keeps) => crash(player, { keeps })}
     />
   {/snippet}
 </Figure>
-
-{#snippet details()}<CrashStage {player} />{/snippet}

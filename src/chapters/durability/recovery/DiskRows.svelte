@@ -1,17 +1,14 @@
 <script lang="ts">
-// A table of the database's files. Each row shows a file's contents on disk and, optionally, what
-// recovery finds in it.
+// A table of the database's files, with the contents of each.
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { DiskBox, DiskRow } from './disk-rows.ts';
 
 interface Props {
   rows: readonly DiskRow[];
-  /** The files after recovery, in the same order as `rows`. */
-  found?: readonly DiskRow[];
   /** The file position that the current event refers to. */
   current?: { readonly file: string; readonly offset?: number } | undefined;
 }
-let { rows, found, current }: Props = $props();
+let { rows, current }: Props = $props();
 
 function isCurrent(row: DiskRow, box: DiskBox): boolean {
   const at = current?.offset;
@@ -29,30 +26,10 @@ const NAMED: Record<DiskRow['named'], string> = {
 };
 </script>
 
-{#snippet cell(row: DiskRow | undefined, isFound: boolean)}
-  <div class="ui-cells">
-    {#each row?.boxes ?? [] as box (box.key)}
-      <span
-        class="shape ui-cell"
-        data-concept={box.concept}
-        data-idle={box.idle ? '' : undefined}
-        data-current={row && !isFound && isCurrent(row, box) ? '' : undefined}
-        title={box.title}
-      >
-        <span>{box.label}</span>
-      </span>
-    {/each}
-    {#if row?.note && isFound}<span class="ui-note">{row.note}</span>{/if}
-  </div>
-{/snippet}
-
-<Medium
-  kind="disk"
-  note={found ? 'at the power cut, and as recovery finds it' : 'files in the order read'}
->
+<Medium kind="disk" note="files in the order read">
   <table class="ui-table">
     <tbody>
-      {#each rows as row, index (row.file)}
+      {#each rows as row (row.file)}
         <tr
           data-named={row.named}
           data-part={row.named === 'absent' ? undefined : row.file.split('.')[1]}
@@ -65,8 +42,21 @@ const NAMED: Record<DiskRow['named'], string> = {
           >
             {row.file}<span class="sr-only">, {NAMED[row.named]}</span>
           </th>
-          <td>{@render cell(row, !found)}</td>
-          {#if found}<td>{@render cell(found[index], true)}</td>{/if}
+          <td>
+            <div class="ui-cells">
+              {#each row.boxes as box (box.key)}
+                <span
+                  class="shape ui-cell"
+                  data-concept={box.concept}
+                  data-idle={box.idle ? '' : undefined}
+                  data-current={isCurrent(row, box) ? '' : undefined}
+                  title={box.title}
+                >
+                  <span>{box.label}</span>
+                </span>
+              {/each}
+            </div>
+          </td>
         </tr>
       {/each}
     </tbody>
@@ -83,15 +73,6 @@ th {
   height: 2.375rem;
   padding-inline: var(--space-1) 0;
   font-weight: 400;
-}
-
-/* The newest log has room for a second line, with recovery's note. */
-tr:last-child {
-  height: 3.75rem;
-}
-
-td + td {
-  width: 50%;
 }
 
 .current {
@@ -113,10 +94,6 @@ td + td {
 
 :is([data-named='deleted'], [data-named='lost']) th {
   text-decoration: line-through;
-}
-
-.ui-cells {
-  align-items: center;
 }
 
 [data-idle][data-concept='durable'] {

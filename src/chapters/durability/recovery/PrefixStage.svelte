@@ -1,13 +1,13 @@
 <script lang="ts">
-// The opening view of the crash figure, with two rows of writes: what the client had been told when
+// The drawing of the crash figure, with two rows of writes: what the client had been told when
 // the power failed, and what recovery found. Before a power cut, the lower row previews a cut at
 // the cursor.
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { captionOf } from '../../../kit/play/caption.ts';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
-import { operationsText } from './caption.ts';
-import { type CrashPlayer, cutOf } from './commands.ts';
+import { operationsText } from './actions.ts';
+import { type CrashPlayer, cutCursorOf } from './commands.ts';
 import { crashAt, outcomeOf } from './outcome.ts';
 import { rangesAfter, rangesBefore, type WriteRange } from './prefix.ts';
 import { livingWrites } from './projection.ts';
@@ -28,11 +28,11 @@ const LABELS: Record<WriteRange['kind'], readonly [string, string]> = {
 const WIDE_COLUMNS = 5;
 const COLUMNS_MIN = 8;
 
-const cut = $derived(cutOf(player));
-const at = $derived(Math.min(player.cursor, cut));
+const cutCursor = $derived(cutCursorOf(player));
+const at = $derived(Math.min(player.cursor, cutCursor));
 const before = $derived(player.stateAt(at));
 const outcome = $derived(
-  at === cut ? outcomeOf(player.run, cut, before) : crashAt(crashAnywhere, player.run, at, before),
+  at === cutCursor ? outcomeOf(player.run, cutCursor, before) : crashAt(player.run, at, before),
 );
 const verdict = $derived(verdictOf(outcome, before));
 const ranges = $derived(rangesBefore(outcome, before));
@@ -46,13 +46,13 @@ const isUntouched = $derived(
   player.run.history.actions === crashAnywhere.script && at === player.posterCursor,
 );
 const isKnown = $derived(
-  !isUntouched && (player.cursor <= cut || phase === 'running' || phase === 'refused'),
+  !isUntouched && (player.cursor <= cutCursor || phase === 'running' || phase === 'refused'),
 );
 const previewNote = $derived(
   isUntouched ? 'recovered writes will appear here' : 'after a power cut here and recovery',
 );
 const replayed = $derived(
-  player.cursor > cut ? Math.max(0, ...memtable.map(({ sequence }) => sequence)) : 0,
+  player.cursor > cutCursor ? Math.max(0, ...memtable.map(({ sequence }) => sequence)) : 0,
 );
 const recovered = $derived(
   isKnown
@@ -99,9 +99,9 @@ const recovered = $derived(
   </Log>
   <Medium
     kind="memory"
-    note={player.cursor > cut ? 'as recovery rebuilds it' : previewNote}
+    note={player.cursor > cutCursor ? 'as recovery rebuilds it' : previewNote}
     part="after"
-    isOff={player.cursor > cut && player.state.store.files.power === 'off'}
+    isOff={player.cursor > cutCursor && player.state.store.files.power === 'off'}
   >
     <div class="after">
       {@render cells(
@@ -114,8 +114,6 @@ const recovered = $derived(
   <p class="verdict" data-verdict={isKnown ? verdict.verdict : 'open'} role="status">
     <span>
       {#if !isKnown}Which writes will recovery find?
-      {:else if outcome.survived === undefined}The store detects that durable data is missing and
-        refuses to open.
       {:else}<CaptionText caption={captionOf(verdict.message)} />{/if}
     </span>
   </p>

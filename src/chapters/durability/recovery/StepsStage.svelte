@@ -7,11 +7,11 @@ import type { CrashPlayer } from './commands.ts';
 import DiskRows from './DiskRows.svelte';
 import { diskRows, fileNamesOf, placeOf } from './disk-rows.ts';
 import Pairs from './Pairs.svelte';
-import { STEPS, type Step } from './projection.ts';
+import { RECOVERY_PHASES, type RecoveryPhase } from './projection.ts';
 
 let { player }: { player: CrashPlayer } = $props();
 
-const WORDS: Record<Step, string> = {
+const PHASE_LABELS: Record<RecoveryPhase, string> = {
   list: 'list the files',
   superblocks: 'superblocks',
   manifest: 'manifest',
@@ -21,38 +21,42 @@ const WORDS: Record<Step, string> = {
   open: 'open',
 };
 
-const moment = $derived(player.state);
+const now = $derived(player.state);
 const names = $derived(fileNamesOf(player.entries));
 const event = $derived(player.entry?.event);
 const isOpen = $derived(event?.type === 'store.open.end');
-const step = $derived(isOpen ? 'open' : moment.step);
+const phase = $derived(isOpen ? 'open' : now.recoveryPhase);
 const reached = $derived(
-  step === undefined ? (moment.map ? STEPS.length : -1) : STEPS.indexOf(step),
+  phase === undefined
+    ? now.scanned
+      ? RECOVERY_PHASES.length
+      : -1
+    : RECOVERY_PHASES.indexOf(phase),
 );
 /** The history's recoveries, oldest first, without the initial open of the empty store. */
-const outcomes = $derived(moment.outcomes.slice(1));
+const outcomes = $derived(now.outcomes.slice(1));
 </script>
 
 <div class="ui-stack">
   <ol class="steps ui-cells ui-note" aria-label="Recovery steps">
-    {#each STEPS as each, index (each)}
+    {#each RECOVERY_PHASES as each, index (each)}
       <li
-        aria-current={each === step ? 'step' : undefined}
+        aria-current={each === phase ? 'step' : undefined}
         data-done={index < reached ? '' : undefined}
       >
-        {WORDS[each]}
+        {PHASE_LABELS[each]}
       </li>
     {/each}
   </ol>
   <div class="ui-columns" style:--column="22rem">
-    <DiskRows rows={diskRows(moment, names)} current={placeOf(event)} />
+    <DiskRows rows={diskRows(now, names)} current={placeOf(event)} />
     <div class="ui-stack">
-      <Medium kind="memory" isOff={moment.store.files.power === 'off'}>
+      <Medium kind="memory" isOff={now.store.files.power === 'off'}>
         <Pairs
           label="memtable"
-          pairs={moment.store.memtable.map(({ key, value }) => [key, value] as const)}
+          pairs={now.store.memtable.map(({ key, value }) => [key, value] as const)}
         />
-        <Pairs label="recovered data" pairs={moment.map ?? []} />
+        <Pairs label="recovered data" pairs={now.scanned ?? []} />
       </Medium>
       <ol class="recoveries ui-note" aria-label="Recoveries so far">
         {#each outcomes as { records, lastSequence }, index (index)}
@@ -60,8 +64,8 @@ const outcomes = $derived(moment.outcomes.slice(1));
             Recovery {index + 1} replayed {plural(records, 'record')}, up to sequence number {lastSequence}.
           </li>
         {/each}
-        {#if moment.cutShort > 0}
-          <li>Interrupted by another power cut: {plural(moment.cutShort, 'time')}.</li>
+        {#if now.interruptions > 0}
+          <li>Interrupted by another power cut: {plural(now.interruptions, 'time')}.</li>
         {/if}
       </ol>
     </div>

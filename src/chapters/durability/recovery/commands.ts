@@ -1,5 +1,5 @@
-// The commands of the crash figure, which both of its views share. Its run has at most one power
-// cut, and every command first takes that cut back.
+// The commands of the crash figure. Its run has at most one power cut, and every command first
+// takes that cut back.
 
 import { cutAndRestart } from '../../../kit/play/crash.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
@@ -15,7 +15,7 @@ export function diskOf({ run }: CrashPlayer): DiskChoice {
 }
 
 /** Returns the cursor position at which the power is cut, or Infinity if it never is. */
-export function cutOf({ entries }: CrashPlayer): number {
+export function cutCursorOf({ entries }: CrashPlayer): number {
   return entries.find(({ event }) => event.type === 'power.cut')?.index ?? Infinity;
 }
 
@@ -30,7 +30,7 @@ export function rerun(player: CrashPlayer, change: Partial<DiskChoice> = {}): vo
     { do: 'disk', ...diskOf(player), ...change } as const,
     ...(isScript ? script : done),
   ];
-  player.replace({ ...history, actions }, 'script', Math.min(player.cursor, cutOf(player)));
+  player.replace({ ...history, actions }, 'script', Math.min(player.cursor, cutCursorOf(player)));
 }
 
 /** Cuts the power at the cursor and plays the recovery. */

@@ -32,8 +32,6 @@ export interface DiskRow {
   /** The state of the file's directory entry, or `absent` before the file is created. */
   readonly named: FileState['named'] | 'absent';
   readonly boxes: readonly DiskBox[];
-  /** A short summary of how recovery treated the file. */
-  readonly note: string;
 }
 
 /** Lists every file that a run creates, in recovery's reading order, so that rows do not move. */
@@ -76,14 +74,14 @@ function rank(name: string): number {
 
 function rowOf(state: CrashState, name: string): DiskRow {
   const file = state.store.files.files.findLast((each) => each.name === name);
-  if (file === undefined) return { file: name, named: 'absent', boxes: [], note: '' };
+  if (file === undefined) return { file: name, named: 'absent', boxes: [] };
   const parts = partsOf(state, file).filter(({ offset }) => offset < endOf(file));
   const whole = wholeRecords(file);
   const boxes = parts.map((part) => {
     const concept = conceptOf(file, part, whole);
     return { ...part, concept, title: `${part.title}: ${wordOf(part, concept)}` };
   });
-  return { file: name, named: file.named, boxes, note: noteOf(state, file) };
+  return { file: name, named: file.named, boxes };
 }
 
 function wordOf({ idle }: Part, concept: DiskBox['concept']): string {
@@ -164,8 +162,8 @@ function logParts(state: CrashState, log: LogState): Part[] {
 }
 
 /** Reports whether a recovery has started since the last power cut. */
-function recovered({ step, map, store }: CrashState): boolean {
-  return step !== undefined || map !== undefined || store.phase === 'refused';
+function recovered({ recoveryPhase, scanned, store }: CrashState): boolean {
+  return recoveryPhase !== undefined || scanned !== undefined || store.phase === 'refused';
 }
 
 function endOf({ segments, size }: FileState): number {
@@ -200,45 +198,4 @@ function conceptOf(
   if (states.includes('volatile') || states.includes('asked')) return 'volatile';
   if (whole === undefined && !states.includes('lost') && !states.includes('torn')) return 'durable';
   return isThere ? 'corrupt' : 'lost';
-}
-
-function noteOf(state: CrashState, file: FileState): string {
-  if (file.named === 'lost') return 'the name is lost';
-  if (file.named === 'deleted') return 'deleted';
-  if (!recovered(state)) return '';
-  const number = Number.parseInt(file.name, 10);
-  if (file.name.startsWith('superblock')) return superblockNote(state, file.name);
-  if (file.name.endsWith('.man')) return manifestNote(state, number);
-  if (file.name.endsWith('.sst')) return tableNote(state, number);
-  return logNote(state, number);
-}
-
-function superblockNote(state: CrashState, name: string): string {
-  const block = state.superblocks.find(({ slot }) => name.endsWith(String(slot)));
-  if (block === undefined || block.verdict === 'unread') return '';
-  return block.verdict === 'valid' ? `generation ${block.generation}` : 'invalid';
-}
-
-function manifestNote({ loaded }: CrashState, number: number): string {
-  if (loaded === undefined) return '';
-  if (loaded.manifest !== number) return 'not current';
-  return `${loaded.edits} ${loaded.edits === 1 ? 'edit' : 'edits'} read`;
-}
-
-function tableNote({ store, step }: CrashState, number: number): string {
-  const live = store.tables.some((table) => table.number === number && table.live);
-  if (live) return 'in use';
-  return step === undefined ? 'not in the manifest' : '';
-}
-
-function logNote(state: CrashState, number: number): string {
-  const { loaded, store } = state;
-  if (loaded !== undefined && number < loaded.logNumber) return 'not read: in a table';
-  const log = store.logs.find((each) => each.number === number);
-  if (log?.verdict === undefined) return '';
-  const replayed = log.records.filter((record) => record.replayed).length;
-  if (log.verdict === 'dropped') return 'dropped';
-  if (log.verdict === 'whole') return `${replayed} replayed`;
-  const ending = log.verdict === 'ended by decree' ? 'ended by next log' : log.verdict;
-  return `${replayed} replayed, ${ending}`;
 }

@@ -9,15 +9,13 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionsAt, type Run, run } from '../../../kit/play/history.ts';
 import type { WriteState } from '../../../kit/worlds/projections/store.ts';
 import { type CrashState, livingWrites, projectCrash, promisedCount } from './projection.ts';
-import type { CrashScenario } from './scenario.ts';
+import { crashAnywhere } from './scenario.ts';
 import type { CrashAction, CrashEvent, DiskChoice, MapEntry } from './world.ts';
 
 export type CrashRun = Run<CrashAction, CrashEvent>;
 
 /** The result of a power cut at one event and the subsequent recovery. */
 export interface Outcome {
-  /** The complete action list, including the power cut and the restart. */
-  readonly actions: readonly CrashAction[];
   /** The events from the power cut onward. */
   readonly entries: readonly Recorded<CrashEvent>[];
   /** The number of writes requested, and how many of them were acknowledged as durable. */
@@ -27,7 +25,6 @@ export interface Outcome {
   readonly survived: number | undefined;
   /** True if the store holds exactly a prefix of the writes that includes all promised ones. */
   readonly kept: boolean;
-  readonly error: string | undefined;
 }
 
 /** Spaces the seeds so that each combination of roll and cursor gets a different one. */
@@ -42,7 +39,6 @@ export function restartAt(cursor: number, { keeps, roll }: DiskChoice): CrashAct
  * Cuts the power at `cursor`, restarts and checks the result. `before` is the state at `cursor`.
  */
 export function crashAt(
-  scenario: CrashScenario,
   whole: CrashRun,
   cursor: number,
   before: CrashState,
@@ -52,7 +48,7 @@ export function crashAt(
     ...actionsAt(whole, cursor, { do: 'cut' } as CrashAction),
     restartAt(cursor, disk),
   ];
-  return outcomeOf(run(scenario, { ...whole.history, actions }), cursor, before);
+  return outcomeOf(run(crashAnywhere, { ...whole.history, actions }), cursor, before);
 }
 
 /** Returns the state after recovery. */
@@ -74,20 +70,18 @@ function mapAfter(writes: readonly WriteState[], count: number): MapEntry[] {
 
 /** Checks a run in which the power was cut at `cursor`. `before` is the state at `cursor`. */
 export function outcomeOf(crashed: CrashRun, cursor: number, before: CrashState): Outcome {
-  const { actions } = crashed.history;
   const entries = crashed.entries.slice(cursor);
   const writes = livingWrites(before);
   const asked = writes.length;
   const promised = promisedCount(before);
-  const facts = { actions, entries, asked, promised };
+  const facts = { entries, asked, promised };
   const lastSequence = lastOf(entries, 'store.open.end')?.lastSequence;
   const map = lastOf(entries, 'client.map')?.entries;
-  const error = crashed.error?.message ?? lastOf(entries, 'client.refused')?.message;
   if (lastSequence === undefined || map === undefined)
-    return { ...facts, survived: undefined, kept: false, error: error ?? 'nothing was opened' };
+    return { ...facts, survived: undefined, kept: false };
   const survived = writes.filter((write) => isIn(write, lastSequence)).length;
   const isPrefix = sameEntries(map, mapAfter(writes, survived));
-  return { ...facts, survived, kept: isPrefix && survived >= promised, error };
+  return { ...facts, survived, kept: isPrefix && survived >= promised };
 }
 
 function isIn({ firstSequence, lastSequence }: WriteState, recovered: number): boolean {

@@ -30,18 +30,10 @@ export interface SuperblockState {
   readonly slot: number;
   readonly generation: number;
   readonly manifest: number;
-  readonly verdict: 'unread' | 'valid' | 'damaged';
 }
 
-/** The link from a log's header to the previous log. */
-export interface LinkState {
-  readonly log: number;
-  readonly previousLog: number;
-  readonly previousEndBytes: number;
-}
-
-/** The stages of opening a store, in order. */
-export const STEPS = [
+/** The phases of opening a store, in order. */
+export const RECOVERY_PHASES = [
   'list',
   'superblocks',
   'manifest',
@@ -50,7 +42,7 @@ export const STEPS = [
   'sync',
   'open',
 ] as const;
-export type Step = (typeof STEPS)[number];
+export type RecoveryPhase = (typeof RECOVERY_PHASES)[number];
 
 /** The result of one completed recovery. */
 export interface RecoveryOutcome {
@@ -63,20 +55,19 @@ export interface CrashState {
   readonly store: StoreState;
   readonly manifests: readonly ManifestState[];
   readonly superblocks: readonly SuperblockState[];
-  readonly links: readonly LinkState[];
   /** Logs that the store has deleted. A power cut can undo the deletion. */
   readonly retired: readonly LogState[];
   /** The IDs of the writes in each table. */
   readonly tableWrites: readonly { readonly table: number; readonly writes: readonly number[] }[];
   /** The manifest that recovery loaded, with its edit count and the first log to replay. */
   readonly loaded: EventOf<'manifest.load'> | undefined;
-  /** The current stage of recovery, or undefined if no recovery is in progress. */
-  readonly step: Step | undefined;
+  /** The current phase of recovery, or undefined if no recovery is in progress. */
+  readonly recoveryPhase: RecoveryPhase | undefined;
   readonly outcomes: readonly RecoveryOutcome[];
   /** The number of recoveries that a power cut interrupted. */
-  readonly cutShort: number;
+  readonly interruptions: number;
   /** The result of a full scan after recovery. Undefined before a recovery. */
-  readonly map: readonly MapEntry[] | undefined;
+  readonly scanned: readonly MapEntry[] | undefined;
 }
 
 export const NO_CRASH: CrashState = {
@@ -84,14 +75,13 @@ export const NO_CRASH: CrashState = {
   store: NO_STORE,
   manifests: [],
   superblocks: [],
-  links: [],
   retired: [],
   tableWrites: [],
   loaded: undefined,
-  step: undefined,
+  recoveryPhase: undefined,
   outcomes: [],
-  cutShort: 0,
-  map: undefined,
+  interruptions: 0,
+  scanned: undefined,
 };
 
 /** Folds one event into the state without mutating it. */
@@ -101,7 +91,7 @@ export function projectCrash(state: CrashState, entry: Recorded<CrashEvent>): Cr
     const { keeps, roll, lies } = event;
     return { ...NO_CRASH, disk: { keeps, roll, lies } };
   }
-  if (event.type === 'client.map') return { ...state, map: event.entries };
+  if (event.type === 'client.map') return { ...state, scanned: event.entries };
   const before = event.type === 'wal.replay.begin' ? recalled(state, event.log) : state;
   const store = projectStore(before.store, entry as Recorded<StoreFigureEvent>);
   return projectOpening(projectFormats({ ...before, store }, event, before.store), event);
@@ -142,7 +132,7 @@ export function durableCount(state: CrashState): number {
   return livingWrites(state).findLastIndex(({ id }) => safe.has(id)) + 1;
 }
 
-/** Tracks tables, manifests, superblocks and log links. `before` is the store before `event`. */
+/** Tracks tables, manifests and superblocks. `before` is the store before `event`. */
 function projectFormats(state: CrashState, event: CrashEvent, before: StoreState): CrashState {
   switch (event.type) {
     case 'file.append':
@@ -152,16 +142,9 @@ function projectFormats(state: CrashState, event: CrashEvent, before: StoreState
     case 'manifest.edit':
       return withAdded(state, event);
     case 'superblock.write':
-      return withSuperblock(state, { ...superblockOf(event), verdict: 'unread' });
+      return withSuperblock(state, event);
     case 'superblock.read':
-      return event.valid
-        ? withSuperblock(state, { ...superblockOf(event), verdict: 'valid' })
-        : { ...state, superblocks: state.superblocks.map((each) => damagedAt(each, event.slot)) };
-    case 'wal.create': {
-      const { log, previousLog, previousEndBytes } = event;
-      const links = state.links.filter((link) => link.log !== log);
-      return { ...state, links: [...links, { log, previousLog, previousEndBytes }] };
-    }
+      return event.valid ? withSuperblock(state, event) : state;
     case 'table.finish':
       return withTable(state, event.table, before);
     case 'store.obsolete':
@@ -177,60 +160,52 @@ function projectOpening(state: CrashState, event: CrashEvent): CrashState {
     case 'power.cut':
       return {
         ...state,
-        step: undefined,
-        map: undefined,
+        recoveryPhase: undefined,
+        scanned: undefined,
         loaded: undefined,
-        cutShort: state.cutShort + (state.step === undefined ? 0 : 1),
-        superblocks: state.superblocks.map((each) => ({ ...each, verdict: 'unread' })),
+        interruptions: state.interruptions + (state.recoveryPhase === undefined ? 0 : 1),
       };
     case 'store.open.begin':
-      return { ...state, step: 'list' };
+      return { ...state, recoveryPhase: 'list' };
     case 'manifest.load':
-      return { ...state, step: 'tables', loaded: event };
+      return { ...state, recoveryPhase: 'tables', loaded: event };
     case 'store.open.end': {
       const { lastSequence, records } = event;
       return {
         ...state,
-        step: undefined,
+        recoveryPhase: undefined,
         outcomes: [...state.outcomes, { lastSequence, records }],
       };
     }
     case 'client.refused':
-      return { ...state, step: undefined };
+      return { ...state, recoveryPhase: undefined };
     default:
-      return state.step === undefined ? state : { ...state, step: stepAt(state.step, event) };
+      return state.recoveryPhase === undefined
+        ? state
+        : { ...state, recoveryPhase: phaseAfter(state.recoveryPhase, event) };
   }
 }
 
 /**
- * Returns the stage after `event`. Only syncs of logs count as the `sync` stage, because the
+ * Returns the phase after `event`. Only syncs of logs count as the `sync` phase, because the
  * superblock and the manifest are synced as they are read.
  */
-function stepAt(step: Step, event: CrashEvent): Step {
+function phaseAfter(recoveryPhase: RecoveryPhase, event: CrashEvent): RecoveryPhase {
   const reads = event.type === 'file.read' ? event.file : '';
   if (event.type === 'superblock.read' || reads.startsWith('superblock')) return 'superblocks';
   if (reads.endsWith('.man')) return 'manifest';
   if (reads.endsWith('.sst')) return 'tables';
-  if (event.type.startsWith('wal.replay.') || (reads.endsWith('.wal') && step !== 'list'))
+  if (event.type.startsWith('wal.replay.') || (reads.endsWith('.wal') && recoveryPhase !== 'list'))
     return 'replay';
-  return event.type === 'file.sync' && event.file.endsWith('.wal') ? 'sync' : step;
+  return event.type === 'file.sync' && event.file.endsWith('.wal') ? 'sync' : recoveryPhase;
 }
 
-function superblockOf({
-  slot,
-  generation,
-  manifest,
-}: EventOf<'superblock.read'> | EventOf<'superblock.write'>) {
-  return { slot, generation, manifest };
-}
-
-function damagedAt(each: SuperblockState, slot: number): SuperblockState {
-  return each.slot === slot ? { ...each, verdict: 'damaged' } : each;
-}
-
-function withSuperblock(state: CrashState, written: SuperblockState): CrashState {
-  const others = state.superblocks.filter(({ slot }) => slot !== written.slot);
-  return { ...state, superblocks: [...others, written].sort((a, b) => a.slot - b.slot) };
+function withSuperblock(
+  state: CrashState,
+  { slot, generation, manifest }: SuperblockState,
+): CrashState {
+  const others = state.superblocks.filter((each) => each.slot !== slot);
+  return { ...state, superblocks: [...others, { slot, generation, manifest }] };
 }
 
 function withEdit(state: CrashState, { file, offset, bytes }: EventOf<'file.append'>): CrashState {

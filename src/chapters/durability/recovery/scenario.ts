@@ -1,24 +1,16 @@
 // The two scenarios of the recovery figures: a run that can crash at any event, and a single
 // recovery shown step by step.
 
-import type { Recorded } from '../../../kit/engine.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
-import { caption, OPENING, operationsText } from './caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import type { ClientOperation, Survival } from '../../../kit/worlds/store/world.ts';
+import { ACTIONS } from './actions.ts';
 import { type CrashState, NO_CRASH, projectCrash } from './projection.ts';
 import { narrateFiles, narrateWrites } from './story.ts';
-import {
-  applyCrashAction,
-  type CrashAction,
-  type CrashEvent,
-  type CrashWorld,
-  createCrashWorld,
-  cutCrashWorld,
-  HONEST_DISK,
-  parseCrashAction,
-} from './world.ts';
-
-export type CrashScenario = Scenario<CrashWorld, CrashAction, CrashState, CrashEvent>;
+import { type CrashAction, type CrashEvent, CrashWorld, HONEST_DISK } from './world.ts';
 
 const WRITES_MAX = 12;
 /** The key for writes that the reader adds. The script does not use it. */
@@ -42,35 +34,49 @@ const EIGHT_WRITES: readonly CrashAction[] = [
   write('none', ['ann', '7']),
 ];
 
-const BASE = {
-  version: 1,
-  seed: 1,
-  create: createCrashWorld,
-  apply: applyCrashAction,
-  cutPower: cutCrashWorld,
-  initial: NO_CRASH,
-  project: projectCrash,
-  opening: OPENING,
-  caption,
-  mark,
-  label,
-  parse: parseCrashAction,
-} as const;
-
-/** A run for which the figure simulates a power cut at the cursor. */
-export const crashAnywhere: CrashScenario = {
-  ...BASE,
-  id: 'crash-anywhere',
-  script: EIGHT_WRITES,
-  narrate: narrateWrites,
-  buttons: writeButtons,
-  poster: (entries) => after(entries, ({ type }) => type === 'store.write.acknowledge', 6),
-  prompt: () => ['The store has made six writes, but has not synced the last one. Cut the power.'],
+const UNSYNCED_FATES: Record<Survival, string> = {
+  nothing: 'is lost',
+  torn: 'is torn in half',
+  chance: 'is kept, lost or torn at random',
+  everything: 'survives',
 };
 
+/** A run for which the figure simulates a power cut at the cursor. */
+export const crashAnywhere = defineScenario<CrashWorld, CrashAction, CrashState, CrashEvent>({
+  id: 'crash-anywhere',
+  script: EIGHT_WRITES,
+  actions: ACTIONS,
+
+  create: (context) => new CrashWorld(context),
+  cutPower: (world) => world.cutPower(),
+
+  initial: NO_CRASH,
+  project: projectCrash,
+
+  opening: 'A new store is about to open on an empty disk.',
+  // Just after the sixth write.
+  poster(entries) {
+    const sixth = entries.filter(({ event }) => event.type === 'store.write.acknowledge')[5];
+    return sixth ? sixth.index + 1 : entries.length;
+  },
+  prompt: 'The store has made six writes, but has not synced the last one. Cut the power.',
+  narrate: narrateWrites,
+  events: {
+    ...CLIENT_EVENTS,
+    'client.disk': ({ keeps, lies }) =>
+      lies
+        ? sentence`This disk lies: it reports data as ${DURABLE} without writing it.`
+        : sentence`When the power fails, ${VOLATILE} data on this disk ${UNSYNCED_FATES[keeps]}.`,
+    'client.map': ({ entries }) =>
+      `The client scans the whole store and finds ${plural(entries.length, 'key')}.`,
+  },
+
+  buttons,
+});
+
 /** Two sessions, a torn tail, and the recovery that follows. */
-export const recoverySteps: CrashScenario = {
-  ...BASE,
+export const recoverySteps: typeof crashAnywhere = {
+  ...crashAnywhere,
   id: 'recovery-steps',
   script: [
     { do: 'disk', ...HONEST_DISK },
@@ -86,95 +92,21 @@ export const recoverySteps: CrashScenario = {
     { do: 'restart', survive: 'torn' },
   ],
   narrate: narrateFiles,
-  buttons: stepButtons,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'power.cut') + 1,
-  prompt: () => [
-    'The power has failed with an unsynced record in the log. Restart to follow recovery.',
-  ],
+  prompt: 'The power has failed with an unsynced record in the log. Restart to follow recovery.',
 };
 
-/** Returns the cursor just after matching event number `count`. */
-function after(
-  entries: readonly Recorded<CrashEvent>[],
-  is: (event: CrashEvent) => boolean,
-  count: number,
-): number {
-  const found = entries.filter(({ event }) => is(event))[count - 1];
-  return (found?.index ?? entries.length - 1) + 1;
-}
-
-function mark({ event }: Recorded<CrashEvent>): Mark | undefined {
-  switch (event.type) {
-    case 'client.write':
-      return { kind: 'write', label: `write ${event.write + 1}` };
-    case 'wal.sync':
-      return { kind: 'sync', label: `log ${event.log} is durable` };
-    case 'manifest.edit':
-      return event.added.length > 0
-        ? { kind: 'sync', label: `table ${event.added.join(', ')} is part of the database` }
-        : undefined;
-    case 'power.cut':
-      return { kind: 'crash', label: 'the power is cut' };
-    case 'store.open.end':
-      return event.records + event.tables > 0 ? { kind: 'fork', label: 'recovered' } : undefined;
-    case 'client.refused':
-      return { kind: 'error', label: 'the store returns an error' };
-    default:
-      return undefined;
-  }
-}
-
-function label(action: CrashAction): string {
-  switch (action.do) {
-    case 'write':
-      return `Write ${operationsText(action.operations)}, sync ${action.sync}`;
-    case 'sync':
-      return 'Sync the log';
-    case 'flush':
-      return 'Flush to a table';
-    case 'get':
-      return `Read ${action.key}`;
-    case 'cut':
-      return 'Cut the power';
-    case 'restart':
-      return RESTARTS[action.survive];
-    case 'rot':
-      return `Flip a bit of ${action.file}`;
-    case 'disk':
-      return action.lies
-        ? 'A disk that lies'
-        : `Unsynced data kept: ${action.keeps === 'chance' ? 'random' : action.keeps}`;
-  }
-}
-
-const RESTARTS = {
-  nothing: 'Restart: all lost',
-  torn: 'Restart: torn',
-  chance: 'Restart: random',
-  everything: 'Restart: all kept',
-} as const;
-
-function writeButtons({ store }: CrashState): ActionButton<CrashAction>[] {
+function buttons({ store }: CrashState): ActionButton<CrashAction>[] {
   const count = store.writes.length;
-  const full = count >= WRITES_MAX ? { unavailable: 'The figure is full.' } : {};
-  const off = store.phase === 'running' ? full : { unavailable: 'The store is not running.' };
-  const operation: ClientOperation = [READERS_KEY, String((count + 1) * 10)];
+  const full = count >= WRITES_MAX ? 'The figure is full.' : undefined;
+  const cannotWrite = store.phase === 'running' ? full : 'The store is not running.';
+  const off = store.files.power === 'off' ? 'The machine has no power.' : undefined;
+  const running = off ? undefined : 'The machine is running.';
   return [
-    { action: write('none', operation), ...off },
-    { action: write('full', operation), ...off },
-    { action: { do: 'flush' }, ...off },
-  ];
-}
-
-function stepButtons(state: CrashState): ActionButton<CrashAction>[] {
-  const { power } = state.store.files;
-  const on = power === 'on' ? {} : { unavailable: 'The machine has no power.' };
-  const off = power === 'off' ? {} : { unavailable: 'The machine is running.' };
-  const [, full, flush] = writeButtons(state);
-  return [
-    ...(full && flush ? [full, flush] : []),
-    { action: { do: 'cut' }, kind: 'fault', ...on },
-    { action: { do: 'restart', survive: 'torn' }, ...off },
-    { action: { do: 'restart', survive: 'everything' }, ...off },
+    { action: write('full', [READERS_KEY, String((count + 1) * 10)]), unavailable: cannotWrite },
+    { action: { do: 'flush' }, unavailable: cannotWrite },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
+    { action: { do: 'restart', survive: 'torn' }, unavailable: running },
+    { action: { do: 'restart', survive: 'everything' }, unavailable: running },
   ];
 }

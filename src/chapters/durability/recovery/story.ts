@@ -1,11 +1,11 @@
 // The steps of the recovery figures.
 
 import type { Caption } from '../../../kit/play/caption.ts';
-import { DURABLE } from '../../../kit/play/concepts.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { caption, operationsText } from './caption.ts';
+import { operationsText } from './actions.ts';
 import { type CrashState, livingWrites, promisedCount } from './projection.ts';
 import type { CrashAction, CrashEvent } from './world.ts';
 
@@ -94,17 +94,24 @@ function narrateOthers(passage: CrashPassage): StepDrafts {
   const edit = passage.find('store.flush.end');
   if (table)
     return [
-      { caption: caption(table, after), at: table, focus: ['after', 'sst'] },
+      {
+        caption: `Table ${table.event.table} is complete and synced: ${table.event.size} bytes. It isn’t in the manifest yet.`,
+        at: table,
+        focus: ['after', 'sst'],
+      },
       edit && {
         caption: 'One manifest edit adds the table, so recovery no longer needs the old log.',
         focus: ['after', 'man'],
       },
     ];
+  const focus = ['before', 'memory'];
+  if (passage.find('power.cut')) {
+    const caption =
+      after.interruptions > passage.before.interruptions
+        ? 'The power fails again during recovery, and everything in memory is lost.'
+        : sentence`The power fails. Memory is lost, and ${VOLATILE} file data may or may not survive.`;
+    return [{ caption, focus }];
+  }
   const entry = action.do === 'disk' ? entries[0] : entries.at(-1);
-  return [
-    {
-      caption: entry ? caption(entry, after) : 'The store has nothing to do.',
-      focus: ['before', 'memory'],
-    },
-  ];
+  return [{ caption: entry ? passage.describe(entry) : 'The store has nothing to do.', focus }];
 }

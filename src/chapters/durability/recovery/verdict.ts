@@ -1,18 +1,18 @@
-// The verdict on a power cut as a sentence, and the data for the chart of all crash points.
+// The verdict on a power cut, as a sentence.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { DURABLE } from '../../../kit/play/concepts.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Outcome } from './outcome.ts';
-import { type CrashState, durableCount, livingWrites, promisedCount } from './projection.ts';
+import type { CrashState } from './projection.ts';
 
 /** Describes which writes survived and whether they include every write acknowledged as durable. */
 export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
-  const { survived, promised, kept, error } = outcome;
+  const { survived, promised, kept } = outcome;
   if (survived === undefined)
-    return incorrect(sentence`The store refuses to open. ${code(error ?? '')}`);
+    return incorrect('The store detects that durable data is missing and refuses to open.');
   if (kept) return correct([...prefixOf(outcome, survived), ...promiseOf(outcome)]);
   const message: Caption = [
     `Guarantee broken: the writes up to ${promised} were acknowledged as `,
@@ -37,32 +37,4 @@ function promiseOf({ asked, promised }: Outcome): Caption {
   if (promised === 0) return sentence` No write had been acknowledged as ${DURABLE}.`;
   const upTo = promised === 1 ? 'write 1' : `writes 1 to ${promised}`;
   return sentence` That includes everything acknowledged as ${DURABLE}: ${upTo}.`;
-}
-
-/** Write counts at every position of a run. */
-export interface Steps {
-  readonly asked: readonly number[];
-  readonly promised: readonly number[];
-  /** The positions at which writes became durable, with the one-based numbers of those writes. */
-  readonly durable: readonly { readonly at: number; readonly writes: readonly number[] }[];
-}
-
-export function stepsOf(states: readonly CrashState[]): Steps {
-  const durable: { at: number; writes: number[] }[] = [];
-  let reached = 0;
-  for (const [at, state] of states.entries()) {
-    const count = durableCount(state);
-    if (count <= reached) continue;
-    durable.push({ at, writes: numbersFrom(reached + 1, count) });
-    reached = count;
-  }
-  return {
-    asked: states.map((state) => livingWrites(state).length),
-    promised: states.map(promisedCount),
-    durable,
-  };
-}
-
-function numbersFrom(first: number, last: number): number[] {
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }

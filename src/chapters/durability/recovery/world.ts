@@ -1,4 +1,4 @@
-// The simulation behind the recovery figures: a store, a client and a configurable disk.
+// The world of the recovery figures: a store, a client and a configurable disk.
 //
 //     disk     sets which unsynced bytes survive a power cut, and whether the disk lies
 //     ...      the writes, flushes, power cuts and restarts of src/kit/worlds/store/world.ts
@@ -10,13 +10,11 @@
 // real store both are measured in mebibytes.
 
 import { FerrisError, text } from '../../../kit/engine.ts';
-import { actionParser, boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
   cutPower,
   openStore,
-  parseStoreAction,
   prepareStoreWorld,
   type StoreAction,
   type StoreFigureEvent,
@@ -54,53 +52,43 @@ const SIZES = {
   blockBytes: 128,
 };
 
-export interface CrashWorld {
-  readonly context: Context<CrashEvent>;
-  machine: StoreWorld;
-}
+export class CrashWorld {
+  readonly #context: Context<CrashEvent>;
+  #world: StoreWorld;
 
-export function createCrashWorld(context: Context<CrashEvent>): CrashWorld {
-  return { context, machine: prepareStoreWorld(context, SIZES) };
-}
-
-export function applyCrashAction(world: CrashWorld, action: CrashAction): void {
-  if (action.do === 'disk') {
-    const { keeps, roll, lies } = action;
-    world.context.trace({ type: 'client.disk', keeps, roll, lies });
-    world.machine = prepareStoreWorld(world.context, { ...SIZES, syncLies: lies });
-    openStore(world.machine);
-    return;
+  constructor(context: Context<CrashEvent>) {
+    this.#context = context;
+    this.#world = prepareStoreWorld(context, SIZES);
   }
-  applyStoreAction(world.machine, action);
-  if (action.do === 'restart') readEverything(world);
-}
 
-export function cutCrashWorld(world: CrashWorld): void {
-  cutPower(world.machine);
-}
-
-function readEverything({ context, machine }: CrashWorld): void {
-  if (machine.store === undefined) return;
-  const entries: MapEntry[] = [];
-  try {
-    const scan = machine.store.scan();
-    while (scan.next()) entries.push([text(scan.key), text(scan.value)]);
-  } catch (error) {
-    if (!(error instanceof FerrisError) || error.code === 'FERRIS_POWER_CUT') throw error;
-    context.trace({ type: 'client.refused', code: error.code, message: error.message });
-    return;
+  apply(action: CrashAction): void {
+    if (action.do === 'disk') this.#startOn(action);
+    else applyStoreAction(this.#world, action);
+    if (action.do === 'restart') this.#scanAll();
   }
-  context.trace({ type: 'client.map', entries });
-}
 
-const KEEPS: readonly Survival[] = ['nothing', 'torn', 'chance', 'everything'];
-export const ROLL_MAX = 9999;
+  cutPower(): void {
+    cutPower(this.#world);
+  }
 
-const parseDisk = actionParser<Extract<CrashAction, { do: 'disk' }>>({
-  disk: { keeps: oneOf(KEEPS), roll: integer(0, ROLL_MAX), lies: boolean },
-});
+  #startOn({ keeps, roll, lies }: DiskChoice): void {
+    this.#context.trace({ type: 'client.disk', keeps, roll, lies });
+    this.#world = prepareStoreWorld(this.#context, { ...SIZES, syncLies: lies });
+    openStore(this.#world);
+  }
 
-/** Validates an action from untrusted data. Returns undefined if it is invalid. */
-export function parseCrashAction(given: unknown): CrashAction | undefined {
-  return parseDisk(given) ?? parseStoreAction(given);
+  #scanAll(): void {
+    const { store } = this.#world;
+    if (store === undefined) return;
+    const entries: MapEntry[] = [];
+    try {
+      const scan = store.scan();
+      while (scan.next()) entries.push([text(scan.key), text(scan.value)]);
+    } catch (error) {
+      if (!(error instanceof FerrisError) || error.code === 'FERRIS_POWER_CUT') throw error;
+      this.#context.trace({ type: 'client.refused', code: error.code, message: error.message });
+      return;
+    }
+    this.#context.trace({ type: 'client.map', entries });
+  }
 }

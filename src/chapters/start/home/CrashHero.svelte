@@ -10,18 +10,19 @@ await prepare(crashHero);
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import Machine from './Machine.svelte';
+import ShopServer from './ShopServer.svelte';
 import Power from './Power.svelte';
-import { ORDERS } from './scenario.ts';
+import { ORDERS } from './world.ts';
 
-const ANSWERS = {
+/** The text and color of a customer's screen for each status of the request. */
+const SCREENS = {
   waiting: { stage: 'waiting' },
   confirmed: { stage: 'confirmed', tone: 'success' },
   none: { stage: 'no reply', tone: 'trouble' },
 } as const;
 
 const player = new Player(crashHero);
-const isOff = $derived(player.state.phase === 'off');
+const isOff = $derived(player.state.isOff);
 const cannotOrder = $derived(player.buttons[0]?.unavailable);
 </script>
 
@@ -29,7 +30,8 @@ const cannotOrder = $derived(player.buttons[0]?.unavailable);
   {#snippet stage({ state })}
     <div class="scene">
       <Power {isOff} onpress={() => player.act({ do: isOff ? 'restart' : 'cut' })} />
-      <Machine {state} />
+      <ShopServer {state} />
+      <!-- `part` names a laptop, so that a step in story.ts can highlight it. -->
       <ol aria-label="Customers">
         {#each ORDERS as item, index (item)}
           {@const order = state.orders[index]}
@@ -38,7 +40,7 @@ const cannotOrder = $derived(player.buttons[0]?.unavailable);
               name={order ? item : '\u00a0'}
               call={order ? `Order ${order.number}` : ''}
               part="customer-{index + 1}"
-              {...order ? ANSWERS[order.answer] : { stage: '' }}
+              {...order ? SCREENS[order.response] : { stage: '' }}
             />
           </li>
         {/each}

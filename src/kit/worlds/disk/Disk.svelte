@@ -7,8 +7,8 @@ import type { Button } from '../../ui/Actions.svelte';
 import Figure, { type FigureOverrides } from '../../ui/Figure.svelte';
 import Lazy from '../../ui/Lazy.svelte';
 import { bytesOf, conceptAt } from '../projections/files.ts';
-import { type DiskAction, FILE_NAME, letterOf } from './machine.ts';
 import { disk, FILE_BYTES_MAX } from './scenario.ts';
+import { type DiskAction, FILE_NAME, letterOf } from './world.ts';
 
 interface Props extends FigureOverrides<PlayerOf<typeof disk>> {
   /** A shorter list of buttons for the first tab. A further tab then has all of them. */

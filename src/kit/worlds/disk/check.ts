@@ -7,8 +7,8 @@ import { correct, incorrect, undecided } from '../../exercise/verdicts.ts';
 import { DURABLE } from '../../play/concepts.ts';
 import { code, sentence } from '../../play/sentence.ts';
 import type { FilesState } from '../projections/files.ts';
-import type { DiskAction } from './machine.ts';
-import { FILE_NAME } from './machine.ts';
+import type { DiskAction } from './world.ts';
+import { FILE_NAME } from './world.ts';
 
 type Made = HistoryResult<DiskAction, FilesState, EngineEvent>;
 

@@ -3,13 +3,13 @@
 import { oneOf } from '../../play/action-schema.ts';
 import { defineScenario } from '../../play/scenario.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../projections/files.ts';
-import { type DiskAction, FILE_NAME, Machine, RECORD_BYTES } from './machine.ts';
 import { narrate } from './story.ts';
+import { type DiskAction, DiskWorld, FILE_NAME, RECORD_BYTES } from './world.ts';
 
 /** The largest file that the figure can draw. */
 export const FILE_BYTES_MAX = 3072;
 
-export const disk = defineScenario<Machine, DiskAction, FilesState>({
+export const disk = defineScenario<DiskWorld, DiskAction, FilesState>({
   id: 'disk',
   seed: 3,
   script: [
@@ -31,8 +31,8 @@ export const disk = defineScenario<Machine, DiskAction, FilesState>({
     cut: 'Cut the power',
   },
 
-  create: (context) => new Machine(context),
-  cutPower: (machine) => machine.cutPower(),
+  create: (context) => new DiskWorld(context),
+  cutPower: (world) => world.cutPower(),
 
   initial: NO_FILES,
   project: projectFiles,

@@ -8,7 +8,7 @@ import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
 import { numbered } from '../../ui/numbered.ts';
 import type { FilesState } from '../projections/files.ts';
-import { type DiskAction, FILE_NAME, letterOf } from './machine.ts';
+import { type DiskAction, FILE_NAME, letterOf } from './world.ts';
 
 type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
 

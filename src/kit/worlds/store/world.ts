@@ -22,7 +22,6 @@ import {
   tracedFiles,
   utf8,
 } from '../../engine.ts';
-import { actionParser, CUT, integer, listOf, oneOf, optional } from '../../play/action-schema.ts';
 import type { Context, Cut } from '../../play/scenario.ts';
 
 /** One operation in a batch: a key and its value, or null for a delete. */
@@ -189,36 +188,11 @@ function read({ store, trace }: StoreWorld, key: string): void {
 }
 
 export const SURVIVALS = Object.keys(POLICIES) as Survival[];
-const TEXT_MAX = 200;
-const OPERATIONS_MAX = 20;
 
-export const parseStoreAction = actionParser<StoreAction>({
-  write: { operations: areOperations, sync: oneOf(['none', 'normal', 'full']) },
-  sync: {},
-  flush: {},
-  get: { key: isText },
-  cut: CUT,
-  restart: {
-    survive: oneOf(SURVIVALS),
-    luck: optional(integer()),
-    recovery: optional(oneOf(['tolerate-torn-tail', 'absolute', 'point-in-time', 'skip-corrupt'])),
-  },
-  rot: { file: isText, offset: integer(), bit: integer(0, 7) },
-});
-
-function areOperations(given: unknown): given is ClientOperation[] {
-  return listOf(isOperation, OPERATIONS_MAX)(given) && given.length > 0;
-}
-
-function isOperation(given: unknown): given is ClientOperation {
-  return (
-    Array.isArray(given) &&
-    given.length === 2 &&
-    isText(given[0]) &&
-    (given[1] === null || isText(given[1]))
-  );
-}
-
-function isText(given: unknown): given is string {
-  return typeof given === 'string' && given.length <= TEXT_MAX;
-}
+/** The label of the button for each kind of restart. */
+export const RESTART_LABELS: Record<Survival, string> = {
+  nothing: 'Restart: all lost',
+  torn: 'Restart: torn',
+  chance: 'Restart: random',
+  everything: 'Restart: all kept',
+};

@@ -139,7 +139,13 @@ export const durability: readonly Term[] = [
     also: ['rotation'],
     text: 'Closing the current log file and starting a new one. An old log is deleted once all of its writes have been flushed to tables.',
     page: GROUP,
-    see: { figure: 'rotation', event: 'wal.create', nth: 2 },
+    see: {
+      figure: 'group-commit',
+      actions: [
+        { do: 'rules', syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 512 },
+        { do: 'serve', clients: 24, everyTicks: 6, even: false },
+      ],
+    },
     markedIn: [],
   },
   {

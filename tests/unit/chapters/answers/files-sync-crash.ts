@@ -1,24 +1,22 @@
 import * as checks from '../../../../src/chapters/durability/acknowledged-writes/checks.ts';
 import { prove } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
-import {
-  type PromiseAction,
-  promiseAtStart,
-} from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import { noOrders } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import type { OrdersAction } from '../../../../src/chapters/durability/acknowledged-writes/world.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { answers, byRun, judged } from './table.ts';
 
-const write = (sync: 'none' | 'normal' | 'full'): PromiseAction => ({ do: 'write', sync });
+const write = (sync: 'none' | 'normal' | 'full'): OrdersAction => ({ do: 'write', sync });
 const [none, normal, full] = [write('none'), write('normal'), write('full')];
-const lie: PromiseAction = { do: 'lie', lies: true };
-const honest: PromiseAction = { do: 'lie', lies: false };
-const cut: PromiseAction = { do: 'cut' };
-const lost: PromiseAction = { do: 'restart', survive: 'nothing' };
-const kept: PromiseAction = { do: 'restart', survive: 'everything' };
-const torn: PromiseAction = { do: 'restart', survive: 'torn' };
+const lie: OrdersAction = { do: 'lie', lies: true };
+const honest: OrdersAction = { do: 'lie', lies: false };
+const cut: OrdersAction = { do: 'cut' };
+const lost: OrdersAction = { do: 'restart', survive: 'nothing' };
+const kept: OrdersAction = { do: 'restart', survive: 'everything' };
+const torn: OrdersAction = { do: 'restart', survive: 'torn' };
 
-export const losesUnsynced = answers<readonly PromiseAction[]>({
+export const losesUnsynced = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/lose-unsynced',
-  judge: byRun(promiseAtStart, checks.losesUnsynced),
+  judge: byRun(noOrders, checks.losesUnsynced),
   right: {
     'the solution': checks.UNSYNCED,
     'sync normal': [normal, cut, lost],
@@ -41,9 +39,9 @@ export const losesUnsynced = answers<readonly PromiseAction[]>({
   },
 });
 
-export const losesPromised = answers<readonly PromiseAction[]>({
+export const losesPromised = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/lose-promised',
-  judge: byRun(promiseAtStart, checks.losesPromised),
+  judge: byRun(noOrders, checks.losesPromised),
   right: {
     'the solution': checks.LIED_TO,
     'after an honest one': [full, lie, full, cut, lost],
@@ -62,10 +60,10 @@ export const losesPromised = answers<readonly PromiseAction[]>({
 /** The page tries more seeds. */
 const SEEDS = 3;
 
-export const losesNothing = answers<readonly PromiseAction[]>({
+export const losesNothing = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/prove-safe',
   judge(actions) {
-    const runs = prove({ ...scriptOf(promiseAtStart), actions }, SEEDS);
+    const runs = prove({ ...scriptOf(noOrders), actions }, SEEDS);
     let step = runs.next();
     while (!step.done) step = runs.next();
     return judged(checks.losesNothing(step.value));

@@ -4,11 +4,8 @@ import {
   meetsP99,
   SOLUTION as RULES,
 } from '../../../../src/chapters/durability/group-commit/check.ts';
-import {
-  type GroupAction,
-  loadUnder,
-  meetP99,
-} from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import { loadUnder, meetP99 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import type { GroupAction } from '../../../../src/chapters/durability/group-commit/world.ts';
 import {
   reachesOnePercent,
   SOLUTION as TEN_BITS,

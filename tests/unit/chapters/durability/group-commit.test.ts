@@ -1,31 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { LINK_CHARACTERS_MAX } from '../../../../engine/index.ts';
 import {
+  BUSY,
+  IDLE,
   KNOWN_LATENCY,
-  KNOWN_WAITING,
 } from '../../../../src/chapters/durability/group-commit/facts.ts';
 import {
   latenciesOf,
   NOT_YET,
   percentile,
-  projectGroups,
   syncsDone,
 } from '../../../../src/chapters/durability/group-commit/projection.ts';
-import { rotation } from '../../../../src/chapters/durability/group-commit/rotation-scenario.ts';
 import {
-  type GroupAction,
   groupCommit,
   loadUnder,
 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
-import {
-  commitDelaySweep,
-  latencyAgainstGroup,
-} from '../../../../src/chapters/durability/group-commit/sweeps.ts';
-import {
-  clientBars,
-  isCrowded,
-  windowOf,
-} from '../../../../src/chapters/durability/group-commit/timeline.ts';
+import { latencyAgainstGroup } from '../../../../src/chapters/durability/group-commit/sweeps.ts';
+import type { GroupAction } from '../../../../src/chapters/durability/group-commit/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -51,10 +42,10 @@ describe('the figure of group commit', () => {
   });
 
   test('every write is acknowledged in arrival order, after at least one sync', () => {
-    const { clients, rules } = stateOf(groupCommit.script);
+    const { clients, rules, syncs } = stateOf(groupCommit.script);
     expect(clients.every(({ answeredTicks }) => answeredTicks !== NOT_YET)).toBe(true);
-    for (const { writtenTicks, answeredTicks } of clients)
-      expect(answeredTicks - writtenTicks).toBe(rules?.syncTicks);
+    for (const { group, answeredTicks } of clients)
+      expect(answeredTicks - syncs[group]!.beganTicks).toBe(rules?.syncTicks);
     const answers = clients.map(({ answeredTicks }) => answeredTicks);
     expect(answers).toEqual([...answers].sort((a, b) => a - b));
   });
@@ -97,26 +88,8 @@ describe('the figure of group commit', () => {
   test('a write that arrives during a rotation waits for three syncs', () => {
     const rules = { logBytes: 256, groupMax: 1 };
     const state = stateOf(loadUnder(rules, { clients: 8, everyTicks: 200, even: true }));
-    expect(new Set(state.records.map(({ log }) => log)).size).toBeGreaterThan(1);
     expect(new Set(latenciesOf(state))).toEqual(new Set([20, 60]));
-    expect(state.syncs.map(({ kind }) => kind)).toContain('name');
-  });
-
-  test('a client keeps its row while time passes, crowded or not', () => {
-    for (const actions of [groupCommit.script, loadUnder({ groupMax: 1 }, {})]) {
-      const { entries } = run(groupCommit, history(actions));
-      let state = groupCommit.initial;
-      const crowded = isCrowded(stateOf(actions));
-      const rows = new Map<number, number>();
-      for (const entry of entries) {
-        state = projectGroups(state, entry);
-        for (const { client, lane } of clientBars(state, windowOf(state), crowded)) {
-          expect(rows.get(client.id) ?? lane).toBe(lane);
-          rows.set(client.id, lane);
-        }
-      }
-      expect(rows.size).toBe(24);
-    }
+    expect(state.syncs.filter(({ hasWrites }) => hasWrites)).toHaveLength(8);
   });
 
   test('a link with unrealistic disk parameters is refused', () => {
@@ -142,15 +115,14 @@ describe('percentiles', () => {
   });
 });
 
-describe('the sweeps', () => {
+describe('the sweep', () => {
   test('every point has a link that reproduces its numbers in the figure', () => {
-    for (const sweep of [latencyAgainstGroup, commitDelaySweep]) {
-      for (const place of placesOf(sweep, initialSettings(sweep))) {
-        const opened = historyAt(sweep, place);
-        const link = encodeLink(sweep.scenario.id, { history: opened, cursor: 0 });
-        expect(link.length).toBeLessThan(Math.min(LINK_CHARACTERS_MAX, 400));
-        for (const action of opened.actions) expect(groupCommit.parse(action)).toEqual(action);
-      }
+    const sweep = latencyAgainstGroup;
+    for (const place of placesOf(sweep, initialSettings(sweep))) {
+      const opened = historyAt(sweep, place);
+      const link = encodeLink(sweep.scenario.id, { history: opened, cursor: 0 });
+      expect(link.length).toBeLessThan(Math.min(LINK_CHARACTERS_MAX, 400));
+      for (const action of opened.actions) expect(groupCommit.parse(action)).toEqual(action);
     }
     const place = { groupMax: 3, everyTicks: 6 };
     const { entries } = run(
@@ -168,27 +140,10 @@ describe('the sweeps', () => {
     expect(p99[0]).toBeGreaterThan(20 * (p99.at(-1) as number));
   });
 
-  test('waiting saves syncs in every row', () => {
-    const syncs = KNOWN_WAITING.map((values) => values['syncs'] as number);
-    const columns = commitDelaySweep.x.values.length;
-    for (let row = 0; row * columns < syncs.length; row++) {
-      const along = syncs.slice(row * columns, (row + 1) * columns);
-      expect(along).toEqual([...along].sort((a, b) => b - a));
+  test('a commit delay saves syncs and raises the p99, under light and heavy load', () => {
+    for (const { at, waiting } of [IDLE, BUSY]) {
+      expect(waiting.syncs).toBeLessThan(at.syncs);
+      expect(Number.parseFloat(waiting.p99)).toBeGreaterThan(Number.parseFloat(at.p99));
     }
-  });
-});
-
-describe('the figure of rotation', () => {
-  test('rewinds', () => checkRewind(rotation));
-
-  test('a flush leaves one log; every header says where the log before it ended', () => {
-    const { entries, error } = run(rotation, scriptOf(rotation));
-    expect(error).toBeUndefined();
-    const begun = entries.flatMap(({ event }) => (event.type === 'wal.create' ? [event] : []));
-    expect(begun.length).toBeGreaterThan(2);
-    const deleted = entries.flatMap(({ event }) =>
-      event.type === 'file.delete' ? [event.file] : [],
-    );
-    expect(deleted.length).toBe(begun.length - 1);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { RecoveryMode } from '../../../../engine/index.ts';
 import {
   losesNothing,
   losesTheLastTwo,
@@ -12,27 +13,21 @@ import {
   rowsOf,
 } from '../../../../src/chapters/durability/log-bytes/outcome.ts';
 import {
-  caseOf,
   type LogBytesState,
-  logOf,
+  recoveryOf,
 } from '../../../../src/chapters/durability/log-bytes/projection.ts';
-import {
-  flipOf,
-  logBytes,
-  SCRIPT,
-  sameFlip,
-} from '../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { spansOf } from '../../../../src/chapters/durability/log-bytes/spans.ts';
-import { vouchPicture } from '../../../../src/chapters/durability/log-bytes/vouch.ts';
-import type { LogAction } from '../../../../src/chapters/durability/log-bytes/world.ts';
+import { type LogAction, WRITES } from '../../../../src/chapters/durability/log-bytes/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { applyStoreAction, createStoreWorld } from '../../../../src/kit/worlds/store/world.ts';
+import { eventCaptions } from '../sentences.ts';
 
 const USUAL = 'tolerate-torn-tail';
 const script = madeBy(logBytes, SCRIPT).state;
-const log = logOf(script, 'full');
+const log = script.log;
 const withChanges = (...changes: LogAction[]) => madeBy(logBytes, [...SCRIPT, ...changes]);
 const flipped = (offset: number): LogAction => ({
   do: 'set',
@@ -41,10 +36,12 @@ const flipped = (offset: number): LogAction => ({
 });
 
 /** `opens 4 torn tail`, `refuses corrupt`. */
-function summary(state: LogBytesState, id: string): string {
-  const each = caseOf(state, id);
-  const kept = keptWrites(each, logOf(state, each.sync));
-  return each.phase === 'opened' ? `opens ${kept} ${each.verdict}` : `refuses ${each.verdict}`;
+function summary(state: LogBytesState, id: RecoveryMode): string {
+  const recovery = recoveryOf(state, id);
+  const kept = keptWrites(recovery, state.log);
+  return recovery.phase === 'opened'
+    ? `opens ${kept} ${recovery.verdict}`
+    : `refuses ${recovery.verdict}`;
 }
 
 const lastPlace = { do: 'truncate', size: 240 } as const;
@@ -53,20 +50,18 @@ const copyOfSecond = { do: 'copy', offset: 102, size: 35 } as const;
 describe('the figure of the log’s bytes', () => {
   test('rewinds', () => {
     checkRewind(logBytes);
-    checkRewind(sameFlip);
   });
 
   test('rewinds after every kind of change', () => {
     const actions = [...SCRIPT, flipped(120), flipped(10), copyOfSecond, lastPlace, { do: 'mend' }];
     checkRewind(logBytes, { ...scriptOf(logBytes), actions: actions as LogAction[] });
-    checkRewind(sameFlip, { ...scriptOf(sameFlip), actions: actions as LogAction[] });
   });
 
   test('the log has the length that the page states, and fields tile it after any change', () => {
     expect(log.records.map(({ offset }) => offset)).toEqual([64, 102, 137, 176, 209]);
     expect(log.bytes.length).toBe(245);
     for (const change of [flipped(70), flipped(200), copyOfSecond, lastPlace]) {
-      const { bytes, ...rest } = logOf(withChanges(change).state, 'full');
+      const { bytes, ...rest } = withChanges(change).state.log;
       const spans = spansOf({ bytes, ...rest });
       let at = 0;
       for (const { offset, size } of spans) {
@@ -78,10 +73,11 @@ describe('the figure of the log’s bytes', () => {
   });
 
   test('each changed byte is a separate event, and restoring a byte is reported', () => {
-    const { entries, state } = withChanges(flipped(120), { do: 'set', offset: 120, value: 0 });
+    const { entries, history } = withChanges(flipped(120), { do: 'set', offset: 120, value: 0 });
+    const captions = eventCaptions(logBytes, history.actions);
     const said = entries
       .filter(({ event }) => event.type === 'log.change')
-      .map((entry) => captionText(logBytes.caption(entry, state)));
+      .map(({ index }) => captions[index]);
     expect(said).toEqual([
       'Byte 120 is now 01 instead of 00.',
       '1 byte at offset 120 is restored.',
@@ -103,7 +99,7 @@ describe('the figure of the log’s bytes', () => {
 
   test('copying cannot grow the log without bound', () => {
     const many = Array.from({ length: 40 }, () => ({ do: 'copy', offset: 0, size: 245 }) as const);
-    expect(logOf(withChanges(...many).state, 'full').bytes.length).toBe(512);
+    expect(withChanges(...many).state.log.bytes.length).toBe(512);
   });
 });
 
@@ -112,8 +108,9 @@ describe('what the page says of recovery', () => {
     for (let offset = 0; offset < log.written.length; offset++) {
       for (const bit of [0, 7]) {
         const value = (log.written[offset] as number) ^ (1 << bit);
-        const { cases } = withChanges({ do: 'set', offset, value }).state;
-        for (const each of cases) expect(each.bad.length, `byte ${offset}`).toBeGreaterThan(0);
+        const { recoveries } = withChanges({ do: 'set', offset, value }).state;
+        for (const recovery of recoveries)
+          expect(recovery.bad.length, `byte ${offset}`).toBeGreaterThan(0);
       }
     }
   });
@@ -127,23 +124,26 @@ describe('what the page says of recovery', () => {
     }
   });
 
-  test('without syncs the same flip is a torn tail everywhere except in the header', () => {
-    const { state: before } = madeBy(sameFlip, SCRIPT);
-    for (let write = 0; write < 5; write++) {
-      const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, 'payload')]);
-      expect(summary(state, 'sync none')).toBe(`opens ${write} torn tail`);
-      expect(summary(state, 'sync full')).toBe(write < 4 ? 'refuses corrupt' : 'opens 4 torn tail');
-    }
-    const { state } = madeBy(sameFlip, [...SCRIPT, flipped(10)]);
-    expect(summary(state, 'sync none')).toBe('refuses corrupt');
+  test('each record vouches for exactly the bytes before it', () => {
+    for (const { offset, durableBytes } of log.records) expect(durableBytes).toBe(offset);
+  });
+
+  test('without syncs, a flip in record 2 is a torn tail', () => {
+    const world = createStoreWorld({ seed: 1, trace: () => {}, stamp: () => {} });
+    for (const write of WRITES)
+      applyStoreAction(world, { do: 'write', operations: [write], sync: 'none' });
+    applyStoreAction(world, { do: 'restart', survive: 'everything' });
+    applyStoreAction(world, { do: 'rot', file: '000002.wal', offset: 136, bit: 0 });
+    applyStoreAction(world, { do: 'restart', survive: 'everything' });
+    expect(world.store?.lastSequence).toBe(1);
   });
 
   test('a record at another offset is invalid', () => {
     const { state } = withChanges(copyOfSecond);
     expect(summary(state, USUAL)).toBe('opens 5 torn tail');
-    expect(caseOf(state, 'skip-corrupt').replayed).toHaveLength(5);
-    const rows = rowsOf(logOf(state, 'full'));
-    expect(fateOf(caseOf(state, USUAL), logOf(state, 'full'), rows.at(-1) as never)).toBe('bad');
+    expect(recoveryOf(state, 'skip-corrupt').replayed).toHaveLength(5);
+    const rows = rowsOf(state.log);
+    expect(fateOf(recoveryOf(state, USUAL), state.log, rows.at(-1) as never)).toBe('bad');
   });
 
   test('a log truncated between two records looks complete', () => {
@@ -158,7 +158,7 @@ describe('what the page says of recovery', () => {
   test('the result names lost, stale and resurrected keys', () => {
     const remarks = (change: LogAction) => {
       const { state } = withChanges(change);
-      return resultOf(caseOf(state, 'skip-corrupt'), logOf(state, 'full'))
+      return resultOf(recoveryOf(state, 'skip-corrupt'), state.log)
         .filter(({ right }) => !right)
         .map(({ key, value, remark }) => `${key} ${value} ${remark}`);
     };
@@ -167,42 +167,18 @@ describe('what the page says of recovery', () => {
     expect(remarks(flipped(208))).toEqual(['eel 7 deleted, but reappeared']);
   });
 
-  test('a later record that vouches for the damaged bytes proves corruption if its frame is intact', () => {
-    const convicts = (...changes: LogAction[]) => {
-      const { state } = withChanges(...changes);
-      return vouchPicture(logOf(state, 'full'), caseOf(state, USUAL))
-        .bars.filter((bar) => bar.convicts)
-        .map(({ number }) => number);
-    };
-    expect(convicts(flipped(120))).toEqual([3, 4, 5]);
-    expect(convicts(flipped(208))).toEqual([5]);
-    expect(convicts(flipped(208), flipped(244))).toEqual([5]);
-    expect(convicts(flipped(208), flipped(224))).toEqual([]);
-    expect(convicts(flipped(244))).toEqual([]);
-  });
-
-  test('the figure shows corruption exactly where recovery reports it', () => {
-    const { state: before } = madeBy(sameFlip, SCRIPT);
-    for (const part of ['frame', 'payload'] as const) {
-      for (let write = 0; write < 5; write++) {
-        const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, part)]);
-        for (const each of state.cases) {
-          const { bars } = vouchPicture(logOf(state, each.sync), each);
-          const isCorrupt = each.verdict === 'corrupt';
-          expect(
-            bars.some(({ convicts }) => convicts),
-            `${each.id} ${write}`,
-          ).toBe(isCorrupt);
-        }
-      }
-    }
+  test('a later record proves corruption only if its frame is intact', () => {
+    const after = (...changes: LogAction[]) => summary(withChanges(...changes).state, USUAL);
+    expect(after(flipped(208))).toBe('refuses corrupt');
+    expect(after(flipped(208), flipped(244))).toBe('refuses corrupt');
+    expect(after(flipped(208), flipped(224))).toBe('opens 3 torn tail');
   });
 
   test('each part of the log has the expected outcome in each recovery mode', () => {
     const { state } = withChanges(flipped(140));
-    const damaged = logOf(state, 'full');
-    const fates = (id: string) =>
-      rowsOf(damaged).map((row) => fateOf(caseOf(state, id), damaged, row) ?? '');
+    const damaged = state.log;
+    const fates = (id: RecoveryMode) =>
+      rowsOf(damaged).map((row) => fateOf(recoveryOf(state, id), damaged, row) ?? '');
     expect(fates(USUAL)).toEqual(['unread', 'unread', 'unread', 'bad', 'unread', 'unread']);
     expect(fates('point-in-time')).toEqual(['kept', 'kept', 'kept', 'bad', 'lost', 'lost']);
     expect(fates('skip-corrupt')).toEqual(['kept', 'kept', 'kept', 'bad', 'kept', 'kept']);

@@ -1,7 +1,7 @@
-// Tests that the record close-up and the captions agree with recovery for every byte of the log.
+// Tests that the record close-up agrees with recovery for every byte of the log.
 
 import { expect, test } from 'vitest';
-import { caseOf, logOf } from '../../../../src/chapters/durability/log-bytes/projection.ts';
+import { recoveryOf } from '../../../../src/chapters/durability/log-bytes/projection.ts';
 import {
   characterOf,
   checksumsOf,
@@ -9,9 +9,8 @@ import {
 } from '../../../../src/chapters/durability/log-bytes/record-view.ts';
 import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 
-const log = logOf(madeBy(logBytes, SCRIPT).state, 'full');
+const log = madeBy(logBytes, SCRIPT).state.log;
 
 test('the keys and values are read from the bytes of the log', () => {
   const texts = log.records.map((record) =>
@@ -27,16 +26,15 @@ test.each([1, 4])('a flip in any byte of record index %i fails only its checksum
   const { offset: start, size } = log.records[index]!;
   for (let offset = start; offset < start + size; offset++) {
     const flip = { do: 'set', offset, value: log.bytes[offset]! ^ 1 } as const;
-    const { state, entries } = madeBy(logBytes, [...SCRIPT, flip]);
+    const { state } = madeBy(logBytes, [...SCRIPT, flip]);
     const failing = log.records.filter((record) => {
-      const checksums = checksumsOf(logOf(state, 'full'), record);
+      const checksums = checksumsOf(state.log, record);
       return checksums?.stored !== checksums?.computed;
     });
     expect(failing.map((record) => record.offset)).toEqual([start]);
-    expect(caseOf(state, 'tolerate-torn-tail').bad[0]?.offset).toBe(start);
-    const bad = entries.findLast(({ event }) => event.type === 'wal.replay.bad');
-    expect(captionText(logBytes.caption(bad!, state))).toMatch(
-      new RegExp(`offset ${start}: .* checksum doesn’t match`),
-    );
+    expect(recoveryOf(state, 'tolerate-torn-tail').bad[0]).toEqual({
+      offset: start,
+      reason: expect.stringContaining('checksum'),
+    });
   }
 });

@@ -2,8 +2,7 @@
 // figure of each durability chapter.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { promise } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { rotation } from '../../../../src/chapters/durability/group-commit/rotation-scenario.ts';
+import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import {
   groupCommit,
   LOADS,
@@ -53,7 +52,7 @@ test('a file keeps its synced bytes, and some others by chance', () => {
 });
 
 test('the sync mode explains why an acknowledged order is lost', () => {
-  const player = new Player(promise);
+  const player = new Player(acknowledgedWrites);
   cutAndRestart(player, { do: 'restart', survive: 'nothing' });
   expect(sentences(player)).toEqual([
     'The power cut erases the server’s memory. The store had not synced orders 3 and 4.',
@@ -65,7 +64,7 @@ test('the sync mode explains why an acknowledged order is lost', () => {
 
 test('a flipped bit fails a checksum', () => {
   const player = new Player(logBytes);
-  player.act(flipOf(player.state, 1, 'payload'));
+  player.act(flipOf(player.state, 1));
   expect(sentences(player)).toEqual([
     'One bit of record 2 flips on disk, which turns 7 into 6.',
     'Recovery computes the checksum of record 2, and it doesn’t match the stored one.',
@@ -86,12 +85,6 @@ test('group commit keeps the wait short as the load grows', () => {
   expect(sentences(player).at(-1)).toBe(
     'With group commit, 400 writes needed 21 syncs instead of 400, and the longest wait was 3.9 ms.',
   );
-});
-
-test('the first write in the rotation figure starts a new log', () => {
-  const player = new Player(rotation);
-  player.act(player.buttons[0]!.action);
-  expect(sentences(player)[0]).toMatch(/^Log 2 is full at \d+ bytes/);
 });
 
 test('recovery keeps a prefix unless the disk lies, and the cut can be undone', () => {

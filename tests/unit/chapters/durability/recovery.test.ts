@@ -10,13 +10,13 @@ import {
   durableCount,
   livingWrites,
   promisedCount,
-  STEPS,
+  RECOVERY_PHASES,
 } from '../../../../src/chapters/durability/recovery/projection.ts';
 import {
   crashAnywhere,
   recoverySteps,
 } from '../../../../src/chapters/durability/recovery/scenario.ts';
-import { stepsOf, verdictOf } from '../../../../src/chapters/durability/recovery/verdict.ts';
+import { verdictOf } from '../../../../src/chapters/durability/recovery/verdict.ts';
 import type {
   CrashAction,
   DiskChoice,
@@ -24,7 +24,6 @@ import type {
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { decodeLink, encodeLink } from '../../../../src/kit/play/link.ts';
 
 /** Every so many events: a prime, so that in the long run all kinds have their turn. */
 const EVERY = 7;
@@ -44,7 +43,7 @@ function lived(actions: readonly CrashAction[] = crashAnywhere.script): {
 const { whole, states } = lived();
 const names = fileNamesOf(whole.entries);
 const crash = (cursor: number, disk: Partial<DiskChoice> = {}) =>
-  crashAt(crashAnywhere, whole, cursor, states[cursor] as CrashState, {
+  crashAt(whole, cursor, states[cursor] as CrashState, {
     keeps: 'chance',
     roll: 1,
     lies: false,
@@ -98,13 +97,10 @@ describe('crash anywhere', () => {
       );
   });
 
-  test('the staircase: every write becomes durable once, before it is acknowledged as durable', () => {
-    const { asked, promised, durable } = stepsOf(states);
-    expect(durable.flatMap(({ writes }) => writes)).toEqual([1, 2, 3, 4, 5, 6, 7]);
-    for (const [at, count] of promised.entries()) {
-      expect(count).toBeLessThanOrEqual(durableCount(states[at] as CrashState));
-      expect(count).toBeLessThanOrEqual(asked[at] as number);
-    }
+  test('every write becomes durable before it is acknowledged as durable', () => {
+    for (const state of states)
+      expect(promisedCount(state)).toBeLessThanOrEqual(durableCount(state));
+    expect(durableCount(states.at(-1) as CrashState)).toBe(7);
   });
 
   test('different random draws give different disk states', () => {
@@ -117,7 +113,7 @@ describe('crash anywhere', () => {
     const outcome = crash(cursor, { keeps: 'everything' });
     const rows = diskRows(stateAfter(states[cursor] as CrashState, outcome), names);
     const old = rows.find(({ file }) => file === '000002.wal');
-    expect(old).toMatchObject({ named: 'durable', note: 'not read: in a table' });
+    expect(old).toMatchObject({ named: 'durable' });
     expect(old?.boxes.every(({ idle }) => idle)).toBe(true);
     expect(outcome.survived).toBe(6);
   });
@@ -126,8 +122,10 @@ describe('crash anywhere', () => {
     const cursor = cursorAfter(1, 'table.finish');
     const outcome = crash(cursor, { keeps: 'everything' });
     const rows = diskRows(stateAfter(states[cursor] as CrashState, outcome), names);
-    expect(rows.find(({ file }) => file === '000004.sst')?.note).toBe('not in the manifest');
-    expect(rows.find(({ file }) => file === '000002.wal')?.note).toBe('6 replayed');
+    expect(rows.find(({ file }) => file === '000004.sst')?.boxes).toMatchObject([{ idle: true }]);
+    expect(rows.find(({ file }) => file === '000002.wal')?.boxes).toMatchObject(
+      Array(6).fill({ idle: false }),
+    );
   });
 
   test('a torn record is drawn torn, and the records before it whole', () => {
@@ -135,7 +133,6 @@ describe('crash anywhere', () => {
     const outcome = crash(cursor, { keeps: 'torn' });
     const rows = diskRows(stateAfter(states[cursor] as CrashState, outcome), names);
     const log = rows.find(({ file }) => file === '000002.wal');
-    expect(log?.note).toBe('5 replayed, torn tail');
     expect(log?.boxes.map(({ concept }) => concept)).toEqual([
       ...Array(5).fill('durable'),
       'corrupt',
@@ -145,7 +142,7 @@ describe('crash anywhere', () => {
   test('the poster shows a write that was acknowledged as "written" and then lost', () => {
     const cursor = crashAnywhere.poster?.(whole.entries) ?? 0;
     const state = states[cursor] as CrashState;
-    const outcome = crashAt(crashAnywhere, whole, cursor, state);
+    const outcome = crashAt(whole, cursor, state);
     expect(outcome).toMatchObject({ asked: 6, survived: 5, promised: 5 });
     const { message } = verdictOf(outcome, state);
     expect(typeof message === 'string' ? message : captionText(message)).toBe(
@@ -157,7 +154,7 @@ describe('crash anywhere', () => {
     const disk = { do: 'disk', keeps: 'nothing', roll: 1, lies: true } as const;
     const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
     const last = lying.states.at(-1) as CrashState;
-    const outcome = crashAt(crashAnywhere, lying.whole, lying.whole.entries.length, last);
+    const outcome = crashAt(lying.whole, lying.whole.entries.length, last);
     expect(promisedCount(last)).toBe(7);
     expect(outcome).toMatchObject({ kept: false, survived: 0 });
     expect(verdictOf(outcome, last).verdict).toBe('wrong');
@@ -168,27 +165,19 @@ describe('crash anywhere', () => {
       const disk = { do: 'disk', keeps: 'chance', roll, lies: true } as const;
       const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
       for (const [cursor, state] of lying.states.entries()) {
-        const outcome = crashAt(crashAnywhere, lying.whole, cursor, state);
-        expect(outcome.survived ?? outcome.error).toBeDefined();
+        const outcome = crashAt(lying.whole, cursor, state);
         const after = stateAfter(state, outcome);
-        for (const { boxes, note } of diskRows(after, names)) {
-          const replayed = Number(/^(\d+) replayed/.exec(note)?.[1] ?? 0);
+        expect(outcome.survived ?? after.store.refusal).toBeDefined();
+        const rows = diskRows(after, names);
+        for (const { number, verdict, records } of after.store.logs) {
+          if (verdict === undefined || verdict === 'dropped') continue;
+          const boxes = rows.find(({ file }) => file === `00000${number}.wal`)?.boxes ?? [];
           const used = boxes.filter(({ concept, idle }) => concept === 'durable' && !idle);
-          if (note.includes('replayed')) expect(used, note).toHaveLength(replayed);
+          expect(used).toHaveLength(records.filter(({ replayed }) => replayed).length);
         }
         verdictOf(outcome, state);
       }
     }
-  });
-
-  test('any outcome can be inspected step by step', () => {
-    const { actions } = crash(80);
-    const link = encodeLink(recoverySteps.id, {
-      history: { ...whole.history, actions },
-      cursor: 0,
-    });
-    expect(decodeLink(link, recoverySteps).ok).toBe(true);
-    checkRewind(recoverySteps, { ...scriptOf(recoverySteps), actions });
   });
 
   test('actions from a link are checked', () => {
@@ -246,10 +235,11 @@ describe('recovery, step by step', () => {
     const seen: number[] = [];
     for (const entry of entries) {
       state = recoverySteps.project(state, entry);
-      if (entry.index >= begin && state.step !== undefined) seen.push(STEPS.indexOf(state.step));
+      if (entry.index >= begin && state.recoveryPhase !== undefined)
+        seen.push(RECOVERY_PHASES.indexOf(state.recoveryPhase));
     }
     expect(seen).toEqual(seen.toSorted((a, b) => a - b));
-    expect(new Set(seen).size).toBe(STEPS.length - 1); // the last one is the event of being open
+    expect(new Set(seen).size).toBe(RECOVERY_PHASES.length - 1); // the last one is the event of being open
   });
 
   test('recovery interrupted at any event gives the same result when retried', () => {
@@ -262,7 +252,7 @@ describe('recovery, step by step', () => {
       const restart = { do: 'restart', survive: 'nothing' } as const;
       const again = run(recoverySteps, { ...script, actions: [...script.actions, cut, restart] });
       const state = again.entries.reduce(recoverySteps.project, recoverySteps.initial);
-      expect(state.map, `cut at ${cursor}`).toEqual(last.map);
+      expect(state.scanned, `cut at ${cursor}`).toEqual(last.scanned);
       expect(state.outcomes.at(-1)).toEqual(last.outcomes.at(-1));
     }
   });

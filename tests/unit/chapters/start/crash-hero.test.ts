@@ -1,22 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { type CrashState, confirmed } from '../../../../src/chapters/start/home/projection.ts';
-import {
-  type CrashAction,
-  crashHero,
-  ORDERS,
-} from '../../../../src/chapters/start/home/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
+import { crashHero } from '../../../../src/chapters/start/home/scenario.ts';
+import { type CrashAction, ORDERS } from '../../../../src/chapters/start/home/world.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
 const script = scriptOf(crashHero);
 
-function play(actions: readonly CrashAction[], seed = script.seed) {
+function stateAfter(actions: readonly CrashAction[], seed = script.seed) {
   const { entries, error } = run(crashHero, { ...script, seed, actions });
   expect(error).toBeUndefined();
-  const state = entries.reduce(crashHero.project, crashHero.initial);
-  const last = entries.at(-1);
-  return { state, entries, said: last ? captionText(crashHero.caption(last, state)) : '' };
+  return entries.reduce(crashHero.project, crashHero.initial);
 }
 
 const sold = (state: CrashState) => state.orders.filter(({ inMemory }) => inMemory).length;
@@ -29,7 +23,7 @@ describe('the figure of surviving a crash', () => {
     const { entries } = run(crashHero, script);
     const shown = entries.slice(0, crashHero.poster?.(entries));
     const state = shown.reduce(crashHero.project, crashHero.initial);
-    expect(state.orders.map(({ answer, place }) => `${answer} ${place}`)).toEqual([
+    expect(state.orders.map(({ response, record }) => `${response} ${record}`)).toEqual([
       'confirmed durable',
       'confirmed durable',
       'confirmed durable',
@@ -39,16 +33,13 @@ describe('the figure of surviving a crash', () => {
 
   test('a power cut at the poster tears the fourth record and keeps every acknowledged order', () => {
     const before = script.actions.slice(0, 4);
-    const { state, said } = play([...before, { do: 'cut', after: 2 }, { do: 'restart' }]);
-    expect(state.orders.map(({ place }) => place)).toEqual([
+    const state = stateAfter([...before, { do: 'cut', after: 2 }, { do: 'restart' }]);
+    expect(state.orders.map(({ record }) => record)).toEqual([
       'durable',
       'durable',
       'durable',
       'torn',
     ]);
-    expect(said).toBe(
-      '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
-    );
   });
 
   test('acknowledged orders survive a power cut at every event, with 6 seeds', {
@@ -60,9 +51,9 @@ describe('the figure of surviving a crash', () => {
         for (let after = 1; after <= 6; after++) {
           const cut = { do: 'cut', after } as const;
           const actions = [...script.actions.slice(0, orders), cut, { do: 'restart' } as const];
-          const { state } = play(actions, seed);
+          const state = stateAfter(actions, seed);
           expect(confirmed(state).every(({ inMemory }) => inMemory)).toBe(true);
-          for (const { answer, place } of state.orders) fates.add(`${answer} ${place}`);
+          for (const { response, record } of state.orders) fates.add(`${response} ${record}`);
         }
       }
     }
@@ -79,8 +70,8 @@ describe('the figure of surviving a crash', () => {
     const order = { do: 'order' } as const;
     const again = [{ do: 'cut' }, { do: 'restart' }] as const;
     const rest = ORDERS.slice(script.actions.length).map(() => order);
-    const { state } = play([...script.actions, ...again, ...rest, ...again]);
-    expect([state.cuts, sold(state)]).toEqual([2, ORDERS.length]);
+    const state = stateAfter([...script.actions, ...again, ...rest, ...again]);
+    expect(sold(state)).toBe(ORDERS.length);
     const offered = crashHero.buttons(state).find(({ action }) => action.do === 'order');
     expect(offered?.unavailable).toBe('Sold out.');
   });

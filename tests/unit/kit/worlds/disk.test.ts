@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { afterTheCut } from '../../../../src/chapters/durability/files-sync-crash/predictions.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
 import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
+import { eventCaptions } from '../../chapters/sentences.ts';
 
 describe('the figure of one file on one disk', () => {
   test('rewinds', () => checkRewind(disk));
@@ -27,7 +27,7 @@ describe('the figure of one file on one disk', () => {
     expect(state.files.map(({ size }) => size)).toEqual([0]);
     checkRewind(disk, { ...scriptOf(disk), actions: SOLUTION });
     const vanished = entries.find(({ event }) => event.type === 'power.file');
-    expect(captionText(disk.caption(vanished!, state))).toContain('The name orders is lost');
+    expect(eventCaptions(disk, SOLUTION)[vanished!.index]).toContain('orders is lost');
   });
 
   test('the prediction of the page is answered by the engine', () => {

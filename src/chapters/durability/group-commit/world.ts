@@ -27,9 +27,6 @@ import {
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
-/** A tick of virtual time is a tenth of a millisecond. */
-export const TICKS_PER_MS = 10;
-
 export interface Rules {
   readonly syncTicks: number;
   readonly groupMax: number;
@@ -47,6 +44,8 @@ export interface Load {
   readonly even: boolean;
 }
 
+export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load);
+
 export type GroupEvent =
   | EngineEvent
   | ({ readonly type: 'client.rules' } & Rules)
@@ -54,7 +53,7 @@ export type GroupEvent =
   /** The client's write is acknowledged as durable. */
   | { readonly type: 'client.answer'; readonly client: number; readonly waitedTicks: number };
 
-interface Waiting {
+interface PendingWrite {
   readonly client: number;
   readonly arrivedTicks: number;
   readonly payload: Uint8Array;
@@ -65,21 +64,21 @@ interface Waiting {
 /** The due time of an event that is not scheduled. */
 const NEVER = Number.POSITIVE_INFINITY;
 
-export class Machine {
+export class GroupWorld {
   readonly #context: Context<GroupEvent>;
   readonly #random: Random;
   /** Forwards events to the trace, except during setup. */
   readonly #trace = (event: GroupEvent) => {
-    if (this.#begun) this.#context.trace(event);
+    if (this.#isSetUp) this.#context.trace(event);
   };
-  #begun = false;
+  #isSetUp = false;
   #rules: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 1 << 20 };
   #disk: FaultyFiles | undefined;
   #store: Store | undefined;
   #nowTicks = 0;
   #clients = 0;
-  #queue: Waiting[] = [];
-  #committing: Waiting[] = [];
+  #queue: PendingWrite[] = [];
+  #committing: PendingWrite[] = [];
   /** The time at which the sync in progress completes. */
   #syncDoneTicks = NEVER;
 
@@ -88,12 +87,17 @@ export class Machine {
     this.#random = new Random(context.seed);
   }
 
+  apply(action: GroupAction): void {
+    if (action.do === 'rules') this.#start(action);
+    else this.#serve(action);
+  }
+
   /** Starts over with a new disk and store. The store's first files are durable at time 0. */
-  start(rules: Rules): void {
+  #start(rules: Rules): void {
     const trace = this.#trace;
     const { seed } = this.#context;
     this.#rules = rules;
-    this.#begun = false;
+    this.#isSetUp = false;
     this.#nowTicks = 0;
     this.#clients = 0;
     this.#disk = new FaultyFiles({
@@ -107,24 +111,24 @@ export class Machine {
     this.#store = store;
     store.write(new Batch().put(utf8('shop'), utf8('open')), 'full');
     while (this.#disk.syncsPending > 0) this.#disk.completeSync();
-    store.onDurable = () => this.#answer();
-    this.#begun = true;
+    store.onDurable = () => this.#acknowledge();
+    this.#isSetUp = true;
     const { syncTicks, groupMax, waitTicks } = rules;
     trace({ type: 'client.rules', syncTicks, groupMax, waitTicks, logBytes });
   }
 
   /** Runs the load until every client's write is acknowledged. */
-  serve(load: Load): void {
+  #serve(load: Load): void {
     const arrivals = this.#arrivalsOf(load);
     while (arrivals.length > 0 || this.#queue.length > 0 || this.#committing.length > 0) {
-      this.#passTo(Math.min(this.#syncDoneTicks, arrivals[0] ?? NEVER, this.#groupDueTicks()));
+      this.#advanceTo(Math.min(this.#syncDoneTicks, arrivals[0] ?? NEVER, this.#groupDueTicks()));
       if (this.#syncDoneTicks <= this.#nowTicks) this.#completeSync();
       while ((arrivals[0] ?? NEVER) <= this.#nowTicks) this.#arrive(arrivals.shift() as number);
       if (this.#groupDueTicks() <= this.#nowTicks) this.#commit();
     }
   }
 
-  #passTo(ticks: number): void {
+  #advanceTo(ticks: number): void {
     this.#nowTicks = Math.max(this.#nowTicks, ticks);
     this.#context.stamp(0, this.#nowTicks);
   }
@@ -174,8 +178,8 @@ export class Machine {
 
   /** Starts the oldest pending sync, if there is one. */
   #beginSync(): void {
-    const waits = (this.#disk as FaultyFiles).syncsPending > 0;
-    this.#syncDoneTicks = waits ? this.#nowTicks + this.#rules.syncTicks : NEVER;
+    const isPending = (this.#disk as FaultyFiles).syncsPending > 0;
+    this.#syncDoneTicks = isPending ? this.#nowTicks + this.#rules.syncTicks : NEVER;
   }
 
   #completeSync(): void {
@@ -183,7 +187,7 @@ export class Machine {
     this.#beginSync();
   }
 
-  #answer(): void {
+  #acknowledge(): void {
     const durable = this.#store?.durableSequence ?? 0;
     const answered = this.#committing.filter(({ sequence }) => sequence <= durable);
     this.#committing = this.#committing.filter(({ sequence }) => sequence > durable);

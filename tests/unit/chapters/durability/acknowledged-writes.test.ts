@@ -14,7 +14,7 @@ import {
 import {
   acknowledgmentOf,
   clientWrites,
-  type PromiseState,
+  type OrdersState,
   recordOf,
   verdictOf,
 } from '../../../../src/chapters/durability/acknowledged-writes/projection.ts';
@@ -22,40 +22,41 @@ import {
   type Proof,
   prove,
 } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
-import {
-  type PromiseAction,
-  promise,
-} from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import type { OrdersAction } from '../../../../src/chapters/durability/acknowledged-writes/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
-const none: PromiseAction = { do: 'write', sync: 'none' };
-const normal: PromiseAction = { do: 'write', sync: 'normal' };
-const full: PromiseAction = { do: 'write', sync: 'full' };
-const cut: PromiseAction = { do: 'cut' };
-const lie: PromiseAction = { do: 'lie', lies: true };
-const restart = (survive: 'everything' | 'nothing' | 'torn' | 'chance'): PromiseAction => ({
+const none: OrdersAction = { do: 'write', sync: 'none' };
+const normal: OrdersAction = { do: 'write', sync: 'normal' };
+const full: OrdersAction = { do: 'write', sync: 'full' };
+const cut: OrdersAction = { do: 'cut' };
+const lie: OrdersAction = { do: 'lie', lies: true };
+const restart = (survive: 'everything' | 'nothing' | 'torn' | 'chance'): OrdersAction => ({
   do: 'restart',
   survive,
 });
 
-const stateOf = (...actions: PromiseAction[]) => madeBy(promise, actions).state;
-const told = ({ store }: PromiseState) => clientWrites(store).map(acknowledgmentOf);
-const verdicts = ({ store }: PromiseState) =>
+const stateOf = (...actions: OrdersAction[]) => madeBy(acknowledgedWrites, actions).state;
+const told = ({ store }: OrdersState) => clientWrites(store).map(acknowledgmentOf);
+const verdicts = ({ store }: OrdersState) =>
   clientWrites(store).map((write) => verdictOf(write, store));
 
 describe('the figure of durability guarantees', () => {
-  test('rewinds', () => checkRewind(promise));
+  test('rewinds', () => checkRewind(acknowledgedWrites));
 
   test('survives a power cut anywhere', { tags: 'extended' }, () =>
-    checkCuts({ ...promise, script: [none, full] }),
+    checkCuts({ ...acknowledgedWrites, script: [none, full] }),
   );
 
   test('rewinds a restart, a failed sync and a lying disk', () => {
     const actions = [none, cut, restart('torn'), full, { do: 'fail-sync' } as const, full, full];
-    checkRewind(promise, { ...scriptOf(promise), actions });
-    checkRewind(promise, { ...scriptOf(promise), actions: [lie, full, cut, restart('chance')] });
+    checkRewind(acknowledgedWrites, { ...scriptOf(acknowledgedWrites), actions });
+    checkRewind(acknowledgedWrites, {
+      ...scriptOf(acknowledgedWrites),
+      actions: [lie, full, cut, restart('chance')],
+    });
   });
 
   test('a write with full durability makes earlier writes durable without notifying their clients', () => {
@@ -77,14 +78,14 @@ describe('the figure of durability guarantees', () => {
   });
 
   test('an unacknowledged write may be kept or lost without breaking a guarantee', () => {
-    const midway: PromiseAction[] = [full, { do: 'cut', after: 3 }];
+    const midway: OrdersAction[] = [full, { do: 'cut', after: 3 }];
     expect(told(stateOf(...midway))).toEqual(['nothing']);
     expect(verdicts(stateOf(...midway, restart('nothing')))).toEqual(['gone']);
     expect(verdicts(stateOf(...midway, restart('everything')))).toEqual(['kept']);
   });
 
   test('after a failed sync the store rejects writes, and a failed write may still survive', () => {
-    const actions: PromiseAction[] = [full, { do: 'fail-sync' }, full, full];
+    const actions: OrdersAction[] = [full, { do: 'fail-sync' }, full, full];
     expect(told(stateOf(...actions))).toEqual(['durable', 'error', 'error']);
     expect(verdicts(stateOf(...actions, cut, restart('everything')))).toEqual([
       'kept',
@@ -97,15 +98,19 @@ describe('the figure of durability guarantees', () => {
     expect(verdicts(stateOf(full, lie, full, cut, restart('nothing')))).toEqual(['kept', 'broken']);
     const refusals = Array.from({ length: 60 }, (_, seed) => {
       const actions = [lie, full, full, full, full, full, cut, restart('chance')];
-      const { entries } = run(promise, { ...scriptOf(promise), seed, actions });
-      return entries.reduce(promise.project, promise.initial).store;
+      const { entries } = run(acknowledgedWrites, {
+        ...scriptOf(acknowledgedWrites),
+        seed,
+        actions,
+      });
+      return entries.reduce(acknowledgedWrites.project, acknowledgedWrites.initial).store;
     }).filter(({ phase }) => phase === 'refused');
     expect(refusals.length).toBeGreaterThan(0);
     expect(refusals.every(({ refusal }) => refusal?.code === 'FERRIS_CORRUPTION')).toBe(true);
   });
 
   test('each record is in the page cache, on the disk or lost, in whichever log it was written', () => {
-    const records = ({ store }: PromiseState) =>
+    const records = ({ store }: OrdersState) =>
       clientWrites(store).map((write) => recordOf(write, store));
     expect(records(stateOf(none, full, none))).toEqual(['durable', 'durable', 'volatile']);
     expect(records(stateOf(none, cut, restart('nothing'), full, none))).toEqual([
@@ -120,8 +125,11 @@ describe('the figure of durability guarantees', () => {
   test('the moments that the page links to match their descriptions', () => {
     expect(told(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['durable', 'nothing']);
     expect(verdicts(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['kept', 'kept']);
-    const { entries } = run(promise, { ...scriptOf(promise), ...LIE_DETECTED });
-    const { store } = entries.reduce(promise.project, promise.initial);
+    const { entries } = run(acknowledgedWrites, {
+      ...scriptOf(acknowledgedWrites),
+      ...LIE_DETECTED,
+    });
+    const { store } = entries.reduce(acknowledgedWrites.project, acknowledgedWrites.initial);
     expect(store.refusal?.code).toBe('FERRIS_CORRUPTION');
     const sectors = entries.flatMap(({ event }) =>
       event.type === 'power.file' ? event.sectors.map(({ fate }) => fate) : [],
@@ -131,8 +139,10 @@ describe('the figure of durability guarantees', () => {
 });
 
 describe('the exercises', () => {
-  const unsynced = (...actions: PromiseAction[]) => losesUnsynced(madeBy(promise, actions)).verdict;
-  const promised = (...actions: PromiseAction[]) => losesPromised(madeBy(promise, actions)).verdict;
+  const unsynced = (...actions: OrdersAction[]) =>
+    losesUnsynced(madeBy(acknowledgedWrites, actions)).verdict;
+  const promised = (...actions: OrdersAction[]) =>
+    losesPromised(madeBy(acknowledgedWrites, actions)).verdict;
 
   test('first fault: the solution is right, other runs are not', () => {
     expect(unsynced(...UNSYNCED)).toBe('right');
@@ -159,7 +169,7 @@ describe('the exercises', () => {
     const proof = proofOf(SAFE);
     expect(proof.runs).toBe(proof.runsInAll);
     expect(proof.acknowledged).toBeGreaterThan(0);
-    expect(proof.untoldKept).toBeGreaterThan(0);
+    expect(proof.unacknowledgedKept).toBeGreaterThan(0);
     expect(losesNothing(proof).verdict).toBe('right');
     expect(losesNothing(proofOf([full, full])).verdict).toBe('open');
     for (const actions of [
@@ -172,15 +182,15 @@ describe('the exercises', () => {
 
   test('the example run does lose a write', () => {
     const { loss } = proofOf([full, full, none]);
-    const { entries } = run(promise, loss?.history ?? scriptOf(promise));
-    const state = entries.reduce(promise.project, promise.initial);
-    expect(loss?.told).toBe('written');
+    const { entries } = run(acknowledgedWrites, loss?.history ?? scriptOf(acknowledgedWrites));
+    const state = entries.reduce(acknowledgedWrites.project, acknowledgedWrites.initial);
+    expect(loss?.response).toBe('written');
     expect(verdicts(state)).toEqual(['kept', 'kept', 'lost']);
   });
 });
 
-function proofOf(actions: readonly PromiseAction[]): Proof {
-  const runs = prove({ ...scriptOf(promise), actions }, 3);
+function proofOf(actions: readonly OrdersAction[]): Proof {
+  const runs = prove({ ...scriptOf(acknowledgedWrites), actions }, 3);
   let step = runs.next();
   while (!step.done) step = runs.next();
   return step.value;

@@ -5,11 +5,11 @@ import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import type { CrashState } from './projection.ts';
-import { ORDERS } from './scenario.ts';
+import { ORDERS } from './world.ts';
 
 let { state }: { state: CrashState } = $props();
 
-const isOff = $derived(state.phase === 'off');
+const { isOff } = $derived(state);
 </script>
 
 <section aria-label="Machine, {isOff ? 'without power' : 'on'}">
@@ -30,15 +30,15 @@ const isOff = $derived(state.phase === 'off');
         <Log>
           <ol class="records">
             {#each ORDERS as item, index (item)}
-              {@const { place = 'sent', log = 0 } = state.orders[index] ?? {}}
+              {@const { record = 'sent', log = 0 } = state.orders[index] ?? {}}
               <li
                 data-part="record-{index + 1}"
                 data-moves
                 class:absent={log === 0}
                 aria-hidden={log === 0}
               >
-                <div class="shape ui-cell" data-concept={place === 'torn' ? 'corrupt' : place}>
-                  <b>{index + 1}<span class="sr-only">: {place}</span></b>
+                <div class="shape ui-cell" data-concept={record === 'torn' ? 'corrupt' : record}>
+                  <b>{index + 1}<span class="sr-only">: {record}</span></b>
                 </div>
               </li>
             {/each}

@@ -3,9 +3,9 @@
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import OrderRows from './OrderRows.svelte';
-import type { promise } from './scenario.ts';
+import type { acknowledgedWrites } from './scenario.ts';
 
-let props: { player: PlayerOf<typeof promise>; id: string; question: string } = $props();
+let props: { player: PlayerOf<typeof acknowledgedWrites>; id: string; question: string } = $props();
 </script>
 
 <Figure {...props}>

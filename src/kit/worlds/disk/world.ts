@@ -23,7 +23,7 @@ export type DiskAction =
   | { readonly do: 'restart'; readonly luck: SurvivalPolicy }
   | Cut;
 
-export class Machine {
+export class DiskWorld {
   readonly #trace: (event: EngineEvent) => void;
   #disk: FaultyFiles;
   #files: Files;
