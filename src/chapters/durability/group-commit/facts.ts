@@ -37,10 +37,6 @@ export const ALONE_P99 = msText(alone['p99'] ?? 0);
 export const ROTATING_P99 = msText(rotating['p99'] ?? 0);
 export const TOGETHER_SYNCS = Math.round(((together['syncs'] ?? 0) * CLIENTS) / 100);
 
-/** The cursor at the first log rotation in `ROTATING`. */
-export const ROTATION_CURSOR =
-  runOf(ROTATING).entries.findIndex(({ event }) => event.type === 'file.create') + 1;
-
 /** Measures the sweep's load with this arrival interval and commit delay. */
 function measureDelay(everyTicks: number, waitTicks: number) {
   const values = measureAt(latencyAgainstGroup, { everyTicks, waitTicks });

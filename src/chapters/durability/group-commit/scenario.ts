@@ -90,7 +90,7 @@ export const meetP99: typeof groupCommit = {
   ...groupCommit,
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
-  poster: (entries) => afterArrival(entries, 9),
+  poster: (entries) => afterArrival(entries, 60),
   prompt: 'Each write gets its own sync, so the queue keeps growing. Change the settings.',
 };
 
