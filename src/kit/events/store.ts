@@ -59,7 +59,7 @@ export const STORE_EVENTS: DescriptionsOf<'wal' | 'memtable' | 'store' | 'lookup
   'wal.create': ({ log }) => `The store creates log ${log}, a write-ahead log for the next writes.`,
   'wal.append': ({ log, size }) =>
     sentence`The store appends a record of ${size} bytes to log ${log}. It is ${VOLATILE} until the log is synced.`,
-  'wal.sync': ({ log, size }) => sentence`Log ${log} is ${DURABLE} up to byte ${size}.`,
+  'wal.sync': ({ log, size }) => `The store has requested a sync of log ${log} up to byte ${size}.`,
   'wal.replay.begin': ({ log, size }) =>
     `Recovery starts to replay the ${size} bytes of log ${log}.`,
   'wal.replay.record': ({ offset, size }) =>
