@@ -5,7 +5,7 @@ import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { type RaceAction, race } from './scenario.ts';
-import { ordersText, overlaps, type RaceState } from './state.ts';
+import { overlaps, type RaceState, writtenOrders } from './state.ts';
 import type { RaceEvent } from './world.ts';
 
 export const SOLUTION = [race('edits', 'status', 'day')];
@@ -19,9 +19,9 @@ export function bothCommit({ state }: HistoryResult<RaceAction, RaceState, RaceE
   const scanned = keysRead(scans);
   if (Ann.outcome === 'committed')
     return correct(
-      `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
+      `Both commit. Ann scans ${scanned} index entries, and changes ${writtenOrders(Ann.writes)}.`,
     );
-  const conflict = ordersText(overlaps(state));
+  const conflict = writtenOrders(overlaps(state));
   if (scans.some(({ source }) => source.kind === 'index'))
     return incorrect(
       `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,

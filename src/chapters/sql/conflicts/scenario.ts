@@ -1,11 +1,11 @@
 // Scenarios: two transactions change different orders, with or without an index. In the chapter's
 // figure two customers redeem a discount. In the exercise, Ann ships the oldest paid orders.
 
-import { actionParser, listOf, oneOf } from '../../../kit/play/action-schema.ts';
+import { listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { initialState, projectRace, type RaceState } from './state.ts';
-import { caption, narrate } from './story.ts';
+import { narrate, RACE_EVENTS } from './story.ts';
 import { type Race, type RaceEvent, runRace } from './world.ts';
 
 export const COLUMNS = ['customer_id', 'status', 'day'] as const;
@@ -38,9 +38,8 @@ export const ownOrders: RaceScenario = {
     'inserts for Ann': [order(1)],
   }),
   poster: () => 1,
-  prompt: () => [
+  prompt:
     'Ann is customer 1 and Bob is customer 2, so they update different rows. Run both transactions at once.',
-  ],
 };
 
 export const shipping: RaceScenario = raceScenario(
@@ -56,29 +55,23 @@ function raceScenario(id: string, ann: string, bobs: Record<string, string[]>): 
     columns,
     statements: { Ann: [ann], Bob: bobs[bob] ?? [] },
   });
-  return {
+  return defineScenario<Context<RaceEvent>, RaceAction, RaceState, RaceEvent>({
     id,
-    version: 1,
-    seed: 1,
     script: [first],
+    actions: {
+      race: {
+        label: ({ columns, bob }) => `Bob ${bob}; index: ${columns.join(', ') || 'none'}`,
+        fields: { columns: isIndex, bob: oneOf(Object.keys(bobs)) },
+      },
+    },
     create: (context) => context,
     apply: ({ trace }, action) => runRace(raceOf(action), trace),
     initial: initialState(raceOf(first)),
     project: projectRace,
-    opening: ['Ann and Bob are about to change different orders at the same time.'],
+    opening: 'Ann and Bob are about to change different orders at the same time.',
     narrate,
-    caption,
-    mark: ({ event }) => {
-      if (event.type !== 'race.commit') return undefined;
-      return event.conflict
-        ? { kind: 'error', label: `${event.who} aborts` }
-        : { kind: 'write', label: `${event.who} commits` };
-    },
-    label: ({ columns, bob }) => `Bob ${bob}; index: ${columns.join(', ') || 'none'}`,
-    // The figure supplies the controls, because they replace the whole run.
-    buttons: () => [],
-    parse: actionParser<RaceAction>({ race: { columns: isIndex, bob: oneOf(Object.keys(bobs)) } }),
-  };
+    events: RACE_EVENTS,
+  });
 }
 
 function isIndex(columns: unknown): columns is string[] {

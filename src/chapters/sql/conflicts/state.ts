@@ -1,13 +1,13 @@
 // The state of the conflict figures: what each transaction has read and written, and how it ended.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { listText } from '../../../kit/ui/format.ts';
 import {
   idOf,
   type ReadEvent,
   type ShownKey,
   type ShownWrite,
 } from '../../../kit/worlds/sql/events.ts';
+import { ordersText } from '../../../kit/worlds/sql/shop.ts';
 import type { Race, RaceEvent, Who } from './world.ts';
 
 export interface Side {
@@ -62,9 +62,8 @@ export function overlaps({ Ann, Bob }: RaceState): ShownWrite[] {
 }
 
 /** Names the orders that the writes change, as in "orders 2, 5 and 9". */
-export function ordersText(writes: readonly ShownWrite[]): string {
-  const ids = [...new Set(writes.map(({ key }) => idOf(key)))].sort((a, b) => a - b);
-  return `${ids.length > 1 ? 'orders' : 'order'} ${listText(ids)}`;
+export function writtenOrders(writes: readonly ShownWrite[]): string {
+  return ordersText([...new Set(writes.map(({ key }) => idOf(key)))].sort((a, b) => a - b));
 }
 
 function withKeys(keys: readonly ShownKey[], writes: readonly ShownWrite[]): ShownKey[] {

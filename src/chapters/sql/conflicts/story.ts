@@ -1,13 +1,28 @@
-// The steps and captions of the conflict figures.
+// The steps of the conflict figures, and the descriptions of their events.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { SQL_EVENTS } from '../../../kit/worlds/sql/descriptions.ts';
 import type { ReadEvent } from '../../../kit/worlds/sql/events.ts';
-import { ordersText, overlaps, type RaceState } from './state.ts';
+import { overlaps, type RaceState, writtenOrders } from './state.ts';
 import type { RaceEvent } from './world.ts';
+
+export const RACE_EVENTS: Descriptions<RaceEvent, RaceState> = {
+  ...SQL_EVENTS,
+  'race.begin': ({ race: { columns } }) =>
+    columns.length === 0
+      ? 'The orders are stored in the order of their IDs, and have no other index.'
+      : sentence`The orders have an index on ${code(columns.join(', '))}.`,
+  'race.commit'({ who, conflict }, { state }) {
+    if (conflict) return abortCaption(state);
+    return who === 'Bob'
+      ? 'Bob commits first, so nothing that he read can have changed.'
+      : sentence`Both transactions are ${{ concept: 'committed' }}, because Bob wrote nothing inside the ranges that Ann read.`;
+  },
+};
 
 export function narrate(passage: Passage<unknown, RaceState, RaceEvent>): StepDrafts {
   const { after } = passage;
@@ -16,35 +31,21 @@ export function narrate(passage: Passage<unknown, RaceState, RaceEvent>): StepDr
   const write = passage.find('sql.write');
   return [
     read && { caption: readCaption(read.event), until: read, focus: read.event.source.kind },
-    write && { caption: caption(write, after), at: write, focus: 'Ann' },
+    write && {
+      caption: `${write.event.who} writes ${writtenOrders(write.event.writes)}, but has not committed yet.`,
+      at: write,
+      focus: 'Ann',
+    },
     {
-      caption: `Meanwhile, Bob writes ${ordersText(after.Bob.writes)}, and commits first.`,
+      caption: `Meanwhile, Bob writes ${writtenOrders(after.Bob.writes)}, and commits first.`,
       at: bobCommits,
       focus: 'Bob',
     },
     annCommits && {
-      caption: caption(annCommits, after),
+      caption: passage.describe(annCommits),
       focus: annCommits.event.conflict ? ['Ann', 'conflict'] : ['Ann', 'Bob'],
     },
   ];
-}
-
-export function caption({ event }: Recorded<RaceEvent>, state: RaceState): Caption {
-  switch (event.type) {
-    case 'race.begin':
-      return event.race.columns.length === 0
-        ? ['The orders are stored in the order of their IDs, and have no other index.']
-        : ['The orders have an index on ', { code: event.race.columns.join(', ') }, '.'];
-    case 'sql.read':
-      return readCaption(event);
-    case 'sql.write':
-      return [`${event.who} writes ${ordersText(event.writes)}, but has not committed yet.`];
-    case 'race.commit':
-      if (event.conflict) return abortCaption(state);
-      return event.who === 'Bob'
-        ? ['Bob commits first, so nothing that he read can have changed.']
-        : sentence`Both transactions are ${{ concept: 'committed' }}, because Bob wrote nothing inside the ranges that Ann read.`;
-  }
 }
 
 function readCaption({ who, kind, source, keyCount }: ReadEvent): Caption {
@@ -59,6 +60,6 @@ function abortCaption(state: RaceState): Caption {
   const where = writes.some(({ source }) => source.kind === 'table') ? 'table' : 'index';
   return [
     { concept: 'corrupt', text: 'Ann aborts' },
-    `, because Bob wrote ${ordersText(writes)} inside the range of the ${where} that she read.`,
+    `, because Bob wrote ${writtenOrders(writes)} inside the range of the ${where} that she read.`,
   ];
 }

@@ -8,8 +8,7 @@ import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
 import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { orderRows } from '../../../kit/worlds/sql/shop.ts';
-import type { IndexesState } from './scenario.ts';
-import { CONDITIONS, indexName, queryText, SMALL } from './world.ts';
+import { CONDITIONS, type IndexesState, indexName, queryText, SMALL } from './world.ts';
 
 let { now }: { now: IndexesState } = $props();
 

@@ -26,7 +26,7 @@ let attempt: IndexAttempt | undefined = $state.raw();
       {#each QUERIES as query, position (query)}
         {@const cost = attempt?.costs?.[position]}
         <li>
-          <Statement who={String(position + 1)} text={query} />
+          <Statement label={String(position + 1)} text={query} />
           {#if cost}
             <div class="cost ui-spread">
               <PlanTree plan={cost.plan} />

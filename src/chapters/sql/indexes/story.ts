@@ -1,12 +1,10 @@
-// The steps and captions of the indexes figure.
+// The steps of the indexes figure.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import { keysRead, readsIn } from '../../../kit/worlds/sql/events.ts';
-import type { IndexesState } from './scenario.ts';
-import { type IndexesEvent, indexName, type QueryAction } from './world.ts';
+import { type IndexesEvent, type IndexesState, indexName, type QueryAction } from './world.ts';
 
 export function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent>): StepDrafts {
   const { action, after } = passage;
@@ -37,14 +35,6 @@ export function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent
     },
     result,
   ];
-}
-
-export function caption({ event }: Recorded<IndexesEvent>, state: IndexesState): Caption {
-  if (event.type === 'shop.plan')
-    return ['The planner compares the condition with the columns of each index.'];
-  if (event.type === 'sql.result') return resultCaption(state);
-  const verb = event.kind === 'get' ? 'looks up' : 'scans';
-  return [`The query ${verb} ${plural(event.keyCount, 'key')} in the ${event.source.kind}.`];
 }
 
 function whyUnused({ where, index }: QueryAction): string {

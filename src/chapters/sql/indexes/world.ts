@@ -41,6 +41,14 @@ export interface PlanEvent {
 
 export type IndexesEvent = PlanEvent | ReadEvent | ResultEvent;
 
+export interface IndexesState extends Omit<PlanEvent, 'type' | 'plan'> {
+  readonly plan: PlanEvent['plan'] | undefined;
+  readonly reads: readonly ReadEvent[];
+  /** The IDs of the first rows that the query returned, once it has finished. */
+  readonly returned: readonly string[] | undefined;
+  readonly rowCount: number;
+}
+
 export function queryText({ where }: QueryAction): string {
   return `SELECT * FROM orders WHERE ${CONDITIONS[where]}`;
 }

@@ -14,12 +14,12 @@ import { plural } from '../../../kit/ui/format.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
 import { METHOD_NAMES, METHODS } from './methods.ts';
-import { elapsedMs, fetchedText, list, ORDER_COUNTS } from './scenario.ts';
+import { elapsedMs, fetchedText, listOrders, ORDER_COUNTS } from './scenario.ts';
 import TripLane from './TripLane.svelte';
 
 const player = new Player(roundTrips);
 const now = $derived(player.state);
-const choose = (orders: number) => player.actInstead([list(orders)]);
+const choose = (orders: number) => player.actInstead([listOrders(orders)]);
 </script>
 
 <Figure
@@ -31,7 +31,7 @@ const choose = (orders: number) => player.actInstead([list(orders)]);
   {#snippet stage()}
     <div class="ui-stack">
       {#each METHOD_NAMES as name (name)}
-        {@const { trips } = now.lanes[name]}
+        {@const { trips } = now.traffic[name]}
         <div data-method={name} data-part={name}>
           <p class="ui-spread">
             <span>
@@ -43,7 +43,7 @@ const choose = (orders: number) => player.actInstead([list(orders)]);
             </b>
           </p>
           <Statement text={METHODS[name].outline} />
-          <TripLane {trips} spanTicks={now.spanTicks} tone={name === 'loop' ? 'slow' : 'fast'} />
+          <TripLane {trips} spanTicks={now.spanTicks} isSlow={name === 'loop'} />
           <p class="fetched ui-note">{fetchedText(trips)}</p>
         </div>
       {/each}

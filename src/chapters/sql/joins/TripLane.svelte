@@ -9,9 +9,9 @@ interface Props {
   trips: readonly RoundTrip[];
   /** The time at the right edge. */
   spanTicks: number;
-  tone: 'slow' | 'fast';
+  isSlow: boolean;
 }
-let { trips, spanTicks, tone }: Props = $props();
+let { trips, spanTicks, isSlow }: Props = $props();
 
 const x = (ticks: number) => ((1000 * ticks) / spanTicks).toFixed(1);
 const points = $derived(
@@ -26,7 +26,7 @@ const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0))
   <div class="rails"><span>app</span><span>cluster</span></div>
   <svg viewBox="0 0 1000 1" preserveAspectRatio="none">
     <path d="M0 0H1000M0 1H1000" />
-    <polyline {points} data-tone={tone} class:dense={isDense} />
+    <polyline {points} class:slow={isSlow} class:dense={isDense} />
   </svg>
 </div>
 
@@ -64,7 +64,7 @@ polyline {
   stroke-width: var(--stroke);
 }
 
-polyline[data-tone='slow'] {
+polyline.slow {
   stroke: var(--accent);
 }
 

@@ -3,7 +3,7 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { METHOD_NAMES, METHODS } from './methods.ts';
-import { elapsedMs, list, roundTrips } from './scenario.ts';
+import { elapsedMs, listOrders, roundTrips } from './scenario.ts';
 
 export interface Cost {
   readonly method: string;
@@ -15,10 +15,10 @@ export interface Cost {
 
 /** Returns what it costs each method to list this many orders. */
 function costsOf(orders: number): Cost[] {
-  const { state, error } = madeBy(roundTrips, [list(orders)]);
+  const { state, error } = madeBy(roundTrips, [listOrders(orders)]);
   if (error !== undefined) throw new Error(error.message);
   return METHOD_NAMES.map((name) => {
-    const { trips, keyCount = 0 } = state.lanes[name];
+    const { trips, keyCount } = state.traffic[name];
     return {
       method: METHODS[name].label,
       queries: trips.at(-1)?.query ?? 0,

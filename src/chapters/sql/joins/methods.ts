@@ -9,7 +9,7 @@ interface Method {
   /** An abbreviation of the statements, for the figure. */
   readonly outline: string;
   /** Returns the ID of each order and the name of its customer. */
-  list(query: Query, count: number): QueryResult['rows'];
+  fetchOrders(query: Query, count: number): QueryResult['rows'];
 }
 
 export const METHOD_NAMES = ['loop', 'batch', 'join'] as const;
@@ -22,7 +22,7 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   loop: {
     label: 'Loop',
     outline: 'SELECT … orders; for each: SELECT … customers WHERE id = ?',
-    list: (query, count) =>
+    fetchOrders: (query, count) =>
       query(latest(count)).map(([id = null, customerId]) => {
         const [customer] = query(`SELECT name FROM customers WHERE id = ${customerId}`);
         return [id, customer?.[0] ?? null];
@@ -31,7 +31,7 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   batch: {
     label: 'Batch',
     outline: 'SELECT … orders; once: SELECT … customers WHERE id IN (…)',
-    list(query, count) {
+    fetchOrders(query, count) {
       const orders = query(latest(count));
       const ids = orders.map(([, customerId]) => customerId).join(', ');
       const customers = query(`SELECT id, name FROM customers WHERE id IN (${ids})`);
@@ -42,7 +42,7 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   join: {
     label: 'Join',
     outline: 'SELECT … orders JOIN customers',
-    list: (query, count) =>
+    fetchOrders: (query, count) =>
       query(
         'SELECT o.id, c.name FROM orders o JOIN customers c ON c.id = o.customer_id ' +
           `ORDER BY o.id DESC LIMIT ${count}`,

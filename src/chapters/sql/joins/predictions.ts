@@ -5,12 +5,12 @@ import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts'
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { list, roundTrips } from './scenario.ts';
+import { listOrders, roundTrips } from './scenario.ts';
 
 const [FEW, MANY] = [10, 100];
 const { before, after, loop } = recorded('joins/longer-list', () => {
-  const few = madeBy(roundTrips, [list(FEW)]).state.lanes;
-  const many = madeBy(roundTrips, [list(MANY)]).state.lanes;
+  const few = madeBy(roundTrips, [listOrders(FEW)]).state.traffic;
+  const many = madeBy(roundTrips, [listOrders(MANY)]).state.traffic;
   return {
     before: few.join.trips.length,
     after: many.join.trips.length,
@@ -40,5 +40,5 @@ export const longerList: PredictionDeclaration = {
     },
   ],
   answer: String(after),
-  see: linkToRun(roundTrips.id, { ...scriptOf(roundTrips), actions: [list(MANY)] }),
+  see: linkToRun(roundTrips.id, { ...scriptOf(roundTrips), actions: [listOrders(MANY)] }),
 };

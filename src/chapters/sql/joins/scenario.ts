@@ -2,13 +2,12 @@
 // run one after another on one cluster, and are shown from a common starting time.
 
 import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
 import { METHOD_NAMES, METHODS, type MethodName } from './methods.ts';
-import { type RoundTrip, ShopCluster } from './shop-cluster.ts';
+import { type RoundTrip, ShopCluster, type Traffic } from './shop-cluster.ts';
 
 export const ORDER_COUNTS = [1, 10, 100] as const;
 const SHOP = { customers: 100, orders: 100 };
@@ -29,32 +28,37 @@ interface ListWorld {
   hasRun: boolean;
 }
 
-export interface Lane {
-  readonly trips: readonly RoundTrip[];
-  /** Undefined until the method has finished. */
-  readonly keyCount: number | undefined;
-}
-
 export interface ListState {
   readonly orders: number;
   readonly spanTicks: number;
-  readonly lanes: Readonly<Record<MethodName, Lane>>;
+  /** A method's `keyCount` is 0 until it has finished. */
+  readonly traffic: Readonly<Record<MethodName, Traffic>>;
 }
 
-const IDLE: Lane = { trips: [], keyCount: undefined };
+const IDLE: Traffic = { trips: [], keyCount: 0 };
 const INITIAL: ListState = {
   orders: 10,
   spanTicks: 1,
-  lanes: { loop: IDLE, batch: IDLE, join: IDLE },
+  traffic: { loop: IDLE, batch: IDLE, join: IDLE },
 };
 
-export const list = (orders: number): ListAction => ({ do: 'list', orders });
+export const listOrders = (orders: number): ListAction => ({ do: 'list', orders });
 
-export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
+const RECEIVED: Readonly<Record<RoundTrip['reads'], string>> = {
+  version: 'the version of the database that it will read',
+  schema: 'the definition of a table',
+  rows: 'rows',
+};
+
+export const roundTrips = defineScenario<ListWorld, ListAction, ListState, ListEvent>({
   id: 'round-trips',
-  version: 1,
-  seed: 1,
-  script: [list(INITIAL.orders)],
+  script: [listOrders(INITIAL.orders)],
+  actions: {
+    list: {
+      label: ({ orders }) => plural(orders, 'order'),
+      fields: { orders: oneOf(ORDER_COUNTS) },
+    },
+  },
   create: (context) => ({ context, hasRun: false }),
   apply(world, action) {
     // A run has one time axis, so further actions in a share link are ignored.
@@ -65,19 +69,21 @@ export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> =
   ticksPerMs: 80,
   initial: INITIAL,
   project,
-  opening: ['A page lists the latest orders, each with the name of its customer.'],
-  narrate,
-  caption,
-  mark: ({ event }) =>
-    event.type === 'list.end' ? { kind: 'sync', label: `the ${event.method} finishes` } : undefined,
-  label: ({ orders }) => plural(orders, 'order'),
-  // The figure supplies the controls, because they replace the whole run.
-  buttons: () => [],
-  parse: actionParser<ListAction>({ list: { orders: oneOf(ORDER_COUNTS) } }),
-  prompt: ({ orders }) => [
+  opening: 'A page lists the latest orders, each with the name of its customer.',
+  prompt: ({ orders }) =>
     `All three return the same ${orders} rows, but the loop waits for the network after every order. Press “List 100 orders”, and compare.`,
-  ],
-};
+  narrate,
+  events: {
+    'list.begin': ({ orders }) =>
+      `Each method starts to load ${plural(orders, 'order')} with customer names.`,
+    'list.trip': ({ method, trip }) =>
+      `Query ${trip.query} of the ${method} receives ${RECEIVED[trip.reads]}.`,
+    'list.end'({ method, keyCount }, { state }) {
+      const { trips } = state.traffic[method];
+      return `The ${method} finishes after ${elapsedMs(trips)} ms. It read ${plural(keyCount, 'row')} in ${trips.length} round trips.`;
+    },
+  },
+});
 
 /** Returns the time at which the last round trip ended, in whole milliseconds. */
 export function elapsedMs(trips: readonly RoundTrip[]): number {
@@ -101,7 +107,7 @@ function* compare({ seed, trace, stamp }: Context<ListEvent>, { orders }: ListAc
   for (const method of METHOD_NAMES) {
     yield;
     const traffic = cluster.measure();
-    METHODS[method].list((text) => cluster.query(text).rows, orders);
+    METHODS[method].fetchOrders((text) => cluster.query(text).rows, orders);
     const { trips, keyCount } = traffic;
     for (const trip of trips) timeline.push([trip.endTicks, { type: 'list.trip', method, trip }]);
     timeline.push([trips.at(-1)?.endTicks ?? 0, { type: 'list.end', method, keyCount }]);
@@ -118,17 +124,17 @@ function* compare({ seed, trace, stamp }: Context<ListEvent>, { orders }: ListAc
 function project(state: ListState, { event }: Recorded<ListEvent>): ListState {
   if (event.type === 'list.begin')
     return { ...INITIAL, orders: event.orders, spanTicks: event.spanTicks };
-  const lane = state.lanes[event.method];
-  const changed: Lane =
+  const earlier = state.traffic[event.method];
+  const changed: Traffic =
     event.type === 'list.trip'
-      ? { ...lane, trips: [...lane.trips, event.trip] }
-      : { ...lane, keyCount: event.keyCount };
-  return { ...state, lanes: { ...state.lanes, [event.method]: changed } };
+      ? { ...earlier, trips: [...earlier.trips, event.trip] }
+      : { ...earlier, keyCount: event.keyCount };
+  return { ...state, traffic: { ...state.traffic, [event.method]: changed } };
 }
 
 function narrate(passage: Passage<ListAction, ListState, ListEvent>): StepDrafts {
-  const { orders, lanes } = passage.after;
-  const { loop, batch, join } = lanes;
+  const { orders, traffic } = passage.after;
+  const { loop, batch, join } = traffic;
   const endOf = (method: MethodName) =>
     passage.find('list.end', ({ event }) => event.method === method)?.index ?? -1;
   const isLoopLast = endOf('loop') > Math.max(endOf('join'), endOf('batch'));
@@ -154,27 +160,4 @@ function narrate(passage: Passage<ListAction, ListState, ListEvent>): StepDrafts
       focus: ['loop-total', 'join-total'],
     },
   ];
-}
-
-const RECEIVED: Readonly<Record<RoundTrip['reads'], string>> = {
-  version: 'the version of the database that it will read',
-  schema: 'the definition of a table',
-  rows: 'rows',
-};
-
-function caption({ event }: Recorded<ListEvent>, { lanes }: ListState): Caption {
-  switch (event.type) {
-    case 'list.begin':
-      return [`Each method starts to load ${plural(event.orders, 'order')} with customer names.`];
-    case 'list.trip':
-      return [
-        `Query ${event.trip.query} of the ${event.method} receives ${RECEIVED[event.trip.reads]}.`,
-      ];
-    case 'list.end': {
-      const { trips } = lanes[event.method];
-      return [
-        `The ${event.method} finishes after ${elapsedMs(trips)} ms. It read ${plural(event.keyCount, 'row')} in ${trips.length} round trips.`,
-      ];
-    }
-  }
 }

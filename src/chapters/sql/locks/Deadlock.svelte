@@ -47,14 +47,14 @@ function buttonLabel(state: TransferState, transaction: number): string {
     <div class="stage">
       <div class="graph"><WaitGraph view={player.state} ring={RING_OF_TWO} /></div>
       {#each TITLES as title, transaction (title)}
-        {@const isStopped = player.buttons[transaction]?.unavailable !== undefined}
+        {@const isUnavailable = player.buttons[transaction]?.unavailable !== undefined}
         <TransactionCard view={player.state} {transaction} {title}>
           <button
             class="action"
             type="button"
             data-primary={transaction === suggestedIn(player.state) ? '' : undefined}
-            aria-disabled={isStopped}
-            onclick={() => isStopped || player.act(step(transaction))}
+            aria-disabled={isUnavailable}
+            onclick={() => isUnavailable || player.act(step(transaction))}
           >
             {buttonLabel(player.state, transaction)}
           </button>

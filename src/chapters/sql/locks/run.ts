@@ -10,7 +10,6 @@ import {
   type LockStep,
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark } from '../../../kit/play/scenario.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
 
 export interface RowStatement {
@@ -66,7 +65,7 @@ export class LockRun {
   }
 }
 
-export function stepCaption({ transaction, step, view }: StepEvent): Caption {
+export function describeStep({ transaction, step, view }: StepEvent): Caption {
   const name = nameOf(transaction);
   switch (step.outcome) {
     case 'granted':
@@ -92,7 +91,7 @@ export function stepCaption({ transaction, step, view }: StepEvent): Caption {
 /** Narrates one statement. A statement that closes a cycle takes a second step. */
 export function statementSteps(event: StepEvent, at: number): StepDraft[] {
   const { transaction, step, view } = event;
-  const caption = stepCaption(event);
+  const caption = describeStep(event);
   const name = nameOf(transaction);
   if (!('lock' in step)) return [{ caption, at, focus: name }];
   const focus = [name, step.lock.row];
@@ -101,12 +100,6 @@ export function statementSteps(event: StepEvent, at: number): StepDraft[] {
     { caption: waitText(step.lock, view), at, focus },
     { caption, focus: view.deadlock.cycle.map(nameOf) },
   ];
-}
-
-export function stepMark({ transaction, step, view }: StepEvent): Mark | undefined {
-  if (view.deadlock) return { kind: 'error', label: 'deadlock' };
-  if (step.outcome !== 'committed') return undefined;
-  return { kind: 'write', label: `${nameOf(transaction)} commits` };
 }
 
 /** Returns text such as "T1 waits for T2, which waits for T1". */

@@ -1,17 +1,16 @@
 // Scenario: two transfers between the same customers, run one statement at a time. They deadlock if
 // they lock the two rows in opposite order.
 
-import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import { integer, oneOf } from '../../../kit/play/action-schema.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
 import {
+  describeStep,
   LockRun,
   type LockView,
   nameOf,
   type Programs,
   type StepEvent,
   statementSteps,
-  stepCaption,
-  stepMark,
   update,
 } from './run.ts';
 
@@ -55,51 +54,52 @@ const BEGINNINGS = {
 /** The number of events before the statement that closes the cycle. */
 const BEFORE_DEADLOCK = 3;
 
-export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, TransferEvent> = {
-  id: 'deadlock',
-  version: 1,
-  seed: 1,
-  script: [0, 1, 0, 1, 1, 0, 1, 1, 1].map(step),
-  create: ({ trace }) => ({ run: new LockRun(TRANSFERS.opposite), trace }),
-  apply(world, action) {
-    if (action.do === 'begin') {
-      world.run = new LockRun(TRANSFERS[action.order]);
-      world.trace({ type: 'lock.begin', order: action.order, view: world.run.view });
-      return;
-    }
-    const event = world.run.step(action.transaction);
-    if (event) world.trace(event);
-  },
-  initial: { ...new LockRun(TRANSFERS.opposite).view, order: 'opposite' },
-  project: (state, { event }) => ({
-    ...event.view,
-    order: event.type === 'lock.begin' ? event.order : state.order,
-  }),
-  opening: ['Ann pays Bob while Bob pays Ann. Each transfer updates the payer’s row first.'],
-  narrate: ({ entries, end }) =>
-    entries.flatMap(({ event }) =>
-      event.type === 'lock.step'
-        ? statementSteps(event, end)
-        : { caption: BEGINNINGS[event.order], focus: ['T1', 'T2'] },
-    ),
-  caption: ({ event }) =>
-    event.type === 'lock.step' ? stepCaption(event) : [BEGINNINGS[event.order]],
-  mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
-  label: (action) =>
-    action.do === 'begin' ? `${action.order} order` : `step ${nameOf(action.transaction)}`,
-  buttons: (state) =>
-    state.progress.map(({ status }, transaction) => {
-      const isStopped = status === 'committed' || status === 'waiting';
-      const action = step(transaction);
-      if (!isStopped || state.deadlock?.victim === transaction) return { action };
-      return { action, unavailable: `${nameOf(transaction)} is ${status}` };
+export const deadlock = defineScenario<TransferWorld, TransferAction, TransferState, TransferEvent>(
+  {
+    id: 'deadlock',
+    script: [0, 1, 0, 1, 1, 0, 1, 1, 1].map(step),
+    actions: {
+      begin: {
+        label: ({ order }) => `${order} order`,
+        fields: { order: oneOf(['opposite', 'same']) },
+      },
+      step: {
+        label: ({ transaction }) => `step ${nameOf(transaction)}`,
+        fields: { transaction: integer(0, 1) },
+      },
+    },
+    create: ({ trace }) => ({ run: new LockRun(TRANSFERS.opposite), trace }),
+    apply(world, action) {
+      if (action.do === 'begin') {
+        world.run = new LockRun(TRANSFERS[action.order]);
+        world.trace({ type: 'lock.begin', order: action.order, view: world.run.view });
+        return;
+      }
+      const event = world.run.step(action.transaction);
+      if (event) world.trace(event);
+    },
+    initial: { ...new LockRun(TRANSFERS.opposite).view, order: 'opposite' },
+    project: (state, { event }) => ({
+      ...event.view,
+      order: event.type === 'lock.begin' ? event.order : state.order,
     }),
-  parse: actionParser<TransferAction>({
-    begin: { order: oneOf(['opposite', 'same']) },
-    step: { transaction: integer(0, 1) },
-  }),
-  poster: () => BEFORE_DEADLOCK,
-  prompt: () => [
-    'T1 has locked Ann’s row, and waits for Bob’s, which T2 has locked. Let T2 update Ann’s row.',
-  ],
-};
+    opening: 'Ann pays Bob while Bob pays Ann. Each transfer updates the payer’s row first.',
+    narrate: ({ entries, end }) =>
+      entries.flatMap(({ event }) =>
+        event.type === 'lock.step'
+          ? statementSteps(event, end)
+          : { caption: BEGINNINGS[event.order], focus: ['T1', 'T2'] },
+      ),
+    events: { 'lock.begin': ({ order }) => BEGINNINGS[order], 'lock.step': describeStep },
+    buttons: (state) =>
+      state.progress.map(({ status }, transaction) => {
+        const isBlockedOrDone = status === 'committed' || status === 'waiting';
+        const action = step(transaction);
+        if (!isBlockedOrDone || state.deadlock?.victim === transaction) return { action };
+        return { action, unavailable: `${nameOf(transaction)} is ${status}` };
+      }),
+    poster: () => BEFORE_DEADLOCK,
+    prompt:
+      'T1 has locked Ann’s row, and waits for Bob’s, which T2 has locked. Let T2 update Ann’s row.',
+  },
+);

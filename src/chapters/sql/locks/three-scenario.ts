@@ -4,13 +4,13 @@
 import { type DeadlockSearch, searchDeadlocks } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { actionParser, integer } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import { actionSetOf, integer } from '../../../kit/play/action-schema.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText } from '../../../kit/ui/format.ts';
 import {
   cycleText,
+  describeStep,
   LockRun,
   type LockView,
   nameOf,
@@ -18,8 +18,6 @@ import {
   type RowStatement,
   type StepEvent,
   statementSteps,
-  stepCaption,
-  stepMark,
   update,
 } from './run.ts';
 
@@ -65,11 +63,28 @@ export const switchMode = (transaction: number): ThreeAction => ({ do: 'mode', t
 
 export const SOLUTION = [swap(2, 0), swap(2, 1), switchMode(0), switchMode(2), CHECK];
 
-export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, ThreeEvent> = {
+const isTransaction = integer(0, START.length - 1);
+const editLabel = ({ transaction }: { transaction: number }): string =>
+  `edit ${nameOf(transaction)}`;
+
+const ACTIONS = actionSetOf<ThreeAction>({
+  check: 'Check every interleaving',
+  mode: { label: editLabel, fields: { transaction: isTransaction } },
+  swap: { label: editLabel, fields: { transaction: isTransaction, position: integer() } },
+});
+
+/** The valid positions of a swap depend on its transaction, which a table cannot express. */
+function parse(given: unknown): ThreeAction | undefined {
+  const action = ACTIONS.parse(given);
+  return action?.do === 'swap' && !START[action.transaction]?.[action.position + 1]
+    ? undefined
+    : action;
+}
+
+export const threeTransfers = defineScenario<ThreeWorld, ThreeAction, ThreeState, ThreeEvent>({
   id: 'three-transfers',
-  version: 1,
-  seed: 1,
   script: [CHECK],
+  actions: { ...ACTIONS, parse },
   create: ({ trace }) => ({ programs: START, trace }),
   apply(world, action) {
     if (action.do === 'check') return check(world);
@@ -82,15 +97,16 @@ export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, Three
     if (event.type === 'lock.step') return { ...state, ...event.view };
     return { ...event.view, search: event.type === 'lock.search' ? event.search : undefined };
   },
-  opening: ['Three transfers are about to run. Can they deadlock?'],
+  opening: 'Three transfers are about to run. Can they deadlock?',
   narrate,
-  caption: ({ event }) => caption(event),
-  mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
-  label: (action) =>
-    action.do === 'check' ? 'Check every interleaving' : `edit ${nameOf(action.transaction)}`,
+  events: {
+    'lock.edit': ({ transaction }) =>
+      `${nameOf(transaction)} has changed. Check the interleavings again.`,
+    'lock.search': ({ search }) => `${searchText(search)}.`,
+    'lock.step': describeStep,
+  },
   buttons: () => [{ action: CHECK }],
-  parse,
-};
+});
 
 export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdict {
   const { search, deadlock, programs } = state;
@@ -115,7 +131,7 @@ function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDra
   const order = listText(statements.map(({ event }) => nameOf(event.transaction)));
   const changed = first?.event.type === 'lock.edit' ? nameOf(first.event.transaction) : undefined;
   return [
-    first && { caption: caption(first.event), at: first, focus: changed ?? ['T1', 'T2', 'T3'] },
+    passage.stepAt(first, changed ?? ['T1', 'T2', 'T3']),
     last && {
       caption: `In the shortest, ${order} run one statement each, in that order.`,
       until: last.index,
@@ -123,12 +139,6 @@ function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDra
     },
     ...(last ? statementSteps(last.event, passage.end) : []),
   ];
-}
-
-function caption(event: ThreeEvent): Caption {
-  if (event.type === 'lock.step') return stepCaption(event);
-  if (event.type === 'lock.search') return [`${searchText(event.search)}.`];
-  return [`${nameOf(event.transaction)} has changed. Check the interleavings again.`];
 }
 
 function check({ programs, trace }: ThreeWorld): void {
@@ -162,17 +172,4 @@ function searchText({ interleavings, deadlocks }: DeadlockSearch): string {
   return deadlocks === 0
     ? `All three transfers commit in each of the ${total} interleavings`
     : `${grouped(deadlocks)} of the ${total} interleavings deadlock`;
-}
-
-const parseFields = actionParser<ThreeAction>({
-  check: {},
-  mode: { transaction: integer(0, START.length - 1) },
-  swap: { transaction: integer(0, START.length - 1), position: integer() },
-});
-
-function parse(given: unknown): ThreeAction | undefined {
-  const action = parseFields(given);
-  return action?.do === 'swap' && !START[action.transaction]?.[action.position + 1]
-    ? undefined
-    : action;
 }

@@ -5,8 +5,7 @@ import { rove } from '../../../kit/draw/roving.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
 import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
-import type { BuildState } from './build-scenario.ts';
-import { BATCH_ROWS, type BuildAction, SHOP } from './build-world.ts';
+import { BATCH_ROWS, type BuildAction, type BuildState, SHOP } from './build-world.ts';
 
 interface Props {
   now: BuildState;

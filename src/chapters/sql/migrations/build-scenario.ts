@@ -1,22 +1,16 @@
 // Scenario: an online index build that races with writers and power cuts.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, integer } from '../../../kit/play/action-schema.ts';
-import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { caption, narrate, OPENING, ordersText } from './build-story.ts';
-import { type BuildAction, type BuildEvent, BuildWorld, SHOP, type Stored } from './build-world.ts';
-
-export interface BuildState extends Stored {
-  /** The orders in the latest batch. */
-  readonly batch: readonly number[];
-  /** The totals that the batch read. */
-  readonly batchTotals: readonly number[];
-  readonly batchIs: 'open' | 'committed' | 'aborted' | 'lost' | undefined;
-  /** Whether the CREATE INDEX statement is running. */
-  readonly isRunning: boolean;
-  /** The order that a writer updated last. */
-  readonly updated: number | undefined;
-}
+import { integer } from '../../../kit/play/action-schema.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
+import { BUILD_EVENTS, batchText, narrate, OPENING } from './build-story.ts';
+import {
+  type BuildAction,
+  type BuildEvent,
+  type BuildState,
+  BuildWorld,
+  SHOP,
+} from './build-world.ts';
 
 export const STEP: BuildAction = { do: 'step' };
 export const CRASH: BuildAction = { do: 'crash' };
@@ -28,23 +22,23 @@ export const MIDWAY = stepped(4);
 /** An update that starts before the index exists, and commits after the backfill has passed it. */
 export const SLOW_WRITER: BuildAction[] = [{ do: 'start', id: 2 }, ...stepped(3), { do: 'finish' }];
 
-const MARKS: Partial<Record<BuildEvent['type'], Mark>> = {
-  'build.add': { kind: 'fork', label: 'write-only' },
-  'batch.commit': { kind: 'sync', label: 'a batch commits' },
-  'batch.abort': { kind: 'error', label: 'a batch aborts' },
-  'build.crash': { kind: 'crash', label: 'power cut' },
-  'build.publish': { kind: 'fork', label: 'readable' },
+const UPDATE = {
+  label: ({ id }: { id: number }) => `Update order ${id}`,
+  fields: { id: integer(1, SHOP.orders) },
 };
 
-const ORDER = { id: integer(1, SHOP.orders) };
-
-export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEvent> = {
+export const indexBuild = defineScenario<BuildWorld, BuildAction, BuildState, BuildEvent>({
   id: 'index-build',
-  version: 1,
-  seed: 1,
   script: [...MIDWAY, update(5), ...stepped(4), CRASH, ...stepped(4)],
+  actions: {
+    step: 'Continue building',
+    crash: 'Cut the power',
+    finish: 'Commit the update',
+    update: UPDATE,
+    race: UPDATE,
+    start: UPDATE,
+  },
   create: ({ seed, trace }) => new BuildWorld(seed, trace),
-  apply: (world, action) => world.apply(action),
   initial: {
     state: 'absent',
     orders: [],
@@ -58,14 +52,7 @@ export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEven
   project,
   opening: OPENING,
   narrate,
-  caption,
-  mark: ({ event }) => MARKS[event.type],
-  label(action) {
-    if ('id' in action) return `Update order ${action.id}`;
-    return { step: 'Continue building', crash: 'Cut the power', finish: 'Commit the update' }[
-      action.do
-    ];
-  },
+  events: BUILD_EVENTS,
   buttons: ({ state, isRunning }) => [
     {
       action: STEP,
@@ -74,19 +61,10 @@ export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEven
     },
     { action: CRASH, kind: 'fault' },
   ],
-  parse: actionParser<BuildAction>({
-    step: {},
-    crash: {},
-    finish: {},
-    update: ORDER,
-    race: ORDER,
-    start: ORDER,
-  }),
   poster: () => 1 + MIDWAY.length,
-  prompt: ({ batch }) => [
-    `The index is built in batches. The open batch has read ${ordersText(batch)}, but not committed. Update order ${batch[1]}, and try to corrupt the index.`,
-  ],
-};
+  prompt: ({ batch }) =>
+    `The index is built in batches. The open batch has read ${batchText(batch)}, but not committed. Update order ${batch[1]}, and try to corrupt the index.`,
+});
 
 function project(previous: BuildState, { event }: Recorded<BuildEvent>): BuildState {
   const state = { ...previous, ...event.stored };

@@ -39,7 +39,7 @@ export interface Stored {
   readonly position: number | undefined;
 }
 
-type Happening =
+type BuildChange =
   | { readonly type: 'build.open' | 'build.add' | 'build.publish' | 'build.crash' }
   | { readonly type: 'build.resume' }
   /** A batch has read these orders and prepared their entries, but has not committed. */
@@ -47,7 +47,19 @@ type Happening =
   | { readonly type: 'batch.commit' | 'batch.abort' }
   | { readonly type: 'writer.start' | 'writer.commit' | 'writer.abort'; readonly id: number };
 
-export type BuildEvent = Happening & { readonly stored: Stored };
+export type BuildEvent = BuildChange & { readonly stored: Stored };
+
+export interface BuildState extends Stored {
+  /** The orders in the latest batch. */
+  readonly batch: readonly number[];
+  /** The totals that the batch read. */
+  readonly batchTotals: readonly number[];
+  readonly batchIs: 'open' | 'committed' | 'aborted' | 'lost' | undefined;
+  /** Whether the CREATE INDEX statement is running. */
+  readonly isRunning: boolean;
+  /** The order that a writer updated last. */
+  readonly updated: number | undefined;
+}
 
 export class BuildWorld {
   readonly #trace: (event: BuildEvent) => void;
@@ -157,9 +169,9 @@ export class BuildWorld {
     if (writer !== undefined) this.#commit(writer.id, writer.connection);
   }
 
-  #emit(happening: Happening): void {
+  #emit(change: BuildChange): void {
     this.#eventCount++;
-    this.#trace({ ...happening, stored: this.#stored() });
+    this.#trace({ ...change, stored: this.#stored() });
   }
 
   #stored(): Stored {

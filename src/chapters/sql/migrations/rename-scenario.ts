@@ -4,16 +4,19 @@ import type { Recorded } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { FIRST_RELEASE, type RenameEvent, RenameWorld, STEPS, type Step } from './rename-world.ts';
-
-export interface RenameAction {
-  readonly do: Step;
-}
+import {
+  FIRST_RELEASE,
+  type RenameAction,
+  type RenameEvent,
+  RenameWorld,
+  STEPS,
+  type Step,
+} from './rename-world.ts';
 
 export interface RenameState {
   readonly done: readonly Step[];
@@ -21,61 +24,56 @@ export interface RenameState {
   readonly last: RenameEvent;
 }
 
-const LABELS: Readonly<Record<Step, string>> = {
-  add: 'Add the column',
-  first: 'Server 1: write both',
-  second: 'Server 2: write both',
-  backfill: 'Backfill',
-  read: 'Read amount',
-  stop: 'Stop writing total',
+const [TOTAL, AMOUNT] = [code('total'), code('amount')];
+
+const STEP_CAPTIONS: Readonly<Record<Step, CaptionSource>> = {
+  add: sentence`The table gets the column ${AMOUNT}, which is NULL in every row.`,
+  first: 'Server 1 now writes both columns.',
+  second: 'Server 2 now writes both columns.',
+  backfill: sentence`The backfill copies ${TOTAL} to ${AMOUNT} in every row.`,
+  read: sentence`Both servers now read ${AMOUNT}.`,
+  stop: sentence`Both servers now write only ${AMOUNT}.`,
 };
 
-const STEP_CAPTIONS: Readonly<Record<Step, Caption>> = {
-  add: ['The table gets the column ', { code: 'amount' }, ', which is NULL in every row.'],
-  first: ['Server 1 now writes both columns.'],
-  second: ['Server 2 now writes both columns.'],
-  backfill: sentence`The backfill copies ${code('total')} to ${code('amount')} in every row.`,
-  read: ['Both servers now read ', { code: 'amount' }, '.'],
-  stop: ['Both servers now write only ', { code: 'amount' }, '.'],
-};
-
-const OPENING: Caption = sentence`Both servers read and write ${code('total')}. Choose the first step.`;
+const OPENING: Caption = sentence`Both servers read and write ${TOTAL}. Choose the first step.`;
 
 export const steps = (...names: Step[]): RenameAction[] => names.map((name) => ({ do: name }));
 export const SOLUTION = steps('add', 'first', 'second', 'backfill', 'read', 'stop');
 
-export const rename: Scenario<RenameWorld, RenameAction, RenameState, RenameEvent> = {
+export const rename = defineScenario<RenameWorld, RenameAction, RenameState, RenameEvent>({
   id: 'rename-column',
-  version: 1,
-  seed: 1,
-  script: [],
+  actions: {
+    add: 'Add the column',
+    first: 'Server 1: write both',
+    second: 'Server 2: write both',
+    backfill: 'Backfill',
+    read: 'Read amount',
+    stop: 'Stop writing total',
+  },
   create: ({ trace }) => new RenameWorld(trace),
-  apply: (world, action) => world.perform(action.do),
   initial: { done: [], last: { type: 'rename.begin', release: FIRST_RELEASE, orders: [] } },
   project: ({ done }, { event }) => ({
     done: event.type === 'rename.step' ? [...done, event.step] : done,
     last: event,
   }),
   opening: OPENING,
-  prompt: () => OPENING,
+  prompt: OPENING,
   narrate,
-  caption,
-  mark: ({ event }) => {
-    if (event.type === 'rename.step') return { kind: 'write', label: LABELS[event.step] };
-    return isFailure(event) ? { kind: 'error', label: 'failure' } : undefined;
+  events: {
+    'rename.begin': () => OPENING,
+    'rename.step': ({ step }) => STEP_CAPTIONS[step],
+    'rename.write': ({ server, id, release }) =>
+      `Server ${server + 1} updates ${release.writes[server]?.join(' and ')} of order ${id}.`,
+    'rename.read': describeOutcome,
+    'rename.error': describeOutcome,
   },
-  label: (action) => LABELS[action.do],
   buttons: ({ done }) =>
     STEPS.map((step) => ({
       action: { do: step },
       ...(done.includes(step) && { unavailable: 'This step is done.' }),
     })),
   ended: ({ last }) => (isFailure(last) ? 'The migration has failed.' : undefined),
-  parse(given) {
-    const step = STEPS.find((name) => name === (given as { do?: unknown } | null)?.do);
-    return step && { do: step };
-  },
-};
+});
 
 function isFailure(event: RenameEvent): boolean {
   return (
@@ -84,7 +82,6 @@ function isFailure(event: RenameEvent): boolean {
 }
 
 function narrate(passage: Passage<RenameAction, RenameState, RenameEvent>): StepDrafts {
-  const step = passage.find('rename.step');
   const writes = passage.all('rename.write');
   const last = passage.entries.at(-1);
   const changesRows = passage.action.do === 'add' || passage.action.do === 'backfill';
@@ -93,46 +90,28 @@ function narrate(passage: Passage<RenameAction, RenameState, RenameEvent>): Step
     'node-2',
   ];
   return [
-    step && { caption: caption(step), at: step, focus: changesRows ? 'amount' : servers },
+    passage.stepAt('rename.step', changesRows ? 'amount' : servers),
     writes.length > 0 && {
-      caption: writes.flatMap((write) => [...caption(write), ' ']).slice(0, -1),
+      caption: writes.flatMap((write) => [...passage.describe(write), ' ']).slice(0, -1),
       at: writes.at(-1),
       focus: writes.map(({ event }) => `order-${event.id}`),
     },
     last && {
-      caption: caption(last),
+      caption: passage.describe(last),
       focus: last.event.type === 'rename.error' ? 'amount' : last.event.release.reads,
     },
   ];
 }
 
-function caption({ event }: Pick<Recorded<RenameEvent>, 'event'>): Caption {
-  const { writes, reads } = event.release;
-  switch (event.type) {
-    case 'rename.begin':
-      return OPENING;
-    case 'rename.step':
-      return STEP_CAPTIONS[event.step];
-    case 'rename.write':
-      return [
-        `Server ${event.server + 1} updates ${writes[event.server]?.join(' and ')} of order ${event.id}.`,
-      ];
-    case 'rename.read': {
-      const { wrong } = event;
-      return wrong === undefined
-        ? ['The application reads ', { code: reads }, ', which is correct for every order.']
-        : [
-            'The application reads ',
-            { code: reads },
-            ` of order ${wrong.id} as ${wrong[reads] ?? 'NULL'} instead of ${wrong.expected}.`,
-          ];
-    }
-    case 'rename.error':
-      return [
-        { code: event.statement },
-        ` fails: ${event.message.replace(/^\w+: | \(line .*/g, '')}.`,
-      ];
-  }
+/** Describes the event that ends a step: the application's read, or an error. */
+function describeOutcome(event: RenameEvent): Caption {
+  if (event.type === 'rename.error')
+    return sentence`${code(event.statement)} fails: ${event.message.replace(/^\w+: | \(line .*/g, '')}.`;
+  const { reads } = event.release;
+  const wrong = 'wrong' in event && event.wrong;
+  return wrong
+    ? sentence`The application reads ${code(reads)} of order ${wrong.id} as ${wrong[reads] ?? 'NULL'} instead of ${wrong.expected}.`
+    : sentence`The application reads ${code(reads)}, which is correct for every order.`;
 }
 
 export function staysCorrect({
@@ -140,7 +119,7 @@ export function staysCorrect({
   entries,
 }: HistoryResult<RenameAction, RenameState, RenameEvent>): Verdict {
   const { done, last } = state;
-  if (isFailure(last)) return incorrect([...caption({ event: last }), causeOf(last, entries)]);
+  if (isFailure(last)) return incorrect([...describeOutcome(last), causeOf(last, entries)]);
   const left = STEPS.length - done.length;
   return left > 0
     ? undecided(`Every read has been correct so far, with ${plural(left, 'step')} to go.`)

@@ -11,6 +11,10 @@ import { orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 export const STEPS = ['read', 'backfill', 'first', 'add', 'stop', 'second'] as const;
 export type Step = (typeof STEPS)[number];
 
+export interface RenameAction {
+  readonly do: Step;
+}
+
 const SHOP = { customers: 4, orders: 2 * STEPS.length };
 const ADD_COLUMN = 'ALTER TABLE orders ADD COLUMN amount INTEGER';
 const BACKFILL = 'UPDATE orders SET amount = total';
@@ -63,7 +67,7 @@ export class RenameWorld {
   }
 
   /** Performs a step, followed by traffic. Does nothing for a repeated step or after a failure. */
-  perform(step: Step): void {
+  apply({ do: step }: RenameAction): void {
     if (this.#hasFailed || this.#done.has(step)) return;
     this.#done.add(step);
     try {

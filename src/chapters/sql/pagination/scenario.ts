@@ -1,12 +1,14 @@
 // Scenario: OFFSET beside a cursor, while new orders arrive.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
+import type { CaptionSource } from '../../../kit/play/caption.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
+import { ordersText } from '../../../kit/worlds/sql/shop.ts';
 import {
   LARGE_SIZES,
   type Method,
@@ -35,44 +37,35 @@ const INITIAL: PaginationState = {
   hasChanged: false,
 };
 
-const LABELS = {
-  next: 'Next page',
-  insert: 'Insert an order',
-  shift: 'Insert, then next page',
-  last: 'Last page',
-};
-
-export const pagination: Scenario<
+export const pagination = defineScenario<
   PaginationWorld,
   PaginationAction,
   PaginationState,
   PaginationEvent
-> = {
+>({
   id: 'pagination',
-  version: 1,
-  seed: 1,
   script: [{ do: 'next' }],
+  actions: {
+    next: 'Next page',
+    insert: 'Insert an order',
+    shift: 'Insert, then next page',
+    last: { label: 'Last page', fields: { orders: oneOf(LARGE_SIZES) } },
+  },
   create: (context) => new PaginationWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: INITIAL,
   project,
-  opening: ['Two clients are about to page through the same orders.'],
-  prompt: () => [
+  opening: 'Two clients are about to page through the same orders.',
+  prompt:
     'Both clients have page 1. Insert an order before they ask for page 2, and compare what they get.',
-  ],
   narrate,
-  caption,
-  mark: ({ event }) =>
-    event.type === 'shop.insert' ? { kind: 'write', label: 'new order' } : undefined,
-  label: (action) => LABELS[action.do],
+  events: {
+    'shop.create': ({ keys }) => `The table has ${grouped(keys.length)} orders.`,
+    'shop.insert': (_, { state }) =>
+      `Order ${state.inserted.at(-1)} arrives, and every older order moves back one position.`,
+    'shop.page': describePage,
+  },
   buttons,
-  parse: actionParser<PaginationAction>({
-    next: {},
-    insert: {},
-    shift: {},
-    last: { orders: oneOf(LARGE_SIZES) },
-  }),
-};
+});
 
 /** Returns the IDs on the last of the pages that an earlier page also had. */
 export function repeatedIds(pages: readonly PageEvent[]): string[] {
@@ -112,7 +105,7 @@ function narrate(passage: Passage<PaginationAction, PaginationState, PaginationE
   const steps = passage.entries
     .filter(({ event }) => event.type !== 'shop.create')
     .map((at) => ({
-      caption: caption(at, passage.stateAfter(at)),
+      caption: passage.describe(at),
       at,
       focus: at.event.type === 'shop.page' ? at.event.method : ['offset', 'cursor'],
     }));
@@ -127,28 +120,10 @@ function narrate(passage: Passage<PaginationAction, PaginationState, PaginationE
   return [...steps, { caption: result, focus: repeated.length > 0 ? 'duplicate' : 'client' }];
 }
 
-function caption({ event }: Recorded<PaginationEvent>, state: PaginationState): Caption {
-  if (event.type === 'shop.create') return [`The table has ${grouped(event.keys.length)} orders.`];
-  if (event.type !== 'shop.page')
-    return [
-      `Order ${state.inserted.at(-1)} arrives, and every older order moves back one position.`,
-    ];
-  const { method, number, keyCount, ids, clause } = event;
+function describePage({ method, number, keyCount, ids, clause }: PageEvent): CaptionSource {
   if (number === 1)
-    return [
-      `Page 1 starts at the newest order, so the query reads only ${plural(keyCount, 'key')}.`,
-    ];
+    return `Page 1 starts at the newest order, so the query reads only ${plural(keyCount, 'key')}.`;
   return method === 'offset'
-    ? [
-        `OFFSET reads and discards the first ${grouped(keyCount - ids.length)} orders, and returns ${listText(ids)}.`,
-      ]
-    : [
-        'The cursor jumps to ',
-        { code: clause.replace('WHERE ', '') },
-        `, and reads only ${listText(ids)}.`,
-      ];
-}
-
-function ordersText(ids: readonly string[]): string {
-  return `${ids.length > 1 ? 'orders' : 'order'} ${listText(ids)}`;
+    ? `OFFSET reads and discards the first ${grouped(keyCount - ids.length)} orders, and returns ${listText(ids)}.`
+    : sentence`The cursor jumps to ${code(clause.replace('WHERE ', ''))}, and reads only ${listText(ids)}.`;
 }

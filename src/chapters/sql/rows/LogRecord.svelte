@@ -3,8 +3,8 @@
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
+import type { RowsState } from './projection.ts';
 import { recordParts } from './record.ts';
-import type { RowsState } from './scenario.ts';
 
 /** The width of the drawing, which fits the largest record. */
 const SCALE_BYTES = 90;

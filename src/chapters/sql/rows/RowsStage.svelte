@@ -6,7 +6,7 @@ import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
 import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import LogRecord from './LogRecord.svelte';
-import type { RowsState } from './scenario.ts';
+import type { RowsState } from './projection.ts';
 import { INDEXED_COLUMNS, ORDERS } from './world.ts';
 
 let { state }: { state: RowsState } = $props();

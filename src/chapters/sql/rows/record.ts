@@ -1,7 +1,7 @@
 // The parts of the log record that an INSERT writes.
 
-import { describeBatch, RecordFrame, type Span } from '../../../kit/engine.ts';
-import type { RowsState } from './scenario.ts';
+import { describeBatch, RecordFrame } from '../../../kit/engine.ts';
+import type { RowsState } from './projection.ts';
 
 export interface RecordPart {
   readonly name: 'header' | 'row' | 'index';
@@ -9,18 +9,11 @@ export interface RecordPart {
   readonly sizeBytes: number;
 }
 
-/** Returns the fields of the record's frame and batch header, followed by one span for each key. */
-export function recordSpans(record: Uint8Array): Span[] {
-  const view = new DataView(record.buffer, record.byteOffset, record.length);
-  return [
-    ...RecordFrame.spans(view, 0),
-    ...describeBatch(record.subarray(RecordFrame.size), RecordFrame.size),
-  ];
-}
-
 export function recordParts({ record, added }: RowsState): RecordPart[] {
   if (record === undefined) return [];
-  const entries = recordSpans(record).slice(-added.length);
+  const entries = describeBatch(record.subarray(RecordFrame.size), RecordFrame.size).slice(
+    -added.length,
+  );
   return [
     { name: 'header', offset: 0, sizeBytes: entries[0]?.offset ?? record.length },
     ...entries.map(({ offset, size }, index): RecordPart => {

@@ -1,77 +1,68 @@
-// The steps and captions of the rows figure.
+// The steps of the rows figure, and the descriptions of its events.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { EngineEvent } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
+import { SQL_EVENTS } from '../../../kit/worlds/sql/descriptions.ts';
 import { bare } from '../../../kit/worlds/sql/events.ts';
-import type { RowsState } from './scenario.ts';
+import type { RowsState } from './projection.ts';
 import type { RowsAction, RowsEvent, StoredKey } from './world.ts';
 
+export const ROWS_EVENTS: Descriptions<Exclude<RowsEvent, EngineEvent>, RowsState> = {
+  ...SQL_EVENTS,
+  'shop.create': ({ indexCount, keys }) =>
+    `With ${plural(indexCount, 'index', 'indexes')}, the table is stored as ${keys.length} keys.`,
+  'shop.key': ({ key }) =>
+    key.column === undefined
+      ? `The row is stored under its primary key, ${key.values[0]}. The other columns are the value.`
+      : entriesCaption([key]),
+  'shop.recover': (_, { state }) => recoveryCaption(state),
+};
+
 export function narrate(passage: Passage<RowsAction, RowsState, RowsEvent>): StepDrafts {
-  const stepAt = (at: Recorded<RowsEvent> | undefined, ...focus: string[]) =>
-    at && { caption: caption(at, passage.stateAfter(at)), at, focus };
+  const { added, record, fate, tornAtBytes } = passage.after;
   const [row, ...entries] = passage.all('shop.key');
+  const append = passage.find('file.append');
+  const result = passage.find('sql.result');
+  const powerCut = passage.find('power.cut');
+  const tear = passage.find('power.file');
+  const keys = plural(added.length, 'key');
+  const committed = ['record', 'new-row', 'new-entry'];
   return [
-    stepAt(passage.find('shop.create'), 'table'),
-    stepAt(row, 'new-row'),
+    passage.stepAt('shop.create', 'table'),
+    passage.stepAt(row, 'new-row'),
     entries.length > 0 && {
       caption: entriesCaption(entries.map(({ event }) => event.key)),
       at: entries.at(-1),
       focus: 'new-entry',
     },
-    stepAt(passage.find('file.append'), 'record'),
-    stepAt(
-      passage.find('sql.result') ?? passage.find('file.durable'),
-      'record',
-      'new-row',
-      'new-entry',
-    ),
-    stepAt(passage.find('power.cut'), 'memory'),
-    stepAt(passage.find('power.file'), 'record'),
-    stepAt(passage.find('shop.recover'), 'memory'),
+    append && {
+      caption: `The commit appends the ${keys} to the log as one record of ${append.event.bytes.length} bytes.`,
+      at: append,
+      focus: 'record',
+    },
+    result
+      ? {
+          caption: sentence`The log is synced, and the INSERT returns. One order took ${keys}, and one record made ${added.length > 1 ? 'them all' : 'it'} ${{ concept: 'durable' }}.`,
+          at: result,
+          focus: committed,
+        }
+      : passage.stepAt('file.durable', committed),
+    powerCut && {
+      caption: `The power fails${record && fate === 'volatile' ? ' before the sync' : ''}, and memory is erased. Restart to see what survived.`,
+      at: powerCut,
+      focus: 'memory',
+    },
+    tear && {
+      caption: `Only the first ${tornAtBytes} of the record’s ${record?.length} bytes reached the disk.`,
+      at: tear,
+      focus: 'record',
+    },
+    passage.stepAt('shop.recover', 'memory'),
   ];
-}
-
-export function caption({ event }: Recorded<RowsEvent>, state: RowsState): Caption {
-  const keys = plural(state.added.length, 'key');
-  switch (event.type) {
-    case 'shop.create':
-      return [
-        `With ${plural(event.indexCount, 'index', 'indexes')}, the table is stored as ${event.keys.length} keys.`,
-      ];
-    case 'sql.statement':
-      return ['The client inserts one order.'];
-    case 'shop.key':
-      return event.key.column === undefined
-        ? [
-            `The row is stored under its primary key, ${event.key.values[0]}. The other columns are the value.`,
-          ]
-        : entriesCaption([event.key]);
-    case 'file.append':
-      return [
-        `The commit appends the ${keys} to the log as one record of ${event.bytes.length} bytes.`,
-      ];
-    case 'file.durable':
-      return ['The log is synced, so the record is ', { concept: 'durable' }, '.'];
-    case 'sql.result':
-      return [
-        'The log is synced, and the INSERT returns. One order took ',
-        `${keys}, and one record made ${state.added.length > 1 ? 'them all' : 'it'} `,
-        { concept: 'durable' },
-        '.',
-      ];
-    case 'power.cut': {
-      const when = state.record && state.fate === 'volatile' ? ' before the sync' : '';
-      return [`The power fails${when}, and memory is erased. Restart to see what survived.`];
-    }
-    case 'power.file':
-      return [
-        `Only the first ${state.tornAtBytes} of the record’s ${state.record?.length} bytes reached the disk.`,
-      ];
-    case 'shop.recover':
-      return recoveryCaption(state);
-  }
 }
 
 function entriesCaption(entries: readonly StoredKey[]): Caption {

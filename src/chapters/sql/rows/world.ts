@@ -74,7 +74,7 @@ export class RowsWorld {
     else if (action.do === 'restart') this.#restart();
   }
 
-  cut(): void {
+  cutPower(): void {
     this.#store = undefined;
     this.#isInserting = false;
     this.#cutsBeforeSync = false;
@@ -158,7 +158,7 @@ export class RowsWorld {
     if (event.type === 'file.append' && this.#isInserting && event.offset > 0) {
       this.#tearOffset = event.offset + Math.floor(SURVIVING_SHARE * event.bytes.length);
       this.#trace(event);
-      if (this.#cutsBeforeSync) this.cut();
+      if (this.#cutsBeforeSync) this.cutPower();
     }
     if (this.#tearOffset === undefined) return;
     if (event.type === 'file.durable') {

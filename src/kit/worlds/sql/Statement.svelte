@@ -6,14 +6,14 @@ interface Props {
   text: string;
   /** The part of `text` to highlight, such as a WHERE clause. */
   highlight?: string | undefined;
-  /** The name of the connection that runs the statement. */
-  who?: string | undefined;
+  /** Precedes the statement, as its number in a list does. */
+  label?: string | undefined;
 }
-let { text, highlight, who }: Props = $props();
+let { text, highlight, label }: Props = $props();
 </script>
 
 <div class="statement">
-  {#if who}<b>{who}</b>{/if}
+  {#if label}<b>{label}</b>{/if}
   <span class="text">
     {#each statementParts(text, highlight) as part, index (index)}<span
         class:keyword={part.isKeyword}

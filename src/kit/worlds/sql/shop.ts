@@ -6,6 +6,7 @@
 // also load into the simulated cluster, SQLite and PostgreSQL.
 
 import { Random } from '../../engine.ts';
+import { listText } from '../../ui/format.ts';
 
 export interface ShopSize {
   readonly customers: number;
@@ -92,4 +93,9 @@ export function shopStatements(size: ShopSize, indexes: readonly string[] = []):
 /** No sample text contains a quote, so none needs escaping. */
 function literal(value: string | number): string {
   return typeof value === 'string' ? `'${value}'` : String(value);
+}
+
+/** Names orders by their IDs, as in "orders 2, 5 and 9". */
+export function ordersText(ids: readonly (number | string)[]): string {
+  return `${ids.length > 1 ? 'orders' : 'order'} ${listText(ids)}`;
 }

@@ -12,11 +12,11 @@ import {
 import { attempt, SOLUTION as JOINED, START } from '../../../../src/chapters/sql/joins/budget.ts';
 import {
   SOLUTION as RENAMED,
-  type RenameAction,
   rename,
   staysCorrect,
   steps,
 } from '../../../../src/chapters/sql/migrations/rename-scenario.ts';
+import type { RenameAction } from '../../../../src/chapters/sql/migrations/rename-world.ts';
 import { answers, byRun, judged } from './table.ts';
 
 const INDEX = 'CREATE INDEX mine ON orders (customer_id);';

@@ -16,17 +16,16 @@ import { newOrder } from '../../../../src/chapters/sql/pagination/predictions.ts
 import { pagination } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import { tornInsert } from '../../../../src/chapters/sql/rows/predictions.ts';
 import { rows } from '../../../../src/chapters/sql/rows/scenario.ts';
-import { Fold } from '../../../../src/kit/engine.ts';
 import type { PredictionDeclaration } from '../../../../src/kit/exercise/prediction.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
-import { run } from '../../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
 
 const CASES: [PredictionDeclaration, AnyScenario, answer: string, caption: string][] = [
   [tornInsert, rows, 'lost', 'Recovery discards the torn record'],
   [columnOrder, indexes, 'status', 'The other column order reads fewer'],
-  [newOrder, pagination, 'neither', 'reads only 12, 11 and 10'],
+  [newOrder, pagination, 'neither', 'The cursor remembers a key, and read only 3'],
   [longerList, roundTrips, '5', '303 round trips'],
   [concurrentInsert, ownOrders, 'own', 'Ann aborts'],
   [sameOrder, deadlock, 'waits', 'so T2 gets Ann’s row'],
@@ -39,7 +38,8 @@ for (const [prediction, scenario, answer, caption] of CASES)
     expect(prediction.choices.filter(({ id }) => id === answer)).toHaveLength(1);
     const opened = decodeLink(prediction.see as string, scenario);
     if (!opened.ok) throw new Error('The figure rejects the link.');
-    const entries = run(scenario, opened.shared.history).entries.slice(0, opened.shared.cursor);
-    const state = new Fold(scenario.initial, scenario.project, entries).at(entries.length);
-    expect(captionText(scenario.caption(entries.at(-1)!, state))).toContain(caption);
+    const { history, cursor } = opened.shared;
+    const player = new Player(scenario);
+    player.visit(history, cursor);
+    expect(captionText(player.caption)).toContain(caption);
   });

@@ -6,7 +6,7 @@ import { ownOrders, race, shipping } from '../../../../src/chapters/sql/conflict
 import { overlaps } from '../../../../src/chapters/sql/conflicts/state.ts';
 import { COSTS_OF_100 } from '../../../../src/chapters/sql/joins/facts.ts';
 import { METHODS } from '../../../../src/chapters/sql/joins/methods.ts';
-import { list, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
+import { listOrders, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
 import { ShopCluster } from '../../../../src/chapters/sql/joins/shop-cluster.ts';
 import {
   CRASH,
@@ -52,7 +52,7 @@ describe.each(SCENARIOS)('$id', (scenario) => {
       null,
       7,
       {},
-      list(1e6),
+      listOrders(1e6),
       update(9),
       race('toString'),
       race('edits', 'id); --'),
@@ -63,20 +63,20 @@ describe.each(SCENARIOS)('$id', (scenario) => {
 
 describe('joins', () => {
   test('the suggested press explains the join’s round trips, and compares the loop', () => {
-    expect(sentencesOf(roundTrips, 'actInstead', list(100))).toEqual([
+    expect(sentencesOf(roundTrips, 'actInstead', listOrders(100))).toEqual([
       'The join is 1 query, but needs 5 round trips: 1 to start the read, 2 for the schema and 2 for rows.',
       'The batch asks for all of the customers at once, and needs 6 round trips. The loop has not finished yet.',
       'The loop sends another query for each order, and waits for the network every time.',
       'For the same 100 orders, the loop waits for 303 round trips (617 ms), and the join for 5 (10 ms).',
     ]);
-    checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [list(1)] });
+    checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [listOrders(1)] });
   });
 
   test('the three methods return the same list', () => {
     const cluster = new ShopCluster(1);
     for (const _ of cluster.load(SHOP));
     const [loop, batch, join] = Object.values(METHODS).map((method) =>
-      method.list((text) => cluster.query(text).rows, 10),
+      method.fetchOrders((text) => cluster.query(text).rows, 10),
     );
     expect(loop).toHaveLength(10);
     expect([batch, join]).toEqual([loop, loop]);
@@ -88,7 +88,7 @@ describe('joins', () => {
       [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
     );
     expect([loop?.trips, batch?.trips, join?.trips]).toEqual([303, 6, 5]);
-    const { trips } = madeBy(roundTrips, [list(1)]).state.lanes.loop;
+    const { trips } = madeBy(roundTrips, [listOrders(1)]).state.traffic.loop;
     const second = trips.filter(({ query }) => query === 2);
     expect(second.map(({ reads }) => reads)).toEqual(['version', 'schema', 'rows']);
   });
