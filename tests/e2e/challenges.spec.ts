@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import { CHALLENGES, challengeOf } from '../../src/labs/challenges/challenges.ts';
-import { type Move, moveLabel, nameOf, ownerOf } from '../../src/labs/challenges/moves.ts';
+import { MOVES, type Move, nameOf, ownerOf } from '../../src/labs/challenges/moves.ts';
 import { press, startFigure, tabTo, toTheEnd } from './figure.ts';
 import { overflowPx, violations, watchForTrouble } from './pages.ts';
 
@@ -24,7 +24,7 @@ function labelsOf(move: Move): string[] {
     case 'cable':
       return ['able', `Cut from ${nameOf(move.to)}`];
     default:
-      return [moveLabel(move)];
+      return [MOVES.label(move)];
   }
 }
 

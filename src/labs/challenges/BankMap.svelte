@@ -16,23 +16,23 @@ import { isClockStopped, isCut, isDown } from './state.ts';
 
 interface Props {
   player: PlayerOf<BankScenario>;
-  /** Set for a replay, which accepts no moves. */
-  isRecording?: boolean;
+  /** Absent for a replay, which accepts no moves. */
+  onmove?: (move: Move) => void;
 }
-let { player, isRecording = false }: Props = $props();
+let { player, onmove }: Props = $props();
 
 let selected: number | undefined = $state();
 
 const bank = $derived(player.state);
 const controls = $derived(
-  isRecording
+  onmove === undefined
     ? {}
     : {
         selected,
         menu,
         onselect: (node: number) => (selected = node === selected ? undefined : node),
         oncable: ([from, to]: readonly [number, number], isCut: boolean) =>
-          player.act({ do: 'cable', from, to, isCut }),
+          onmove({ do: 'cable', from, to, isCut }),
       },
 );
 
@@ -50,7 +50,7 @@ function itemsOf(node: number): MenuItem[] {
   const item = (label: string, move: Move, isFault = true): MenuItem => ({
     label,
     isFault,
-    choice: () => player.act(move),
+    choice: () => onmove?.(move),
   });
   const isUp = !isDown(bank, node);
   const isStorage = NODES.storage.includes(node);
@@ -58,7 +58,7 @@ function itemsOf(node: number): MenuItem[] {
   const isStopped = isClockStopped(bank, node);
   const cables = [...peersOf(node), ...(isStorage ? [] : NODES.clients)].map((peer) => {
     const [from, to] = [Math.min(node, peer), Math.max(node, peer)];
-    const toggle = () => player.act({ do: 'cable', from, to, isCut: !isCut(bank, node, peer) });
+    const toggle = () => onmove?.({ do: 'cable', from, to, isCut: !isCut(bank, node, peer) });
     return { name: nameOf(peer), isCut: isCut(bank, node, peer), toggle };
   });
   const flips = OWNERS.map((owner, account) =>
@@ -70,7 +70,7 @@ function itemsOf(node: number): MenuItem[] {
     !isStopped,
   );
   return [
-    powerItem(isUp, () => player.act({ do: isUp ? 'unplug' : 'start', node })),
+    powerItem(isUp, () => onmove?.({ do: isUp ? 'unplug' : 'start', node })),
     ...(isIsolated ? [] : [item('Isolate it', { do: 'isolate', node })]),
     cablesItem(cables),
     ...(isUp ? [isStorage ? { label: 'Flip a bit…', isFault: true, choice: flips } : clock] : []),
@@ -93,7 +93,7 @@ function itemsOf(node: number): MenuItem[] {
 {#snippet holdings(node: number)}<Holdings {bank} {node} />{/snippet}
 
 <div class="bank-map">
-  {#if !isRecording}<p class="live-hint">Select a server or a cable to break it.</p>{/if}
+  {#if onmove}<p class="live-hint">Select a server or a cable to break it.</p>{/if}
   <ClusterMap
     state={bank.database}
     nowTicks={player.nowTicks}

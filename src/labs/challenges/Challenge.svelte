@@ -11,11 +11,9 @@ import type { Button } from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import BankMap from './BankMap.svelte';
-import type { Bank, BankEvent } from './bank.ts';
 import { challengeOf, headlineOf, progressIdOf } from './challenges.ts';
-import type { Move } from './moves.ts';
+import { MOVES, type Move } from './moves.ts';
 import { challengeScenario, winOf } from './scenario.ts';
-import type { BankState } from './state.ts';
 
 let { id }: { id: string } = $props();
 
@@ -23,25 +21,11 @@ let { id }: { id: string } = $props();
 const challenge = challengeOf(id);
 const progressId = progressIdOf(challenge);
 
-/** Tells a win by the reader's own move from one in a share link or the solution. */
-class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
-  hasEarnedWin = false;
-  /** The run that the reader's latest move produced. */
-  ownRun: unknown = $state.raw();
-
-  override act(move: Move): void {
-    super.act(move);
-    this.ownRun = this.run;
-    // With the moves in the address, they survive a reload or a visit to the rules.
-    const shared = { history: this.run.history, cursor: this.length };
-    if (shared.history.actions.length <= LINK_ACTIONS_MAX)
-      history.replaceState(history.state, '', encodeLink(this.scenario.id, shared));
-    const { moves = [] } = winOf(challenge, this.stateAt(this.length)) ?? {};
-    this.hasEarnedWin ||= moves.length === this.run.history.actions.length;
-  }
-}
-
-const player = new ChallengePlayer(challengeScenario(challenge));
+const player = new Player(challengeScenario(challenge));
+/** Set if the reader's own move has won, as opposed to a share link or the solution. */
+let hasEarnedWin = false;
+/** The run that the reader's latest move produced. */
+let ownRun: unknown = $state.raw();
 let root: HTMLElement;
 
 const win = $derived(winOf(challenge, player.state));
@@ -51,7 +35,7 @@ const winningMoves = $derived(JSON.stringify(win?.moves));
 const isCued = $derived(player.state.moves.length === 0 && player.run.history.actions.length > 0);
 
 const givenWin = $derived(
-  player.run === player.ownRun ? undefined : winOf(challenge, player.stateAt(player.length)),
+  player.run === ownRun ? undefined : winOf(challenge, player.stateAt(player.length)),
 );
 const question = $derived(
   givenWin
@@ -59,13 +43,12 @@ const question = $derived(
     : `Goal${win ? ' reached' : ''}: ${challenge.goal}`,
 );
 
-const buttons = $derived.by((): readonly Button<Move>[] => {
+const buttons = $derived.by((): readonly Button<never>[] => {
   const lead = leadButton();
-  const moves = player.buttons.map((button) => {
+  const moves = player.buttons.map(({ action: move, ...rest }) => {
+    const button = { label: MOVES.label(move), ...rest, action: () => makeMove(move) };
     if (!lead) return button;
-    return button.action.do === 'wait'
-      ? { ...lead, isSuggested: true }
-      : { ...button, isSuggested: false };
+    return move.do === 'wait' ? { ...lead, isSuggested: true } : { ...button, isSuggested: false };
   });
   return [...moves, { label: 'Start over', action: startOver }];
 });
@@ -73,13 +56,25 @@ const buttons = $derived.by((): readonly Button<Move>[] => {
 onMount(() => progress.load());
 
 $effect(() => {
-  if (!win || !player.hasEarnedWin) return;
-  player.hasEarnedWin = false;
+  if (!win || !hasEarnedWin) return;
+  hasEarnedWin = false;
   untrack(() => progress.attempt(progressId, true));
 });
 
+function makeMove(move: Move): void {
+  player.act(move);
+  ownRun = player.run;
+  // With the moves in the address, they survive a reload or a visit to the rules.
+  const shared = { history: player.run.history, cursor: player.length };
+  const { length } = shared.history.actions;
+  if (length <= LINK_ACTIONS_MAX)
+    history.replaceState(history.state, '', encodeLink(player.scenario.id, shared));
+  const { moves = [] } = winOf(challenge, player.stateAt(player.length)) ?? {};
+  hasEarnedWin ||= moves.length === length;
+}
+
 /** Returns the button that replaces Continue once the outcome is known. */
-function leadButton(): Button<Move> | undefined {
+function leadButton(): Button<never> | undefined {
   if (win) return { label: 'See the result', action: showResult };
   if (isCued) return { label: 'Play the replay', action: () => player.play() };
   return givenWin && { label: 'Skip to the end', action: () => player.seek(player.length) };
@@ -87,7 +82,7 @@ function leadButton(): Button<Move> | undefined {
 
 function startOver(): void {
   history.replaceState(history.state, '', location.pathname + location.search);
-  player.hasEarnedWin = false;
+  hasEarnedWin = false;
   player.reset();
 }
 
@@ -100,7 +95,7 @@ function showResult(): void {
 
 /** Scrolls to the figure first, because a figure plays only while it is visible. */
 async function playSolution(): Promise<void> {
-  player.hasEarnedWin = false;
+  hasEarnedWin = false;
   player.replace(
     { ...scriptOf(player.scenario), actions: challenge.solution.moves },
     'solution',
@@ -116,7 +111,7 @@ async function playSolution(): Promise<void> {
 
 <div class="challenge" data-challenge={id} bind:this={root}>
   <Figure {player} {question} stageHeight="22rem" source={false} actions={() => buttons}>
-    {#snippet stage()}<BankMap {player} />{/snippet}
+    {#snippet stage()}<BankMap {player} onmove={makeMove} />{/snippet}
   </Figure>
   {#if win}
     <section class="result not-content" aria-label="Result" tabindex="-1">

@@ -116,7 +116,7 @@ const share = (): void => void navigator.share({ text: headline, url }).catch(()
       { label: 'Show the moment', action: showRescue },
     ]}
   >
-    {#snippet stage()}<BankMap {player} isRecording />{/snippet}
+    {#snippet stage()}<BankMap {player} />{/snippet}
   </Figure>
 
   <h2>Cost of the safeguard</h2>

@@ -2,7 +2,7 @@
 // The summary of a win, which the reader can save as an image.
 import { type Challenge, headlineOf } from './challenges.ts';
 import { anomalyText } from './check-story.ts';
-import { moveLabel, OWNERS } from './moves.ts';
+import { MOVES, OWNERS } from './moves.ts';
 import type { Finding } from './state.ts';
 
 let { challenge, win }: { challenge: Challenge; win: Finding } = $props();
@@ -16,7 +16,7 @@ const moves = $derived(
     if (move.do === 'wait') return [];
     const later = win.moves.slice(index + 1);
     const next = later.findIndex((one) => one.do !== 'wait');
-    return [{ label: moveLabel(move), waits: next < 0 ? later.length : next }];
+    return [{ label: MOVES.label(move), waits: next < 0 ? later.length : next }];
   }),
 );
 const skipped = $derived(Math.max(moves.length - MOVES_SHOWN, 0));

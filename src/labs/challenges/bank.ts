@@ -1,4 +1,4 @@
-// The world of a challenge: the distributed database with one safeguard off, played in turns.
+// The world of a challenge: the distributed database with one safeguard off, run in turns.
 //
 //     pay ──> reads ──> commit sent ──> confirmation sent ──> confirmation received
 //                            ▲                  ▲                      ▲

@@ -19,7 +19,7 @@ function durationsMs(safeguard: Safeguard, ...moves: Move[]): [on: number, off: 
   const measure = (off: Safeguard | undefined): number => {
     const rehearsal = new Rehearsal(off);
     const startTicks = rehearsal.world.nowTicks;
-    rehearsal.play(...moves);
+    rehearsal.run(...moves);
     rehearsal.finish();
     const ends = rehearsal.state.database.transactions.map(({ endedAtTicks = 0 }) => endedAtTicks);
     return Math.round((Math.max(...ends) - startTicks) / TICKS_PER_MS);
@@ -59,7 +59,7 @@ const COSTS: Readonly<Record<Safeguard, () => string>> = {
         0,
       );
     const before = logBytes();
-    rehearsal.play(ANN_PAYS);
+    rehearsal.run(ANN_PAYS);
     rehearsal.finish();
     const checksumBytes = RecordFrame.spans(new DataView(new ArrayBuffer(RecordFrame.size)), 0)
       .filter(({ kind }) => kind === 'checksum')

@@ -5,7 +5,7 @@
 
 import { machineName } from '../../kit/draw/cluster/names.ts';
 import { databaseNodes, FIRST_CLIENT } from '../../kit/engine.ts';
-import { actionParser, boolean, oneOf } from '../../kit/play/action-schema.ts';
+import { actionSetOf, boolean, oneOf } from '../../kit/play/action-schema.ts';
 
 export const CLUSTER = { coordinators: 3, storage: 2, clients: 3 } as const;
 export const NODES = databaseNodes(CLUSTER);
@@ -41,23 +41,6 @@ export type Move =
   /** Starts every server and clock, and reconnects every cable. */
   | { readonly do: 'repair' };
 
-const server = { node: oneOf(SERVERS) };
-
-export const parseMove = actionParser<Move>({
-  pay: { account: oneOf([...AMOUNTS.keys()]) },
-  check: {},
-  wait: {},
-  kill: server,
-  unplug: server,
-  start: server,
-  blackout: {},
-  cable: { from: oneOf(SERVERS), to: oneOf([...SERVERS, ...NODES.clients]), isCut: boolean },
-  isolate: server,
-  clock: { node: oneOf(NODES.coordinators), isStopped: boolean },
-  flip: { node: oneOf(NODES.storage), account: oneOf([...OWNERS.keys()]) },
-  repair: {},
-});
-
 export const laptopOf = (account: number): number => FIRST_CLIENT + account;
 export const accountOf = (laptop: number): number => laptop - FIRST_CLIENT;
 export const ownerOf = (account: number): string => OWNERS[account] ?? '';
@@ -78,34 +61,34 @@ export function counted(moves: readonly Move[]): Move[] {
   return moves.filter((move) => move.do !== 'wait');
 }
 
-export function moveLabel(move: Move): string {
-  const name = 'node' in move ? nameOf(move.node) : '';
-  switch (move.do) {
-    case 'pay':
-      return `${ownerOf(move.account)} pays Bob $${AMOUNTS.get(move.account)}`;
-    case 'check':
-      return 'Check the balances';
-    case 'wait':
-      return 'Continue';
-    case 'kill':
-      return `Kill ${name}`;
-    case 'unplug':
-      return `Pull ${name}’s plug`;
-    case 'start':
-      return `Start ${name}`;
-    case 'blackout':
-      return 'Cut all power';
-    case 'cable':
-      return move.isCut
-        ? `Cut ${nameOf(move.from)} from ${nameOf(move.to)}`
-        : `Reconnect ${nameOf(move.from)} to ${nameOf(move.to)}`;
-    case 'isolate':
-      return `Isolate ${name}`;
-    case 'clock':
-      return `${move.isStopped ? 'Stop' : 'Restart'} ${name}’s clock`;
-    case 'flip':
-      return `Flip a bit of ${ownerOf(move.account)}’s balance on ${name}`;
-    case 'repair':
-      return 'Repair all';
-  }
-}
+const SERVER = { node: oneOf(SERVERS) };
+
+export const MOVES = actionSetOf<Move>({
+  pay: {
+    label: ({ account }) => `${ownerOf(account)} pays Bob $${AMOUNTS.get(account)}`,
+    fields: { account: oneOf([...AMOUNTS.keys()]) },
+  },
+  check: 'Check the balances',
+  wait: 'Continue',
+  kill: { label: ({ node }) => `Kill ${nameOf(node)}`, fields: SERVER },
+  unplug: { label: ({ node }) => `Pull ${nameOf(node)}’s plug`, fields: SERVER },
+  start: { label: ({ node }) => `Start ${nameOf(node)}`, fields: SERVER },
+  blackout: 'Cut all power',
+  cable: {
+    label: ({ from, to, isCut }) =>
+      isCut
+        ? `Cut ${nameOf(from)} from ${nameOf(to)}`
+        : `Reconnect ${nameOf(from)} to ${nameOf(to)}`,
+    fields: { from: oneOf(SERVERS), to: oneOf([...SERVERS, ...NODES.clients]), isCut: boolean },
+  },
+  isolate: { label: ({ node }) => `Isolate ${nameOf(node)}`, fields: SERVER },
+  clock: {
+    label: ({ node, isStopped }) => `${isStopped ? 'Stop' : 'Restart'} ${nameOf(node)}’s clock`,
+    fields: { node: oneOf(NODES.coordinators), isStopped: boolean },
+  },
+  flip: {
+    label: ({ node, account }) => `Flip a bit of ${ownerOf(account)}’s balance on ${nameOf(node)}`,
+    fields: { node: oneOf(NODES.storage), account: oneOf([...OWNERS.keys()]) },
+  },
+  repair: 'Repair all',
+});

@@ -1,4 +1,4 @@
-// Plays moves without a figure, for code that chooses each move from the state before it.
+// Runs moves without a figure, for code that chooses each move from the state before it.
 
 import type { Safeguard, World } from '../../kit/engine.ts';
 import { Bank, type BankEvent, SEED } from './bank.ts';
@@ -32,14 +32,14 @@ export class Rehearsal {
     return this.#bank.isBusy;
   }
 
-  play(...moves: readonly Move[]): void {
+  run(...moves: readonly Move[]): void {
     for (const move of moves) this.#bank.apply(move);
   }
 
   /** Continues until every request has ended, or until a whole turn passes without progress. */
   finish(): void {
     for (let turn = 0; turn < TURNS_MAX && this.isBusy; turn++) {
-      this.play({ do: 'wait' });
+      this.run({ do: 'wait' });
       if (this.state.isStalled) return;
     }
   }

@@ -55,10 +55,10 @@ const RESCUES: Readonly<Record<Safeguard, Rescue>> = {
 
 export function replayOf({ id, safeguard, name }: Challenge, moves: readonly Move[]): Replay {
   const rehearsal = new Rehearsal(undefined);
-  rehearsal.play(...moves);
+  rehearsal.run(...moves);
   let balances = finalBalances(rehearsal);
   const wasRepaired = balances === undefined && needsRepair(rehearsal.state);
-  if (wasRepaired) rehearsal.play({ do: 'repair' });
+  if (wasRepaired) rehearsal.run({ do: 'repair' });
   balances ??= finalBalances(rehearsal) ?? finalBalances(rehearsal);
 
   const plain = bankScenario(`keep-${id}`, undefined, `The same moves, with ${name} on.`);
@@ -93,7 +93,7 @@ function finalBalances(rehearsal: Rehearsal): readonly number[] | undefined {
     rehearsal.state.requests.toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0)).at(-1)
       ?.balances;
   rehearsal.finish();
-  if (!rehearsal.isBusy && lastResult() === undefined) rehearsal.play({ do: 'check' });
+  if (!rehearsal.isBusy && lastResult() === undefined) rehearsal.run({ do: 'check' });
   return rehearsal.isBusy ? undefined : lastResult();
 }
 

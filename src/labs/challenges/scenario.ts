@@ -1,13 +1,11 @@
 // The scenario of a challenge, for the ordinary figure player.
 
 import { DATABASE_BEHAVIOR_VERSION, type Safeguard } from '../../kit/engine.ts';
-import { describeEvent } from '../../kit/events/describe.ts';
-import { captionOf } from '../../kit/play/caption.ts';
-import type { ActionButton, Scenario } from '../../kit/play/scenario.ts';
+import { type ActionButton, defineScenario, type Scenario } from '../../kit/play/scenario.ts';
 import { LOOK_EVENTS } from '../../kit/worlds/database/look-events.ts';
-import { Bank, type BankEvent, SEED } from './bank.ts';
+import { Bank, type BankEvent } from './bank.ts';
 import type { Challenge } from './challenges.ts';
-import { AMOUNTS, BOB, type Move, moveLabel, nameOf, parseMove, SERVERS } from './moves.ts';
+import { AMOUNTS, BOB, MOVES, type Move, SERVERS } from './moves.ts';
 import { Rehearsal } from './rehearsal.ts';
 import {
   type BankState,
@@ -18,7 +16,7 @@ import {
   pendingRequest,
   projectBank,
 } from './state.ts';
-import { type Entry, eventStep, narrateMove } from './story.ts';
+import { BANK_EVENTS, narrateMove } from './story.ts';
 
 export type BankScenario = Scenario<Bank, Move, BankState, BankEvent>;
 
@@ -33,11 +31,10 @@ export function bankScenario(
   opening: string,
 ): BankScenario {
   opened ??= new Rehearsal(undefined).state;
-  return {
+  return defineScenario<Bank, Move, BankState, BankEvent>({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
-    seed: SEED,
-    script: [],
+    actions: MOVES,
     create(context) {
       let isOpen = false;
       const trace = (event: BankEvent): void => {
@@ -46,21 +43,14 @@ export function bankScenario(
       };
       return new Bank({ ...context, trace }, off);
     },
-    apply: (bank, move) => bank.apply(move),
     ticksPerMs: TICKS_PER_PLAYED_MS,
     initial: opened,
     project: projectBank,
-    opening: [opening],
-    narrate: (passage) => narrateMove(passage),
-    caption: (entry, state) => captionOf(eventText(entry, state) ?? opening),
-    mark: ({ event }) =>
-      event.type === 'bank.move' && event.move.do !== 'wait'
-        ? { kind: isRequest(event.move) ? 'write' : 'crash', label: moveLabel(event.move) }
-        : undefined,
-    label: moveLabel,
+    opening,
+    narrate: narrateMove,
+    events: { ...LOOK_EVENTS, ...BANK_EVENTS, 'bank.open': () => opening },
     buttons,
-    parse: parseMove,
-  };
+  });
 }
 
 export function challengeScenario({ id, safeguard, opening }: Challenge): BankScenario {
@@ -71,8 +61,6 @@ export function challengeScenario({ id, safeguard, opening }: Challenge): BankSc
 export function winOf({ anomaly }: Challenge, { findings }: BankState): Finding | undefined {
   return findings.find((finding) => finding.anomaly.kind === anomaly);
 }
-
-const isRequest = (move: Move): boolean => move.do === 'pay' || move.do === 'check';
 
 function buttons(state: BankState): ActionButton<Move>[] {
   const busy = (account: number): string | undefined =>
@@ -113,30 +101,4 @@ function buttons(state: BankState): ActionButton<Move>[] {
       isSuggested: isStuck,
     },
   ];
-}
-
-/** Returns the caption of a single event, or undefined for the opening. */
-function eventText(entry: Entry, state: BankState) {
-  const { event, node } = entry;
-  switch (event.type) {
-    case 'bank.open':
-      return undefined;
-    case 'bank.move':
-      return `Your move: ${moveLabel(event.move)}.`;
-    case 'bank.pause':
-      return 'The clock stops until your next move.';
-    case 'bank.log':
-      return `The transfers in ${nameOf(node)}’s log change.`;
-    case 'bank.balances':
-      return `The balances on ${nameOf(node)} change.`;
-    case 'bank.commit':
-    case 'bank.decision':
-    case 'bank.drop':
-      return (
-        eventStep(entry, { stateBefore: () => state, stateAfter: () => state })?.caption ??
-        `${nameOf(node)} has had no response, so it sends the same commit again.`
-      );
-    default:
-      return describeEvent({ ...entry, event }, [], { events: LOOK_EVENTS });
-  }
 }

@@ -2,6 +2,7 @@
 // safeguard that is off.
 
 import type { Recorded } from '../../kit/engine.ts';
+import type { Descriptions } from '../../kit/events/description.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
 import type { BankEvent } from './bank.ts';
@@ -12,6 +13,7 @@ import {
   accountOf,
   BOB,
   laptopOf,
+  MOVES,
   type Move,
   NODES,
   nameOf,
@@ -32,13 +34,33 @@ import {
 
 export type Entry = Recorded<BankEvent>;
 export type BankPassage = Passage<Move, BankState, BankEvent>;
-type States = Pick<BankPassage, 'stateBefore' | 'stateAfter'>;
+type OwnEvent = Extract<BankEvent, { type: `bank.${string}` }>;
 type WeightedStep = StepDraft & { readonly weight: number };
 
 /** A stage at which the clock may stop outweighs the other events of a move. */
 const STAGE = 3;
 
 const namesOf = (nodes: readonly number[]): string => listText([...new Set(nodes)].map(nameOf));
+
+/** The scenario describes `bank.open` with the opening of its challenge. */
+export const BANK_EVENTS: Omit<Descriptions<OwnEvent, BankState>, 'bank.open'> = {
+  'bank.move': ({ move }) => `Your move: ${MOVES.label(move)}.`,
+  'bank.pause': () => 'The clock stops until your next move.',
+  'bank.log': (_, { node }) => `The transfers in ${nameOf(node)}’s log change.`,
+  'bank.balances': (_, { node }) => `The balances on ${nameOf(node)} change.`,
+  'bank.commit'({ isRetry, to, writes }, { node }) {
+    if (isRetry) return `${nameOf(node)} has had no response, so it sends the same commit again.`;
+    const balances = writes.map(([account, value]) => `${ownerOf(account)} $${value}`);
+    return `${nameOf(node)} has read two balances. Its commit is on the way to ${nameOf(to)}: set ${listText(balances)}.`;
+  },
+  'bank.decision': (event, { node, state }) => decisionText(event, node, state),
+  'bank.drop'({ payer, isConfirmation }) {
+    const laptop = nameOf(laptopOf(payer));
+    return isConfirmation
+      ? `The confirmation is lost, so ${laptop} cannot tell whether the transfer happened.`
+      : `The commit from ${laptop} is lost before it reaches any log, so the laptop will send it again.`;
+  },
+};
 
 /** @param special a step that replaces the ordinary step of its event, and is never omitted */
 export function narrateMove(passage: BankPassage, special?: StepDraft): StepDrafts {
@@ -59,9 +81,9 @@ export function narrateMove(passage: BankPassage, special?: StepDraft): StepDraf
 }
 
 /** Returns the step for a notable event. */
-export function eventStep(entry: Entry, states: States): WeightedStep | undefined {
-  const text = serverText(entry, states);
-  if (text === undefined) return requestStep(entry, states);
+function eventStep(entry: Entry, passage: BankPassage): WeightedStep | undefined {
+  const text = serverText(entry, passage);
+  if (text === undefined) return requestStep(entry, passage);
   return {
     weight: entry.event.type === 'raft.role' ? 1 : 2,
     caption: text,
@@ -69,36 +91,20 @@ export function eventStep(entry: Entry, states: States): WeightedStep | undefine
   };
 }
 
-function requestStep(entry: Entry, passage: States): WeightedStep | undefined {
+function requestStep(entry: Entry, passage: BankPassage): WeightedStep | undefined {
   const { event, node } = entry;
-  const name = nameOf(node);
-  const step = (weight: number, caption: string): WeightedStep => ({
+  const described = (weight: number, subject = node): WeightedStep => ({
     weight,
-    caption,
-    focus: partOf(node),
+    caption: passage.describe(entry),
+    focus: partOf(subject),
   });
   switch (event.type) {
-    case 'bank.commit': {
-      if (event.isRetry) return undefined;
-      const writes = event.writes.map(([account, value]) => `${ownerOf(account)} $${value}`);
-      const to = nameOf(event.to);
-      return step(
-        STAGE,
-        `${name} has read two balances. Its commit is on the way to ${to}: set ${listText(writes)}.`,
-      );
-    }
+    case 'bank.commit':
+      return event.isRetry ? undefined : described(STAGE);
     case 'bank.decision':
-      return step(
-        event.isConfirmed ? STAGE : 2,
-        decisionText(event, node, passage.stateAfter(entry)),
-      );
-    case 'bank.drop': {
-      const laptop = nameOf(laptopOf(event.payer));
-      const caption = event.isConfirmation
-        ? `The confirmation is lost, so ${laptop} cannot tell whether the transfer happened.`
-        : `The commit from ${laptop} is lost before it reaches any log, so the laptop will send it again.`;
-      return { weight: 2, caption, focus: partOf(laptopOf(event.payer)) };
-    }
+      return described(event.isConfirmed ? STAGE : 2);
+    case 'bank.drop':
+      return described(2, laptopOf(event.payer));
     case 'transaction.version': {
       const state = passage.stateAfter(entry);
       const { coordinator } = state.sources;
@@ -106,15 +112,17 @@ function requestStep(entry: Entry, passage: States): WeightedStep | undefined {
       const caption = `Bob asks ${nameOf(coordinator)}, which does not know that it has been replaced. It sends him to the newest version that it knows.`;
       return { weight: 2, caption, focus: partOf(coordinator) };
     }
-    case 'transaction.end':
+    case 'transaction.end': {
       if (event.outcome === 'conflict') return undefined;
-      return step(STAGE, resultText(accountOf(node), passage.stateAfter(entry)));
+      const caption = resultText(accountOf(node), passage.stateAfter(entry));
+      return { weight: STAGE, caption, focus: partOf(node) };
+    }
     default:
       return undefined;
   }
 }
 
-function serverText(entry: Entry, passage: States): string | undefined {
+function serverText(entry: Entry, passage: BankPassage): string | undefined {
   const { event, node } = entry;
   const name = nameOf(node);
   switch (event.type) {

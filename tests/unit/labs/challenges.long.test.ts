@@ -12,7 +12,7 @@ import { type Move, NODES, SERVERS } from '../../../src/labs/challenges/moves.ts
 import { Rehearsal } from '../../../src/labs/challenges/rehearsal.ts';
 import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { challengeScenario, winOf } from '../../../src/labs/challenges/scenario.ts';
-import { rescueOf } from './challenge-play.ts';
+import { rescueOf } from './challenge-run.ts';
 
 const RUNS = 60;
 
@@ -51,7 +51,7 @@ test('with every safeguard on, no moves produce an anomaly', () => {
   let checks = 0;
   for (let seed = 0; seed < 5 * RUNS; seed++) {
     const rehearsal = new Rehearsal(undefined);
-    rehearsal.play(...mixed(seed, CHALLENGES[seed % CHALLENGES.length]!.solution.moves, 10));
+    rehearsal.run(...mixed(seed, CHALLENGES[seed % CHALLENGES.length]!.solution.moves, 10));
     expect(rehearsal.state.findings, `seed ${seed}`).toEqual([]);
     checks += rehearsal.state.requests.filter(({ balances }) => balances).length;
   }

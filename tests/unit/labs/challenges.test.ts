@@ -8,12 +8,12 @@ import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { audit, type Request } from '../../../src/labs/challenges/audit.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
 import { costOf } from '../../../src/labs/challenges/cost.ts';
-import { type Move, parseMove } from '../../../src/labs/challenges/moves.ts';
+import { MOVES, type Move } from '../../../src/labs/challenges/moves.ts';
 import { Rehearsal } from '../../../src/labs/challenges/rehearsal.ts';
 import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { challengeScenario, winOf } from '../../../src/labs/challenges/scenario.ts';
 import { leadersIn } from '../../../src/labs/challenges/state.ts';
-import { lastSentence, rescueOf } from './challenge-play.ts';
+import { lastSentence, rescueOf } from './challenge-run.ts';
 
 const PAY: Move = { do: 'pay', account: 0 };
 const WAIT: Move = { do: 'wait' };
@@ -23,9 +23,9 @@ const REPAIR: Move = { do: 'repair' };
 /** Plays the moves, lets every request finish and checks the balances. */
 function findingsAfter(id: string, ...moves: Move[]) {
   const rehearsal = new Rehearsal(challengeOf(id).safeguard);
-  rehearsal.play(...moves);
+  rehearsal.run(...moves);
   rehearsal.finish();
-  rehearsal.play(CHECK);
+  rehearsal.run(CHECK);
   rehearsal.finish();
   expect(rehearsal.state.requests.at(-1)?.balances).toHaveLength(3);
   return rehearsal.state.findings;
@@ -46,7 +46,7 @@ describe.each(CHALLENGES)('$id', (challenge) => {
 
   test('its solution wins with its last move, and is narrated', () => {
     const rehearsal = new Rehearsal(safeguard);
-    rehearsal.play(...solution.moves);
+    rehearsal.run(...solution.moves);
     expect(winOf(challenge, rehearsal.state)).toMatchObject({
       balances: loss,
       moves: solution.moves,
@@ -69,11 +69,11 @@ describe.each(CHALLENGES)('$id', (challenge) => {
   test('waiting and killing the leader do not win', { tags: 'extended' }, () => {
     const rehearsal = new Rehearsal(safeguard);
     for (const account of [0, 2, 0]) {
-      rehearsal.play({ do: 'pay', account });
+      rehearsal.run({ do: 'pay', account });
       rehearsal.finish();
-      rehearsal.play({ do: 'kill', node: leadersIn(rehearsal.state)[0]! }, WAIT, CHECK);
+      rehearsal.run({ do: 'kill', node: leadersIn(rehearsal.state)[0]! }, WAIT, CHECK);
       rehearsal.finish();
-      rehearsal.play(REPAIR, WAIT);
+      rehearsal.run(REPAIR, WAIT);
     }
     expect(rehearsal.state.requests.at(-1)?.balances).toEqual([40, 180, 80]);
     expect(rehearsal.state.findings).toEqual([]);
@@ -197,8 +197,8 @@ describe('the judge', () => {
 });
 
 test('a link cannot name a node or an account that the cluster lacks', () => {
-  expect(parseMove({ do: 'unplug', node: 100 })).toBeUndefined();
-  expect(parseMove({ do: 'pay', account: 1 })).toBeUndefined();
-  expect(parseMove({ do: 'flip', node: 1, account: 0 })).toBeUndefined();
-  expect(parseMove({ do: 'wait', ticks: 1e12 })).toEqual(WAIT);
+  expect(MOVES.parse({ do: 'unplug', node: 100 })).toBeUndefined();
+  expect(MOVES.parse({ do: 'pay', account: 1 })).toBeUndefined();
+  expect(MOVES.parse({ do: 'flip', node: 1, account: 0 })).toBeUndefined();
+  expect(MOVES.parse({ do: 'wait', ticks: 1e12 })).toEqual(WAIT);
 });

@@ -8,9 +8,9 @@ import type { Move } from '../../../src/labs/challenges/moves.ts';
 import type { BankScenario } from '../../../src/labs/challenges/scenario.ts';
 
 function narrated(scenario: BankScenario, actions: readonly Move[]) {
-  const played = run(scenario, { ...scriptOf(scenario), actions });
-  const fold = new Fold(scenario.initial, scenario.project, played.entries);
-  return { ...played, narration: new Narration(scenario, played, (cursor) => fold.at(cursor)) };
+  const result = run(scenario, { ...scriptOf(scenario), actions });
+  const fold = new Fold(scenario.initial, scenario.project, result.entries);
+  return { ...result, narration: new Narration(scenario, result, (cursor) => fold.at(cursor)) };
 }
 
 /** Returns the sentence at which a replay opens. */
