@@ -15,9 +15,12 @@ const endsWith = (lab: Locator, text: string) =>
     await expect(captionOf(lab)).toContainText(text, { timeout: 200 });
   }).toPass(SLOW);
 
+const editorOf = (lab: Locator) => lab.getByRole('textbox', { name: 'SQL statement' });
+const PETS_QUERY = /^SELECT \* FROM "?pets\b/;
+
 async function type(lab: Locator, who: string, text: string): Promise<void> {
   await lab.getByRole('radio', { name: who, exact: true }).check();
-  await lab.getByRole('textbox', { name: 'SQL statement' }).fill(text);
+  await editorOf(lab).fill(text);
   await lab.getByRole('button', { name: 'Run', exact: true }).click();
 }
 
@@ -83,6 +86,7 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   await lab.getByRole('button', { name: 'Import again' }).click();
   await endsWith(lab, 'The statement reads 2 keys to return 2 rows');
   await expect(lab.locator('[data-panel="Result"]')).toContainText('Zoë');
+  await expect(editorOf(lab)).toHaveValue(PETS_QUERY);
 
   const url = await share(lab);
   expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');
@@ -91,5 +95,31 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   await expect(there.getByRole('alert')).toContainText('does not contain the CSV file', SLOW);
   await there.locator('input[type="file"]').setInputFiles(file);
   await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
+  await expect(editorOf(there)).toHaveValue(PETS_QUERY);
   await other.context().close();
+});
+
+test('after a CSV import, the editor holds the statement whose result is shown', async ({
+  page,
+}) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const picker = lab.locator('input[type="file"]');
+  const csv = (name: string) => ({
+    name,
+    mimeType: 'text/csv',
+    buffer: Buffer.from('name,age\nRex,3\n'),
+  });
+  await picker.setInputFiles(csv('pets.csv'));
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rex', SLOW);
+  await expect(editorOf(lab)).toHaveValue(PETS_QUERY);
+
+  // The file waits behind this statement, so the reader has time to type.
+  await type(lab, 'A', 'SELECT count(*) FROM orders a, orders b, orders c');
+  await picker.setInputFiles(csv('dogs.csv'));
+  await editorOf(lab).fill('SELECT 1');
+  await lab.getByRole('button', { name: 'Stop' }).click();
+  await endsWith(lab, 'to return 1 row');
+  await expect(lab.locator('[data-panel="Schema"]')).toContainText('dogs', SLOW);
+  await expect(editorOf(lab)).toHaveValue('SELECT 1');
 });

@@ -1,15 +1,15 @@
 <script lang="ts">
 // The SQL lab: an editor, and what the latest statement did on a simulated cluster.
 
-import { tick } from 'svelte';
+import { onDestroy, tick } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
 import { type LabAction, type RunAction, runAction } from './actions.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
-import { LabPlayer } from './lab-player.svelte.ts';
 import { isExample, SLOW_QUERY } from './sample.ts';
+import { Session } from './session.svelte.ts';
 import Advice from './view/Advice.svelte';
 import Editor from './view/Editor.svelte';
 import FileBar from './view/FileBar.svelte';
@@ -29,7 +29,8 @@ interface Props {
 let { opening }: Props = $props();
 
 // svelte-ignore state_referenced_locally (the opening never changes)
-const player = new LabPlayer(opening);
+const session = new Session(opening);
+const { player } = session;
 let guideName = $state(SLOW_QUERY.name);
 const draft = new Draft();
 let panels: HTMLElement;
@@ -37,19 +38,20 @@ let panels: HTMLElement;
 const lab = $derived(player.state);
 const latest = $derived(lab.statements.at(-1));
 const outcome = $derived(latest?.outcome);
-const problem = $derived(player.problem || lab.notice);
-const { isAboutFile } = $derived(player);
+const problem = $derived(session.problem || lab.notice);
+const isFileTask = $derived(session.origin === 'file bar');
+
+onDestroy(() => session.stop());
 
 function runExample(action: RunAction): void {
-  draft.who = action.who;
-  draft.text = action.text;
-  player.act(action);
+  draft.show(action);
+  void session.act(action);
 }
 
 /** Skips the playback, because the drawing is too far from the panels to be seen with them. */
 async function runAndReveal(action: LabAction): Promise<void> {
-  await player.perform(action);
-  if (player.problem) return;
+  await session.act(action);
+  if (session.problem) return;
   player.seek(player.length);
   await tick();
   const hasAdvice = lab.tuning?.advice.length && !outcome?.failure;
@@ -58,14 +60,19 @@ async function runAndReveal(action: LabAction): Promise<void> {
 }
 
 function runDraft(): void {
-  const action = runAction(draft.sql, draft.who);
+  const action = runAction(draft.sql, draft.connection);
   if (lab.fileName) void runAndReveal(action);
-  else player.act(action);
+  else void session.act(action);
 }
 
-async function openFile(files: readonly File[]): Promise<void> {
-  await player.openFile(files);
-  if (lab.fileName && isExample(draft.text)) draft.text = '';
+/** Makes the editor match the result of a file, unless the reader has typed in the meantime. */
+async function showLoaded(loading: Promise<void>): Promise<void> {
+  const { text } = draft;
+  const isSupplied = isExample(text) || lab.schema.some(({ preview }) => preview === text);
+  await loading;
+  if (problem || draft.text !== text) return;
+  if (latest) draft.show(latest);
+  else if (isSupplied) draft.text = '';
 }
 </script>
 
@@ -73,8 +80,8 @@ async function openFile(files: readonly File[]): Promise<void> {
   {#snippet stage()}
     <div class="ui-columns" style:--gap="var(--space-4) var(--space-6)">
       <div class="ui-stack" style:--gap="var(--space-6)">
-        <Transcript statements={lab.statements} progress={player.progress} />
-        <Servers {lab} requests={latest?.requests ?? []} onact={(action) => player.act(action)} />
+        <Transcript statements={lab.statements} progress={session.progress} />
+        <Servers {lab} requests={latest?.requests ?? []} onact={(action) => session.act(action)} />
       </div>
       <KeyRanges {lab} reads={latest?.reads ?? []} />
     </div>
@@ -86,20 +93,21 @@ async function openFile(files: readonly File[]): Promise<void> {
       {/if}
       <FileBar
         {lab}
-        progress={isAboutFile ? player.progress : ''}
-        problem={(isAboutFile && problem) || (lab.missing?.message ?? '')}
-        onfiles={openFile}
-        onact={(action) => player.act(action)}
-        onstop={() => player.stop()}
+        progress={isFileTask ? session.progress : ''}
+        problem={(isFileTask && problem) || (lab.missing?.message ?? '')}
+        onfiles={(files) => showLoaded(session.openFile(files))}
+        onimport={(action) => showLoaded(session.act(action))}
+        onsample={() => session.act({ do: 'sample' })}
+        onstop={() => session.stop()}
       />
       <Editor
         {draft}
         {lab}
-        progress={isAboutFile ? '' : player.progress}
+        progress={isFileTask ? '' : session.progress}
         onrun={runDraft}
-        onstop={() => player.stop()}
+        onstop={() => session.stop()}
       />
-      {#if problem && !isAboutFile}<p class="problem" role="alert">{problem}</p>{/if}
+      {#if problem && !isFileTask}<p class="problem" role="alert">{problem}</p>{/if}
       <div class="ui-columns" style:--column="max(19rem, 40%)" bind:this={panels}>
         {#if latest || !lab.fileName}
           <Panel
@@ -113,7 +121,7 @@ async function openFile(files: readonly File[]): Promise<void> {
             {#if lab.tuning}
               <Advice
                 tuning={lab.tuning}
-                progress={player.progress}
+                progress={session.progress}
                 isPrimary={lab.fileName !== ''}
                 ontry={(text) => runAndReveal({ do: 'try', text })}
               />
@@ -138,7 +146,10 @@ async function openFile(files: readonly File[]): Promise<void> {
         note={counted(lab.strips.filter(({ kind }) => kind === 'table').length, 'table')}
         height="4.25rem"
       >
-        <Schema schema={lab.schema} onrun={(text) => runAndReveal(runAction(text, draft.who))} />
+        <Schema
+          schema={lab.schema}
+          onrun={(text) => runAndReveal(runAction(text, draft.connection))}
+        />
       </Panel>
     </div>
   {/snippet}

@@ -1,7 +1,7 @@
 // The actions of the SQL lab, which are the only contents of a share link.
 
 import {
-  actionParser,
+  actionSetOf,
   boolean,
   type Guard,
   integer,
@@ -86,31 +86,41 @@ function textUpTo(length: number): Guard<string> {
   return (value): value is string => typeof value === 'string' && value.length <= length;
 }
 
-/** Validates an action from a share link. */
-export const parseAction = actionParser<LabAction>({
+const SERVER = { server: oneOf(SERVERS) };
+
+export const LAB_ACTIONS = actionSetOf<LabAction>({
   run: {
-    who: oneOf(CONNECTIONS),
-    text: textUpTo(TEXT_LENGTH_MAX),
-    crashes: optional(oneOf([true])),
-    isThrottled: optional(oneOf([true])),
-    timeMs: optional(integer()),
+    label: ({ who, text }) => `${who}: ${/\w+/.exec(text)?.[0].slice(0, 12) ?? 'statement'}`,
+    fields: {
+      who: oneOf(CONNECTIONS),
+      text: textUpTo(TEXT_LENGTH_MAX),
+      crashes: optional(oneOf([true])),
+      isThrottled: optional(oneOf([true])),
+      timeMs: optional(integer()),
+    },
   },
-  try: { text: textUpTo(TEXT_LENGTH_MAX) },
-  open: { name: textUpTo(FILE_NAME_LENGTH_MAX), checksum: integer(), timeMs: integer() },
-  sample: {},
+  try: { label: 'Try an index', fields: { text: textUpTo(TEXT_LENGTH_MAX) } },
+  open: {
+    label: ({ name }) => `Open ${name}`,
+    fields: { name: textUpTo(FILE_NAME_LENGTH_MAX), checksum: integer(), timeMs: integer() },
+  },
+  sample: 'Open the sample',
   import: {
-    table: matching(/^[a-z_][a-z0-9_]{0,49}$/),
-    checksum: (value) => typeof value === 'number',
-    isTsv: optional(oneOf([true])),
-    replaces: optional(boolean),
-    encoding: optional(textUpTo(20)),
-    delimiter: optional(matching(/^([,;\t|]|none)$/)),
-    header: optional(integer()),
-    quotes: optional(boolean),
-    decimal: optional(oneOf(['.', ','])),
+    label: ({ table }) => `Import ${table}`,
+    fields: {
+      table: matching(/^[a-z_][a-z0-9_]{0,49}$/),
+      checksum: (value) => typeof value === 'number',
+      isTsv: optional(oneOf([true])),
+      replaces: optional(boolean),
+      encoding: optional(textUpTo(20)),
+      delimiter: optional(matching(/^([,;\t|]|none)$/)),
+      header: optional(integer()),
+      quotes: optional(boolean),
+      decimal: optional(oneOf(['.', ','])),
+    },
   },
-  crash: { server: oneOf(SERVERS) },
-  restart: { server: oneOf(SERVERS) },
+  crash: { label: ({ server }) => `Crash server ${server}`, fields: SERVER },
+  restart: { label: ({ server }) => `Restart server ${server}`, fields: SERVER },
 });
 
 /** Derives an unused table name from the name of a file: `My Orders.csv` becomes `my_orders`. */

@@ -6,7 +6,7 @@ import { fillTemplate, readTemplate } from './log/template.ts';
 import { OPENING_QUERY } from './sample.ts';
 
 export class Draft {
-  who: Connection = $state('A');
+  connection: Connection = $state('A');
   text = $state(OPENING_QUERY);
   /** A typed value survives edits of the text for as long as its parameter stays the same. */
   readonly #typed = new SvelteMap<string, string>();
@@ -19,6 +19,12 @@ export class Draft {
   /** The text to run. */
   readonly sql = $derived(fillTemplate(this.#template, this.values));
   readonly isTooLong = $derived(Math.max(this.text.length, this.sql.length) > TEXT_LENGTH_MAX);
+
+  /** Replaces the contents with a statement that the lab has chosen. */
+  show({ who, text }: { readonly who: Connection; readonly text: string }): void {
+    this.connection = who;
+    this.text = text;
+  }
 
   setValue(index: number, value: string): void {
     this.#typed.set(this.#keyOf(index), value);

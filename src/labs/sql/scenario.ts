@@ -1,13 +1,12 @@
 // The lab's scenario. The player reruns a history after every press, which would reload 10,000 rows
 // on the main thread. This scenario therefore replays events that the simulator has already produced.
 //
-//     press ──► LabPlayer ──► worker: Simulator ──► Recording ──► this scenario ──► the drawing
+//     press ──► preload (session.svelte.ts) ──► worker ──► Recording ──► this scenario ──► drawing
 
-import type { Mark, Scenario } from '../../kit/play/scenario.ts';
-import { type LabAction, parseAction } from './actions.ts';
-import { captionOf } from './captions.ts';
+import { defineScenario, type Scenario } from '../../kit/play/scenario.ts';
+import { LAB_ACTIONS, type LabAction } from './actions.ts';
+import { LAB_EVENTS } from './descriptions.ts';
 import type { LabEvent } from './events.ts';
-import { SEED } from './sample.ts';
 import { INITIAL, type LabState, project } from './state.ts';
 import { narrate } from './story.ts';
 
@@ -22,6 +21,11 @@ export class Recording {
 
   after(action: LabAction): Recording | undefined {
     return this.#next.get(JSON.stringify(action));
+  }
+
+  /** Reports whether the actions have been recorded. */
+  has([action, ...later]: readonly LabAction[]): boolean {
+    return action === undefined || (this.after(action)?.has(later) ?? false);
   }
 
   /**
@@ -40,17 +44,15 @@ export class Recording {
   }
 }
 
-export interface Replay {
+interface Replay {
   at: Recording;
   readonly trace: (event: LabEvent) => void;
 }
 
 export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState, LabEvent> {
-  return {
+  return defineScenario<Replay, LabAction, LabState, LabEvent>({
     id: 'sql-lab',
-    version: 1,
-    seed: SEED,
-    script: [],
+    actions: LAB_ACTIONS,
     create({ trace }) {
       for (const event of opening.events) trace(event);
       return { at: opening, trace };
@@ -63,43 +65,11 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     },
     initial: INITIAL,
     project,
-    opening: ['The cluster has not started yet.'],
-    prompt: () => [
+    opening: 'The cluster has not started yet.',
+    prompt:
       'A lookup by primary key reads one key. Run a slow query, and count the keys that it reads.',
-    ],
     prologue: (passage) => narrate(passage).slice(-1),
     narrate,
-    caption: ({ event }, state) => captionOf(event, state),
-    mark: ({ event }) => markOf(event),
-    label: labelOf,
-    buttons: () => [],
-    parse: parseAction,
-  };
-}
-
-function markOf(event: LabEvent): Mark | undefined {
-  if (event.type === 'lab.crash') return { kind: 'crash', label: `server ${event.server} crashes` };
-  if (event.type !== 'lab.result') return undefined;
-  return event.outcome.failure
-    ? { kind: 'error', label: 'a statement fails' }
-    : { kind: 'sync', label: 'a statement ends' };
-}
-
-function labelOf(action: LabAction): string {
-  switch (action.do) {
-    case 'run':
-      return `${action.who}: ${/\w+/.exec(action.text)?.[0].slice(0, 12) ?? 'statement'}`;
-    case 'try':
-      return 'Try an index';
-    case 'open':
-      return `Open ${action.name}`;
-    case 'sample':
-      return 'Open the sample';
-    case 'import':
-      return `Import ${action.table}`;
-    case 'crash':
-      return `Crash server ${action.server}`;
-    case 'restart':
-      return `Restart server ${action.server}`;
-  }
+    events: LAB_EVENTS,
+  });
 }

@@ -4,7 +4,6 @@ import type { Recorded } from '../../kit/engine.ts';
 import { captionText } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
 import { grouped, listText } from '../../kit/ui/format.ts';
-import { captionOf } from './captions.ts';
 import { counted, durationText } from './counted.ts';
 import type { LabEvent } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
@@ -55,7 +54,7 @@ function isNotable({ event }: Recorded<LabEvent>): boolean {
 
 function eventStep(passage: LabPassage, at: Recorded<LabEvent>): StepDraft {
   const focus = 'server' in at.event ? `node-${at.event.server}` : 'statement';
-  return { caption: captionOf(at.event, passage.stateAfter(at)), at, focus };
+  return { caption: passage.describe(at), at, focus };
 }
 
 function statementSteps(passage: LabPassage): Draft[] {

@@ -7,8 +7,8 @@ import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
 import {
+  LAB_ACTIONS,
   type LabAction,
-  parseAction,
   runAction,
   TEXT_LENGTH_MAX,
   tableNameOf,
@@ -159,7 +159,7 @@ test('a file name becomes an unused table name that a link can carry', () => {
   );
   expect(names).toEqual(['orders_2', 'csv_2024_sales', 'data']);
   for (const table of names)
-    expect(parseAction({ do: 'import', table, checksum: 1 })).toBeDefined();
+    expect(LAB_ACTIONS.parse({ do: 'import', table, checksum: 1 })).toBeDefined();
 });
 
 test.each([
@@ -170,5 +170,5 @@ test.each([
   { do: 'import', table: 'a b', checksum: 1 },
   { do: 'crash', server: 4 },
 ])('invalid action %# is rejected', (action) => {
-  expect(parseAction(action)).toBeUndefined();
+  expect(LAB_ACTIONS.parse(action)).toBeUndefined();
 });

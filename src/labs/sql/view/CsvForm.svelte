@@ -1,13 +1,14 @@
 <script lang="ts">
 // Imports the latest CSV file again with other settings.
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { type ImportAction, type LabAction, parseAction } from '../actions.ts';
+import { type ImportAction, LAB_ACTIONS } from '../actions.ts';
 import { CSV_FIELDS, type CsvSettings, choiceOf } from '../csv-settings.ts';
 
 const DEFAULT = 'Automatic';
 const NAMES = Object.keys(CSV_FIELDS) as (keyof CsvSettings)[];
 
-let { imported, onact }: { imported: ImportAction; onact: (action: LabAction) => void } = $props();
+let { imported, onimport }: { imported: ImportAction; onimport: (action: ImportAction) => void } =
+  $props();
 let action = $derived(imported);
 </script>
 
@@ -22,7 +23,11 @@ let action = $derived(imported);
     />
   {/each}
   <!-- Parsing puts the fields in the order that a share link restores. -->
-  <button class="action" type="button" onclick={() => onact(parseAction(action) as LabAction)}>
+  <button
+    class="action"
+    type="button"
+    onclick={() => onimport(LAB_ACTIONS.parse(action) as ImportAction)}
+  >
     Import again
   </button>
 </div>

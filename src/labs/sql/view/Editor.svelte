@@ -64,8 +64,8 @@ function onkeydown(event: KeyboardEvent): void {
     <RadioRow
       label="Connection"
       options={CONNECTIONS.map((name) => [name, name] as const)}
-      value={draft.who}
-      onchoose={(chosen) => (draft.who = chosen)}
+      value={draft.connection}
+      onchoose={(chosen) => (draft.connection = chosen)}
     />
     <span class="status" class:busy={progress !== ''}>
       {#if progress}{progress}

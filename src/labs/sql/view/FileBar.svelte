@@ -1,6 +1,6 @@
 <script lang="ts">
 // The open database, and the ways to open a file: a button, or a drop anywhere on the page.
-import { DATABASE_LIMITS_TEXT, type LabAction } from '../actions.ts';
+import { DATABASE_LIMITS_TEXT, type ImportAction } from '../actions.ts';
 import { counted } from '../counted.ts';
 import type { LabState } from '../state.ts';
 import CsvForm from './CsvForm.svelte';
@@ -15,10 +15,11 @@ interface Props {
   /** The reason that a file was not opened, or empty. */
   problem: string;
   onfiles: (files: readonly File[]) => void;
-  onact: (action: LabAction) => void;
+  onimport: (action: ImportAction) => void;
+  onsample: () => void;
   onstop: () => void;
 }
-let { lab, progress, problem, onfiles, onact, onstop }: Props = $props();
+let { lab, progress, problem, onfiles, onimport, onsample, onstop }: Props = $props();
 
 let root: HTMLElement;
 let picker: HTMLInputElement;
@@ -38,9 +39,9 @@ function onchange(): void {
 }
 
 /** The pressed button is about to disappear, so the focus moves to one that stays. */
-function act(action: LabAction): void {
+function keepingFocus(press: () => void): void {
   openButton.focus();
-  onact(action);
+  press();
 }
 
 function ondragover(event: DragEvent): void {
@@ -77,7 +78,7 @@ function ondrop(event: DragEvent): void {
       {progress ? 'Stop' : 'Open a file'}
     </button>
     {#if lab.fileName}
-      <button class="action" type="button" onclick={() => act({ do: 'sample' })}>
+      <button class="action" type="button" onclick={() => keepingFocus(onsample)}>
         Back to the sample
       </button>
     {/if}
@@ -94,7 +95,10 @@ function ondrop(event: DragEvent): void {
       <ul class="ui-note">
         {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
       </ul>
-      {#if imported}<CsvForm {imported} onact={act} />{/if}
+      {#if imported}<CsvForm
+          {imported}
+          onimport={(action) => keepingFocus(() => onimport(action))}
+        />{/if}
     </details>
   {/if}
 </div>

@@ -1,6 +1,7 @@
-// The captions of the lab's events.
+// Descriptions of the lab's events.
 
-import type { Caption } from '../../kit/play/caption.ts';
+import type { Descriptions } from '../../kit/events/description.ts';
+import { code, sentence } from '../../kit/play/sentence.ts';
 import { verdictOf } from './advice.ts';
 import { counted, durationText } from './counted.ts';
 import type { LabEvent, Outcome, Tuning } from './events.ts';
@@ -15,54 +16,34 @@ const COMMITS: Readonly<Record<string, string>> = {
   'cancel index': 'The unfinished index is removed',
 };
 
-export function captionOf(event: LabEvent, state: LabState): Caption {
-  switch (event.type) {
-    case 'lab.ready':
-      return ['Three servers start with empty disks.'];
-    case 'lab.open':
-      return [openCaption(state)];
-    case 'lab.trial': {
-      const { problem, trial, cost } = event.tuning as Tuning;
-      return [problem ?? (trial ? verdictOf(trial, cost) : '')];
-    }
-    case 'lab.load':
-      return [
-        `The client loads ${counted(event.rowCount, 'row')} into `,
-        { code: event.table },
-        '.',
-      ];
-    case 'lab.statement':
-      return [`Connection ${event.who} starts a statement.`];
-    case 'lab.plan':
-      return ['The planner chooses how to find the rows.'];
-    case 'lab.read': {
-      const { keyCount, strip } = event.read;
-      if (keyCount === 0)
-        return ['The client finds no further keys in its range of ', { code: strip }, '.'];
-      return [`The client reads ${counted(keyCount, 'key')} of `, { code: strip }, '.'];
-    }
-    case 'lab.commit': {
-      const size = counted(event.record.sizeBytes, 'byte');
-      return event.record.isConflict
-        ? [
-            `The leader logs ${size}, finds a conflict and `,
-            { concept: 'aborted', text: 'aborts' },
-            ' the transaction.',
-          ]
-        : [`${COMMITS[event.purpose] ?? 'The transaction commits'}. The log grows by ${size}.`];
-    }
-    case 'lab.result':
-      return [resultCaption(event.outcome, state.statements)];
-    case 'lab.crash':
-      return [`Server ${event.server} crashes. The other two servers have all committed data.`];
-    case 'lab.restart':
-      return [`Server ${event.server} restarts and catches up with the log.`];
-    case 'lab.leader':
-      return [`Server ${event.server} is elected `, { concept: 'leader' }, '.'];
-    case 'lab.rejected':
-      return [event.message];
-  }
-}
+export const LAB_EVENTS: Descriptions<LabEvent, LabState> = {
+  'lab.ready': () => 'Three servers start with empty disks.',
+  'lab.open': (_, { state }) => openCaption(state),
+  'lab.trial'({ tuning }) {
+    const { problem, trial, cost } = tuning as Tuning;
+    return problem ?? (trial ? verdictOf(trial, cost) : '');
+  },
+  'lab.load': ({ rowCount, table }) =>
+    sentence`The client loads ${counted(rowCount, 'row')} into ${code(table)}.`,
+  'lab.statement': ({ who }) => `Connection ${who} starts a statement.`,
+  'lab.plan': () => 'The planner chooses how to find the rows.',
+  'lab.read': ({ read: { keyCount, strip } }) =>
+    keyCount === 0
+      ? sentence`The client finds no further keys in its range of ${code(strip)}.`
+      : sentence`The client reads ${counted(keyCount, 'key')} of ${code(strip)}.`,
+  'lab.commit'({ record, purpose }) {
+    const size = counted(record.sizeBytes, 'byte');
+    return record.isConflict
+      ? sentence`The leader logs ${size}, finds a conflict and ${{ concept: 'aborted', text: 'aborts' }} the transaction.`
+      : `${COMMITS[purpose] ?? 'The transaction commits'}. The log grows by ${size}.`;
+  },
+  'lab.result': ({ outcome }, { state }) => resultCaption(outcome, state.statements),
+  'lab.crash': ({ server }) =>
+    `Server ${server} crashes. The other two servers have all committed data.`,
+  'lab.restart': ({ server }) => `Server ${server} restarts and catches up with the log.`,
+  'lab.leader': ({ server }) => sentence`Server ${server} is elected ${{ concept: 'leader' }}.`,
+  'lab.rejected': ({ message }) => message,
+};
 
 function openCaption({ schema }: LabState): string {
   const tables = schema.filter(({ viewSql }) => viewSql === undefined);
