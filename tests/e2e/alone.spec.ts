@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { moment, press, seek, share, startFigure, toTheEnd } from './figure.ts';
+import { moment, press, seek, share, startFigure, startSweep, toTheEnd } from './figure.ts';
 import { start } from './pages.ts';
 
 const ID = 'election';
@@ -118,13 +118,13 @@ test('a figure without a player can be embedded, and its points open their runs'
   page,
 }) => {
   await page.goto('tree/compaction/');
-  const chart = page.locator('[data-trade-off]');
+  const chart = await startSweep(page, 'against-runs');
   await chart.getByRole('button', { name: 'Share' }).click();
   const code = await embedCodeOf(chart);
 
   await page.goto(/src="(.*?)"/.exec(code)?.[1] ?? '');
   const shown = page.locator('.figure:visible');
-  await expect(shown).toHaveAttribute('data-trade-off');
+  await expect(shown).toHaveAttribute('data-sweep');
   await shown.locator('a[href^="#f="]').first().click();
   await expect(shown).toHaveAttribute('data-state', 'ready');
 });

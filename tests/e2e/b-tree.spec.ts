@@ -19,16 +19,10 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/b-tree/';
 
-/** The legend lists the LSM tree first. */
-const writtenByBTree = (figure: Locator) =>
-  figure.locator('[data-chart="writtenBytes"] b.ui-mono').nth(1);
-
 async function open(page: Page): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
-  const figure = await startFigure(page, 'both-trees');
-  await figure.getByRole('tab', { name: 'Details' }).click();
-  return figure;
+  return startFigure(page, 'both-trees');
 }
 
 test('random keys rewrite more pages than sequential keys', { tag: '@phone' }, async ({
@@ -64,34 +58,20 @@ test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
   await expect(figure.locator('.figure-caption')).toContainText(
     `the B-tree ${shortBytes(INSERTED.btreeWritten)}`,
   );
-  await press(figure.getByRole('button', { name: 'Insert in order' }), hasTouch);
-  await toTheEnd(figure);
-  await expect(figure.locator('.figure-caption')).toContainText('After 480 operations');
   await expect(figure.getByRole('img', { name: /^A tree of \d+ pages/ })).toBeVisible();
-  await figure.getByText('Show as a table').click();
-  await expect(figure.getByRole('row')).not.toHaveCount(0);
+  await press(page.getByRole('link', { name: 'point lookups' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('For these 96 operations');
   expect(trouble).toEqual([]);
-});
-
-test('larger pages write more', async ({ page }) => {
-  const figure = await open(page);
-  await toTheEnd(figure);
-  const before = Number.parseFloat((await writtenByBTree(figure).textContent()) ?? '');
-  await figure.getByRole('combobox', { name: 'Pages' }).selectOption('1024');
-  await toTheEnd(figure);
-  await expect(figure.getByText('374 operations')).toBeVisible();
-  const after = Number.parseFloat((await writtenByBTree(figure).textContent()) ?? '');
-  expect(after).toBeGreaterThan(1.5 * before);
 });
 
 test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
   const figure = await open(page);
-  await figure.getByRole('button', { name: 'Read keys' }).focus();
+  await figure.getByRole('button', { name: 'Add 8 random keys' }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
-  await expect(figure.locator('.figure-caption')).toContainText('For these 96 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('For this batch');
   await page.keyboard.press('ArrowLeft');
-  await expect(figure.locator('.figure-caption')).not.toContainText('For these 96 operations');
+  await expect(figure.locator('.figure-caption')).not.toContainText('For this batch');
 });
 
 test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
@@ -109,7 +89,7 @@ test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
 
 test('a shared run is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await figure.getByRole('button', { name: 'Overwrite', exact: true }).click();
+  await figure.getByRole('button', { name: 'Add 8 keys in order' }).click();
   await toTheEnd(figure);
   const caption = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();

@@ -60,9 +60,6 @@ test('both stores share a scrubber, and changing the settings replays the histor
   await trees.getByLabel('Writes').selectOption('sequential');
   await toTheEnd(trees);
   await expect.poll(() => cost(trees, 'write', 'leveled')).toBeLessThan(2.5);
-  await trees.getByRole('tab', { name: 'Costs' }).click();
-  await trees.getByText('Show as a table').click();
-  await expect(trees.getByRole('region', { name: 'Costs after each batch' })).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -143,7 +140,7 @@ test('a sweep is measured in a worker, and a point opens its run', async ({ page
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 90_000 });
   await expect(plot.getByRole('status')).toContainText('all results match the published values');
-  await page.locator('[data-trade-off] a.point').first().focus();
+  await plot.locator('a[data-place="0"]').first().focus();
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#f=compaction\./);
   const trees = await startFigure(page, 'compaction');

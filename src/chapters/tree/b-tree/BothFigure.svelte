@@ -1,14 +1,13 @@
 <script lang="ts" module>
 // The figure that compares an LSM tree and a B-tree under the same workload.
 import { prepare } from '../../../kit/play/history.ts';
-import { atScale, BATCH_BUTTONS, both, SCALES } from './scenario.ts';
+import { atScale, both, SCALES } from './scenario.ts';
 
 await prepare(both);
 </script>
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import WrittenStage from './WrittenStage.svelte';
@@ -20,29 +19,16 @@ function scaleOf({ run }: PlayerOf<typeof both>): number {
 }
 </script>
 
-<Figure
-  scenario={both}
-  question="Which tree writes more for the same keys?"
-  stageLabel="Written"
-  actions={({ buttons }, tab) =>
-    tab === 'stage' ? buttons.slice(0, BATCH_BUTTONS.length) : buttons.slice(BATCH_BUTTONS.length)}
-  tabs={[{ id: 'details', label: 'Details', body: details }]}
->
+<Figure scenario={both} question="Which tree writes more for the same keys?">
   {#snippet stage(player)}
     <WrittenStage now={player.state} />
   {/snippet}
-  {#snippet controls(player, tab)}
-    {#if tab === 'stage'}
-      <RadioRow
-        label="Keys"
-        options={SCALES.map(({ label }, index) => [index, label] as const)}
-        value={scaleOf(player)}
-        onchoose={(index) => player.actInstead(atScale(SCALES[index] ?? SCALES[0]))}
-      />
-    {/if}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Keys"
+      options={SCALES.map(({ label }, index) => [index, label] as const)}
+      value={scaleOf(player)}
+      onchoose={(index) => player.actInstead(atScale(SCALES[index] ?? SCALES[0]))}
+    />
   {/snippet}
 </Figure>
-
-{#snippet details(player: PlayerOf<typeof both>)}
-  <Lazy load={() => import('./BothStage.svelte')} props={{ player }} />
-{/snippet}

@@ -4,8 +4,7 @@ import { plural } from '../../../kit/ui/format.ts';
 import type { TreeState } from './projection.ts';
 import { pageBoxes } from './written.ts';
 
-/** `current` is the page that the current event reads or writes. */
-let { tree, current }: { tree: TreeState; current?: number | undefined } = $props();
+let { tree }: { tree: TreeState } = $props();
 
 /** The height of a page, and the narrowest page with room for its number, as percentages. */
 const PAGE_HEIGHT = 22;
@@ -19,7 +18,7 @@ const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths
 <svg role="img" aria-label="A tree of {plural(pages.length, 'page')}" data-part="pages">
   {#each pages as { page, x, width, depth, parentX, isFresh } (page)}
     {@const y = topOf(depth)}
-    <g data-fresh={isFresh || page === current ? '' : undefined}>
+    <g data-fresh={isFresh ? '' : undefined}>
       <title>page {page}: {tree.live.get(page)?.entries} entries</title>
       {#if parentX !== undefined}
         <line x1="{parentX}%" y1="{topOf(depth - 1) + PAGE_HEIGHT}%" x2="{x}%" y2="{y}%" />

@@ -2,7 +2,7 @@
 // A plot of the bytes transferred per operation against the percentage of reads, for both trees.
 import SweepPlot from '../../../kit/sweep/SweepPlot.svelte';
 import type { Values } from '../../../kit/sweep/sweep.ts';
-import { readShare } from './sweeps.ts';
+import { readShare } from './sweep.ts';
 
 let { known }: { known: readonly Values[] } = $props();
 

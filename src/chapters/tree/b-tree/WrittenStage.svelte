@@ -1,5 +1,5 @@
 <script lang="ts">
-// The stage of the opening B-tree figure. It highlights what each tree wrote for the latest batch,
+// The stage of the B-tree figure. It highlights what each tree wrote for the latest batch,
 // above bars of the bytes that this took.
 import CostBars from '../../../kit/draw/CostBars.svelte';
 import Log from '../../../kit/draw/Log.svelte';

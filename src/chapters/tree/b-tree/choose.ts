@@ -6,7 +6,7 @@ import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts
 import type { Counted } from './counted-files.ts';
 import { BTreeSide, LsmSide, type SideName, type Sizes } from './sides.ts';
 import { type Load, Workload } from './workload.ts';
-import { done } from './world.ts';
+import { applyStep } from './world.ts';
 
 export interface Job {
   readonly id: string;
@@ -66,13 +66,13 @@ export const JOBS: readonly Job[] = [
 export type Choices = Readonly<Record<string, ChoiceName | undefined>>;
 
 /** Runs a job on the chosen structure and returns its I/O counts. The result is deterministic. */
-function doJob(job: Job, choice: ChoiceName): Counted {
+function runJob(job: Job, choice: ChoiceName): Counted {
   const [name, size] = choice.split(' ') as [SideName, string];
   const bytes = Number(size);
   const sizes: Sizes = { memtableBytes: bytes, pageBytes: bytes, memoryBytes: MEMORY_BYTES };
   const side = name === 'lsm' ? new LsmSide(sizes, () => {}) : new BTreeSide(sizes, () => {});
   const workload = new Workload(1);
-  for (const each of job.loads) for (const step of workload.steps(each)) done(side, step);
+  for (const each of job.loads) for (const step of workload.steps(each)) applyStep(side, step);
   return side.counted;
 }
 
@@ -82,7 +82,7 @@ export interface JobResult extends Counted {
 }
 
 export function resultOf(job: Job, choice: ChoiceName): JobResult {
-  const counted = doJob(job, choice);
+  const counted = runJob(job, choice);
   const fits = counted.writtenBytes <= job.writtenMax && counted.readBytes <= job.readMax;
   return { ...counted, job, fits };
 }

@@ -4,13 +4,13 @@ import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
-import { BATCH, BATCHES, both, loadAt, loadOf, SIZES } from './scenario.ts';
+import { BATCH, both, loadAt, loadOf, SIZES } from './scenario.ts';
 import { VACUUM_AT } from './sides.ts';
-import { readShare } from './sweeps.ts';
+import { readShare } from './sweep.ts';
 import { SCAN_KEYS } from './workload.ts';
 import type { BothAction } from './world.ts';
 
-export { BATCH, SCAN_KEYS, SIZES, VACUUM_AT };
+export { BATCH, SCAN_KEYS, VACUUM_AT };
 
 export const KNOWN_SHARE: readonly Values[] = recorded('b-tree/share', () => measureAll(readShare));
 
@@ -36,11 +36,15 @@ export const RATIO =
 
 /** The same ratio for each batch size. */
 export const RATIOS = recorded('b-tree/ratios', () =>
-  BATCHES.map((batch) => {
+  [1, 8, 32, 100].map((batch) => {
     const { lsm, btree } = writtenBy([loadOf('inserts', INSERTED.operations, 0, batch)]);
     return { batch, lsm, btree, ratio: (btree / lsm).toFixed(1) };
   }),
 );
+
+/** Point lookups and scans in the trees that the script's inserts build. */
+export const READS: readonly BothAction[] = [...both.script.slice(0, 2), loadOf('reads', 96)];
+export const SCANS: readonly BothAction[] = [...both.script.slice(0, 2), loadOf('scans', 12)];
 
 /** The cursor at the first leaf split. */
 export const SPLIT_CURSOR = cursorOf('btree.split');

@@ -16,7 +16,6 @@ import {
   projectLevels,
 } from '../../../kit/worlds/projections/levels.ts';
 import type { Counted } from './counted-files.ts';
-import type { Sizes } from './sides.ts';
 import type { Load } from './workload.ts';
 import type { BothEvent, ClientEvent } from './world.ts';
 
@@ -49,7 +48,6 @@ export interface Point {
 }
 
 export interface BothState {
-  readonly sizes: Sizes | undefined;
   readonly load: Load | undefined;
   readonly levels: LevelsState;
   readonly tree: TreeState;
@@ -59,9 +57,6 @@ export interface BothState {
   readonly isWritingBatch: boolean;
   /** The number of batches in the LSM tree's log since its last flush. */
   readonly logged: number;
-  /** The table or page that the current event reads or writes. */
-  readonly table: number | undefined;
-  readonly page: number | undefined;
 }
 
 const NO_TREE: TreeState = {
@@ -74,7 +69,6 @@ const NO_TREE: TreeState = {
 };
 
 export const NOTHING: BothState = {
-  sizes: undefined,
   load: undefined,
   levels: NO_LEVELS,
   tree: NO_TREE,
@@ -82,30 +76,20 @@ export const NOTHING: BothState = {
   keys: 0,
   isWritingBatch: false,
   logged: 0,
-  table: undefined,
-  page: undefined,
 };
 
 export function projectBoth(state: BothState, { event }: Recorded<BothEvent>): BothState {
-  const calm = { ...state, table: undefined, page: undefined };
-  if (event.type.startsWith('client.')) return projectClient(calm, event as ClientEvent);
-  if (event.type.startsWith('btree.')) return projectTree(calm, event as EngineEvent);
-  const levels = projectLevels(state.levels, event as EngineEvent);
-  const isOfTable = event.type === 'table.block.read' || event.type === 'table.finish';
+  if (event.type.startsWith('client.')) return projectClient(state, event as ClientEvent);
   return {
-    ...calm,
-    levels,
-    ...(isOfTable && { table: event.table }),
-    ...(event.type === 'store.flush.end' && { logged: 0 }),
+    ...state,
+    levels: projectLevels(state.levels, event as EngineEvent),
+    tree: projectTree(state.tree, event as EngineEvent),
+    logged: event.type === 'store.flush.end' ? 0 : state.logged,
   };
 }
 
 function projectClient(state: BothState, event: ClientEvent): BothState {
   switch (event.type) {
-    case 'client.open': {
-      const { type: _, ...sizes } = event;
-      return { ...state, sizes };
-    }
     case 'client.load': {
       const { type: _, ...load } = event;
       return { ...state, load };
@@ -127,30 +111,24 @@ function projectClient(state: BothState, event: ClientEvent): BothState {
   }
 }
 
-function projectTree(state: BothState, event: EngineEvent): BothState {
-  const { tree } = state;
+function projectTree(tree: TreeState, event: EngineEvent): TreeState {
   switch (event.type) {
-    case 'btree.page.read':
-      return { ...state, page: event.page };
     case 'btree.page.write':
-      return { ...state, page: event.page, tree: written(tree, event) };
+      return projectPage(tree, event);
     case 'btree.commit': {
-      const { freed, page } = event;
-      const live = new Map([...tree.live].filter(([number]) => !freed.includes(number)));
-      const commits = tree.commits + 1;
-      return {
-        ...state,
-        tree: { ...tree, file: event.tree, live, pages: page + 1, commits },
-      };
+      const live = new Map([...tree.live].filter(([page]) => !event.freed.includes(page)));
+      return { ...tree, file: event.tree, live, pages: event.page + 1, commits: tree.commits + 1 };
     }
-    case 'btree.vacuum':
-      return { ...state, tree: vacuumed(tree, event) };
+    case 'btree.vacuum': {
+      const { to: file, pages } = event;
+      return { ...tree, file, live: tree.copied, pages, fresh: [], copied: new Map() };
+    }
     default:
-      return state;
+      return tree;
   }
 }
 
-function written(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState {
+function projectPage(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState {
   const { page, level, entries } = event;
   const made = { page, level, entries, firstKey: text(event.firstKey) };
   if (tree.file !== 0 && event.tree !== tree.file)
@@ -159,9 +137,4 @@ function written(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState
   live.delete(event.replaces);
   live.set(page, made);
   return { ...tree, live, pages: Math.max(tree.pages, page + 1), fresh: [...tree.fresh, page] };
-}
-
-/** Replaces the tree with the copy that the vacuum made. */
-function vacuumed(tree: TreeState, { to, pages }: EventOf<'btree.vacuum'>): TreeState {
-  return { ...tree, file: to, live: tree.copied, pages, fresh: [], copied: new Map() };
 }

@@ -1,11 +1,14 @@
-// The steps of the figure that compares an LSM tree and a B-tree.
+// The steps of the figure that compares an LSM tree and a B-tree, and the descriptions of its
+// client's events.
 
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
-import { captionOfBoth, measured, WORKLOADS } from './caption.ts';
 import type { BothState } from './projection.ts';
-import type { BothAction, BothEvent } from './world.ts';
+import type { Kind } from './workload.ts';
+import type { BothAction, BothEvent, ClientEvent } from './world.ts';
 import { writtenBy } from './written.ts';
 
 type BothPassage = Passage<BothAction, BothState, BothEvent>;
@@ -14,10 +17,41 @@ const LOAD_MS = 5000;
 /** Keys in order reach at most this many leaves, through splits of the last one. */
 const ADJACENT_LEAVES_MAX = 3;
 
+export const KIND_NAMES: Readonly<Record<Kind, string>> = {
+  inserts: 'random inserts',
+  'in order': 'sequential inserts',
+  overwrites: 'overwrites',
+  reads: 'reads',
+  scans: 'scans',
+  mixed: 'mixed reads and overwrites',
+};
+
+export const BOTH_EVENTS: Descriptions<ClientEvent, BothState> = {
+  'client.open': ({ memoryBytes, pageBytes }) =>
+    `Both trees start empty, with ${memoryBytes / 1024} KiB of memory each. The B-tree uses ${pageBytes}-byte pages.`,
+  'client.load': ({ operations, kind }) =>
+    `The client starts ${operations} ${KIND_NAMES[kind]} on both trees.`,
+  'client.write': ({ keys }) =>
+    `The client writes a batch of ${plural(keys, 'key')}, which both trees must make durable.`,
+  'client.get': ({ key }) => sentence`The client reads ${code(key)}.`,
+  'client.scan': ({ from, limit }) =>
+    sentence`The client scans ${limit} keys, starting at ${code(from)}.`,
+  'client.measure': (_, { state }) => totalsText(state),
+};
+
+function totalsText({ points }: BothState): string {
+  const last = points.at(-1);
+  if (last === undefined || last.operations === 0) return 'Nothing has been written or read yet.';
+  const { lsm, btree } = last;
+  const isMore = btree.writtenBytes > lsm.writtenBytes;
+  const reason = isMore ? ', because it rewrites a whole page to change one key' : '';
+  return `After ${last.operations} operations, the LSM tree has written ${shortBytes(lsm.writtenBytes)} and the B-tree ${shortBytes(btree.writtenBytes)}${reason}.`;
+}
+
 export function narrateBoth(passage: BothPassage): StepDrafts {
   const { action, entries, before, after, end } = passage;
   if (!entries[0]) return [{ caption: 'Nothing changes.' }];
-  if (action.do === 'open') return [{ caption: captionOfBoth(entries[0], after), focus: 'disk' }];
+  if (action.do === 'open') return [passage.stepAt('client.open', 'disk')];
   const batches = passage.all('client.write');
   if (batches.length === 1 && action.kind !== 'mixed')
     return narrateBatch(passage, action.operations);
@@ -26,7 +60,7 @@ export function narrateBoth(passage: BothPassage): StepDrafts {
     shortBytes((to?.[side].readBytes ?? 0) - (from?.[side].readBytes ?? 0));
   return [
     {
-      caption: `The client runs the same ${grouped(action.operations)} ${WORKLOADS[action.kind]} on both trees.`,
+      caption: `The client runs the same ${grouped(action.operations)} ${KIND_NAMES[action.kind]} on both trees.`,
       until: end,
       motionMs: LOAD_MS,
       focus: 'disk',
@@ -34,7 +68,7 @@ export function narrateBoth(passage: BothPassage): StepDrafts {
     {
       caption:
         batches.length > 0
-          ? measured(after)
+          ? totalsText(after)
           : `For these ${action.operations} operations, the LSM tree read ${read('lsm')} from disk and the B-tree ${read('btree')}.`,
       focus: ['totals', 'disk'],
     },

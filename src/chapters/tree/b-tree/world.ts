@@ -1,4 +1,4 @@
-// The simulation behind the comparison figure, which applies each step of a workload to both an LSM
+// The world of the comparison figure, which applies each step of a workload to both an LSM
 // tree and a B-tree.
 //
 // 1. Every event is stamped with its source: node 0 is the client, 1 the store and 2 the B-tree.
@@ -83,7 +83,7 @@ export class BothWorld {
     let unmeasured = 0;
     for (const step of this.#workload.steps(load)) {
       this.#emit(eventOf(step));
-      for (const side of sides) done(side, step);
+      for (const side of sides) applyStep(side, step);
       yield;
       this.#operations += step.do === 'write' ? step.operations.length : 1;
       unmeasured++;
@@ -124,7 +124,7 @@ function eventOf(step: Step): ClientEvent {
 }
 
 /** Applies a step to one structure. */
-export function done(side: Side, step: Step): void {
+export function applyStep(side: Side, step: Step): void {
   if (step.do === 'write') side.write(step.operations);
   else if (step.do === 'get') side.get(step.key);
   else side.scan(step.from, SCAN_KEYS);

@@ -1,4 +1,4 @@
-// The view model of the opening B-tree figure: the shape of the B-tree, and the bytes that each
+// The view model of the B-tree figure: the shape of the B-tree, and the bytes that each
 // tree wrote for the latest batch.
 
 import type { BothState, TreeState } from './projection.ts';

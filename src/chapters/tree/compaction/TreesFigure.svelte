@@ -8,8 +8,6 @@ await prepare(compaction); // the script takes about a second to run on a phone
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Knobs from './Knobs.svelte';
 import TreesStage from './TreesStage.svelte';
 </script>
@@ -17,16 +15,10 @@ import TreesStage from './TreesStage.svelte';
 <Figure
   scenario={compaction}
   question="What does each compaction strategy cost for the same writes?"
-  stageLabel="Trees"
   stageHeight="22rem"
-  tabs={[{ id: 'costs', label: 'Costs', body: costs }]}
 >
   {#snippet stage(player)}
     <TreesStage {player} />
   {/snippet}
   {#snippet controls(player)}<Knobs {player} />{/snippet}
 </Figure>
-
-{#snippet costs(player: PlayerOf<typeof compaction>)}
-  <Lazy load={() => import('./CostCharts.svelte')} props={{ player }} />
-{/snippet}

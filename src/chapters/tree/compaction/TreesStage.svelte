@@ -5,12 +5,12 @@ import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { capitalize, plural, sizeText } from '../../../kit/ui/format.ts';
-import { factor } from './caption.ts';
 import {
   bytesOf,
   COST_NAMES,
   COST_TITLES,
   entriesIn,
+  factor,
   garbageOf,
   type SideState,
 } from './projection.ts';
@@ -30,8 +30,8 @@ const place = (key: string) => Math.min(numberOf(key) / keyCount, 1);
 function levelsOf(policy: Policy): number[] {
   const node = POLICIES.indexOf(policy) + 1;
   const used = new Set([0]);
-  for (const { event, node: its } of player.entries)
-    if (its === node && event.type === 'compaction.begin') used.add(event.outputLevel);
+  for (const { event, node: source } of player.entries)
+    if (source === node && event.type === 'compaction.begin') used.add(event.outputLevel);
   for (let level = 1; policy === 'leveled' && level < Math.max(...used); level++) used.add(level);
   return [...used].sort((a, b) => a - b);
 }

@@ -3,16 +3,14 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
-import { factor } from './caption.ts';
-import { entriesIn, type TreesState } from './projection.ts';
+import { measureAll, measureAt, type Values } from '../../../kit/sweep/sweep.ts';
+import { entriesIn, factor, type TreesState } from './projection.ts';
 import { BURST_BATCHES, CHOICES, compaction, treesAfter } from './scenario.ts';
-import { againstFanout, againstRuns } from './sweeps.ts';
+import { againstRuns } from './sweep.ts';
 import { BATCH_ENTRIES } from './workload.ts';
 import type { TreesAction } from './world.ts';
 
 export const KNOWN_RUNS = recorded('compaction/runs', () => measureAll(againstRuns));
-export const KNOWN_FANOUT = recorded('compaction/fanout', () => measureAll(againstFanout));
 
 const { script } = compaction;
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
@@ -72,7 +70,6 @@ export const SNAPSHOT = recorded('compaction/snapshot', () => {
   return {
     keys: held.liveKeys,
     leveled: { held: entriesIn(held.leveled), free: entriesIn(free.leveled) },
-    tiered: { held: entriesIn(held.tiered), free: entriesIn(free.tiered) },
   };
 });
 
@@ -101,12 +98,15 @@ export const TIERED_WINS = CHOICES.runs.find((_, at) =>
 );
 
 /** The theoretical bound on write amplification and the measured value, for each fanout. */
-export const FORMULA = CHOICES.fanout.map((fanout, at) => {
-  const levels = numberOf(KNOWN_FANOUT[at], 'levels');
-  return {
-    fanout,
-    levels,
-    most: 2 + levels * (fanout + 1),
-    measured: factor(numberOf(KNOWN_FANOUT[at], 'leveled.write')),
-  };
-});
+export const FORMULA = recorded('compaction/fanout', () =>
+  CHOICES.fanout.map((fanout) => {
+    const values = measureAt(againstRuns, { fanout });
+    const levels = numberOf(values, 'levels');
+    return {
+      fanout,
+      levels,
+      most: 2 + levels * (fanout + 1),
+      measured: factor(numberOf(values, 'leveled.write')),
+    };
+  }),
+);

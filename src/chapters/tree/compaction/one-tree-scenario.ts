@@ -4,10 +4,9 @@
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { plural, sizeText } from '../../../kit/ui/format.ts';
 import { tablesFor } from '../../../kit/worlds/projections/levels.ts';
-import { captionOfTrees } from './caption.ts';
 import type { TreesState } from './projection.ts';
-import { compaction, SETUP, type TreesScenario, treesAfter } from './scenario.ts';
-import type { TreesPassage } from './story.ts';
+import { compaction, SETUP, treesAfter } from './scenario.ts';
+import { TREES_EVENTS, type TreesPassage } from './story.ts';
 import { keyOf } from './workload.ts';
 import { TreesWorld } from './world.ts';
 
@@ -23,22 +22,19 @@ const checkedText = (state: TreesState) => plural(checkedTables(state).length, '
 const level0Tables = ({ leveled }: TreesState) => leveled.tree.levels[0]?.length ?? 0;
 const partsOf = (tables: readonly number[]) => tables.map((number) => `table-${number}`);
 
-export const oneTree: TreesScenario = {
+export const oneTree: typeof compaction = {
   ...compaction,
   id: 'one-tree',
   script: [...treesAfter({}, FIRST_BATCHES), { do: 'fill' }],
   create: (context) => new TreesWorld(context, ['leveled']),
-  opening: ['The store is empty. Its memtable is small, so it will flush often.'],
+  opening: 'The store is empty. Its memtable is small, so it will flush often.',
   narrate,
-  // Without a node, the caption does not name the store.
-  caption: (entry, state) =>
-    entry.event.type === 'client.measure'
-      ? [
-          `After batch ${state.batches}, a read of key ${READ_KEY} checks up to ${checkedText(state)}.`,
-        ]
-      : captionOfTrees({ ...entry, node: 0 }, state),
-  mark: ({ event }) =>
-    event.type === 'compaction.begin' ? { kind: 'write', label: 'a compaction' } : undefined,
+  events: {
+    ...TREES_EVENTS,
+    'client.measure': (_, { state }) =>
+      `After batch ${state.batches}, a read of key ${READ_KEY} checks up to ${checkedText(state)}.`,
+  },
+  systemOf: () => undefined,
   buttons(state) {
     const off = state.isOff ? 'The power is off.' : undefined;
     const isFull = level0Tables(state) >= (state.setup ?? SETUP).runs;
@@ -48,9 +44,8 @@ export const oneTree: TreesScenario = {
     ];
   },
   poster: (entries) => entries.length,
-  prompt: (state) => [
+  prompt: (state) =>
     `Level 0 is full, with ${level0Tables(state)} overlapping tables that slow down every read. Press “Compact” to merge them.`,
-  ],
 };
 
 function narrate(passage: TreesPassage): StepDrafts {

@@ -2,9 +2,10 @@
 // and output level of each compaction.
 
 import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
-import { actionParser, integer, listOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { tablesText } from '../../../kit/events/store.ts';
+import { integer, listOf } from '../../../kit/play/action-schema.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
@@ -14,7 +15,6 @@ import {
   projectLevels,
   runCount,
 } from '../../../kit/worlds/projections/levels.ts';
-import { captionOfStore, tablesText } from '../../../kit/worlds/store/caption.ts';
 import { type PickerAction, type PickerEvent, PickerWorld, WRITES } from './picker-world.ts';
 
 export interface PickerState {
@@ -25,39 +25,35 @@ export interface PickerState {
   readonly runsMax: number;
 }
 
-const NO_PICKER: PickerState = {
-  tree: NO_LEVELS,
-  writes: 0,
-  runs: 0,
-  runsMax: 0,
-};
-
 /** The maximum number of runs at any time. */
 export const RUNS_MAX = 5;
 /** The output levels that the exercise offers. */
 export const LEVELS_OFFERED = [0, 1, 2] as const;
 const TABLES_MAX = 40;
 
-export const beatThePicker: Scenario<PickerWorld, PickerAction, PickerState, PickerEvent> = {
+export const beatThePicker = defineScenario<PickerWorld, PickerAction, PickerState, PickerEvent>({
   id: 'beat-the-picker',
-  version: 1,
   seed: 13,
   script: [{ do: 'next' }, { do: 'next' }, { do: 'next' }],
+  actions: {
+    next: 'Next write',
+    compact: {
+      label: ({ tables, level }) => `${tables.join(' ')} into level ${level}`,
+      fields: { tables: listOf(integer(), TABLES_MAX), level: integer(0, 6) },
+    },
+  },
   create: (context) => new PickerWorld(context),
-  apply: (world, action) => world.apply(action),
-  initial: NO_PICKER,
+  initial: { tree: NO_LEVELS, writes: 0, runs: 0, runsMax: 0 },
   project,
-  opening: [`The client has ${WRITES.length} writes to make, and automatic compaction is off.`],
+  opening: `The client has ${WRITES.length} writes to make, and automatic compaction is off.`,
   narrate,
-  caption,
-  mark,
-  label,
+  events: {
+    'picker.write': ({ write, what }) => `Write ${write} of ${WRITES.length}: ${what}.`,
+    'picker.refused': ({ message }) =>
+      sentence`The engine ${{ concept: 'current', text: 'rejects this' }}: ${message.replace('invalid compaction: ', '')}.`,
+  },
   buttons,
-  parse: actionParser<PickerAction>({
-    next: {},
-    compact: { tables: listOf(integer(), TABLES_MAX), level: integer(0, 6) },
-  }),
-};
+});
 
 function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerState {
   if (event.type === 'picker.write') return { ...state, writes: event.write };
@@ -102,7 +98,7 @@ function narrate(passage: Passage<PickerAction, PickerState, PickerEvent>): Step
   }
   const inputs = action.tables.map((number) => `table-${number}`);
   const merged = passage.find('compaction.end')?.event;
-  if (!merged) return [{ caption: caption(last), focus: inputs }];
+  if (!merged) return [{ caption: passage.describe(last), focus: inputs }];
   return [
     {
       caption: `The compaction merges ${tablesText(action.tables)} into level ${action.level}.`,
@@ -114,32 +110,6 @@ function narrate(passage: Passage<PickerAction, PickerState, PickerEvent>): Step
       focus: 'rewritten',
     },
   ];
-}
-
-function caption({ event }: Recorded<PickerEvent>): Caption {
-  if (event.type === 'picker.write')
-    return [`Write ${event.write} of ${WRITES.length}: ${event.what}.`];
-  if (event.type !== 'picker.refused') return captionOfStore(event);
-  const reason = event.message.replace('invalid compaction: ', '');
-  return ['The engine ', { concept: 'current', text: 'rejects this' }, `: ${reason}.`];
-}
-
-function mark({ event }: Recorded<PickerEvent>): Mark | undefined {
-  switch (event.type) {
-    case 'picker.write':
-      return { kind: 'write', label: `write ${event.write}` };
-    case 'compaction.begin':
-      return { kind: 'sync', label: 'a compaction' };
-    case 'picker.refused':
-      return { kind: 'error', label: 'rejected' };
-    default:
-      return undefined;
-  }
-}
-
-function label(action: PickerAction): string {
-  if (action.do === 'next') return 'Next write';
-  return `${action.tables.join(' ')} into level ${action.level}`;
 }
 
 function buttons({ writes, runs }: PickerState): ActionButton<PickerAction>[] {

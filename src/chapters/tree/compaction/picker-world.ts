@@ -1,4 +1,4 @@
-// The simulation behind the "Beat the picker" exercise: a store without automatic compaction, and a
+// The world of the "Beat the picker" exercise: a store without automatic compaction, and a
 // fixed series of ten writes.
 //
 //     write 1: new keys     write 2: the same few keys again     write 3: new keys ...

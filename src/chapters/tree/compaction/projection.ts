@@ -1,7 +1,7 @@
 // State of the main compaction figure: both trees and their costs over time, folded from events.
 //
-//     events of node 1 --> leveled: levels, files on disk      client.measure --> one point
-//     events of node 2 --> tiered:  levels, files on disk                         on each chart
+//     events of node 1 --> leveled: levels, files on disk      client.measure --> the costs
+//     events of node 2 --> tiered:  levels, files on disk                         of both stores
 //
 // A table file counts as on disk from its completion until its deletion. Space amplification
 // therefore reflects that a compaction needs room for its inputs and outputs at the same time.
@@ -36,9 +36,13 @@ export const COST_TITLES: Readonly<Record<CostName, string>> = {
   space: 'Disk space per byte of live data',
 };
 
+/** Formats an amplification factor such as `3.2`, or a dash if it is undefined. */
+export function factor(value: number | undefined): string {
+  return value === undefined ? '–' : String(Number(value.toFixed(value < 10 ? 2 : 1)));
+}
+
 /** The costs of both stores after one batch. */
 export interface Point {
-  readonly batch: number;
   readonly leveled: Costs;
   readonly tiered: Costs;
 }
@@ -106,7 +110,7 @@ function projectClient(state: TreesState, event: ClientEvent, node: number): Tre
     case 'client.batch':
       return { ...state, batches: state.batches + 1 };
     case 'client.measure':
-      return measured(state, event);
+      return projectMeasurement(state, event);
     case 'client.snapshot':
       return { ...state, snapshots: [...state.snapshots, event.sequence] };
     case 'client.release':
@@ -118,7 +122,7 @@ function projectClient(state: TreesState, event: ClientEvent, node: number): Tre
   }
 }
 
-function measured(
+function projectMeasurement(
   state: TreesState,
   { counted, liveKeys, liveBytes }: Extract<ClientEvent, { type: 'client.measure' }>,
 ): TreesState {
@@ -131,11 +135,11 @@ function measured(
       space: hundredths(side.peakBytes, liveBytes),
     };
   };
-  const point = { batch: state.batches, leveled: costs(0), tiered: costs(1) };
+  const point = { leveled: costs(0), tiered: costs(1) };
   return {
     ...state,
-    leveled: rested(state.leveled),
-    tiered: rested(state.tiered),
+    leveled: resetPeak(state.leveled),
+    tiered: resetPeak(state.tiered),
     points: [...state.points, point],
     liveKeys,
   };
@@ -146,7 +150,7 @@ function hundredths(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((part * 100) / whole) / 100;
 }
 
-function rested(side: SideState): SideState {
+function resetPeak(side: SideState): SideState {
   return { ...side, peakBytes: bytesOf(side.files) };
 }
 

@@ -2,9 +2,9 @@
 // the versions that flushes and compactions drop.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -27,62 +27,72 @@ export interface RetentionState {
   readonly judged: readonly Judged[];
 }
 
-const NO_RETENTION: RetentionState = {
-  entries: [],
-  snapshots: [],
-  judged: [],
-};
-
-export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState, RetentionEvent> =
-  {
-    id: 'keeper',
-    version: 1,
-    seed: 1,
-    script: [
-      { do: 'put', key: 'a' },
-      { do: 'put', key: 'b' },
-      { do: 'put', key: 'c' },
-      { do: 'flush' },
-      { do: 'sink' },
-      { do: 'put', key: 'a' },
-      { do: 'put', key: 'c' },
-      { do: 'put', key: 'd' },
-      { do: 'snapshot' },
-      { do: 'put', key: 'a' },
-      { do: 'delete', key: 'b' },
-      { do: 'put', key: 'a' },
-      { do: 'delete', key: 'd' },
-      { do: 'flush' },
-      { do: 'release' },
-      { do: 'put', key: 'a' },
-      { do: 'flush' },
-      { do: 'compact', what: 'level0' },
-      { do: 'compact', what: 'everything' },
-    ],
-    create: (context) => new RetentionWorld(context),
-    apply: (world, action) => world.apply(action),
-    initial: NO_RETENTION,
-    project,
-    opening: ['The client will write four keys, some of them several times.'],
-    narrate,
-    caption,
-    mark,
-    label,
-    buttons,
-    parse: actionParser<RetentionAction>({
-      put: { key: oneOf(RETENTION_KEYS) },
-      delete: { key: oneOf(RETENTION_KEYS) },
-      snapshot: {},
-      release: {},
-      flush: {},
-      sink: {},
-      compact: { what: oneOf(['level0', 'everything']) },
-    }),
-    prompt: () => [
-      'A snapshot is held, and every entry is in a table. Press “Compact all” to see which entries are kept.',
-    ],
-    poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
-  };
+export const retention = defineScenario<
+  RetentionWorld,
+  RetentionAction,
+  RetentionState,
+  RetentionEvent
+>({
+  id: 'keeper',
+  script: [
+    { do: 'put', key: 'a' },
+    { do: 'put', key: 'b' },
+    { do: 'put', key: 'c' },
+    { do: 'flush' },
+    { do: 'sink' },
+    { do: 'put', key: 'a' },
+    { do: 'put', key: 'c' },
+    { do: 'put', key: 'd' },
+    { do: 'snapshot' },
+    { do: 'put', key: 'a' },
+    { do: 'delete', key: 'b' },
+    { do: 'put', key: 'a' },
+    { do: 'delete', key: 'd' },
+    { do: 'flush' },
+    { do: 'release' },
+    { do: 'put', key: 'a' },
+    { do: 'flush' },
+    { do: 'compact', what: 'level0' },
+    { do: 'compact', what: 'everything' },
+  ],
+  actions: {
+    put: { label: ({ key }) => `Put ${key}`, fields: { key: oneOf(RETENTION_KEYS) } },
+    delete: { label: ({ key }) => `Delete ${key}`, fields: { key: oneOf(RETENTION_KEYS) } },
+    snapshot: 'Snapshot',
+    release: 'Release',
+    flush: 'Flush',
+    sink: 'All to level 3',
+    compact: {
+      label: ({ what }) => (what === 'level0' ? 'Compact level 0' : 'Compact all'),
+      fields: { what: oneOf(['level0', 'everything']) },
+    },
+  },
+  create: (context) => new RetentionWorld(context),
+  initial: { entries: [], snapshots: [], judged: [] },
+  project,
+  opening: 'The client will write four keys, some of them several times.',
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
+  prompt:
+    'A snapshot is held, and every entry is in a table. Press “Compact all” to see which entries are kept.',
+  narrate,
+  events: {
+    'keeper.write': ({ entry: { key, sequence, isDelete } }) =>
+      sentence`The client writes ${isDelete ? 'a tombstone' : 'a value'} for ${code(key)} at sequence number ${sequence}.`,
+    'keeper.snapshot': ({ sequence }) =>
+      `The client takes a snapshot at ${sequence}, which must keep seeing the current values.`,
+    'keeper.release': () =>
+      'The snapshot is released. Its entries remain until the next compaction.',
+    'keeper.ran'({ work, outputLevel, judged }) {
+      const kept = judged.filter(({ isKept }) => isKept).length;
+      const subject = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
+      return sentence`${subject} ${{ concept: 'durable', text: 'keeps' }} ${plural(kept, 'entry', 'entries')} and ${{ concept: 'lost', text: 'drops' }} ${judged.length - kept || 'none'}.`;
+    },
+    'keeper.move': ({ outputLevel }) =>
+      `A manifest edit moves the table to level ${outputLevel}. It is not rewritten, so no entries are dropped.`,
+    'keeper.nothing': () => 'There is nothing to flush or compact.',
+  },
+  buttons,
+});
 
 function project(state: RetentionState, { event }: Recorded<RetentionEvent>): RetentionState {
   switch (event.type) {
@@ -95,15 +105,19 @@ function project(state: RetentionState, { event }: Recorded<RetentionEvent>): Re
     case 'keeper.release':
       return { ...state, snapshots: [] };
     case 'keeper.ran':
-      return ran(state, event.judged, event.outputLevel);
+      return projectDecisions(state, event.judged, event.outputLevel);
     case 'keeper.move':
-      return moved(state, event.entries, event.outputLevel);
+      return projectMove(state, event.entries, event.outputLevel);
     case 'keeper.nothing':
       return state;
   }
 }
 
-function ran(state: RetentionState, judged: readonly Judged[], level: number): RetentionState {
+function projectDecisions(
+  state: RetentionState,
+  judged: readonly Judged[],
+  level: number,
+): RetentionState {
   const verdicts = new Map(judged.map((entry) => [entry.sequence, entry]));
   const entries = state.entries
     .filter(({ fate }) => fate !== 'dropped')
@@ -115,8 +129,12 @@ function ran(state: RetentionState, judged: readonly Judged[], level: number): R
   return { ...state, entries, judged };
 }
 
-function moved(state: RetentionState, its: readonly KeyEntry[], level: number): RetentionState {
-  const numbers = new Set(its.map(({ sequence }) => sequence));
+function projectMove(
+  state: RetentionState,
+  moved: readonly KeyEntry[],
+  level: number,
+): RetentionState {
+  const numbers = new Set(moved.map(({ sequence }) => sequence));
   const entries = state.entries
     .filter(({ fate }) => fate !== 'dropped')
     .map((entry) => ({
@@ -128,9 +146,8 @@ function moved(state: RetentionState, its: readonly KeyEntry[], level: number): 
 }
 
 /** A flush or compaction explains one dropped entry and one obsolete entry that it has to keep. */
-function narrate({
-  entries: [entry],
-}: Passage<RetentionAction, RetentionState, RetentionEvent>): StepDrafts {
+function narrate(passage: Passage<RetentionAction, RetentionState, RetentionEvent>): StepDrafts {
+  const [entry] = passage.entries;
   if (!entry) return [];
   const { event } = entry;
   const partOf = ({ sequence }: KeyEntry) => `entry-${sequence}`;
@@ -138,7 +155,7 @@ function narrate({
     const parts = event.type === 'keeper.move' ? event.entries.map(partOf) : 'snapshot';
     return [
       {
-        caption: caption(entry),
+        caption: passage.describe(entry),
         focus: event.type === 'keeper.write' ? partOf(event.entry) : parts,
       },
     ];
@@ -152,76 +169,12 @@ function narrate({
   ];
   return [
     ...examples.map((one) => one && { caption: decisionOn(one), at: entry, focus: partOf(one) }),
-    { caption: caption(entry), focus: judged.map(partOf) },
+    { caption: passage.describe(entry), focus: judged.map(partOf) },
   ];
 }
 
 function decisionOn({ key, sequence, isDelete, isKept, why }: Judged): Caption {
   return sentence`The ${isDelete ? 'tombstone' : 'value'} for ${code(key)} at ${sequence} is ${isKept ? 'kept' : 'dropped'}, because ${why}.`;
-}
-
-function caption({ event }: Recorded<RetentionEvent>): Caption {
-  switch (event.type) {
-    case 'keeper.write': {
-      const { key, sequence, isDelete } = event.entry;
-      const what = isDelete ? 'a tombstone' : 'a value';
-      return [`The client writes ${what} for `, { code: key }, ` at sequence number ${sequence}.`];
-    }
-    case 'keeper.snapshot':
-      return [
-        `The client takes a snapshot at ${event.sequence}, which must keep seeing the current values.`,
-      ];
-    case 'keeper.release':
-      return ['The snapshot is released. Its entries remain until the next compaction.'];
-    case 'keeper.ran':
-      return summary(event);
-    case 'keeper.move':
-      return [
-        `A manifest edit moves the table to level ${event.outputLevel}. It is not rewritten, so no entries are dropped.`,
-      ];
-    case 'keeper.nothing':
-      return ['There is nothing to flush or compact.'];
-  }
-}
-
-function summary({
-  work,
-  outputLevel,
-  judged,
-}: Extract<RetentionEvent, { type: 'keeper.ran' }>): Caption {
-  const kept = judged.filter(({ isKept }) => isKept).length;
-  const where = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
-  return [
-    `${where} `,
-    { concept: 'durable', text: 'keeps' },
-    ` ${plural(kept, 'entry', 'entries')} and `,
-    { concept: 'lost', text: 'drops' },
-    ` ${judged.length - kept || 'none'}.`,
-  ];
-}
-
-function mark({ event }: Recorded<RetentionEvent>): Mark | undefined {
-  if (event.type === 'keeper.ran')
-    return { kind: 'write', label: event.work === 'flush' ? 'a flush' : 'a compaction' };
-  return event.type === 'keeper.snapshot' ? { kind: 'fork', label: 'a snapshot' } : undefined;
-}
-
-function label(action: RetentionAction): string {
-  switch (action.do) {
-    case 'put':
-    case 'delete':
-      return `${action.do === 'put' ? 'Put' : 'Delete'} ${action.key}`;
-    case 'snapshot':
-      return 'Snapshot';
-    case 'release':
-      return 'Release';
-    case 'flush':
-      return 'Flush';
-    case 'compact':
-      return action.what === 'level0' ? 'Compact level 0' : 'Compact all';
-    case 'sink':
-      return 'All to level 3';
-  }
 }
 
 function buttons({ snapshots }: RetentionState): ActionButton<RetentionAction>[] {

@@ -1,4 +1,4 @@
-// The simulation behind the retention figure: a store with so few keys that every entry can be
+// The world of the retention figure: a store with so few keys that every entry can be
 // shown.
 //
 // Automatic compaction is disabled. After each flush or compaction the output tables are read back,
@@ -16,7 +16,8 @@ import { readRows } from '../../../kit/worlds/store/tables.ts';
 import { type Judged, judge, type KeyEntry } from './retention-model.ts';
 
 export type RetentionAction =
-  | { readonly do: 'put' | 'delete'; readonly key: string }
+  | { readonly do: 'put'; readonly key: string }
+  | { readonly do: 'delete'; readonly key: string }
   | { readonly do: 'snapshot' | 'release' | 'flush' }
   /** Compacts level 0 into level 1, or all tables into the deepest level. */
   | { readonly do: 'compact'; readonly what: 'level0' | 'everything' }
@@ -51,7 +52,7 @@ export class RetentionWorld {
   #tree: LevelsState = NO_LEVELS;
   #moved: number | undefined;
   /** The entries in the memtable. */
-  #fresh: KeyEntry[] = [];
+  #unflushed: KeyEntry[] = [];
   #snapshots: { readonly sequence: number; release(): void }[] = [];
 
   constructor({ seed, trace }: Context<RetentionEvent>) {
@@ -94,20 +95,20 @@ export class RetentionWorld {
     if (isDelete) batch.delete(utf8(key));
     else batch.put(utf8(key), utf8(`value ${this.#store.lastSequence + 1}`));
     const entry = { key, sequence: this.#store.write(batch), isDelete };
-    this.#fresh.push(entry);
+    this.#unflushed.push(entry);
     this.#emit({ type: 'keeper.write', entry });
   }
 
   #flush(): void {
-    if (this.#fresh.length === 0) {
+    if (this.#unflushed.length === 0) {
       this.#emit({ type: 'keeper.nothing' });
       return;
     }
     const before = this.#tree;
     const older = liveTables(before).map(({ number }) => number);
     this.#store.flush();
-    this.#traceDecisions('flush', 0, this.#fresh, older, before);
-    this.#fresh = [];
+    this.#traceDecisions('flush', 0, this.#unflushed, older, before);
+    this.#unflushed = [];
   }
 
   /** Returns the tables to compact. A compaction of level 0 also includes all of level 1. */

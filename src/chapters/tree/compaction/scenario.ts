@@ -1,16 +1,13 @@
 // The scenario of the main compaction figure, which sends the same writes to a leveled and a tiered
-// store. The sweeps also use it.
+// store. The sweep also uses it.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, boolean, CUT, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { captionOfTrees } from './caption.ts';
+import { boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { NO_TREES, projectTrees, type TreesState } from './projection.ts';
-import { narrateTrees } from './story.ts';
+import { narrateTrees, TREES_EVENTS } from './story.ts';
 import { WORKLOADS } from './workload.ts';
-import { type Setup, type TreesAction, type TreesEvent, TreesWorld } from './world.ts';
-
-export type TreesScenario = Scenario<TreesWorld, TreesAction, TreesState, TreesEvent>;
+import { POLICIES, type Setup, type TreesAction, type TreesEvent, TreesWorld } from './world.ts';
 
 /** The number of batches per button press. */
 export const BURST_BATCHES = 12;
@@ -46,45 +43,47 @@ export function treesAfter(setup: Partial<Setup>, batches: number): TreesAction[
   ];
 }
 
-export const compaction: TreesScenario = {
+export const compaction = defineScenario<TreesWorld, TreesAction, TreesState, TreesEvent>({
   id: 'compaction',
-  version: 1,
   seed: 13,
   script: treesAfter({}, 3 * BURST_BATCHES),
+  actions: {
+    open: {
+      label: 'change settings',
+      fields: {
+        workload: oneOf(WORKLOADS),
+        keys: within(CHOICES.keys),
+        runs: within(CHOICES.runs),
+        fanout: within(CHOICES.fanout),
+        levelBytes: within(CHOICES.levelBytes),
+        tableBytes: within(CHOICES.tableBytes),
+      },
+    },
+    burst: {
+      label: ({ batches, hurried }) => (hurried ? `${batches} fast batches` : 'Write a burst'),
+      fields: { batches: integer(1, BATCHES_MAX), hurried: boolean },
+    },
+    fill: 'Write more',
+    compact: 'Compact',
+    'delete-range': 'Delete a range',
+    snapshot: 'Take a snapshot',
+    release: 'Release',
+    restart: { label: 'Power on', fields: { survive: oneOf(['nothing', 'everything']) } },
+    cut: 'Cut the power',
+  },
   create: (context) => new TreesWorld(context),
-  apply: (world, action) => world.apply(action),
-  cutPower: (world) => world.cut(),
+  cutPower: (world) => world.cutPower(),
   initial: NO_TREES,
   project: projectTrees,
-  opening: ['A leveled store and a tiered store will receive the same writes.'],
-  narrate: narrateTrees,
-  caption: captionOfTrees,
-  mark,
-  label,
-  buttons,
-  parse: actionParser<TreesAction>({
-    open: {
-      workload: oneOf(WORKLOADS),
-      keys: within(CHOICES.keys),
-      runs: within(CHOICES.runs),
-      fanout: within(CHOICES.fanout),
-      levelBytes: within(CHOICES.levelBytes),
-      tableBytes: within(CHOICES.tableBytes),
-    },
-    burst: { batches: integer(1, BATCHES_MAX), hurried: boolean },
-    fill: {},
-    compact: {},
-    'delete-range': {},
-    snapshot: {},
-    release: {},
-    restart: { survive: oneOf(['nothing', 'everything']) },
-    cut: CUT,
-  }),
+  opening: 'A leveled store and a tiered store will receive the same writes.',
   poster: amidCompaction,
-  prompt: () => [
+  prompt:
     'The leveled store is in the middle of a compaction. Press “Write a burst” to compare the costs.',
-  ],
-};
+  narrate: narrateTrees,
+  events: TREES_EVENTS,
+  systemOf: ({ node }) => POLICIES[node - 1],
+  buttons,
+});
 
 /**
  * Returns a cursor in the last compaction into level 1, after an output table is written and before
@@ -98,41 +97,6 @@ function amidCompaction(entries: readonly Recorded<TreesEvent>[]): number {
     ({ event, node, index }) => index > begun + 2 && event.type === 'table.finish' && node === 1,
   );
   return begun < 0 ? entries.length : finished + 1;
-}
-
-function mark({ event, node }: Recorded<TreesEvent>): Mark | undefined {
-  const who = node === 1 ? 'leveled' : 'tiered';
-  switch (event.type) {
-    case 'compaction.begin':
-      return { kind: node === 1 ? 'write' : 'sync', label: `a compaction, ${who}` };
-    case 'store.stall':
-      return { kind: 'error', label: `a write stall, ${who}` };
-    case 'power.cut':
-      return node === 1 ? { kind: 'crash', label: 'power cut' } : undefined;
-    case 'client.snapshot':
-      return { kind: 'fork', label: 'a snapshot' };
-    case 'client.verify':
-      return { kind: 'fork', label: `all keys verified, ${who}` };
-    default:
-      return undefined;
-  }
-}
-
-const LABELS = {
-  open: 'change settings',
-  burst: 'Write a burst',
-  fill: 'Write more',
-  compact: 'Compact',
-  'delete-range': 'Delete a range',
-  snapshot: 'Take a snapshot',
-  release: 'Release',
-  cut: 'Cut the power',
-  restart: 'Power on',
-} as const;
-
-function label(action: TreesAction): string {
-  if (action.do === 'burst' && action.hurried) return `${action.batches} fast batches`;
-  return LABELS[action.do];
 }
 
 function buttons({ isOff, snapshots }: TreesState): ActionButton<TreesAction>[] {

@@ -1,18 +1,41 @@
-// The steps of the main compaction figure.
+// The steps of the main compaction figure, and the descriptions of its client's events.
 
+import type { Descriptions } from '../../../kit/events/description.ts';
+import type { CaptionPart } from '../../../kit/play/caption.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
-import { captionOfTrees, factor, lossOf } from './caption.ts';
-import type { TreesState } from './projection.ts';
-import { POLICIES, type TreesAction, type TreesEvent } from './world.ts';
+import { grouped, plural, sizeText } from '../../../kit/ui/format.ts';
+import { factor, type TreesState } from './projection.ts';
+import { type ClientEvent, POLICIES, type TreesAction, type TreesEvent } from './world.ts';
 
 export type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
 
 const BATCH_MS = 400;
 const BURST_MS_MAX = 8000;
 
+export const TREES_EVENTS: Descriptions<ClientEvent, TreesState> = {
+  'client.open': ({ runs, levelBytes, fanout, tableBytes }) =>
+    `Compaction starts at ${runs} runs, level 1 holds ${sizeText(levelBytes)}, the fanout is ${fanout}, and tables hold ${sizeText(tableBytes)}.`,
+  'client.batch': ({ range, puts, deletes }) =>
+    range
+      ? 'The client deletes the middle half of the keys with one range delete.'
+      : `The client writes a batch of ${puts} puts${deletes > 0 ? ` and ${deletes} deletes` : ''}.`,
+  'client.measure': (_, { state: { batches, points } }) =>
+    `After batch ${batches}, write amplification is ${factor(points.at(-1)?.leveled.write)} for the leveled store and ${factor(points.at(-1)?.tiered.write)} for the tiered store.`,
+  'client.snapshot': ({ sequence }) =>
+    `The client takes a snapshot at sequence number ${sequence}. Compaction must keep the entries that the snapshot sees.`,
+  'client.release': () =>
+    'The snapshot is released, so compaction can drop the entries that only it needed.',
+  'client.verify': ({ keys, wrong }) => [`The client reads all ${keys} keys. `, lossOf(wrong)],
+};
+
+function lossOf(wrongKeys: number): CaptionPart {
+  return wrongKeys === 0
+    ? { concept: 'durable', text: 'Nothing is lost.' }
+    : { concept: 'lost', text: `${wrongKeys} are wrong.` };
+}
+
 export function narrateTrees(passage: TreesPassage): StepDrafts {
-  const { action, entries, after } = passage;
+  const { action, entries } = passage;
   const [first] = entries;
   if (!first) return [{ caption: 'Nothing changes.' }];
   switch (action.do) {
@@ -28,7 +51,7 @@ export function narrateTrees(passage: TreesPassage): StepDrafts {
     case 'open':
     case 'snapshot':
     case 'release':
-      return [{ caption: captionOfTrees(first, after), focus: action.do }];
+      return [{ caption: passage.describe(first), focus: action.do }];
     default:
       return narrateWrites(passage);
   }
@@ -44,10 +67,7 @@ function narrateRestart(passage: TreesPassage): StepDrafts {
       focus: POLICIES,
     },
     checks.length === POLICIES.length && {
-      caption: [
-        `The client reads all ${checks[0]?.keys} keys from both stores. `,
-        ...lossOf(wrong),
-      ],
+      caption: [`The client reads all ${checks[0]?.keys} keys from both stores. `, lossOf(wrong)],
       focus: 'entries',
     },
   ];

@@ -1,6 +1,6 @@
-// The worker that computes the compaction sweeps.
+// The worker that computes the compaction sweep.
 
 import { serveSweep } from '../../../kit/sweep/serve.ts';
-import { againstFanout, againstRuns } from './sweeps.ts';
+import { againstRuns } from './sweep.ts';
 
-serveSweep(againstRuns, againstFanout);
+serveSweep(againstRuns);

@@ -1,4 +1,4 @@
-// The simulation behind the main compaction figure: a client sends the same writes to two real
+// The world of the main compaction figure: a client sends the same writes to two real
 // stores, each with its own disk in one machine.
 //
 //     client --batch--> leveled --> disk        the stores take turns running slices of
@@ -141,7 +141,7 @@ export class TreesWorld {
         break;
       }
       case 'burst':
-        return this.#bursts(action.batches, action.hurried);
+        return this.#burst(action.batches, action.hurried);
       case 'fill':
         return this.#running ? this.#fill() : undefined;
       case 'compact':
@@ -164,7 +164,7 @@ export class TreesWorld {
   }
 
   /** Cuts the power to both disks, which share one machine. */
-  cut(): void {
+  cutPower(): void {
     for (const side of this.#sides) {
       side.before = countedBy(side);
       side.store = undefined;
@@ -215,18 +215,18 @@ export class TreesWorld {
     });
   }
 
-  *#bursts(batches: number, hurried: boolean): Generator<void> {
+  *#burst(batches: number, hurried: boolean): Generator<void> {
     for (let i = 0; i < batches && this.#running; i++) {
       this.#writeBatch();
       yield;
-      if (!hurried) yield* this.#work();
+      if (!hurried) yield* this.#runBackgroundWork();
       this.#measure();
     }
   }
 
   *#fill(): Generator<void> {
     const store = this.#sides[0]?.store as Store;
-    if (!this.#isLevel0Full(store)) yield* this.#work();
+    if (!this.#isLevel0Full(store)) yield* this.#runBackgroundWork();
     // A write stall may compact level 0 first, so the number of batches is limited.
     for (let i = 0; i < FILL_BATCHES_MAX && !this.#isLevel0Full(store); i++) {
       this.#writeBatch();
@@ -263,7 +263,7 @@ export class TreesWorld {
       batch,
       true,
     );
-    yield* this.#work();
+    yield* this.#runBackgroundWork();
     this.#measure();
   }
 
@@ -277,7 +277,7 @@ export class TreesWorld {
   }
 
   /** Runs alternating slices of background work until neither store has any due. */
-  *#work(): Generator<void> {
+  *#runBackgroundWork(): Generator<void> {
     while (this.#sides.some(({ store }) => store?.workDue))
       for (const { store } of this.#sides) {
         if (!store?.workDue) continue;

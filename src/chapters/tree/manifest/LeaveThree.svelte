@@ -2,8 +2,6 @@
 // Exercise: find the crash points that leave behind each of three kinds of orphaned file.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import { leavesThree, SOLUTION } from './check.ts';
 import ManifestStage from './ManifestStage.svelte';
 import { betweenSteps } from './scenario.ts';
@@ -28,14 +26,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
   }}
   question="Which files does a power cut leave behind?"
-  stageLabel="Versions"
-  stageHeight="29rem"
-  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
   {children}
 >
-  {#snippet stage(player)}<ManifestStage {player} />{/snippet}
+  {#snippet stage(player)}<ManifestStage state={player.state} showsSuperblocks />{/snippet}
 </FigureExercise>
-
-{#snippet bytes(player: PlayerOf<typeof betweenSteps>)}
-  <Lazy load={() => import('./ManifestBytes.svelte')} props={{ player }} />
-{/snippet}

@@ -1,12 +1,11 @@
 <script lang="ts">
-// The manifest figure, which shows how superblocks and manifest edits determine the files that make
-// up the database.
+// The manifest figure, which shows how manifest edits determine the files that make up the
+// database.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import ChainStage from './ChainStage.svelte';
+import ManifestStage from './ManifestStage.svelte';
 import { manifest, THREE_TABLES } from './scenario.ts';
 import type { CrashPoint } from './world.ts';
 
@@ -21,47 +20,27 @@ function crashPointOf({ run }: ManifestPlayer): CrashPoint {
   return run.history.actions.findLast((action) => action.do === 'crash')?.when ?? 'after';
 }
 
-/** The first tab offers the crash, or a restart if the power is off, and the others all the rest. */
-function actions(player: ManifestPlayer, tab: string) {
-  if (tab !== 'stage') return player.buttons.filter(({ action }) => action.do !== 'crash');
+/** Offers the chosen crash, or a restart if a link has opened a run that ends in a power cut. */
+function actions(player: ManifestPlayer) {
   const isOff = player.state.phase === 'off' && player.run.history.actions.at(-1)?.do === 'cut';
-  const first = player.buttons.find(({ action }) =>
-    isOff ? action.do === 'restart' : action.do === 'crash' && action.when === crashPointOf(player),
+  return player.buttons.filter(({ action }) =>
+    action.do === 'crash'
+      ? !isOff && action.when === crashPointOf(player)
+      : isOff || action.do === 'fill',
   );
-  const fill = player.buttons.find(({ action }) => action.do === 'fill');
-  return first && fill ? [first, { ...fill, label: 'Add table' }] : [];
 }
 </script>
 
-<Figure
-  scenario={manifest}
-  question="Which files make up the database?"
-  stageLabel="Files"
-  {actions}
-  tabs={[
-    { id: 'details', label: 'Details', body: details },
-    { id: 'bytes', label: 'Bytes', body: bytes },
-  ]}
->
+<Figure scenario={manifest} question="Which files make up the database?" {actions}>
   {#snippet stage(player)}
-    <ChainStage state={player.state} />
+    <ManifestStage state={player.state} />
   {/snippet}
-  {#snippet controls(player, tab)}
-    {#if tab === 'stage'}
-      <RadioRow
-        label="Crash"
-        options={CRASH_POINTS}
-        value={crashPointOf(player)}
-        onchoose={(when) => player.actInstead([...THREE_TABLES, { do: 'crash', when }])}
-      />
-    {/if}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Crash"
+      options={CRASH_POINTS}
+      value={crashPointOf(player)}
+      onchoose={(when) => player.actInstead([...THREE_TABLES, { do: 'crash', when }])}
+    />
   {/snippet}
 </Figure>
-
-{#snippet details(player: ManifestPlayer)}
-  <Lazy load={() => import('./ManifestStage.svelte')} props={{ player }} />
-{/snippet}
-
-{#snippet bytes(player: ManifestPlayer)}
-  <Lazy load={() => import('./ManifestBytes.svelte')} props={{ player }} />
-{/snippet}

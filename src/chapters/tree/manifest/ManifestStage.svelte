@@ -1,118 +1,96 @@
 <script lang="ts">
-// The detailed view of the manifest. Its rows follow the chain of references: superblocks, manifest
-// edits, the resulting version and the files. Selecting an edit shows the version after that edit.
-import LevelTree from '../../../kit/draw/LevelTree.svelte';
+// The stage of the manifest figure: the tables that the store has in use, above the disk, where
+// arrows lead from the manifest to the tables that make up the database.
+import Cells from '../../../kit/draw/Cells.svelte';
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
-import { rove } from '../../../kit/draw/roving.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { tablesText } from '../../../kit/worlds/store/caption.ts';
-import { tableFile, tableNumber } from '../../../kit/worlds/store/tables.ts';
-import { treeOf, versionAfter } from './files.ts';
-import type { manifest as scenario } from './scenario.ts';
-import { type ManifestView, viewOf } from './view.ts';
-import { placeOfKey } from './world.ts';
+import Table from '../../../kit/draw/Table.svelte';
+import type { ManifestState } from './projection.ts';
+import { editsOf, manifestsOf, superblocksOf, type TableRole, tablesOf } from './view.ts';
 
-let { player }: { player: PlayerOf<typeof scenario> } = $props();
-
-/** The selected edit. If it is undefined, the current manifest's last edit is shown. */
-let picked: { readonly manifest: string; readonly index: number } | undefined = $state.raw();
-let lists: Record<string, HTMLElement> = $state({});
-
-const view = $derived(viewOf(player.state));
-const chosen = $derived.by(() => {
-  const shown = view.manifests.find(({ name }) => name === picked?.manifest);
-  if (shown && picked && picked.index < shown.edits.length)
-    return { manifest: shown, index: picked.index };
-  const { current } = view;
-  return current && { manifest: current, index: current.edits.length - 1 };
-});
-const isLast = $derived(
-  chosen?.manifest.counts === true && chosen.index === chosen.manifest.edits.length - 1,
-);
-const version = $derived(versionAfter(chosen?.manifest.edits ?? [], (chosen?.index ?? 0) + 1));
-const tree = $derived(treeOf(version, isLast || !chosen ? player.state.tree.waiting : []));
-const deleted = $derived(
-  version.tables
-    .map(({ number }) => number)
-    .filter(
-      (number) =>
-        !view.files.some((one) => one.name === tableFile(number) && one.concept !== 'lost'),
-    ),
-);
-
-function pick({ name, counts, edits }: ManifestView, index: number): void {
-  picked = counts && index === edits.length - 1 ? undefined : { manifest: name, index };
+interface Props {
+  state: ManifestState;
+  /** Adds the superblocks, and the manifests that they choose between. */
+  showsSuperblocks?: boolean;
 }
-const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : undefined);
+let { state, showsSuperblocks = false }: Props = $props();
+
+/** The number of recent edits that fit on two lines of a phone. */
+const EDITS_SHOWN = 4;
+const SLOTS_MIN = 4;
+const ROLES: Readonly<Record<TableRole, string>> = {
+  live: 'in use',
+  new: 'not listed',
+  pinned: 'in a scan',
+  garbage: 'garbage',
+  deleted: 'deleted',
+  unknown: 'unknown',
+};
+const CONCEPTS: Partial<Record<TableRole, 'volatile' | 'lost'>> = {
+  new: 'volatile',
+  garbage: 'lost',
+  deleted: 'lost',
+};
+
+const uid = $props.id();
+const tables = $derived(tablesOf(state));
+const slots = $derived(Math.max(tables.length, SLOTS_MIN));
+const inUse = $derived(
+  state.version
+    .toSorted((a, b) => a - b)
+    .map((number) => ({ key: `used-${number}`, label: number })),
+);
 </script>
 
-<div class="ui-stack">
-  <ul class="ui-cells" aria-label="Superblocks">
-    {#each view.slots as { slot, concept, text, counts } (slot)}
-      <li
-        class="shape ui-cell"
-        data-concept={concept}
-        data-current={isCurrent(`superblock-${slot}`)}
-      >
-        <b>superblock {slot}{counts ? ', current' : ''}</b>
-        <span>{text}</span>
-      </li>
-    {/each}
-  </ul>
-  <div class="manifests ui-stack">
-    {#each view.manifests as manifest (manifest.name)}
-      {@const selected = chosen?.manifest === manifest ? chosen.index : undefined}
-      <Log name="Manifest {manifest.number}{manifest.counts ? '' : ', unused'}" part="manifest">
-        <div
-          class="ui-cells"
-          role="group"
-          aria-label="Edits of {manifest.name}"
-          bind:this={lists[manifest.name]}
-        >
-          {#each manifest.shown as { index, concept, label, title } (index)}
-            <button
-              type="button"
-              class="shape ui-cell"
-              data-concept={concept}
-              data-part={manifest.counts ? `edit-${index}` : undefined}
-              aria-pressed={index === selected}
-              tabindex={index === (selected ?? 0) ? 0 : -1}
-              title="{title}, {concept}"
-              onclick={() => pick(manifest, index)}
-              onfocus={() => pick(manifest, index)}
-              onkeydown={(event) => rove(event, lists[manifest.name], 'row')}
-            >
-              {label}
-            </button>
-          {:else}
-            <p class="ui-note">no complete edits</p>
-          {/each}
-        </div>
-      </Log>
-    {:else}
-      <p class="ui-note">There is no manifest.</p>
-    {/each}
-  </div>
-  <p class="ui-note" role="note">
-    {#if chosen}The version after edit {chosen.index + 1} of {chosen.manifest.edits.length}.{/if}
-    {#if deleted.length > 0}
-      The store has deleted {tablesText(deleted)}, because no reader needs the version anymore.
+<div class="chain ui-stack">
+  <Medium kind="memory" isOff={state.phase === 'off'}>
+    <div class="version ui-field">Tables in use: <Cells cells={inUse} label="Tables in use" /></div>
+  </Medium>
+  <Medium kind="disk">
+    {#if showsSuperblocks}
+      <div class="superblocks ui-spread">
+        <Cells cells={superblocksOf(state)} label="Superblocks" />
+        <Cells cells={manifestsOf(state)} label="Manifest files" />
+      </div>
     {/if}
-  </p>
-  <LevelTree state={tree} place={placeOfKey} deepest={1} level0Rows={3} slim />
-  <Medium kind="disk" note={player.state.phase === 'off' ? 'no power' : undefined}>
-    <ul class="files ui-columns" aria-label="Files">
-      {#each view.files as { name, concept, need, isNeeded } (name)}
-        <li
-          class="shape ui-cell"
-          data-concept={isNeeded ? concept : 'aborted'}
-          data-current={isCurrent(name)}
-          data-file={name}
-          data-part={tableNumber(name) && `table-${tableNumber(name)}`}
-        >
-          <b>{name}</b>
-          <span>{need}</span>
+    <Log
+      name={showsSuperblocks ? `Manifest ${state.manifest}` : 'Manifest'}
+      part="manifest"
+      records={editsOf(state).slice(-EDITS_SHOWN)}
+    />
+    <svg aria-hidden="true">
+      <marker
+        id="{uid}-head"
+        viewBox="0 0 8 8"
+        refX="7"
+        refY="4"
+        markerWidth="5"
+        markerHeight="5"
+        orient="auto"
+      >
+        <path d="M0 0L8 4L0 8Z" />
+      </marker>
+      {#each tables as { number, role }, at (number)}
+        {#if role === 'live'}
+          <line
+            x1="50%"
+            x2="{((at + 0.5) * 100) / slots}%"
+            y2="96%"
+            marker-end="url(#{uid}-head)"
+          />
+        {/if}
+      {/each}
+    </svg>
+    <ul aria-label="Table files on disk" class:crowded={slots > SLOTS_MIN} style:--slots={slots}>
+      {#each tables as { number, role } (number)}
+        <li data-role={role} title={ROLES[role]}>
+          <Table
+            name="{slots > SLOTS_MIN ? '' : 'table '}{number}"
+            concept={CONCEPTS[role] ?? 'durable'}
+            part="table-{number}"
+          >
+            <p class="role ui-note">{ROLES[role]}</p>
+          </Table>
         </li>
       {/each}
     </ul>
@@ -120,29 +98,61 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
 </div>
 
 <style>
-.manifests {
-  min-height: 5.5rem;
+.chain {
+  --log-height: 4.4rem;
+  max-width: 40rem;
+  margin-inline: auto;
 }
 
-button {
-  font-size: var(--text-label);
-  cursor: pointer;
+.version {
+  height: 1.75rem;
+  min-height: 0;
+  overflow: hidden;
+  white-space: nowrap;
 }
 
-[aria-pressed='true'] {
-  outline: 2.5px solid var(--ink);
-}
-
-@media (pointer: coarse) {
-  button {
-    min-width: var(--target);
-    min-height: var(--target);
-  }
-}
-
-.files {
-  --column: 9rem;
+.superblocks {
   --gap: var(--space-2);
-  min-height: 7.5rem;
+  margin-block-end: var(--space-2);
+}
+
+svg {
+  width: 100%;
+  height: 2.75rem;
+  fill: var(--ink);
+}
+
+line {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+
+ul {
+  display: grid;
+  grid-template-columns: repeat(var(--slots), minmax(0, 1fr));
+  gap: 1%;
+  height: 4.25rem;
+  text-align: center;
+  white-space: nowrap;
+}
+
+.role {
+  line-height: 2rem;
+}
+
+[data-role='live'] .role {
+  font-weight: 600;
+  color: var(--ink);
+}
+
+@container figure (width < 40rem) {
+  .superblocks {
+    flex-direction: column;
+  }
+
+  .crowded .role {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
 }
 </style>

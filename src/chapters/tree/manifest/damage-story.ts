@@ -1,11 +1,12 @@
-// The steps and captions of the damage figure.
+// The steps of the damage figure, and the descriptions of its events.
 
-import type { Recorded, RepairedFile } from '../../../kit/engine.ts';
+import type { RepairedFile } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
-import type { DamageState } from './damage-scenario.ts';
+import type { DamageState } from './damage-projection.ts';
 import type { DamageAction, DamageEvent, Reading } from './damage-world.ts';
 
 const FOCUS: Partial<Record<DamageAction['do'], string>> = {
@@ -23,45 +24,29 @@ export function narrate(passage: Passage<DamageAction, DamageState, DamageEvent>
   const focus = FOCUS[action.do] ?? (files.length > 0 ? files : 'database');
   const blindSpot = action.do === 'verify' ? unnoticed(after) : undefined;
   return [
-    ...(action.do === 'checkpoint' ? entries : [last]).map((at) => {
-      return { caption: caption(at), at, focus };
-    }),
+    ...(action.do === 'checkpoint' ? entries : [last]).map((at) => passage.stepAt(at, focus)),
     blindSpot && { caption: blindSpot, focus: after.damaged },
   ];
 }
 
-export function caption({ event }: Recorded<DamageEvent>): Caption {
-  switch (event.type) {
-    case 'client.write':
-      return [
-        event.copying
-          ? `The client writes ${event.keys} keys while the checkpoint is running. The checkpoint won’t include them.`
-          : `The client writes ${event.keys} keys.`,
-      ];
-    case 'client.checkpoint': {
-      const { copiedTables, copiedBytes, keptTables } = event.report;
-      return [
-        `The checkpoint is complete. It copied ${copiedTables} tables (${copiedBytes} bytes), reused ${keptTables}, and is already ${event.behind} writes behind.`,
-      ];
-    }
-    case 'client.damage':
-      return event.how === 'rot'
-        ? sentence`A bit in the middle of ${{ code: event.file }} is ${{ concept: 'corrupt', text: 'flipped' }}. Nothing has detected the corruption yet.`
-        : [{ code: event.file }, ' is ', { concept: 'lost', text: 'deleted' }, ' by mistake.'];
-    case 'client.read':
-      return readText(event.reading);
-    case 'client.verify':
-      return verifyText(event.report.problems, event.report.entries);
-    case 'client.repair':
-      return repairText(event.report.files, event.report.entries);
-    case 'client.restore':
-      return [`The ${event.files} files from the backup replace the database’s files.`];
-    case 'client.refused':
-      return ['The store rejects the request: ', { code: event.code }, '.'];
-    default:
-      return [event.type];
-  }
-}
+export const DAMAGE_EVENTS: Descriptions<DamageEvent> = {
+  'client.write': ({ keys, copying }) =>
+    copying
+      ? `The client writes ${keys} keys while the checkpoint is running. The checkpoint won’t include them.`
+      : `The client writes ${keys} keys.`,
+  'client.checkpoint': ({ report: { copiedTables, copiedBytes, keptTables }, behind }) =>
+    `The checkpoint is complete. It copied ${copiedTables} tables (${copiedBytes} bytes), reused ${keptTables}, and is already ${behind} writes behind.`,
+  'client.damage': ({ how, file }) =>
+    how === 'rot'
+      ? sentence`A bit in the middle of ${code(file)} is ${{ concept: 'corrupt', text: 'flipped' }}. Nothing has detected the corruption yet.`
+      : sentence`${code(file)} is ${{ concept: 'lost', text: 'deleted' }} by mistake.`,
+  'client.read': ({ reading }) => readText(reading),
+  'client.verify': ({ report }) => verifyText(report.problems, report.entries),
+  'client.repair': ({ report }) => repairText(report.files, report.entries),
+  'client.restore': ({ files }) =>
+    `The ${files} files from the backup replace the database’s files.`,
+  'client.refused': (error) => sentence`The store rejects the request: ${code(error.code)}.`,
+};
 
 function readText({ right, older, missing, refused, code }: Reading): Caption {
   const all = right + older + missing + refused;

@@ -1,4 +1,4 @@
-// The simulation behind the damage figure: a real database that is checkpointed during writes, and
+// The world of the damage figure: a real database that is checkpointed during writes, and
 // then damaged, verified and repaired.
 //
 //     here   the database directory, in which a store is opened for each action
@@ -11,7 +11,6 @@ import {
   Batch,
   type CheckpointReport,
   checkpoint,
-  type EngineEvent,
   FaultyFiles,
   isFerrisError,
   Random,
@@ -75,7 +74,7 @@ export interface Places {
   readonly copy: readonly StoredFile[];
 }
 
-export type DamageEvent = EngineEvent | (ClientEvent & Places);
+export type DamageEvent = ClientEvent & Places;
 
 const KEYS = 60;
 const WRITE_KEYS = 12;
@@ -129,7 +128,7 @@ export class DamageWorld {
         this.#emit({ type: 'client.read', reading: this.#read() });
         break;
       case 'verify':
-        this.#emit({ type: 'client.verify', report: ended(verifyFiles(this.#here)) });
+        this.#emit({ type: 'client.verify', report: runToEnd(verifyFiles(this.#here)) });
         break;
       case 'repair': {
         const report = repairFiles({ files: this.#here, clock });
@@ -247,6 +246,6 @@ function filesOf(files: FaultyFiles): StoredFile[] {
   return files.list().map((name) => ({ name, size: files.bytesOf(name).length }));
 }
 
-function ended<T>(slices: Generator<void, T, void>): T {
+function runToEnd<T>(slices: Generator<void, T, void>): T {
   for (let step = slices.next(); ; step = slices.next()) if (step.done) return step.value;
 }

@@ -2,7 +2,7 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { type History, run, scriptOf } from '../../../kit/play/history.ts';
-import { manifest } from './scenario.ts';
+import { manifest, THREE_TABLES } from './scenario.ts';
 import type { ManifestAction, Survival } from './world.ts';
 
 const whole = run(manifest, scriptOf(manifest));
@@ -35,6 +35,13 @@ export function afterCut(survive: Survival): { tables: readonly number[]; wrong:
   return { tables: version, wrong: check?.wrong ?? 0 };
 }
 
+/** A compaction during a scan, which pins the input tables. */
+export const PINNED: readonly ManifestAction[] = [
+  ...THREE_TABLES,
+  { do: 'scan' },
+  { do: 'compact' },
+];
+
 const edits = whole.entries.flatMap(({ event }) =>
   event.type === 'file.append' && event.file.endsWith('.man') && event.offset > 0
     ? [event.bytes.length]
@@ -47,11 +54,8 @@ export const FACTS = {
    */
   addBytes: edits[1] ?? 0,
   swapBytes: edits[4] ?? 0,
-  /** Cursors: the compaction starts, its edit is durable, and the superblocks are switched. */
+  /** Cursors: the compaction starts, and the superblocks are switched. */
   compaction: cursorOf('compaction.begin'),
-  deleting: whole.entries.findIndex(
-    ({ event }) => event.type === 'store.obsolete' && event.file.endsWith('.sst'),
-  ),
   switched: lastCursorOf('superblock.write'),
 } as const;
 

@@ -1,13 +1,15 @@
 // The steps of the manifest figure and of its exercise. A change is narrated at each point where a
 // power cut would leave different files behind.
 
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { tablesText } from '../../../kit/events/store.ts';
+import type { CaptionPart } from '../../../kit/play/caption.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { tablesText } from '../../../kit/worlds/store/caption.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import { tableNumber } from '../../../kit/worlds/store/tables.ts';
-import { captionOfManifest, readBack } from './caption.ts';
 import type { ManifestState } from './projection.ts';
-import { viewOf } from './view.ts';
-import type { ManifestAction, ManifestEvent } from './world.ts';
+import { editsOf } from './view.ts';
+import type { ClientEvent, LeftoverReason, ManifestAction, ManifestEvent } from './world.ts';
 
 type ManifestPassage = Passage<ManifestAction, ManifestState, ManifestEvent>;
 
@@ -15,6 +17,34 @@ const MOMENTS = {
   before: ' before the manifest is edited',
   after: ' before the old files are deleted',
 };
+
+/** Labels for the reasons, whose values are recorded in the trace. */
+const REASONS: Readonly<Record<LeftoverReason, string>> = {
+  'it was never part of a version': 'never part of a version',
+  'a version has dropped it': 'removed from the version',
+  'no superblock names it': 'not referenced by a superblock',
+  'a newer manifest counts': 'replaced by a newer manifest',
+  'its writes are in tables': 'already flushed',
+};
+
+export const MANIFEST_EVENTS: Descriptions<ClientEvent> = {
+  'client.fill': ({ keys }) => `The client writes ${keys.length} keys and requests a flush.`,
+  'client.scan': ({ tables }) =>
+    `A scan begins and pins ${plural(tables.length, 'table')}, even if the version changes.`,
+  'client.scan-end': ({ keys }) => `The scan has read ${keys} keys and releases its tables.`,
+  'client.check'(check) {
+    const groups = [...new Set(check.leftovers.map(({ why }) => why))].map((reason) => {
+      const files = check.leftovers.filter(({ why }) => why === reason).map(({ file }) => file);
+      return `${files.join(', ')} (${REASONS[reason]})`;
+    });
+    return [readBack(check), ` Left over: ${groups.join('; ') || 'nothing'}.`];
+  },
+};
+
+function readBack({ keys, wrong }: Extract<ClientEvent, { type: 'client.check' }>): CaptionPart {
+  if (wrong > 0) return { concept: 'lost', text: `${wrong} of ${keys} keys are wrong.` };
+  return keys === 0 ? 'The database is empty.' : `All ${keys} keys read back correctly.`;
+}
 
 const partsOf = (tables: readonly number[]) => tables.map((number) => `table-${number}`);
 
@@ -24,7 +54,7 @@ export function narrateManifest(passage: ManifestPassage): StepDrafts {
   if (steps.length > 0) return steps;
   if (!last) return [{ caption: 'There is nothing to do.', focus: 'disk' }];
   const scan = passage.find('client.scan-end');
-  return [{ caption: captionOfManifest(scan ?? last, passage.after), focus: 'disk' }];
+  return [{ caption: passage.describe(scan ?? last), focus: 'disk' }];
 }
 
 /** Narrates a flush or a compaction, as far as it got. */
@@ -35,7 +65,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
   const inputs = passage.find('compaction.begin')?.event.inputs;
   const edit = passage.find('manifest.edit', ({ index }) => index > written.index);
   const isCrash = passage.action.do === 'crash';
-  const edits = edit && viewOf(passage.stateAfter(edit)).current?.edits;
+  const edits = edit && editsOf(passage.stateAfter(edit));
   return [
     {
       caption: inputs
@@ -54,7 +84,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
     },
     inputs &&
       passage.find('compaction.end') && {
-        caption: passage.after.scanned.some((number) => inputs.includes(number))
+        caption: passage.after.pinnedTables.some((number) => inputs.includes(number))
           ? 'The open scan still needs its tables, so the store keeps their files until it ends.'
           : 'The edit is durable, so the store can safely delete the files of the inputs.',
         focus: partsOf(inputs),
@@ -71,7 +101,7 @@ function newManifestStep(passage: ManifestPassage, from: number): StepDraft | un
   return {
     caption: `The first edit after a restart goes to a new manifest, ${created.event.manifest}, which no superblock references yet.`,
     at: durable,
-    focus: 'manifest',
+    focus: `manifest-${created.event.manifest}`,
   };
 }
 
@@ -101,7 +131,7 @@ function restartSteps(passage: ManifestPassage): StepDrafts {
       focus: ['manifest', ...partsOf(loaded.event.tables)],
     },
     check && {
-      caption: [ignored, ...readBack(check)],
+      caption: [ignored, readBack(check)],
       motionMs: 0,
       focus: garbage.length > 0 ? partsOf(garbage) : 'memory',
     },

@@ -1,91 +1,61 @@
-// The view model of the manifest figure: superblocks, manifests with their edits, and files with
-// the reason that each is needed.
+// The view model of the manifest figure, decoded from the files with the engine's formats.
+//
+//     superblock --> manifest --> tables        a table that no arrow reaches is not in the database
+//
+// The roles of the tables are those that the store knows, so a power cut makes all of them unknown
+// until the store has read its manifest again.
 
-import type { PlacedEdit, VersionEdit } from '../../../kit/engine.ts';
-import type { Concept } from '../../../kit/play/caption.ts';
+import type { Cell } from '../../../kit/draw/cell.ts';
+import { crc32, FileHeader, readEdits, type VersionEdit } from '../../../kit/engine.ts';
 import { bytesOf, type FileState } from '../../../kit/worlds/projections/files.ts';
-import { editsIn, numberOf, superblockIn, versionAfter } from './files.ts';
 import type { ManifestState } from './projection.ts';
+import { numberOf } from './world.ts';
 
-export interface SlotView {
-  readonly slot: number;
-  readonly concept: Concept;
-  readonly text: string;
-  readonly counts: boolean;
-}
+export type TableRole = 'live' | 'new' | 'pinned' | 'garbage' | 'deleted' | 'unknown';
 
-export interface EditView {
-  /** The edit's zero-based position in its manifest. */
-  readonly index: number;
-  readonly label: string;
-  readonly title: string;
-  readonly concept: Concept;
-}
-
-export interface ManifestView {
-  readonly name: string;
-  readonly number: number;
-  readonly counts: boolean;
-  readonly edits: readonly PlacedEdit[];
-  readonly shown: readonly EditView[];
-}
-
-export interface FileView {
-  readonly name: string;
-  readonly concept: Concept;
-  readonly need: string;
-  readonly isNeeded: boolean;
-}
-
-export interface View {
-  readonly slots: readonly SlotView[];
-  readonly manifests: readonly ManifestView[];
-  readonly files: readonly FileView[];
-  /** The manifest that is in use, or would be if the store were opened now. */
-  readonly current: ManifestView | undefined;
-}
-
-export function viewOf(state: ManifestState): View {
-  const slots = [0, 1].map((slot) => slotOf(state, slot));
-  const manifests = state.files.files
-    .filter(({ name, named }) => name.endsWith('.man') && named !== 'lost' && named !== 'deleted')
-    .map((file) => manifestOf(state, file));
-  const current = manifests.find(({ counts }) => counts);
-  const files = state.files.files
-    .filter(({ named }) => named !== 'lost')
-    .map((file) => fileOf(state, file, current, slots))
+/** Returns the files whose names match, including those whose deletion is not durable yet. */
+function filesNamed({ files }: ManifestState, pattern: RegExp): FileState[] {
+  return files.files
+    .filter(({ name, named }) => pattern.test(name) && named !== 'lost')
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  return { slots, manifests, files, current };
 }
 
-function slotOf(state: ManifestState, slot: number): SlotView {
-  const file = state.files.files.find(
-    ({ name, named }) => name === `superblock-${slot}` && named !== 'lost' && named !== 'deleted',
-  );
-  if (file === undefined) return { slot, concept: 'lost', text: 'no such file', counts: false };
-  const fields = superblockIn(bytesOf(file));
-  const counts = state.manifest > 0 && state.named[slot] === state.manifest;
-  const text = fields ? `generation ${fields.generation}: manifest ${fields.manifest}` : 'invalid';
-  return { slot, concept: conceptOf(file), text, counts };
-}
+const exists = ({ named }: FileState): boolean => named !== 'deleted';
 
-function manifestOf(state: ManifestState, file: FileState): ManifestView {
-  const edits = editsIn(file.name, bytesOf(file));
-  const number = numberOf(file.name);
-  const shown = edits.map(({ edit, offset, size }, index): EditView => {
-    const durable = offset + size <= file.durableBytes && file.named === 'durable';
-    return {
-      index,
-      label: editText(edit, index),
-      title: `bytes ${offset} to ${offset + size - 1}`,
-      concept: durable ? 'durable' : 'volatile',
-    };
+const isDurable = ({ named, durableBytes }: FileState, end: number): boolean =>
+  named === 'durable' && end <= durableBytes;
+
+export function tablesOf(state: ManifestState): { number: number; role: TableRole }[] {
+  const { phase, version, pendingTables, pinnedTables } = state;
+  function roleOf(file: FileState, number: number): TableRole {
+    if (!exists(file)) return 'deleted';
+    if (version.includes(number)) return 'live';
+    if (phase !== 'running' && version.length === 0) return 'unknown';
+    if (pendingTables.includes(number)) return 'new';
+    return pinnedTables.includes(number) ? 'pinned' : 'garbage';
+  }
+
+  return filesNamed(state, /\.sst$/).map((file) => {
+    const number = numberOf(file.name);
+    return { number, role: roleOf(file, number) };
   });
-  return { name: file.name, number, counts: number === state.manifest, edits, shown };
+}
+
+/** Returns the edits of the manifest that is in use, or would be if the store were opened now. */
+export function editsOf(state: ManifestState): Cell[] {
+  const file = filesNamed(state, /\.man$/).find(
+    (one) => exists(one) && numberOf(one.name) === state.manifest,
+  );
+  if (!file) return [];
+  return readEdits(file.name, bytesOf(file)).map(({ edit, offset, size }, index) => ({
+    key: `edit-${index}`,
+    label: editText(edit, index),
+    concept: isDurable(file, offset + size) ? 'durable' : 'volatile',
+  }));
 }
 
 /** Summarizes an edit: `add 9, remove 4 6 8`. A manifest's first edit lists the entire version. */
-export function editText({ added, removed, logNumber }: VersionEdit, index: number): string {
+function editText({ added, removed, logNumber }: VersionEdit, index: number): string {
   const numbers = numbersText(added.map(({ number }) => number));
   if (index === 0) return added.length > 0 ? `start with ${numbers}` : 'start empty';
   const parts = [
@@ -101,44 +71,33 @@ function numbersText(numbers: readonly number[]): string {
     : numbers.toSorted((a, b) => a - b).join(' ');
 }
 
-function conceptOf({ named, size, durableBytes, name }: FileState): Concept {
-  if (named === 'deleted') return 'lost';
-  const isLog = name.endsWith('.wal'); // the figure tracks only the names of logs
-  return named === 'durable' && (isLog || durableBytes >= size) ? 'durable' : 'volatile';
+/** Returns a cell for each superblock, with the manifest that it references. */
+export function superblocksOf(state: ManifestState): Cell[] {
+  return filesNamed(state, /^superblock/)
+    .filter(exists)
+    .map((file) => ({
+      key: file.name,
+      label: `superblock ${numberOf(file.name)}`,
+      detail: referenceIn(bytesOf(file)),
+      concept: isDurable(file, file.size) ? 'durable' : 'volatile',
+    }));
 }
 
-function fileOf(
-  state: ManifestState,
-  file: FileState,
-  current: ManifestView | undefined,
-  slots: readonly SlotView[],
-): FileView {
-  const need = needOf(state, file.name, current, slots);
-  const deleted = file.named === 'deleted';
-  return {
-    name: file.name,
-    concept: conceptOf(file),
-    need: deleted ? 'deleted, not synced' : (need ?? 'garbage'),
-    isNeeded: deleted || need !== undefined,
-  };
+function referenceIn(bytes: Uint8Array): string {
+  if (bytes.length < FileHeader.size) return 'invalid';
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const isValid = view.getUint32(FileHeader.at.crc, true) === crc32(bytes, 0, FileHeader.at.crc);
+  return isValid ? `→ manifest ${FileHeader.read(view, 0).linkA}` : 'invalid';
 }
 
-/** Returns the reason that a file is needed, or undefined if it is garbage. */
-function needOf(
-  state: ManifestState,
-  name: string,
-  current: ManifestView | undefined,
-  slots: readonly SlotView[],
-): string | undefined {
-  const number = numberOf(name);
-  if (name.startsWith('superblock')) return slots[number]?.counts ? 'current' : 'previous';
-  if (name.endsWith('.man')) {
-    if (number === state.manifest) return 'current';
-    return number === state.making ? 'not current yet' : undefined;
-  }
-  const version = current && versionAfter(current.edits, current.edits.length);
-  if (name.endsWith('.wal')) return number >= (version?.logNumber ?? 0) ? 'a log' : undefined;
-  if (version?.tables.some((table) => table.number === number)) return 'in the version';
-  if (state.unborn.includes(number)) return 'awaiting its edit';
-  return state.scanned.includes(number) ? 'pinned by a scan' : undefined;
+/** Returns a cell for each manifest file, with its role. */
+export function manifestsOf(state: ManifestState): Cell[] {
+  return filesNamed(state, /\.man$/).map((file) => {
+    const number = numberOf(file.name);
+    const cell = { key: `manifest-${number}`, label: `manifest ${number}` };
+    const concept = isDurable(file, file.size) ? 'durable' : 'volatile';
+    if (number === state.manifest) return { ...cell, concept, detail: 'current' };
+    if (number === state.pendingManifest) return { ...cell, concept, detail: 'not current' };
+    return { ...cell, concept: 'lost', detail: exists(file) ? 'garbage' : 'deleted' };
+  });
 }

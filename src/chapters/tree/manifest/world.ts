@@ -1,4 +1,4 @@
-// The simulation behind the manifest figure: a real store on a simulated disk, observed through its
+// The world of the manifest figure: a real store on a simulated disk, observed through its
 // manifests, superblocks, tables and logs.
 //
 // 1. Only events relevant to the manifest are traced. The internals of logs and tables are omitted,
@@ -20,7 +20,6 @@ import {
   type StoreWorld,
   toBatch,
 } from '../../../kit/worlds/store/world.ts';
-import { numberOf } from './files.ts';
 
 export type Survival = 'nothing' | 'everything';
 
@@ -35,7 +34,7 @@ export type ManifestAction =
   | { readonly do: 'crash'; readonly when: CrashPoint }
   | { readonly do: 'scan' }
   | { readonly do: 'end-scan' }
-  /** Closes and reopens the store, which starts a new session. */
+  /** Closes and reopens the store, so that its next edit starts a new manifest. */
   | { readonly do: 'reopen' }
   | { readonly do: 'restart'; readonly survive: Survival }
   | Cut;
@@ -99,7 +98,7 @@ const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
 ]);
 
 /** The only file events traced for logs. */
-const OF_LOGS: ReadonlySet<string> = new Set(['file.create', 'file.delete', 'power.file']);
+const LOG_EVENT_TYPES: ReadonlySet<string> = new Set(['file.create', 'file.delete', 'power.file']);
 
 /** The number of keys per fill. The key ranges of successive fills overlap. */
 const FILL_KEYS = 5;
@@ -132,17 +131,17 @@ export class ManifestWorld {
   apply(action: ManifestAction): void {
     const { store } = this.#machine;
     if (action.do === 'restart') this.#restart(action.survive);
-    else if (store !== undefined) this.#work(store, action);
+    else if (store !== undefined) this.#applyToStore(store, action);
     else if (action.do === 'open') this.#open();
   }
 
-  cut(): void {
+  cutPower(): void {
     this.#scan = undefined;
     this.#crashAt = undefined;
     cutPower(this.#machine);
   }
 
-  #work(store: Store, action: ManifestAction): void {
+  #applyToStore(store: Store, action: ManifestAction): void {
     switch (action.do) {
       case 'fill':
         this.#fill(store);
@@ -212,7 +211,7 @@ export class ManifestWorld {
   }
 
   #restart(survive: Survival): void {
-    this.cut();
+    this.cutPower();
     this.#machine.disk = restartDisk(this.#machine.disk, survive);
     this.#open();
   }
@@ -235,9 +234,9 @@ export class ManifestWorld {
     if (event.type === 'manifest.edit') for (const table of event.added) this.#known.add(table);
     if (!TRACED_TYPES.has(event.type)) return;
     const file = 'file' in event ? event.file : '';
-    if (!file.endsWith('.wal') || OF_LOGS.has(event.type)) this.#context.trace(event);
+    if (!file.endsWith('.wal') || LOG_EVENT_TYPES.has(event.type)) this.#context.trace(event);
     if (event.type !== this.#crashAt) return;
-    this.cut();
+    this.cutPower();
     this.#hasCrashed = true;
     throw CRASH;
   }
@@ -266,7 +265,7 @@ function keyOf(number: number): string {
   return `k${String(number).padStart(2, '0')}`;
 }
 
-/** Returns a key's position in the key space, from 0 to 1. */
-export function placeOfKey(key: string): number {
-  return Number(key.slice(1)) / KEYS;
+/** Returns the number in a file name: 4 for `000004.sst`. */
+export function numberOf(name: string): number {
+  return Number(/\d+/.exec(name)?.[0] ?? 0);
 }

@@ -23,7 +23,7 @@ import {
   SIZES,
 } from '../../../../src/chapters/tree/b-tree/scenario.ts';
 import { BTreeSide, LsmSide } from '../../../../src/chapters/tree/b-tree/sides.ts';
-import { readShare } from '../../../../src/chapters/tree/b-tree/sweeps.ts';
+import { readShare } from '../../../../src/chapters/tree/b-tree/sweep.ts';
 import { KINDS, Workload } from '../../../../src/chapters/tree/b-tree/workload.ts';
 import type { BothAction } from '../../../../src/chapters/tree/b-tree/world.ts';
 import { writtenBy } from '../../../../src/chapters/tree/b-tree/written.ts';

@@ -29,11 +29,7 @@ import {
   compaction,
   treesAfter,
 } from '../../../../src/chapters/tree/compaction/scenario.ts';
-import {
-  againstFanout,
-  againstRuns,
-  measureTrees,
-} from '../../../../src/chapters/tree/compaction/sweeps.ts';
+import { againstRuns, measureTrees } from '../../../../src/chapters/tree/compaction/sweep.ts';
 import { POLICIES, type TreesAction } from '../../../../src/chapters/tree/compaction/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -169,14 +165,12 @@ describe('the figure of two trees', () => {
   });
 });
 
-describe('the sweeps', () => {
+describe('the sweep', () => {
   test('every point has a link that the figure opens', () => {
-    for (const sweep of [againstRuns, againstFanout]) {
-      for (const place of placesOf(sweep, initialSettings(sweep))) {
-        const opened = historyAt(sweep, place);
-        expect(encodeLink(compaction.id, { history: opened, cursor: 0 }).length).toBeLessThan(500);
-        for (const action of opened.actions) expect(compaction.parse(action)).toEqual(action);
-      }
+    for (const place of placesOf(againstRuns, initialSettings(againstRuns))) {
+      const opened = historyAt(againstRuns, place);
+      expect(encodeLink(compaction.id, { history: opened, cursor: 0 }).length).toBeLessThan(500);
+      for (const action of opened.actions) expect(compaction.parse(action)).toEqual(action);
     }
   });
 
@@ -191,7 +185,7 @@ describe('the sweeps', () => {
   });
 });
 
-describe('the keeper', () => {
+describe('the retention figure', () => {
   test('rewinds', () => void checkRewind(retention));
 
   test('a tombstone is kept only if an older run may hold its key', () => {
@@ -249,8 +243,8 @@ describe('beat the picker', () => {
   const NEXT: PickerAction = { do: 'next' };
   const NEXTS = WRITES.map(() => NEXT);
 
-  /** Plays all writes; after each, `move` may compact. */
-  function played(move: (state: PickerState) => readonly number[]): PickerAction[] {
+  /** Performs all writes; after each, `move` may compact. */
+  function actionsWith(move: (state: PickerState) => readonly number[]): PickerAction[] {
     const actions: PickerAction[] = [];
     for (const next of NEXTS) {
       actions.push(next);
@@ -276,16 +270,16 @@ describe('beat the picker', () => {
   });
 
   test('merging everything whenever the limit is reached rewrites too much', () => {
-    const actions = played((state) => (state.runs >= RUNS_MAX ? numbers(state) : []));
+    const actions = actionsWith((state) => (state.runs >= RUNS_MAX ? numbers(state) : []));
     expect(verdictOf(actions)).toMatchObject({ verdict: 'wrong' });
   });
 
   test('merging everything after each write rewrites too much', () => {
-    expect(verdictOf(played(numbers))).toMatchObject({ verdict: 'wrong' });
+    expect(verdictOf(actionsWith(numbers))).toMatchObject({ verdict: 'wrong' });
   });
 
   test('merging all of level 0, as the picker does, rewrites too much', () => {
-    const actions = played(({ tree }) => {
+    const actions = actionsWith(({ tree }) => {
       const level0 = (tree.levels[0] ?? []).map(({ number }) => number);
       if (level0.length < 4) return [];
       const below = (tree.levels[1] ?? []).map(({ number }) => number);

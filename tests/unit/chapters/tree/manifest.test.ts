@@ -2,15 +2,24 @@ import { describe, expect, test } from 'vitest';
 import { leavesThree, SOLUTION } from '../../../../src/chapters/tree/manifest/check.ts';
 import { damage } from '../../../../src/chapters/tree/manifest/damage-scenario.ts';
 import type { DamageAction } from '../../../../src/chapters/tree/manifest/damage-world.ts';
-import { afterCut, cutBeforeSync, FACTS } from '../../../../src/chapters/tree/manifest/facts.ts';
-import { treeOf, versionAfter } from '../../../../src/chapters/tree/manifest/files.ts';
+import {
+  afterCut,
+  cutBeforeSync,
+  FACTS,
+  PINNED,
+} from '../../../../src/chapters/tree/manifest/facts.ts';
 import { betweenSteps, manifest } from '../../../../src/chapters/tree/manifest/scenario.ts';
-import { viewOf } from '../../../../src/chapters/tree/manifest/view.ts';
+import {
+  editsOf,
+  manifestsOf,
+  superblocksOf,
+  tablesOf,
+} from '../../../../src/chapters/tree/manifest/view.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const stateAfter = (actions: readonly ManifestAction[]) => madeBy(manifest, actions).state;
 
@@ -74,59 +83,41 @@ describe('the figure of the manifest', () => {
         const { state, error } = madeBy(manifest, actions);
         expect(error, `cut at ${cursor}`).toBeUndefined();
         expect(state.check?.wrong, `cut at ${cursor}, ${survive} survived`).toBe(0);
-        const unneeded = viewOf(state).files.filter(({ isNeeded }) => !isNeeded);
-        const named = state.check?.leftovers.map(({ file }) => file) ?? [];
-        expect(named.toSorted(), `cut at ${cursor}`).toEqual(unneeded.map(({ name }) => name));
+        const garbage = [
+          ...manifestsOf(state).filter(({ detail }) => detail === 'garbage'),
+          ...tablesOf(state).filter(({ role }) => role === 'garbage'),
+        ];
+        const leftovers = state.check?.leftovers.filter(({ file }) => !file.endsWith('.wal'));
+        expect(garbage, `cut at ${cursor}`).toHaveLength(leftovers?.length ?? 0);
       }
     }
   });
 
-  test('a table is drawn once, even between its edit and the store’s event', () => {
-    const { entries } = run(manifest, scriptOf(manifest));
-    let state = manifest.initial;
-    let between = 0;
-    for (const entry of entries) {
-      state = manifest.project(state, entry);
-      const { current } = viewOf(state);
-      if (!current) continue;
-      const tree = treeOf(versionAfter(current.edits, current.edits.length), state.tree.waiting);
-      const drawn = [...tree.levels.flat(), ...tree.waiting].map(({ number }) => number);
-      expect(new Set(drawn).size, `after event ${entry.index}`).toBe(drawn.length);
-      if (state.tree.waiting.length > tree.waiting.length) between++;
-    }
-    expect(between, 'the moment occurs').toBeGreaterThan(0);
+  test('the edits are decoded from the bytes of the manifest', () => {
+    expect(editsOf(stateAfter(manifest.script.slice(0, 5)))).toMatchObject(
+      ['start empty', 'add 4', 'add 6', 'add 8', 'add 9, remove 4 6 8'].map((label) => ({
+        label,
+        concept: 'durable',
+      })),
+    );
   });
 
-  test('the figure matches the bytes: each edit produces the version that the store had', () => {
-    const { entries } = run(manifest, scriptOf(manifest));
-    let state = manifest.initial;
-    let tables: readonly number[] = [];
-    for (const entry of entries) {
-      state = manifest.project(state, entry);
-      if (entry.event.type !== 'manifest.edit') continue;
-      const { added, removed } = entry.event;
-      tables = [...tables.filter((number) => !removed.includes(number)), ...added];
-      const { current } = viewOf(state);
-      if (!current) throw new Error('no manifest');
-      const version = versionAfter(current.edits, current.edits.length);
-      const drawn = treeOf(version)
-        .levels.flat()
-        .map(({ number }) => number);
-      expect(drawn.toSorted((a, b) => a - b)).toEqual(tables.toSorted((a, b) => a - b));
-      expect(current.shown.every(({ concept }) => concept === 'durable')).toBe(true);
-    }
-  });
-
-  test('superblocks alternate, one per session', () => {
-    const session: ManifestAction[] = [{ do: 'fill' }, { do: 'reopen' }];
+  test('superblocks alternate each time the store is reopened', () => {
+    const round: ManifestAction[] = [{ do: 'fill' }, { do: 'reopen' }];
     const slots = [1, 2, 3].map((count) => {
-      const actions: ManifestAction[] = [
+      const state = stateAfter([
         { do: 'open' },
-        ...Array.from({ length: count }, () => session).flat(),
-      ];
-      return viewOf(stateAfter(actions)).slots.findIndex(({ counts }) => counts);
+        ...Array.from({ length: count }, () => round).flat(),
+      ]);
+      return superblocksOf(state).find(({ detail }) => detail === `→ manifest ${state.manifest}`)
+        ?.key;
     });
-    expect(slots).toEqual([0, 1, 0]);
+    expect(slots).toEqual(['superblock-0', 'superblock-1', 'superblock-0']);
+  });
+
+  test('every event has a description', () => {
+    eventCaptions(manifest, [...PINNED, { do: 'end-scan' }, { do: 'crash', when: 'after' }]);
+    eventCaptions(damage);
   });
 
   test('a scan keeps the files of its version until it ends', () => {
@@ -136,7 +127,7 @@ describe('the figure of the manifest', () => {
       { do: 'compact' },
     ];
     const needs = (actions: readonly ManifestAction[]) =>
-      viewOf(stateAfter(actions)).files.filter(({ need }) => need === 'pinned by a scan').length;
+      tablesOf(stateAfter(actions)).filter(({ role }) => role === 'pinned').length;
     expect(needs(before)).toBe(3);
     expect(needs([...before, { do: 'end-scan' }])).toBe(0);
     expect(stateAfter([...before, { do: 'end-scan' }, { do: 'reopen' }]).check).toMatchObject({

@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import { both, loadOf, MEMTABLE_SIZES, PAGE_SIZES, SIZES } from './scenario.ts';
+import { both, loadOf, SIZES } from './scenario.ts';
 import type { BothEvent } from './world.ts';
 
 const PRELOADED = 320;
@@ -24,14 +24,14 @@ export const readShare: Sweep = {
     {
       id: 'pageBytes',
       label: 'B-tree page size',
-      values: PAGE_SIZES,
+      values: [256, 512, 1024, 2048],
       initial: SIZES.pageBytes,
       show: bytes,
     },
     {
       id: 'memtableBytes',
       label: 'memtable',
-      values: MEMTABLE_SIZES,
+      values: [1024, 4096, 16384],
       initial: SIZES.memtableBytes,
       show: bytes,
     },

@@ -1,5 +1,4 @@
-// Parameter sweeps of the costs of both compaction policies, against the number of runs allowed and
-// against the level fanout.
+// A parameter sweep of the costs of both compaction policies against the number of runs allowed.
 //
 // Each point runs the main figure's scenario with more keys and more batches. Write amplification
 // covers the whole run. Read and space amplification cover only its second half, when the trees
@@ -7,8 +6,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import { factor } from './caption.ts';
-import { type CostName, NO_TREES, type Point, projectTrees } from './projection.ts';
+import { type CostName, factor, NO_TREES, type Point, projectTrees } from './projection.ts';
 import { CHOICES, compaction, treesAfter } from './scenario.ts';
 import { POLICIES, type TreesEvent } from './world.ts';
 
@@ -58,20 +56,6 @@ export const againstRuns: Sweep = {
     measure('leveled.space', 'leveled, peak space'),
     measure('tiered.space', 'tiered, peak space'),
   ],
-  actions: runAt,
-  measure: measureTrees,
-};
-
-export const againstFanout: Sweep = {
-  id: 'against-fanout',
-  scenario: compaction,
-  x: { id: 'fanout', label: 'fanout', values: CHOICES.fanout },
-  measures: [
-    measure('leveled.write', 'bytes written'),
-    measure('leveled.read', 'runs to check', factor),
-    measure('leveled.space', 'peak space'),
-  ],
-  asides: [measure('levels', 'levels below level 0', String)],
   actions: runAt,
   measure: measureTrees,
 };
