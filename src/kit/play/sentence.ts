@@ -19,7 +19,7 @@ export function code(text: string): CaptionPart {
   return { code: text };
 }
 
-/** Returns a key or a value as code, with any unprintable bytes escaped. */
+/** Returns a key or a value as code, in hexadecimal if it is not printable. */
 export function keyCode(bytes: Uint8Array): CaptionPart {
-  return code(show(bytes));
+  return code(show(bytes).replace(/^"(.+)"$/, '$1'));
 }
