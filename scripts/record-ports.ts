@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { INPUTS, PAIRS } from '../src/chapters/memory/typescript/inputs.ts';
+import { PAIRS } from '../src/chapters/memory/typescript/scenario.ts';
 
 const folder = fileURLToPath(new URL('../src/chapters/memory/typescript/ports/', import.meta.url));
 const made = mkdtempSync(join(tmpdir(), 'ports-'));
@@ -26,58 +26,52 @@ interface Language {
   readonly run: Command;
 }
 
-/** Returns the commands for the ports of one function, such as `varint` and `Varint` in Java. */
-const languagesOf = (name: string, javaClass: string): Readonly<Record<string, Language>> => ({
+const LANGUAGES: Readonly<Record<string, Language>> = {
   go: {
-    source: `${name}.go`,
+    source: 'compare.go',
     version: ['go', 'version'],
-    build: ['go', 'build', '-o', program, `${name}.go`],
+    build: ['go', 'build', '-o', program, 'compare.go'],
     run: [program],
   },
   java: {
-    source: `${javaClass}.java`,
+    source: 'Compare.java',
     version: ['javac', '-version'],
-    build: ['javac', '-d', made, `${javaClass}.java`],
-    run: ['java', '-cp', made, javaClass],
+    build: ['javac', '-d', made, 'Compare.java'],
+    run: ['java', '-cp', made, 'Compare'],
   },
   python: {
-    source: `${name}.py`,
+    source: 'compare.py',
     version: ['python3', '--version'],
-    run: ['python3', `${name}.py`],
+    run: ['python3', 'compare.py'],
   },
   rust: {
-    source: `${name}.rs`,
+    source: 'compare.rs',
     version: ['rustc', '--version'],
-    build: ['rustc', '-o', program, `${name}.rs`],
+    build: ['rustc', '-o', program, 'compare.rs'],
     run: [program],
   },
-});
+};
 
 function output([command, ...options]: Command): string {
   return execFileSync(command, options, { cwd: folder, encoding: 'utf8' }).trim();
 }
 
-function record({ source, version, build, run }: Language, given: readonly string[]) {
+function record({ source, version, build, run }: Language) {
   if (build) output(build);
-  const lines = output([...run, ...given]).split('\n');
+  const lines = output([...run, ...PAIRS]).split('\n');
   return {
     version: /\d[\d.]*\d/.exec(output(version))?.[0],
     sha256: createHash('sha256')
       .update(readFileSync(join(folder, source)))
       .digest('hex'),
-    printed: Object.fromEntries(given.map((input, i) => [input, lines[i]])),
+    printed: Object.fromEntries(PAIRS.map((input, i) => [input, lines[i]])),
   };
 }
 
-function save(file: string, languages: Record<string, Language>, given: readonly string[]): void {
-  const records = Object.entries(languages).map(([name, one]) => [name, record(one, given)]);
-  writeFileSync(join(folder, file), `${JSON.stringify(Object.fromEntries(records), null, 2)}\n`);
-}
-
 try {
-  const varints = INPUTS.map(({ hex }) => hex);
-  save('printed.json', languagesOf('varint', 'Varint'), varints);
-  save('compared.json', languagesOf('compare', 'Compare'), PAIRS);
+  const records = Object.entries(LANGUAGES).map(([name, language]) => [name, record(language)]);
+  const json = JSON.stringify(Object.fromEntries(records), null, 2);
+  writeFileSync(join(folder, 'compared.json'), `${json}\n`);
 } finally {
   rmSync(made, { recursive: true });
 }

@@ -73,7 +73,7 @@ test('the table grows when it is full, and a restart during the resize also empt
   await press(page.getByRole('link', { name: 'it doubles the number of buckets' }), hasTouch);
   await expect(figure.locator('.figure-caption')).toContainText('grows from 4 buckets to 8');
   await figure.press('Shift+ArrowRight');
-  await expect(figure.locator('.figure-caption')).toContainText(/it (stays|moves)/);
+  await expect(figure.locator('.figure-caption')).toContainText(/(stays in|moves from) bucket/);
   await press(figure.getByRole('button', { name: 'Restart the program' }), hasTouch);
   await expect(figure.locator('.figure-caption')).toContainText('The program restarts');
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);

@@ -51,11 +51,7 @@ test('both structures return the same range in both directions, at different cos
   await toTheEnd(figure);
   expect(await answers(figure)).toEqual(['dee eve flo gus', 'dee eve flo gus']);
   await expect(taken(figure)).toHaveCount(8);
-  await expect(figure.locator('dl').first()).toContainText(/buckets\s*16/);
-  await expect(figure.locator('dl').first()).toContainText(/entries checked\s*12/);
-  await expect(figure.locator('dl', { hasText: 'keys compared' })).toContainText(
-    /entries checked\s*5/,
-  );
+  await expect(figure.locator('.checked b')).toHaveText(['12', '8']);
 
   const ask = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);

@@ -8,15 +8,11 @@ import { scenariosIn } from '../../src/kit/play/scenario.ts';
 import type { PageScenario } from '../../src/site/scenarios.ts';
 
 const CHAPTERS = join(import.meta.dirname, '../../src/chapters');
-/** This module imports source files as text, which also requires Vite. */
-const NEEDS_VITE = join('memory', 'typescript', 'scenario.ts');
 
-const modules = globSync('**/{,*-}scenario.ts', { cwd: CHAPTERS })
-  .filter((path) => path !== NEEDS_VITE)
-  .map(async (path) => {
-    const page = path.split(sep).slice(0, 2).join('/');
-    const module = await import(pathToFileURL(join(CHAPTERS, path)).href);
-    return scenariosIn(module).map((scenario) => ({ page, scenario }));
-  });
+const modules = globSync('**/{,*-}scenario.ts', { cwd: CHAPTERS }).map(async (path) => {
+  const page = path.split(sep).slice(0, 2).join('/');
+  const module = await import(pathToFileURL(join(CHAPTERS, path)).href);
+  return scenariosIn(module).map((scenario) => ({ page, scenario }));
+});
 
 export const scenarios: readonly PageScenario[] = (await Promise.all(modules)).flat();

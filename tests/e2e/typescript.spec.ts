@@ -1,4 +1,4 @@
-// Tests the TypeScript page's figures: two engine functions, each next to a port.
+// Tests the TypeScript page's figure, which shows an engine function next to a port.
 
 import { expect, test } from '@playwright/test';
 import { press, startFigure, toTheEnd } from './figure.ts';
@@ -16,13 +16,5 @@ test('each step appears in TypeScript and in the chosen language', { tag: '@phon
   await expect(figure.locator('[data-part="code"]')).toHaveText([
     'return a.length - b.length;',
     'return len(a) - len(b)',
-  ]);
-
-  const varint = await startFigure(page, 'read-varint');
-  await expect(varint.getByRole('radio', { name: 'Go' })).toBeChecked();
-  await expect(varint.locator('.result')).toHaveText(['→ 300', '→ 300']);
-  await expect(varint.locator('[data-part="code"]')).toContainText([
-    'return value;',
-    'return uint32(value)',
   ]);
 });

@@ -5,18 +5,18 @@ import BucketBins from '../../../kit/draw/BucketBins.svelte';
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { bitsOf, bitText } from '../../../kit/worlds/projections/hash.ts';
-import type { HashFigureState } from './scenario.ts';
+import type { HashFigureState } from './projection.ts';
 
 let { state }: { state: HashFigureState } = $props();
 
 const HASH_BITS = 32;
 
-const { table, gone, calls } = $derived(state);
-const look = $derived(gone ? undefined : table.look);
+const { table, isLost, calls } = $derived(state);
+const lookup = $derived(isLost ? undefined : table.lookup);
 const call = $derived(calls.at(-1));
 const count = $derived(table.buckets.length);
 const bits = $derived(bitsOf(count));
-const hash = $derived(look && bitText(look.hash, HASH_BITS));
+const hash = $derived(lookup && bitText(lookup.hash, HASH_BITS));
 </script>
 
 <div class="stage" class:large={count > 8}>
@@ -30,29 +30,29 @@ const hash = $derived(look && bitText(look.hash, HASH_BITS));
   </div>
   <Medium
     kind="memory"
-    note={gone ? 'erased by the restart' : `a hash table with ${count} buckets`}
+    note={isLost ? 'erased by the restart' : `a hash table with ${count} buckets`}
   >
     <div class="ui-mono hash">
-      <p class="ui-note">hash of {look?.key ?? 'the key'}</p>
+      <p class="ui-note">hash of {lookup?.key ?? 'the key'}</p>
       <p>
         {#if hash}{hash.slice(0, -bits)}<mark data-part="hash">
             {hash.slice(-bits)}
           </mark>{:else}?{/if}
       </p>
-      {#if look}
+      {#if lookup}
         <span
           class="wire"
           style:--from="calc(50% + {(HASH_BITS - bits) / 2}ch)"
-          style:--to="{((look.bucket + 0.5) / count) * 100}%"
+          style:--to="{((lookup.bucket + 0.5) / count) * 100}%"
         ></span>
       {/if}
     </div>
-    <BucketBins table={gone ? { ...table, at: undefined } : table} depthMin={3} isBinary>
+    <BucketBins table={isLost ? { ...table, at: undefined } : table} depthMin={3} isBinary>
       {#snippet entry({ key, value }, isCurrent)}
         <span
           class="ui-cell shape entry"
           data-part="key-{key}"
-          data-concept={gone ? 'lost' : 'volatile'}
+          data-concept={isLost ? 'lost' : 'volatile'}
           data-current={isCurrent ? '' : undefined}
         >
           <b>{key}</b> <span>{value}</span>

@@ -4,7 +4,8 @@ import { HashTable, utf8 } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { grouped } from '../../../kit/ui/format.ts';
-import { type HashFigureEvent, hashTable } from './scenario.ts';
+import { hashTable } from './scenario.ts';
+import type { HashFigureEvent } from './world.ts';
 
 const { entries } = run(hashTable, scriptOf(hashTable));
 
@@ -24,7 +25,7 @@ export const MOMENTS = {
 } as const;
 
 /** A hash table with operation counters. */
-class Counted {
+class CountingTable {
   probes = 0;
   moves = 0;
   movesMax = 0;
@@ -62,7 +63,7 @@ const users = (count: number) => Array.from({ length: count }, (_, i) => utf8(`u
 
 function costsOf(count: number) {
   const keys = users(count);
-  const counted = new Counted();
+  const counted = new CountingTable();
   counted.fill(keys);
   const probes = counted.probesOfGets(keys);
   for (const _ of counted.table.entries());
@@ -87,9 +88,9 @@ export const FLOOD = recorded('key-value-store/flood', () => {
     const key = utf8(`user-${i}`);
     if (probe.bucketOf(key) === 0) keys.push(key);
   }
-  const chosen = new Counted();
+  const chosen = new CountingTable();
   chosen.fill(keys);
-  const any = new Counted();
+  const any = new CountingTable();
   any.fill(users(1000));
   return {
     keys: grouped(keys.length),

@@ -4,7 +4,6 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import Costs from './Costs.svelte';
 import { NAMES, RANGE } from './keys.ts';
 import RequestForms from './RequestForms.svelte';
 import ScanStage from './ScanStage.svelte';
@@ -41,8 +40,4 @@ function scanWith(keys: number): void {
   {/snippet}
 </Figure>
 
-{#snippet consoleView()}
-  <ScanStage state={player.state}>
-    {#snippet details(side)}<Costs effort={player.state.efforts[side]} {side} />{/snippet}
-  </ScanStage>
-{/snippet}
+{#snippet consoleView()}<ScanStage state={player.state} showsResults />{/snippet}

@@ -5,31 +5,27 @@ import type { Snippet } from 'svelte';
 import BucketBins from '../../../kit/draw/BucketBins.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
+import Sums from '../../../kit/ui/Sums.svelte';
 import { isInRange, type Side } from './keys.ts';
 import LargeStrip from './LargeStrip.svelte';
 import { checkedIn, type OrderState } from './projection.ts';
 
-interface Props {
-  state: OrderState;
-  /** Shown below each structure. */
-  details?: Snippet<[Side]>;
-}
-let { state, details }: Props = $props();
+let { state, showsResults = false }: { state: OrderState; showsResults?: boolean } = $props();
 
 const { hash, sorted, efforts, range, at, large } = $derived(state);
 </script>
 
 {#snippet name(side: Side, key: string, isCurrent: boolean)}
-  {@const tone = efforts[side].tones.get(key)}
+  {@const isChecked = efforts[side].checked.has(key)}
   {@const isWanted = range ? isInRange(key, range) : efforts[side].answer?.includes(key)}
   <span
     class="ui-cell shape name"
     data-part="key-{key}"
     data-wanted={isWanted ? '' : undefined}
-    data-checked={tone ? '' : undefined}
+    data-checked={isChecked ? '' : undefined}
     data-current={isCurrent ? '' : undefined}
   >
-    {key}<span class="sr-only">{isWanted ? ', requested' : ''}{tone ? ', checked' : ''}</span>
+    {key}<span class="sr-only">{isWanted ? ', requested' : ''}{isChecked ? ', checked' : ''}</span>
   </span>
 {/snippet}
 
@@ -40,7 +36,10 @@ const { hash, sorted, efforts, range, at, large } = $derived(state);
         <div class:hidden={large}>{@render keys()}</div>
         {#if large}<LargeStrip scan={large} {side} checked={checkedIn(state, side)} />{/if}
       </div>
-      {@render details?.(side)}
+      {#if showsResults}
+        {@const { answer } = efforts[side]}
+        <Sums sums={{ result: answer === undefined ? '' : answer.join(' ') || 'nothing' }} />
+      {/if}
     </Medium>
     <p class="ui-note checked" data-part="{side}-count">
       checked <b>{grouped(checkedIn(state, side))}</b> of {grouped(large?.size ?? sorted.length)}

@@ -10,23 +10,26 @@ import type { OrderAction } from './world.ts';
 
 const whole = madeBy(order, order.script);
 const { hash, sorted } = whole.state.efforts;
+const events = whole.entries.map(({ event }) => event);
+/** The events of the script's last call, which is the range scan. */
+const scan = events.slice(events.findLastIndex(({ type }) => type === 'client.call'));
 
 /** The cursor at the end of the script, where both structures have returned their results. */
 export const END = whole.entries.length;
 /** The cost of the figure's range scan in each structure. */
 export const COST = {
   buckets: hash.buckets.size,
-  lookedInHash: hash.looked,
-  compared: sorted.compared,
-  looked: sorted.looked,
+  lookedInHash: hash.checked.size,
+  compared: scan.filter(({ type }) => type === 'sorted.compare').length,
+  looked: scan.filter((event) => event.type === 'client.look' && event.side === 'sorted').length,
   found: sorted.answer?.length ?? 0,
 };
 /** The script followed by a reverse scan of the same range. */
 export const BACK: readonly OrderAction[] = [...order.script, { do: 'back', ...RANGE }];
 
 /** Measures the cost of a get and of a ten-key scan in both structures, with `count` keys. */
-function pricesOf(count: number) {
-  const keys = Array.from({ length: count }, (_, i) => utf8(`user-${mixed(i, count)}`));
+function costsOf(count: number) {
+  const keys = Array.from({ length: count }, (_, i) => utf8(`user-${shuffled(i, count)}`));
   let probes = 0;
   const table = new HashTable({
     trace: ({ type }) => {
@@ -38,28 +41,28 @@ function pricesOf(count: number) {
     table.put(key, EMPTY);
     memtable.insert(i + 1, KIND_PUT, key, EMPTY);
   }
-  const some = keys.filter((_, i) => i % Math.max(1, count / 1000) === 0);
+  const sample = keys.filter((_, i) => i % Math.max(1, count / 1000) === 0);
   probes = 0;
-  for (const key of some) table.get(key);
-  const compared = some.map((key) => pathOf(memtable, key, SEQUENCE_MAX).length);
+  for (const key of sample) table.get(key);
+  const compared = sample.map((key) => pathOf(memtable, key, SEQUENCE_MAX).length);
   return {
     keys: grouped(count),
-    probes: (probes / some.length).toFixed(1),
+    probes: (probes / sample.length).toFixed(1),
     compared: mean(compared),
     rangeHash: grouped([...table.entries()].length),
-    rangeSorted: mean(some.map((key) => touchedBy(memtable, key)).filter((each) => each > 0)),
+    rangeSorted: mean(sample.map((key) => scanCost(memtable, key)).filter((each) => each > 0)),
   };
 }
 
 const EMPTY = new Uint8Array(0);
 
 /** Permutes the integers below `count`. The prime 7919 is coprime to every count used here. */
-function mixed(i: number, count: number): number {
+function shuffled(i: number, count: number): number {
   return (i * 7919) % count;
 }
 
 /** Counts the comparisons and entries of a ten-key scan from `first`, or 0 if fewer remain. */
-function touchedBy(memtable: Memtable, first: Uint8Array): number {
+function scanCost(memtable: Memtable, first: Uint8Array): number {
   const cursor = memtable.cursor();
   let looked = 0;
   for (cursor.seek(first, SEQUENCE_MAX); cursor.valid && looked < 10; cursor.next()) looked++;
@@ -70,7 +73,7 @@ function mean(all: readonly number[]): string {
   return (all.reduce((sum, each) => sum + each, 0) / all.length).toFixed(1);
 }
 
-export const PRICES = recorded('order/prices', () => [10, 1_000, 100_000].map(pricesOf));
+export const PRICES = recorded('order/prices', () => [10, 1_000, 100_000].map(costsOf));
 
 /** The additional comparisons for each hundredfold increase in the number of keys. */
 export const MORE_COMPARED = [1, 2].map((i) =>

@@ -3,6 +3,7 @@
 import { type Recorded, text } from '../../../kit/engine.ts';
 import {
   emptyHash,
+  type HashEvent,
   type HashState,
   isHashEvent,
   projectHash,
@@ -11,19 +12,13 @@ import { compareKeys, type Range, type Side } from './keys.ts';
 import type { LargeScan } from './scale.ts';
 import { BUCKETS, type OrderEvent } from './world.ts';
 
-/** The highlight of an entry in the current call: part of the result, or only examined. */
-export type Tone = 'taken' | 'touched';
-
 /** The cost and result of the current call in one structure. */
 export interface Effort {
-  readonly tones: ReadonlyMap<string, Tone>;
-  /** The number of keys hashed. */
-  readonly hashed: number;
+  /** The keys that the call has examined. */
+  readonly checked: ReadonlySet<string>;
   readonly buckets: ReadonlySet<number>;
-  /** The number of hash table probes, or of key comparisons in a search. */
-  readonly compared: number;
-  /** The number of entries that the client examined. */
-  readonly looked: number;
+  /** The number of entries examined in a large structure, whose keys are not listed. */
+  readonly checkedInLarge: number;
   /** The result, once the call has returned. */
   readonly answer: readonly string[] | undefined;
 }
@@ -41,11 +36,9 @@ export interface OrderState {
 }
 
 const NO_EFFORT: Effort = {
-  tones: new Map(),
-  hashed: 0,
+  checked: new Set(),
   buckets: new Set(),
-  compared: 0,
-  looked: 0,
+  checkedInLarge: 0,
   answer: undefined,
 };
 
@@ -59,27 +52,27 @@ export const NO_ORDER: OrderState = {
 };
 
 export function projectOrder(state: OrderState, { event }: Recorded<OrderEvent>): OrderState {
-  if (isHashEvent(event)) return hashed({ ...state, hash: projectHash(state.hash, event) }, event);
+  if (isHashEvent(event)) return hashChanged(state, event);
   switch (event.type) {
     case 'client.call':
       return {
         ...NO_ORDER,
-        hash: { ...state.hash, look: undefined, at: undefined },
+        hash: { ...state.hash, lookup: undefined, at: undefined },
         sorted: state.sorted,
         range: event.range,
       };
     case 'memtable.insert':
       return inserted(state, text(event.key));
     case 'sorted.compare':
-      return { ...compared(state, 'sorted', event.key), at: event.key };
+      return { ...check(state, 'sorted', event.key), at: event.key };
     case 'client.look':
-      return looked(state, event);
+      return examined(state, event.side, event.key);
     case 'scale.begin':
       return { ...state, large: event.scan };
     case 'scale.progress':
-      return spent(state, event.side, { looked: event.checked });
+      return withEffort(state, event.side, { checkedInLarge: event.checked });
     case 'client.answer': {
-      const answered = spent(state, event.side, { answer: event.keys });
+      const answered = withEffort(state, event.side, { answer: event.keys });
       return event.side === 'hash'
         ? { ...answered, hash: { ...answered.hash, at: undefined } }
         : { ...answered, at: undefined };
@@ -91,61 +84,37 @@ export function projectOrder(state: OrderState, { event }: Recorded<OrderEvent>)
 
 /** Returns the number of entries that the current call has checked in one structure. */
 export function checkedIn({ efforts, large }: OrderState, side: Side): number {
-  return large ? efforts[side].looked : efforts[side].tones.size;
+  return large ? efforts[side].checkedInLarge : efforts[side].checked.size;
 }
 
-function spent(state: OrderState, side: Side, more: Partial<Effort>): OrderState {
+function withEffort(state: OrderState, side: Side, more: Partial<Effort>): OrderState {
   const effort = { ...state.efforts[side], ...more };
   return { ...state, efforts: { ...state.efforts, [side]: effort } };
 }
 
-function toned(effort: Effort, key: string, tone: Tone): ReadonlyMap<string, Tone> {
-  if (effort.tones.get(key) === 'taken') return effort.tones;
-  return new Map(effort.tones).set(key, tone);
+function check(state: OrderState, side: Side, key: string): OrderState {
+  return withEffort(state, side, { checked: new Set(state.efforts[side].checked).add(key) });
 }
 
-function hashed(state: OrderState, event: OrderEvent): OrderState {
-  const effort = state.efforts.hash;
+function hashChanged(state: OrderState, event: HashEvent): OrderState {
+  const next = { ...state, hash: projectHash(state.hash, event) };
   switch (event.type) {
     case 'hash.pick':
-      return spent(state, 'hash', {
-        hashed: effort.hashed + 1,
-        buckets: new Set(effort.buckets).add(event.bucket),
-      });
     case 'hash.visit':
-      return spent(state, 'hash', { buckets: new Set(effort.buckets).add(event.bucket) });
+      return withEffort(next, 'hash', {
+        buckets: new Set(next.efforts.hash.buckets).add(event.bucket),
+      });
     case 'hash.probe':
-      return compared(state, 'hash', text(event.key));
-    case 'hash.get':
-      return event.value === undefined ? state : took(state, 'hash', text(event.key));
     case 'hash.put':
-      return took(state, 'hash', text(event.key));
+      return check(next, 'hash', text(event.key));
     default:
-      return state;
+      return next;
   }
 }
 
-function compared(state: OrderState, side: Side, key: string): OrderState {
-  const effort = state.efforts[side];
-  return spent(state, side, {
-    compared: effort.compared + 1,
-    tones: toned(effort, key, 'touched'),
-  });
-}
-
-function took(state: OrderState, side: Side, key: string): OrderState {
-  return spent(state, side, { tones: toned(state.efforts[side], key, 'taken') });
-}
-
-function looked(
-  state: OrderState,
-  { side, key, taken }: { side: Side; key: string; taken: boolean },
-): OrderState {
-  const effort = state.efforts[side];
-  const next = spent(state, side, {
-    looked: effort.looked + 1,
-    tones: toned(effort, key, taken ? 'taken' : 'touched'),
-  });
+/** Records that a scan has examined an entry, which becomes the current one. */
+function examined(state: OrderState, side: Side, key: string): OrderState {
+  const next = check(state, side, key);
   if (side === 'sorted') return { ...next, at: key };
   const bucket = state.hash.at?.bucket ?? 0;
   const position = state.hash.buckets[bucket]?.findIndex((entry) => entry.key === key) ?? 0;
@@ -157,5 +126,5 @@ function inserted(state: OrderState, key: string): OrderState {
   const sorted = state.sorted.includes(key)
     ? state.sorted
     : [...state.sorted, key].sort(compareKeys);
-  return { ...took(state, 'sorted', key), sorted, at: key };
+  return { ...check(state, 'sorted', key), sorted, at: key };
 }

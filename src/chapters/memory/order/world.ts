@@ -36,8 +36,9 @@ export type OrderAction =
   /** Scans the figure's range in separate structures of this size. */
   | { readonly do: 'scale'; readonly size: Size };
 
-export type OrderEvent =
-  | EngineEvent
+export type OrderEvent = EngineEvent | ClientEvent;
+
+export type ClientEvent =
   | { readonly type: 'client.call'; readonly call: string; readonly range?: Range }
   /** A memtable search examined `key`. `order` is its position relative to the search key. */
   | { readonly type: 'sorted.compare'; readonly key: string; readonly order: Order }

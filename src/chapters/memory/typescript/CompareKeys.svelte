@@ -2,11 +2,13 @@
 // Figure: the engine's `compareBytes` runs next to a port in another language.
 import Cells from '../../../kit/draw/Cells.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { COMPARE, COMPARE_PORTS } from './compare-ports.ts';
-import { comparingKeys, keysOf, linesOf } from './compare-scenario.ts';
-import LanguageRow from './LanguageRow.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Listings from './Listings.svelte';
-import { chosenPort } from './language.svelte.ts';
+import type { Port } from './listing.ts';
+import { COMPARE, PORTS } from './ports.ts';
+import { comparingKeys, keysOf, linesOf } from './scenario.ts';
+
+let language = $state('Python');
 
 const cellsOf = (key: string, current: number | undefined) =>
   [...key].map((letter, at) => ({
@@ -31,13 +33,20 @@ const cellsOf = (key: string, current: number | undefined) =>
     </div>
     <Listings
       engine={COMPARE}
-      port={chosenPort(COMPARE_PORTS)}
+      port={PORTS.find(({ name }) => name === language) as Port}
       current={linesOf(state)}
       input={state.pair}
       result={state.result}
     />
   {/snippet}
-  {#snippet controls()}<LanguageRow />{/snippet}
+  {#snippet controls()}
+    <RadioRow
+      label="Language"
+      options={PORTS.map(({ name }) => [name, name] as const)}
+      value={language}
+      onchoose={(name) => (language = name)}
+    />
+  {/snippet}
 </Figure>
 
 <style>

@@ -17,12 +17,9 @@ let { engine, port, current, input, result }: Props = $props();
 
 /** The lines under the pointer. A finger leaves them highlighted until the next step. */
 let pointed: readonly number[] | undefined = $derived(current && undefined);
-
-const includesAny = (lines: readonly number[], twins: readonly number[] = []) =>
-  twins.some((line) => lines.includes(line));
 </script>
 
-{#snippet listing({ name, lines, twins }: Listing, note: string, output: Props['result'])}
+{#snippet listing({ name, lines, counterparts }: Listing, note: string, output: Props['result'])}
   <div class="listing" class:port={name === port.name}>
     <p class="ui-spread">
       <span><b>{name}</b> <span class="ui-note">{note}</span></span>
@@ -30,12 +27,13 @@ const includesAny = (lines: readonly number[], twins: readonly number[] = []) =>
     </p>
     <ol class="ui-panel ui-mono" translate="no">
       {#each lines as line, index (index)}
+        {@const counterpart = counterparts[index] as number}
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keyboard steps through the same lines) -->
         <li
-          class:lit={includesAny(pointed ?? current, twins[index])}
-          data-part={includesAny(current, twins[index]) ? 'code' : undefined}
+          class:lit={(pointed ?? current).includes(counterpart)}
+          data-part={current.includes(counterpart) ? 'code' : undefined}
           style:--indent="{line.search(/\S/)}ch"
-          onpointerenter={() => (pointed = twins[index])}
+          onpointerenter={() => (pointed = [counterpart])}
           onpointerleave={({ pointerType }) => pointerType === 'mouse' && (pointed = undefined)}
         >
           {line.trimStart()}

@@ -1,6 +1,7 @@
 <script lang="ts">
 // A code sample that demonstrates a JavaScript pitfall, with a button that runs it in the page.
-import { codeOf, outputOf, type TrapName } from './traps.ts';
+import { codeOf } from './trap-source.ts';
+import { outputOf, type TrapName } from './traps.ts';
 
 let { name, because }: { name: TrapName; because: string } = $props();
 

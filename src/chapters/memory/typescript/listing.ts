@@ -3,15 +3,12 @@
 // The files in ports/ are complete programs. scripts/record-ports.ts compiles and runs them and
 // records their output, and a test checks that the recording matches the current sources.
 
-export const LANGUAGES = ['Python', 'Rust', 'Go', 'Java'] as const;
-export type Language = (typeof LANGUAGES)[number];
-
 /** A function extracted from its source file. */
 export interface Listing {
   readonly name: string;
   readonly lines: readonly string[];
-  /** For each line, the zero-based numbers of the corresponding lines in the engine's listing. */
-  readonly twins: readonly (readonly number[])[];
+  /** For each line, the zero-based number of the corresponding line in the engine's listing. */
+  readonly counterparts: readonly number[];
 }
 
 /** The result of running a port. */
@@ -41,20 +38,20 @@ export function engineListing(source: string, name: string): Listing {
   const lines = functionIn(source, `export function ${name}`).map((line) =>
     line.replace(/ \/\/.*$/, ''),
   );
-  return { name: 'TypeScript', lines, twins: lines.map((_, line) => [line]) };
+  return { name: 'TypeScript', lines, counterparts: [...lines.keys()] };
 }
 
-/** @param twins the engine's line for each line of the port, with `+` between several */
+/** @param counterparts the engine's line for each line of the port */
 export function port(
-  name: Language,
+  name: string,
   recording: Recording,
   [source, head]: readonly [source: string, head: string],
-  twins: string,
+  counterparts: string,
 ): Port {
   return {
     name,
     ...recording,
     lines: functionIn(source, head),
-    twins: twins.split(' ').map((line) => line.split('+').map(Number)),
+    counterparts: counterparts.split(' ').map(Number),
   };
 }

@@ -1,33 +1,18 @@
-// The engine's `readVarint` and its ports.
+// The engine's `compareBytes` and its ports.
 
-import varint from '../../../../engine/base/varint.ts?raw';
+import bytes from '../../../../engine/base/bytes.ts?raw';
 import { engineListing, type Port, port } from './listing.ts';
-import printed from './ports/printed.json';
-import java from './ports/Varint.java?raw';
-import go from './ports/varint.go?raw';
-import python from './ports/varint.py?raw';
-import rust from './ports/varint.rs?raw';
+import java from './ports/Compare.java?raw';
+import go from './ports/compare.go?raw';
+import python from './ports/compare.py?raw';
+import rust from './ports/compare.rs?raw';
+import compared from './ports/compared.json';
 
-export const ENGINE = engineListing(varint, 'readVarint');
+export const COMPARE = engineListing(bytes, 'compareBytes');
 
 export const PORTS: readonly Port[] = [
-  port('Rust', printed.rust, [rust, 'fn read_varint'], '0 1 2 3 4 5+6 7 8 9 10 11 12 13 14'),
-  port(
-    'Go',
-    printed.go,
-    [go, 'func readVarint'],
-    '0 1 2 2 2 3 4 6 6 6 5 7 8 8 8 9 9 10 10 10 11 12 13 14',
-  ),
-  port(
-    'Python',
-    printed.python,
-    [python, 'def read_varint'],
-    '0 1 2 2 3 4 6 6 5 7 8 8 9 9 10 10 11 13',
-  ),
-  port(
-    'Java',
-    printed.java,
-    [java, 'static long readVarint'],
-    '0 1 2 3 4 6 5 7 8 9 10 11 12 13 14',
-  ),
+  port('Python', compared.python, [python, 'def compare_bytes'], '0 1 2 3 4 4 6'),
+  port('Rust', compared.rust, [rust, 'fn compare_bytes'], '0 1 2 3 4 5 6 7'),
+  port('Go', compared.go, [go, 'func compareBytes'], '0 1 2 3 4 4 4 5 6 7'),
+  port('Java', compared.java, [java, 'static int compareBytes'], '0 1 2 3 4 5 6 7'),
 ];

@@ -2,7 +2,6 @@
 // its listings from this file, so the code shown is the code that runs.
 
 import { utf8 } from '../../../kit/engine.ts';
-import source from './traps.ts?raw';
 
 type Print = (...values: readonly unknown[]) => void;
 
@@ -35,12 +34,6 @@ const TRAPS = {
 };
 
 export type TrapName = keyof typeof TRAPS;
-
-/** Returns the source of an example's body. */
-export function codeOf(name: TrapName): string {
-  const [, body = ''] = new RegExp(`^  ${name}\\(.*\\n([^]*?)^  },`, 'm').exec(source) ?? [];
-  return body.replace(/^ {4}/gm, '').trimEnd();
-}
 
 /** Runs an example and returns its output, one line per `print` call. */
 export function outputOf(name: TrapName): string {

@@ -3,8 +3,6 @@
 //
 //     hash.pick ──> hash.probe, hash.probe ... ──> hash.put | hash.get | hash.delete
 //        └─ grow? hash.grow ──> hash.move for each entry ──> hash.pick again
-//
-// During a resize, entries that have not been rehashed yet are `waiting`.
 
 import { type EngineEvent, type EventOf, text } from '../../engine.ts';
 
@@ -13,39 +11,28 @@ export type HashEvent = Extract<EngineEvent, { readonly type: `hash.${string}` }
 export interface HashEntryState {
   readonly key: string;
   readonly value: string;
-  /** The table has grown, and this entry has not been moved yet. */
-  readonly waiting: boolean;
 }
 
-/** The key and progress of the current operation. */
-export interface HashLook {
+/** The key of the current operation. */
+export interface HashLookup {
   readonly key: string;
   readonly hash: number;
   readonly bucket: number;
-  /** Number of chain entries examined so far. */
-  readonly probes: number;
 }
 
 export interface HashState {
   /** The chain of each bucket. */
   readonly buckets: readonly (readonly HashEntryState[])[];
-  readonly look: HashLook | undefined;
+  readonly lookup: HashLookup | undefined;
   /** The bucket of the current event, and the position in its chain if there is one. */
   readonly at: { readonly bucket: number; readonly position?: number } | undefined;
-  /** Running totals of keys hashed, entries examined and entries moved by resizing. */
-  readonly picks: number;
-  readonly probes: number;
-  readonly moves: number;
 }
 
 export function emptyHash(buckets: number): HashState {
   return {
     buckets: Array.from({ length: buckets }, () => []),
-    look: undefined,
+    lookup: undefined,
     at: undefined,
-    picks: 0,
-    probes: 0,
-    moves: 0,
   };
 }
 
@@ -73,10 +60,12 @@ export function bitText(value: number, bits: number): string {
 
 export function projectHash(state: HashState, event: HashEvent): HashState {
   switch (event.type) {
-    case 'hash.pick':
-      return pick(state, event);
+    case 'hash.pick': {
+      const { key, hash, bucket } = event;
+      return { ...state, lookup: { key: text(key), hash, bucket }, at: { bucket } };
+    }
     case 'hash.probe':
-      return probe(state, event);
+      return { ...state, at: { bucket: event.bucket, position: event.position } };
     case 'hash.put':
       return put(state, event);
     case 'hash.get':
@@ -88,23 +77,12 @@ export function projectHash(state: HashState, event: HashEvent): HashState {
     case 'hash.move':
       return move(state, event);
     case 'hash.visit':
-      return { ...state, look: undefined, at: { bucket: event.bucket } };
+      return { ...state, lookup: undefined, at: { bucket: event.bucket } };
   }
 }
 
-function pick(state: HashState, { key, hash, bucket }: EventOf<'hash.pick'>): HashState {
-  const look = { key: text(key), hash, bucket, probes: 0 };
-  return { ...state, look, at: { bucket }, picks: state.picks + 1 };
-}
-
-function probe(state: HashState, event: EventOf<'hash.probe'>): HashState {
-  const { bucket, position } = event;
-  const look = state.look && { ...state.look, probes: position + 1 };
-  return { ...state, look, at: { bucket, position }, probes: state.probes + 1 };
-}
-
 function put(state: HashState, { bucket, key, value }: EventOf<'hash.put'>): HashState {
-  const entry = { key: text(key), value: text(value), waiting: false };
+  const entry = { key: text(key), value: text(value) };
   const chain = state.buckets[bucket] ?? [];
   const known = chain.findIndex((other) => other.key === entry.key);
   const position = known < 0 ? chain.length : known;
@@ -118,9 +96,8 @@ function remove(state: HashState, bucket: number, key: string): HashState {
 }
 
 function grow(state: HashState, { from, to }: EventOf<'hash.grow'>): HashState {
-  const there = state.buckets.map((chain) => chain.map((entry) => ({ ...entry, waiting: true })));
   const added = Array.from({ length: to - from }, () => []);
-  return { ...state, buckets: [...there, ...added], look: undefined, at: undefined };
+  return { ...state, buckets: [...state.buckets, ...added], lookup: undefined, at: undefined };
 }
 
 function move(state: HashState, { key, from, to }: EventOf<'hash.move'>): HashState {
@@ -129,8 +106,8 @@ function move(state: HashState, { key, from, to }: EventOf<'hash.move'>): HashSt
   if (entry === undefined) return state;
   const without = remove(state, from, name);
   const chain = without.buckets[to] ?? [];
-  const moved = withChain(without, to, [...chain, { ...entry, waiting: false }]);
-  return { ...moved, at: { bucket: to, position: chain.length }, moves: state.moves + 1 };
+  const moved = withChain(without, to, [...chain, entry]);
+  return { ...moved, at: { bucket: to, position: chain.length } };
 }
 
 function withChain(state: HashState, bucket: number, chain: readonly HashEntryState[]): HashState {

@@ -1,31 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import { text } from '../../../../engine/index.ts';
-import {
-  type HashAction,
-  type HashFigureState,
-  hashTable,
-  KEYS_MAX,
-} from '../../../../src/chapters/memory/key-value-store/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
+import type { HashFigureState } from '../../../../src/chapters/memory/key-value-store/projection.ts';
+import { hashTable, KEYS_MAX } from '../../../../src/chapters/memory/key-value-store/scenario.ts';
+import type { HashAction } from '../../../../src/chapters/memory/key-value-store/world.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { hashCount } from '../../../../src/kit/worlds/projections/hash.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
-function lived(actions: readonly HashAction[]): {
+function replay(actions: readonly HashAction[]): {
   states: readonly HashFigureState[];
   captions: readonly string[];
 } {
   const { entries, error } = run(hashTable, { ...scriptOf(hashTable), actions });
   expect(error).toBeUndefined();
   const states = [hashTable.initial];
-  const captions: string[] = [];
   for (const entry of entries) {
     const state = hashTable.project(states.at(-1) as HashFigureState, entry);
     states.push(state);
-    captions.push(captionText(hashTable.caption(entry, state)));
   }
-  return { states, captions };
+  return { states, captions: eventCaptions(hashTable, actions) };
 }
 
 const put = (key: string, value = '1'): HashAction => ({ do: 'put', key, value });
@@ -40,7 +34,7 @@ describe('the figure of a hash table', () => {
     const names = Array.from({ length: KEYS_MAX }, (_, i) => `key-${i}`);
     const actions: HashAction[] = [...names.map((name) => put(name)), { do: 'list' }];
     checkRewind(hashTable, { ...scriptOf(hashTable), actions });
-    const { states, captions } = lived(actions);
+    const { states, captions } = replay(actions);
     const last = states.at(-1) as HashFigureState;
     expect(last.table.buckets).toHaveLength(16);
     expect(last.calls.at(-1)?.answer).toBe(`[${keysOf(last).join(', ')}]`);
@@ -67,18 +61,16 @@ describe('the figure of a hash table', () => {
     expect(hashCount(state.table)).toBe(names.length);
   });
 
-  test('a resize covers every entry and ends when the last one has moved', () => {
-    const { states } = lived(['a', 'b', 'c', 'd', 'e'].map((name) => put(name)));
-    const growing = states.filter(({ table }) =>
-      table.buckets.flat().some(({ waiting }) => waiting),
-    );
-    expect(growing).toHaveLength(4);
-    expect(states.at(-1)?.table.moves).toBe(4);
+  test('a resize keeps every entry', () => {
+    const { states } = replay(['a', 'b', 'c', 'd', 'e'].map((name) => put(name)));
+    const last = states.at(-1) as HashFigureState;
+    expect(last.table.buckets).toHaveLength(8);
+    expect(keysOf(last).toSorted()).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
   test('a reload loses everything, and the next call finds an empty table', () => {
-    const { states, captions } = lived([put('ann'), { do: 'cut' }, { do: 'get', key: 'ann' }]);
-    const reload = states.findIndex(({ gone }) => gone);
+    const { states, captions } = replay([put('ann'), { do: 'cut' }, { do: 'get', key: 'ann' }]);
+    const reload = states.findIndex(({ isLost }) => isLost);
     expect(keysOf(states[reload] as HashFigureState)).toEqual(['ann']);
     expect(captions[reload - 1]).toContain('1 entry was volatile and is now lost');
     expect(hashCount((states.at(-1) as HashFigureState).table)).toBe(0);

@@ -1,0 +1,100 @@
+// The steps of a request to both structures, and the descriptions of the figure's own events.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import type { CaptionPart } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
+import { RANGE } from './keys.ts';
+import { checkedIn, type OrderState } from './projection.ts';
+import type { ClientEvent, OrderAction, OrderEvent } from './world.ts';
+
+const name = (key: string): CaptionPart => ({ field: 'key', text: key });
+const entries = (count: number) => `${grouped(count)} ${count === 1 ? 'entry' : 'entries'}`;
+
+export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): StepDrafts {
+  const { action, after, end } = passage;
+  const [inHash, inSorted] = [checkedIn(after, 'hash'), checkedIn(after, 'sorted')];
+  const hashDone =
+    passage.find('client.answer') ??
+    passage.all('scale.progress').findLast(({ event }) => event.side === 'hash');
+  const counts = ['hash-count', 'sorted-count'];
+  if ('key' in action) {
+    const key = name(action.key);
+    if (action.do === 'put')
+      return [
+        {
+          caption: sentence`The hash table stores ${key} by its hash, and the sorted list between its neighbors.`,
+          focus: `key-${action.key}`,
+        },
+      ];
+    return [
+      {
+        caption: sentence`The hash of ${key} selects one bucket, in which the table checks ${entries(inHash)}.`,
+        at: hashDone,
+        focus: 'hash',
+      },
+      {
+        caption: sentence`The sorted list has to search for ${key}, and checks ${entries(inSorted)}.`,
+        focus: 'sorted',
+      },
+    ];
+  }
+  const { from, to } = action.do === 'scale' ? RANGE : action;
+  const found = after.large?.matches.hash.length ?? after.efforts.hash.answer?.length ?? 0;
+  const begin = passage.find('scale.begin');
+  const outlook = begin
+    ? `The hash table did ${Math.round(inHash / inSorted)} times the work.`
+    : 'Add more keys to see the difference grow.';
+  return [
+    begin && {
+      caption: `Each strip stands for ${grouped(begin.event.scan.size)} keys. Squares mark the range, which still holds the same ${found}.`,
+      at: begin,
+      focus: ['hash', 'sorted'],
+    },
+    {
+      caption: 'A hash table scatters adjacent keys, so the scan has to check every bucket.',
+      until: hashDone,
+      focus: 'hash',
+    },
+    {
+      caption: sentence`The sorted list searches for ${name(action.do === 'back' ? to : from)}, and then reads adjacent keys until it leaves the range.`,
+      until: end,
+      focus: 'sorted',
+    },
+    {
+      caption: `To find ${plural(found, 'key')}, the list checked ${entries(inSorted)} and the hash table all ${grouped(inHash)}. ${outlook}`,
+      focus: counts,
+    },
+  ];
+}
+
+export const events: Descriptions<ClientEvent> = {
+  'client.call': ({ call, range }) =>
+    range
+      ? sentence`The client requests every key from ${name(range.from)} up to ${name(range.to)}, in order: ${code(call)}.`
+      : sentence`The client calls ${code(call)} on both structures.`,
+  'sorted.compare': ({ key, order }) =>
+    order === 'at'
+      ? sentence`${name(key)} matches the search key.`
+      : sentence`${name(key)} sorts ${order} the search key, so the search continues ${order === 'before' ? 'after' : 'before'} it.`,
+  'client.look': ({ side, key, taken }) =>
+    taken
+      ? sentence`${name(key)} is in the range.`
+      : sentence`${name(key)} is outside the range${side === 'sorted' ? ', so the scan stops' : ''}.`,
+  'client.sort': ({ keys }) => `The client sorts ${plural(keys.length, 'match', 'matches')}.`,
+  'client.answer': ({ keys }) =>
+    keys.length === 0 ? 'No keys match.' : sentence`The result is ${name(keys.join(' '))}.`,
+  'scale.begin': ({ scan }) => `Each structure holds ${grouped(scan.size)} keys.`,
+  'scale.progress': ({ checked }) => `The scan has checked ${entries(checked)} so far.`,
+};
+
+export function systemOf({ event }: Recorded<OrderEvent>): string | undefined {
+  if (event.type === 'client.call' || event.type === 'scale.begin') return undefined;
+  const isHash =
+    'side' in event
+      ? event.side === 'hash'
+      : event.type === 'client.sort' || event.type.startsWith('hash.');
+  return isHash ? 'hash table' : 'sorted list';
+}
