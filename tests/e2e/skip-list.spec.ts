@@ -1,16 +1,8 @@
-// Tests the skip list page: coin flips, searching for any letter, manual insertion, the correct and
-// broken two-thread variants, and the sweep.
+// Tests the skip list page: coin flips, searching for any letter, manual insertion, and the correct
+// and broken two-thread variants.
 
 import { expect, type Locator, test } from '@playwright/test';
-import {
-  captionOf,
-  openElsewhere,
-  press,
-  startExercise,
-  startFigure,
-  startSweep,
-  toTheEnd,
-} from './figure.ts';
+import { captionOf, openElsewhere, press, startExercise, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/skip-list/';
@@ -109,18 +101,4 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });
   for (const thread of ['A', 'B', 'B', 'A']) await press(turn(thread), hasTouch);
   await expect(two.locator('.threads')).toContainText('operations 2');
-});
-
-test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
-  await page.goto(PAGE);
-  const sweep = await startSweep(page, 'comparisons');
-  await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);
-  await expect(sweep).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
-  await expect(sweep.getByRole('status')).toContainText('all results match the published values');
-  const place = sweep.locator('a[data-place="8"]');
-  await press(place, hasTouch);
-  if (hasTouch) await place.tap();
-  await expect(page).toHaveURL(/#f=skip-list-cost\./);
-  const large = await startFigure(page, 'skip-list-cost');
-  await expect(large.locator('.name')).toContainText('4,096 keys');
 });

@@ -19,10 +19,10 @@ const PRESETS = [
 
 let key = $state('m');
 /** A counter that seeds the next coin flips. */
-let throws = 1;
+let flips = 1;
 
 const built = $derived(player.run.history.actions.find((action) => action.do === 'build'));
-const insert = () => player.act({ do: 'insert', key, height: flipCoins(200 + throws++)[0] ?? 1 });
+const insert = () => player.act({ do: 'insert', key, height: flipCoins(200 + flips++)[0] ?? 1 });
 </script>
 
 <SelectField label="Letter" options={LETTERS} value={key} onchoose={(letter) => (key = letter)} />
@@ -43,6 +43,6 @@ const insert = () => player.act({ do: 'insert', key, height: flipCoins(200 + thr
   value={built?.heights.join('')}
   onchoose={(digits) => setHeights(player, [...digits].map(Number))}
 />
-<button class="action" type="button" onclick={() => setHeights(player, flipCoins(++throws))}>
+<button class="action" type="button" onclick={() => setHeights(player, flipCoins(++flips))}>
   Flip all coins
 </button>

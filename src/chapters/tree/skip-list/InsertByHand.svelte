@@ -2,7 +2,7 @@
 // Exercise: name the links that an insert changes. The answer is compared with a real insert.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { COMING, checkInsert, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
+import { checkInsert, NEW_NODE, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
 import Lists from './Lists.svelte';
 import { linksOf } from './projection.ts';
 import { END, HEAD, LEVELS } from './world.ts';
@@ -22,7 +22,7 @@ const onLevel = (level: number) =>
 const links = $derived(
   linksOf(TOWERS, LEVELS).map((link) => ({
     ...link,
-    tone: answers[link.level]?.from === link.from ? ('lit' as const) : undefined,
+    status: answers[link.level]?.from === link.from ? ('lit' as const) : undefined,
   })),
 );
 </script>
@@ -37,9 +37,9 @@ const links = $derived(
   title="Insert by hand"
   check={checkInsert}
   hints={[
-    `Start by searching for ${COMING.name}, as the figure does. On each level, the search stops at one node before it drops down.`,
+    `Start by searching for ${NEW_NODE.name}, as the figure does. On each level, the search stops at one node before it drops down.`,
     'On each level, the new node goes after the node where the search stopped, which is the last one with a smaller key.',
-    `The new node has height ${COMING.height}, and levels are numbered from 0.`,
+    `The new node has height ${NEW_NODE.height}, and levels are numbered from 0.`,
   ]}
   {solution}
   {children}
@@ -78,7 +78,7 @@ const links = $derived(
               {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
             </select>
             <span>
-              {from === NOTHING ? 'changes' : `points to ${COMING.name}, which points to`}
+              {from === NOTHING ? 'changes' : `points to ${NEW_NODE.name}, which points to`}
             </span>
             {#if from !== NOTHING}
               <select
@@ -94,7 +94,7 @@ const links = $derived(
             {/if}
           </div>
         {/each}
-        <p><button class="action" type="submit">Insert {COMING.name}</button></p>
+        <p><button class="action" type="submit">Insert {NEW_NODE.name}</button></p>
       </form>
     </div>
   {/snippet}

@@ -9,19 +9,19 @@ interface Column {
   readonly name: string;
   readonly height: number;
   /** `at` is the search target. `too-far` is a node that the search examined but did not enter. */
-  readonly tone?: 'passed' | 'too-far' | 'at' | 'fresh' | 'unlinked' | 'lost' | undefined;
+  readonly status?: 'passed' | 'too-far' | 'at' | 'fresh' | 'unlinked' | 'lost' | undefined;
 }
-interface Drawn {
+interface DrawnLink {
   readonly level: number;
   readonly from: string;
   readonly to: string;
-  readonly tone?: 'lit' | 'refused' | 'unlinked' | undefined;
+  readonly status?: 'lit' | 'refused' | 'unlinked' | undefined;
   /** A label, shown only if the link is long enough for it. */
   readonly note?: string;
 }
 interface Props {
   columns: readonly Column[];
-  links: readonly Drawn[];
+  links: readonly DrawnLink[];
   levels: number;
   label: string;
   roomy?: boolean;
@@ -40,14 +40,14 @@ const place = $derived(
 const at = (name: string) => place.get(name) ?? 0;
 
 /** Returns the CSS that spans a link from the middle of one column to the middle of another. */
-function lineOf({ level, from, to }: Drawn): string {
+function lineOf({ level, from, to }: DrawnLink): string {
   const first = at(from) + 1;
   const last = at(to) + 1;
   const half = `calc(50% / ${last - first + 1})`;
   return `grid-row:${levels - level};grid-column:${first}/${last + 1};margin-inline:${half}`;
 }
 
-const passes = ({ level, from, to }: Drawn) =>
+const passes = ({ level, from, to }: DrawnLink) =>
   columns.slice(at(from), at(to) - 1).some(({ height }) => height > level);
 
 /**
@@ -73,7 +73,7 @@ const depths = $derived(
   {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
     <span
       class="link"
-      data-tone={link.tone}
+      data-status={link.status}
       data-low={depths[i] ? '' : undefined}
       style="{lineOf(link)};--depth:{depths[i]}"
     >
@@ -89,13 +89,13 @@ const depths = $derived(
     >
       {level}
     </span>
-    {#each columns as { name, height, tone }, index (name)}
+    {#each columns as { name, height, status }, index (name)}
       {#if height > level}
         <span
           class="cell shape ui-mono"
           data-part="{name} {name}:{level}"
-          data-tone={tone}
-          data-concept={tone === 'lost' ? tone : undefined}
+          data-status={status}
+          data-concept={status === 'lost' ? status : undefined}
           style="grid-row:{levels - level};grid-column:{index + 2}"
         >
           {name}
@@ -144,22 +144,22 @@ const depths = $derived(
   border-width: 0 var(--stroke) var(--stroke);
 }
 
-.link[data-tone='lit'] {
+.link[data-status='lit'] {
   border-color: var(--c-current);
   border-bottom-width: 3.5px;
 }
 
-.link[data-tone='refused'] {
+.link[data-status='refused'] {
   border-bottom: 3px dotted var(--c-current);
 }
 
-.link[data-tone='unlinked'] {
+.link[data-status='unlinked'] {
   border-color: var(--c-volatile);
   border-style: dashed;
   border-bottom-width: 2px;
 }
 
-.link[data-tone='unlinked']:not([data-low]) {
+.link[data-status='unlinked']:not([data-low]) {
   border-width: 0 0 2px;
 }
 
@@ -178,29 +178,29 @@ const depths = $derived(
   border-color: var(--line-strong);
 }
 
-.cell[data-tone='passed'] {
+.cell[data-status='passed'] {
   background: var(--accent-wash);
   border: 2.5px solid var(--c-current);
 }
 
-.cell[data-tone='too-far'] {
+.cell[data-status='too-far'] {
   border: 2.5px dashed var(--c-current);
 }
 
-.cell[data-tone='at'] {
+.cell[data-status='at'] {
   font-weight: 700;
   color: var(--on-solid);
   background: var(--c-current);
   border-color: var(--c-current);
 }
 
-.cell[data-tone='fresh'] {
+.cell[data-status='fresh'] {
   font-weight: 700;
   background: var(--c-volatile-wash);
   border: 2.5px solid var(--c-volatile);
 }
 
-.cell[data-tone='unlinked'] {
+.cell[data-status='unlinked'] {
   border: 2px dashed var(--c-volatile);
 }
 

@@ -8,18 +8,24 @@ import { rerunWith } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Lists from './Lists.svelte';
-import { COMING, type NodeSeen, THERE, THREAD_LEVELS, THREADS } from './threads.ts';
 import { nextText, type ThreadsState, threads } from './threads-scenario.ts';
+import {
+  INITIAL_NODES,
+  NEW_NODES,
+  type NodeInMemory,
+  THREAD_LEVELS,
+  THREADS,
+} from './threads-world.ts';
 import { HEAD } from './world.ts';
 
 const SWAPS = [
   ['compare', 'Compare-and-swap'],
   ['store', 'Plain store'],
 ] as const;
-const NAMES = [...THERE, COMING.A, COMING.B].map(({ name }) => name).sort();
+const NAMES = [...INITIAL_NODES, NEW_NODES.A, NEW_NODES.B].map(({ name }) => name).sort();
 
-function toneOf(node: NodeSeen | undefined, lost: readonly string[] | undefined) {
-  if (!node || THERE.some(({ name }) => name === node.name)) return undefined;
+function statusOf(node: NodeInMemory | undefined, lost: readonly string[] | undefined) {
+  if (!node || INITIAL_NODES.some(({ name }) => name === node.name)) return undefined;
   if (lost?.includes(node.name)) return 'lost' as const;
   return node.linked === 0 ? ('unlinked' as const) : ('fresh' as const);
 }
@@ -28,7 +34,7 @@ function toneOf(node: NodeSeen | undefined, lost: readonly string[] | undefined)
 function columnsOf({ nodes, lost }: ThreadsState) {
   return NAMES.map((name) => {
     const node = nodes.find((one) => one.name === name);
-    return { name, height: node?.height ?? 0, tone: toneOf(node, lost) };
+    return { name, height: node?.height ?? 0, status: statusOf(node, lost) };
   });
 }
 
@@ -37,9 +43,9 @@ function linksOf({ nodes, touched }: ThreadsState) {
     links.flatMap((to, level) => {
       if (to === undefined) return [];
       const isTouched = touched?.node === name && touched.level === level;
-      const isOut = name !== HEAD && level >= linked;
-      const tone = isTouched ? ('lit' as const) : isOut ? ('unlinked' as const) : undefined;
-      return [{ level, from: name, to, tone }];
+      const isUnlinked = name !== HEAD && level >= linked;
+      const status = isTouched ? ('lit' as const) : isUnlinked ? ('unlinked' as const) : undefined;
+      return [{ level, from: name, to, status }];
     }),
   );
 }
@@ -76,10 +82,10 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
       </Medium>
       <div class="threads ui-columns" style:--column="9rem">
         {#each THREADS as thread (thread)}
-          {@const { name, height } = COMING[thread]}
+          {@const { name, height } = NEW_NODES[thread]}
           <section class="ui-panel" data-part="thread-{thread}">
             <b>Thread {thread}: insert <code>{name}</code>, height {height}</b>
-            <p><span class="ui-note">operations</span> {now.turns[thread]}</p>
+            <p><span class="ui-note">operations</span> {now.operations[thread]}</p>
             <p>
               <span class="ui-note">next</span>
               {now.next ? nextText(now.next[thread], now.swap) : '–'}

@@ -21,24 +21,24 @@ const lit = $derived(
   new Map(now.steps.map(({ level, from, to, order }) => [`${level} ${from} ${to}`, order])),
 );
 
-function toneOf(name: string): 'fresh' | 'at' | 'passed' | 'too-far' | undefined {
+function statusOf(name: string): 'fresh' | 'at' | 'passed' | 'too-far' | undefined {
   if (now.fresh?.key === name) return 'fresh';
   if (name === now.target && last?.to === name) return 'at';
   if (passed.has(name)) return 'passed';
   return last?.to === name ? 'too-far' : undefined;
 }
 
-function toneOfLink(key: string) {
+function statusOfLink(key: string) {
   const order = lit.get(key);
   if (order === undefined) return undefined;
   return order === 'before' || order === 'at' ? ('lit' as const) : ('refused' as const);
 }
 
-const columns = $derived(towers.map((tower) => ({ ...tower, tone: toneOf(tower.name) })));
+const columns = $derived(towers.map((tower) => ({ ...tower, status: statusOf(tower.name) })));
 const links = $derived(
   linksOf(towers, LEVELS).map((link) => ({
     ...link,
-    tone: now.fresh ? undefined : toneOfLink(`${link.level} ${link.from} ${link.to}`),
+    status: now.fresh ? undefined : statusOfLink(`${link.level} ${link.from} ${link.to}`),
     note:
       !now.fresh && lit.get(`${link.level} ${link.from} ${link.to}`) === 'after' ? 'too far' : '',
   })),

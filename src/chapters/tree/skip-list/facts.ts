@@ -2,12 +2,8 @@
 
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { recorded } from '../../../kit/recorded.ts';
-import { measureAll } from '../../../kit/sweep/sweep.ts';
-import { grouped } from '../../../kit/ui/format.ts';
 import { comparisons } from './projection.ts';
 import { HEIGHTS, SEARCH, skipList } from './scenario.ts';
-import { costSweep } from './sweep.ts';
 import { KEYS, LEVELS, type ListAction } from './world.ts';
 
 export const allOf = (height: number): readonly ListAction[] => [
@@ -29,6 +25,7 @@ export const COMPARED = {
   lowest: comparedIn(allOf(1)),
   highest: comparedIn(allOf(LEVELS)),
   attacked: comparedIn(ATTACKED),
+  thousand: comparedIn([{ do: 'search-large', keys: 1000 }]),
   large: comparedIn([{ do: 'search-large', keys: 100_000 }]),
 };
 
@@ -36,18 +33,6 @@ export const COMPARED = {
 export const LINKS = {
   coins: HEIGHTS.reduce((sum, height) => sum + height, 0),
   highest: KEYS.length * LEVELS,
-};
-
-export const KNOWN_COST = recorded('skip-list/cost', () => measureAll(costSweep));
-
-const largest = KNOWN_COST.at(-1);
-const rounded = (value: number | undefined) => grouped(Math.round(value ?? 0));
-
-/** The mean comparisons per search in the sweep's largest list. */
-export const COST = {
-  keys: rounded(costSweep.x.values.at(-1)),
-  half: rounded(largest?.['half']),
-  none: rounded(largest?.['none']),
 };
 
 export interface CodeRow {

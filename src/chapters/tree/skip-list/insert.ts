@@ -15,7 +15,7 @@ export const TOWERS: readonly Tower[] = KEYS.map((name, i) => ({
   name,
   height: HEIGHTS[i] as number,
 }));
-export const COMING: Tower = { name: 'm', height: 3 };
+export const NEW_NODE: Tower = { name: 'm', height: 3 };
 
 /** The answer for a level on which no link changes. */
 export const NOTHING = 'none';
@@ -33,7 +33,7 @@ export const NO_ANSWERS: Answers = Array.from({ length: LEVELS }, () => ({}));
 export function realAnswers(): Answer[] {
   const { entries } = madeBy(skipList, [
     { do: 'build', heights: HEIGHTS },
-    { do: 'insert', key: COMING.name, height: COMING.height },
+    { do: 'insert', key: NEW_NODE.name, height: NEW_NODE.height },
   ]);
   const links = entries.flatMap(({ event }) => (event.type === 'list.link' ? [event] : []));
   return Array.from({ length: LEVELS }, (_, level) => {
@@ -60,12 +60,12 @@ export function checkInsert(given: Answers): Verdict {
 function whyWrong(level: number, real: readonly Answer[], { from }: Partial<Answer>): string {
   const is = real[level] as Answer;
   const on = `Look at level ${level}:`;
-  if (is.from === NOTHING) return `${on} ${COMING.name} doesn’t reach that level.`;
+  if (is.from === NOTHING) return `${on} ${NEW_NODE.name} doesn’t reach that level.`;
   if (from === NOTHING)
-    return `${on} ${COMING.name} has height ${COMING.height}, so it is linked on that level too.`;
+    return `${on} ${NEW_NODE.name} has height ${NEW_NODE.height}, so it is linked on that level too.`;
   if (from !== is.from)
-    return `${on} the link from ${from} doesn’t change. Which is the last node before ${COMING.name} on that level?`;
-  return `${on} ${from} is the right predecessor, and ${COMING.name} must point to its old successor.`;
+    return `${on} the link from ${from} doesn’t change. Which is the last node before ${NEW_NODE.name} on that level?`;
+  return `${on} ${from} is the right predecessor, and ${NEW_NODE.name} must point to its old successor.`;
 }
 
 /** Formats the correct answers as one sentence per level. */
@@ -73,6 +73,6 @@ export function solutionLines(): string[] {
   return realAnswers().map(({ from, to }, level) =>
     from === NOTHING
       ? `Level ${level}: nothing changes.`
-      : `Level ${level}: ${from} points to ${COMING.name}, and ${COMING.name} points to ${to}.`,
+      : `Level ${level}: ${from} points to ${NEW_NODE.name}, and ${NEW_NODE.name} points to ${to}.`,
   );
 }

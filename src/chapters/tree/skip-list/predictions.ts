@@ -4,14 +4,14 @@ import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts'
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { allOf, COMPARED } from './facts.ts';
-import { SOUGHT, skipList } from './scenario.ts';
+import { SEARCH_KEY, skipList } from './scenario.ts';
 import { LEVELS } from './world.ts';
 
 const { coins, lowest, highest } = COMPARED;
 
 export const allHigh: PredictionDeclaration = {
   id: 'skip-list/all-high',
-  question: `Give every node all ${LEVELS} levels and search for ${SOUGHT} again. How many comparisons does the search make?`,
+  question: `Give every node all ${LEVELS} levels and search for ${SEARCH_KEY} again. How many comparisons does the search make?`,
   choices: [
     {
       id: 'fewer',

@@ -1,6 +1,6 @@
-// The steps and event captions of the skip list figure.
+// The steps and event descriptions of the skip list figure.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
@@ -13,7 +13,7 @@ type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
 export function narrate(passage: ListPassage): StepDrafts {
   const { action, after } = passage;
-  if (action.do === 'build') return [{ caption: built(after), focus: 'list' }];
+  if (action.do === 'build') return [passage.stepAt('list.build', 'list')];
   if (after.large) return searchedLarge(passage, after.large);
   return action.do === 'insert' ? inserted(passage, action.key) : searched(passage);
 }
@@ -27,7 +27,8 @@ function searched(passage: ListPassage): StepDrafts {
   const count = comparisons(passage.after);
   const plain = listComparisons(passage.after);
   const result = found ? 'is found in' : 'is shown to be missing in';
-  const moral = count < plain ? 'The gap grows with more keys.' : 'The shortcuts saved nothing.';
+  const conclusion =
+    count < plain ? 'The gap grows with more keys.' : 'The shortcuts saved nothing.';
   return [
     first?.event.order === 'after' && {
       at: first,
@@ -44,20 +45,20 @@ function searched(passage: ListPassage): StepDrafts {
     },
     {
       focus: ['skip-list', 'linked-list'],
-      caption: sentence`${code(target)} ${result} ${plural(count, 'comparison')}, and a plain linked list needs ${plain}. ${moral}`,
+      caption: sentence`${code(target)} ${result} ${plural(count, 'comparison')}, and a plain linked list needs ${plain}. ${conclusion}`,
     },
   ];
 }
 
 function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   return [
-    { at: passage.find('large.build'), focus: 'list', caption: builtLarge(large) },
+    passage.stepAt('large.build', 'list'),
     {
       until: passage.all('large.level').at(-1),
       focus: 'skip-list',
       caption: `The search for key ${grouped(large.target)} covers most of the distance in a few long jumps, then takes ever shorter ones.`,
     },
-    { focus: ['skip-list', 'linked-list'], caption: comparedLarge(passage.after) },
+    passage.stepAt('large.end', ['skip-list', 'linked-list']),
   ];
 }
 
@@ -73,46 +74,33 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
       focus: 'skip-list',
       caption: sentence`The insert first searches for the position of ${code(key)}.`,
     },
-    { focus: key, caption: caption(grown, passage.after) },
+    passage.stepAt(grown, key),
   ];
 }
 
-export function caption({ event }: Recorded<ListEvent>, state: ListState): Caption {
-  switch (event.type) {
-    case 'list.build':
-      return built(state);
-    case 'search.begin':
-      return sentence`The search for ${code(event.key)} starts at the head of the list, on the top level.`;
-    case 'search.compare':
-      return compared(event);
-    case 'search.end':
-      return sentence`${code(event.key)} is ${event.found ? 'found' : 'not in the list'}. The search made ${plural(comparisons(state), 'comparison')}.`;
-    case 'list.link':
-      return sentence`Level ${event.level}: ${code(event.from)} now points to ${code(event.key)}, which points to ${code(event.to)}.`;
-    case 'list.grown':
-      return sentence`${code(event.node.key)} is inserted on ${plural(event.node.height, 'level')}. No other links changed.`;
-    case 'large.build':
-      return builtLarge(event.search);
-    case 'large.level':
-      return [`Level ${event.level}: the search makes ${plural(event.compared, 'comparison')}.`];
-    case 'large.end':
-      return comparedLarge(state);
-  }
-}
-
-function built({ nodes }: ListState): Caption {
-  const links = nodes.reduce((sum, { height }) => sum + height, 0);
-  return sentence`The list has ${nodes.length} nodes and ${links} links, an average of ${(links / nodes.length).toFixed(1)} per node.`;
-}
-
-function builtLarge({ keys, levels }: LargeSearch): Caption {
-  return sentence`This list has ${grouped(keys)} keys on ${levels.length} levels. Each level holds about a quarter of the nodes below it.`;
-}
-
-function comparedLarge(state: ListState): Caption {
-  const [count, plain] = [comparisons(state), listComparisons(state)];
-  return sentence`The skip list needs ${count} comparisons. A linked list visits every key on the way and needs ${grouped(plain)}, or ${grouped(Math.round(plain / count))} times as many.`;
-}
+export const events: Descriptions<ListEvent, ListState> = {
+  'list.build'({ nodes }) {
+    const links = nodes.reduce((sum, { height }) => sum + height, 0);
+    return `The list has ${nodes.length} nodes and ${links} links, an average of ${(links / nodes.length).toFixed(1)} per node.`;
+  },
+  'search.begin': ({ key }) =>
+    sentence`The search for ${code(key)} starts at the head of the list, on the top level.`,
+  'search.compare': compared,
+  'search.end': ({ key, found }, { state }) =>
+    sentence`${code(key)} is ${found ? 'found' : 'not in the list'}. The search made ${plural(comparisons(state), 'comparison')}.`,
+  'list.link': ({ level, from, key, to }) =>
+    sentence`Level ${level}: ${code(from)} now points to ${code(key)}, which points to ${code(to)}.`,
+  'list.grown': ({ node }) =>
+    sentence`${code(node.key)} is inserted on ${plural(node.height, 'level')}. No other links changed.`,
+  'large.build': ({ search }) =>
+    `This list has ${grouped(search.keys)} keys on ${search.levels.length} levels. Each level holds about a quarter of the nodes below it.`,
+  'large.level': ({ level, compared: count }) =>
+    `Level ${level}: the search makes ${plural(count, 'comparison')}.`,
+  'large.end'(_, { state }) {
+    const [count, plain] = [comparisons(state), listComparisons(state)];
+    return `The skip list needs ${count} comparisons. A linked list visits every key on the way and needs ${grouped(plain)}, or ${grouped(Math.round(plain / count))} times as many.`;
+  },
+};
 
 function compared(event: Extract<ListEvent, { type: 'search.compare' }>): Caption {
   const { level, from, to, order } = event;

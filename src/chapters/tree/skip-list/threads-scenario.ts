@@ -2,32 +2,34 @@
 // that one compare-and-swap fails.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { LOST } from '../../../kit/play/concepts.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import {
-  COMING,
-  type NextOf,
-  type NodeSeen,
+  NEW_NODES,
+  type NextOperations,
+  type NodeInMemory,
   THREADS,
   type Thread,
   type ThreadsAction,
   type ThreadsEvent,
   ThreadsWorld,
-} from './threads.ts';
+} from './threads-world.ts';
 import { END } from './world.ts';
 
 export interface ThreadsState {
   readonly swap: 'compare' | 'store';
-  readonly nodes: readonly NodeSeen[];
-  readonly next: NextOf | undefined;
+  readonly nodes: readonly NodeInMemory[];
+  readonly next: NextOperations | undefined;
   /** The link that the latest step accessed. */
   readonly touched: { readonly node: string; readonly level: number } | undefined;
-  /** The number of failed compare-and-swaps. `turns` counts each thread's operations. */
+  /** The number of failed compare-and-swaps. */
   readonly retries: number;
-  readonly turns: Readonly<Record<Thread, number>>;
+  /** The number of operations that each thread has performed. */
+  readonly operations: Readonly<Record<Thread, number>>;
   /** The keys that cannot be found, set once both threads have finished. */
   readonly lost: readonly string[] | undefined;
 }
@@ -38,40 +40,56 @@ const NO_THREADS: ThreadsState = {
   next: undefined,
   touched: undefined,
   retries: 0,
-  turns: { A: 0, B: 0 },
+  operations: { A: 0, B: 0 },
   lost: undefined,
 };
 
-const turns = (thread: Thread, count: number): ThreadsAction[] =>
+const stepsOf = (thread: Thread, count: number): ThreadsAction[] =>
   Array.from({ length: count }, () => ({ do: 'step', thread }));
 
 /** A finds its position, B inserts first, and A's swap fails and resumes from its predecessor. */
-const TOO_LATE: readonly ThreadsAction[] = [...turns('A', 5), ...turns('B', 6), ...turns('A', 6)];
+const LOST_RACE: readonly ThreadsAction[] = [
+  ...stepsOf('A', 5),
+  ...stepsOf('B', 6),
+  ...stepsOf('A', 6),
+];
 
-export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, ThreadsEvent> = {
+export const threads = defineScenario<ThreadsWorld, ThreadsAction, ThreadsState, ThreadsEvent>({
   id: 'threads',
-  version: 1,
-  seed: 1,
-  script: [{ do: 'begin', swap: 'compare' }, ...TOO_LATE],
+  script: [{ do: 'begin', swap: 'compare' }, ...LOST_RACE],
+  actions: {
+    begin: {
+      label: ({ swap }) => (swap === 'store' ? 'Start with plain stores' : 'Start over'),
+      fields: { swap: oneOf(['compare', 'store']) },
+    },
+    step: {
+      label: ({ thread }) => `Thread ${thread}, one step`,
+      fields: { thread: oneOf(THREADS) },
+    },
+  },
+
   create: (context) => new ThreadsWorld(context),
-  apply: (world, action) => world.apply(action),
   initial: NO_THREADS,
   project: projectThreads,
-  opening: ['Two threads are about to insert into the same list, without a lock.'],
+
+  opening: 'Two threads are about to insert into the same list, without a lock.',
+  poster: (entries) => entries.findIndex(isFailedSwap) + 1 || entries.length,
   narrate,
-  caption,
-  mark,
-  label,
+  events: {
+    'threads.begin': ({ swap }) =>
+      sentence`Thread A inserts ${code(NEW_NODES.A.name)} and thread B inserts ${code(NEW_NODES.B.name)}, using ${swap === 'store' ? 'plain stores' : 'compare-and-swap'}.`,
+    'thread.step': (event, { state }) =>
+      sentence`Thread ${event.thread} ${operationText(event, state.swap)}`,
+    'threads.end': ({ lost }) =>
+      lost.length === 0
+        ? 'Both inserts have finished, and a search finds every key.'
+        : sentence`Both inserts have finished, but ${code(lost.join(', '))} is ${LOST}: its node is in memory, and no link points to it.`,
+  },
   buttons,
-  parse: actionParser<ThreadsAction>({
-    begin: { swap: oneOf(['compare', 'store']) },
-    step: { thread: oneOf(THREADS) },
-  }),
-  poster: (entries) => entries.findIndex(isTooLate) + 1 || entries.length,
-};
+});
 
 /** The same interleaving with plain stores. */
-export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...TOO_LATE];
+export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...LOST_RACE];
 
 function projectThreads(state: ThreadsState, { event }: Recorded<ThreadsEvent>): ThreadsState {
   switch (event.type) {
@@ -81,49 +99,24 @@ function projectThreads(state: ThreadsState, { event }: Recorded<ThreadsEvent>):
       const { thread, op, level, node, nodes, next, succeeded } = event;
       const touched = op === 'allocate' ? undefined : { node, level };
       const retries = state.retries + (op === 'cas' && !succeeded ? 1 : 0);
-      const counted = { ...state.turns, [thread]: state.turns[thread] + 1 };
-      return { ...state, nodes, next, touched, retries, turns: counted };
+      const counted = { ...state.operations, [thread]: state.operations[thread] + 1 };
+      return { ...state, nodes, next, touched, retries, operations: counted };
     }
     case 'threads.end':
       return { ...state, lost: event.lost, touched: undefined };
   }
 }
 
-function isTooLate({ event }: Recorded<ThreadsEvent>): boolean {
+function isFailedSwap({ event }: Recorded<ThreadsEvent>): boolean {
   return event.type === 'thread.step' && event.op === 'cas' && !event.succeeded;
-}
-
-function mark(entry: Recorded<ThreadsEvent>): Mark | undefined {
-  const { event } = entry;
-  if (isTooLate(entry)) return { kind: 'error', label: 'a compare-and-swap fails' };
-  if (event.type === 'thread.step' && event.op === 'cas')
-    return { kind: 'write', label: `${event.value} is linked` };
-  if (event.type === 'threads.end' && event.lost.length > 0)
-    return { kind: 'crash', label: 'a key is lost' };
-  return undefined;
 }
 
 /** Each action is one atomic operation, so each event is a step of its own. */
 function narrate(passage: Passage<ThreadsAction, ThreadsState, ThreadsEvent>): StepDrafts {
   if (passage.entries.length === 0) return [{ caption: 'This thread has already finished.' }];
-  return passage.entries.map((at) => ({
-    at,
-    focus: at.event.type === 'thread.step' ? `thread-${at.event.thread}` : 'list',
-    caption: caption(at, passage.stateAfter(at)),
-  }));
-}
-
-function caption({ event }: Recorded<ThreadsEvent>, { swap }: ThreadsState): Caption {
-  switch (event.type) {
-    case 'threads.begin':
-      return sentence`Thread A inserts ${code(COMING.A.name)} and thread B inserts ${code(COMING.B.name)}, using ${swap === 'store' ? 'plain stores' : 'compare-and-swap'}.`;
-    case 'thread.step':
-      return sentence`Thread ${event.thread} ${operationText(event, swap)}`;
-    case 'threads.end':
-      return event.lost.length === 0
-        ? ['Both inserts have finished, and a search finds every key.']
-        : sentence`Both inserts have finished, but ${code(event.lost.join(', '))} is ${{ concept: 'lost' }}: its node is in memory, and no link points to it.`;
-  }
+  return passage.entries.map((at) =>
+    passage.stepAt(at, at.event.type === 'thread.step' ? `thread-${at.event.thread}` : 'list'),
+  );
 }
 
 function operationText(
@@ -136,7 +129,7 @@ function operationText(
     case 'allocate':
       return sentence`allocates a node for ${code(node)} and initializes it. No other thread can see the node yet.`;
     case 'load': {
-      const advances = value !== END && value < COMING[thread].name;
+      const advances = value !== END && value < NEW_NODES[thread].name;
       return sentence`reads ${link}, which points to ${target}${advances ? ', and advances to that node.' : '. The new key belongs here.'}`;
     }
     case 'store':
@@ -151,7 +144,10 @@ function operationText(
 }
 
 /** Describes a thread's next operation. */
-export function nextText({ phase, level, before, after }: NextOf[Thread], swap: string): string {
+export function nextText(
+  { phase, level, before, after }: NextOperations[Thread],
+  swap: string,
+): string {
   switch (phase) {
     case 'allocate':
       return 'allocate its node';
@@ -166,11 +162,6 @@ export function nextText({ phase, level, before, after }: NextOf[Thread], swap: 
     default:
       return 'done';
   }
-}
-
-function label(action: ThreadsAction): string {
-  if (action.do === 'step') return `Thread ${action.thread}, one step`;
-  return action.swap === 'store' ? 'Start with plain stores' : 'Start over';
 }
 
 function buttons({ next, swap }: ThreadsState): ActionButton<ThreadsAction>[] {

@@ -1,14 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { spansOf } from '../../../../src/chapters/tree/skip-list/bytes.ts';
-import { cost, withAllOdds } from '../../../../src/chapters/tree/skip-list/cost-scenario.ts';
-import {
-  allOf,
-  CODES,
-  COMPARED,
-  KNOWN_COST,
-  PROBE,
-} from '../../../../src/chapters/tree/skip-list/facts.ts';
-import { COMING, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
+import { allOf, CODES, COMPARED, PROBE } from '../../../../src/chapters/tree/skip-list/facts.ts';
+import { NEW_NODE, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
 import { LARGE_SIZES, searchLarge } from '../../../../src/chapters/tree/skip-list/large.ts';
 import {
   comparisons,
@@ -17,9 +10,11 @@ import {
   towersOf,
 } from '../../../../src/chapters/tree/skip-list/projection.ts';
 import { flipCoins, HEIGHTS, skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
-import { costSweep } from '../../../../src/chapters/tree/skip-list/sweep.ts';
-import { THREADS, type ThreadsAction } from '../../../../src/chapters/tree/skip-list/threads.ts';
 import { BROKEN, threads } from '../../../../src/chapters/tree/skip-list/threads-scenario.ts';
+import {
+  THREADS,
+  type ThreadsAction,
+} from '../../../../src/chapters/tree/skip-list/threads-world.ts';
 import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/skip-list/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -149,7 +144,7 @@ describe('the figure of a skip list', () => {
 
 describe('the exercise "insert by hand"', () => {
   test('the new node is linked on as many levels as its height', () => {
-    expect(realAnswers().filter(({ from }) => from !== 'none')).toHaveLength(COMING.height);
+    expect(realAnswers().filter(({ from }) => from !== 'none')).toHaveLength(NEW_NODE.height);
   });
 });
 
@@ -189,27 +184,6 @@ describe('the figure of two threads', () => {
     expect(outcomes.compare).toBe(0);
     expect(outcomes.store).toBeGreaterThan(25);
     expect(outcomes.store).toBeLessThan(256);
-  });
-});
-
-describe('the sweep of large lists', () => {
-  test('rewinds', () => checkRewind(cost, { ...scriptOf(cost), actions: withAllOdds(64) }));
-
-  test('random heights give logarithmic searches; without them a search walks half the list', () => {
-    for (const [i, { half = 0, quarter = 0, none = 0 }] of KNOWN_COST.entries()) {
-      const keys = costSweep.x.values[i] ?? 0;
-      const levels = Math.log2(keys);
-      expect(Math.abs(none - keys / 2 - 0.5)).toBeLessThanOrEqual(0.5);
-      expect(half).toBeLessThan(2.5 * levels);
-      expect(quarter).toBeLessThan(2.5 * levels);
-      expect(half).toBeGreaterThan(levels);
-    }
-  });
-
-  test('a link that asks for too much is refused', () => {
-    expect(cost.parse({ do: 'measure', keys: 1e6, odds: 2 })).toBeUndefined();
-    expect(cost.parse({ do: 'measure', keys: 64, odds: 3 })).toBeUndefined();
-    for (const action of withAllOdds(4096)) expect(cost.parse(action)).toEqual(action);
   });
 });
 

@@ -23,11 +23,11 @@ export const THREADS = ['A', 'B'] as const;
 export type Thread = (typeof THREADS)[number];
 
 /** The list's initial nodes, and the node that each thread inserts. */
-export const THERE = [
+export const INITIAL_NODES = [
   { name: 'a', height: 2 },
   { name: 'f', height: 2 },
 ] as const;
-export const COMING: Readonly<Record<Thread, { name: string; height: number }>> = {
+export const NEW_NODES: Readonly<Record<Thread, { name: string; height: number }>> = {
   A: { name: 'c', height: 2 },
   B: { name: 'd', height: 1 },
 };
@@ -37,7 +37,7 @@ export type ThreadsAction =
   | { readonly do: 'step'; readonly thread: Thread };
 
 /** A node as read from memory. */
-export interface NodeSeen {
+export interface NodeInMemory {
   readonly name: string;
   readonly height: number;
   /** The successor on each level, or undefined if that link has not been written yet. */
@@ -47,20 +47,20 @@ export interface NodeSeen {
 }
 
 /** A thread's next operation. */
-export interface Next {
+export interface NextOperation {
   readonly phase: InsertPhase;
   readonly level: number;
   readonly before: string;
   readonly after: string;
 }
-export type NextOf = Readonly<Record<Thread, Next>>;
+export type NextOperations = Readonly<Record<Thread, NextOperation>>;
 
 export type ThreadsEvent =
   | {
       readonly type: 'threads.begin';
       readonly swap: 'compare' | 'store';
-      readonly nodes: readonly NodeSeen[];
-      readonly next: NextOf;
+      readonly nodes: readonly NodeInMemory[];
+      readonly next: NextOperations;
     }
   | {
       readonly type: 'thread.step';
@@ -71,15 +71,15 @@ export type ThreadsEvent =
       readonly node: string;
       readonly value: string;
       readonly succeeded: boolean;
-      readonly nodes: readonly NodeSeen[];
-      readonly next: NextOf;
+      readonly nodes: readonly NodeInMemory[];
+      readonly next: NextOperations;
     }
   /** Both threads have finished. `lost` lists the keys that a search cannot find. */
   | { readonly type: 'threads.end'; readonly lost: readonly string[] };
 
 const MEMORY_BYTES = 1024;
 
-interface Known {
+interface AllocatedNode {
   readonly name: string;
   readonly height: number;
   readonly stored: Set<number>;
@@ -91,13 +91,13 @@ export class ThreadsWorld {
   #list: SharedSkipList;
   #inserts: Record<Thread, SharedInsert>;
   /** The nodes allocated so far, by address. */
-  #known = new Map<number, Known>();
-  #isOver = false;
+  #allocated = new Map<number, AllocatedNode>();
+  #hasEnded = false;
 
   constructor({ trace }: Pick<Context<ThreadsEvent>, 'trace'>) {
     this.#trace = trace;
-    this.#list = this.#fresh();
-    this.#inserts = this.#begun();
+    this.#list = this.#emptyList();
+    this.#inserts = this.#startInserts();
   }
 
   apply(action: ThreadsAction): void {
@@ -105,8 +105,8 @@ export class ThreadsWorld {
     else this.#step(action.thread);
   }
 
-  #fresh(): SharedSkipList {
-    const heights = [...THERE, COMING.A, COMING.B].map(({ height }) => height);
+  #emptyList(): SharedSkipList {
+    const heights = [...INITIAL_NODES, NEW_NODES.A, NEW_NODES.B].map(({ height }) => height);
     return SharedSkipList.create(MEMORY_BYTES, {
       levels: THREAD_LEVELS,
       heights: (nth) => heights[nth] as number,
@@ -114,23 +114,28 @@ export class ThreadsWorld {
     });
   }
 
-  #begun(): Record<Thread, SharedInsert> {
-    this.#known = new Map();
-    for (const [i, { name, height }] of THERE.entries()) {
+  #startInserts(): Record<Thread, SharedInsert> {
+    this.#allocated = new Map();
+    for (const [i, { name, height }] of INITIAL_NODES.entries()) {
       const node = this.#list.insert(utf8(name), i + 1, KIND_PUT, utf8(''));
-      this.#known.set(node, { name, height, stored: new Set([0, 1]) });
+      this.#allocated.set(node, { name, height, stored: new Set([0, 1]) });
     }
     const [A, B] = THREADS.map((thread, i) =>
-      this.#list.begin(utf8(COMING[thread].name), THERE.length + i + 1, KIND_PUT, utf8('')),
+      this.#list.begin(
+        utf8(NEW_NODES[thread].name),
+        INITIAL_NODES.length + i + 1,
+        KIND_PUT,
+        utf8(''),
+      ),
     );
     return { A: A as SharedInsert, B: B as SharedInsert };
   }
 
   #begin(swap: 'compare' | 'store'): void {
     this.#swap = swap;
-    this.#isOver = false;
-    this.#list = this.#fresh();
-    this.#inserts = this.#begun();
+    this.#hasEnded = false;
+    this.#list = this.#emptyList();
+    this.#inserts = this.#startInserts();
     this.#trace({ type: 'threads.begin', swap, nodes: this.#nodes(), next: this.#next() });
   }
 
@@ -139,13 +144,13 @@ export class ThreadsWorld {
     if (insert.phase === 'done') return;
     if (insert.phase === 'cas' && this.#swap === 'store') this.#forceLink(insert);
     const { op, level, node, value, succeeded } = insert.stepAndTell();
-    if (op === 'allocate') this.#known.set(node, { ...COMING[thread], stored: new Set() });
-    if (op === 'store') this.#known.get(node)?.stored.add(level);
-    const told = { op, level, node: this.#name(node), value: this.#name(value), succeeded };
+    if (op === 'allocate') this.#allocated.set(node, { ...NEW_NODES[thread], stored: new Set() });
+    if (op === 'store') this.#allocated.get(node)?.stored.add(level);
+    const operation = { op, level, node: this.#name(node), value: this.#name(value), succeeded };
     const nodes = this.#nodes();
     const next = this.#next();
-    this.#trace({ type: 'thread.step', thread, ...told, nodes, next });
-    this.#endOnce();
+    this.#trace({ type: 'thread.step', thread, ...operation, nodes, next });
+    this.#endIfDone();
   }
 
   /** Forces the next compare-and-swap to succeed by resetting the link to the expected value. */
@@ -155,17 +160,17 @@ export class ThreadsWorld {
     Atomics.store(entries.words, at, insert.after(insert.level));
   }
 
-  #endOnce(): void {
-    if (this.#isOver || THREADS.some((thread) => this.#inserts[thread].phase !== 'done')) return;
-    this.#isOver = true;
-    const lost = [...this.#known.values()]
+  #endIfDone(): void {
+    if (this.#hasEnded || THREADS.some((thread) => this.#inserts[thread].phase !== 'done')) return;
+    this.#hasEnded = true;
+    const lost = [...this.#allocated.values()]
       .map(({ name }) => name)
       .filter((name) => !this.#list.find(utf8(name), SEQUENCE_MAX, new LookupResult()));
     this.#trace({ type: 'threads.end', lost });
   }
 
-  #next(): NextOf {
-    const of = (thread: Thread): Next => {
+  #next(): NextOperations {
+    const of = (thread: Thread): NextOperation => {
       const insert = this.#inserts[thread];
       const { phase, level } = insert;
       const before = insert.before(level);
@@ -176,10 +181,10 @@ export class ThreadsWorld {
   }
 
   /** Returns the head and all allocated nodes, whether or not they are linked. */
-  #nodes(): NodeSeen[] {
+  #nodes(): NodeInMemory[] {
     const levels = this.#list.levels();
     const head = { name: HEAD, height: THREAD_LEVELS, stored: new Set([0, 1]) };
-    return [[this.#list.entries.head, head] as const, ...this.#known].map(([node, known]) => {
+    return [[this.#list.entries.head, head] as const, ...this.#allocated].map(([node, known]) => {
       const { name, height, stored } = known;
       const links = Array.from({ length: height }, (_, level) =>
         stored.has(level) ? this.#name(this.#list.next(node, level)) : undefined,
