@@ -3,7 +3,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { askedFor, SOUGHT } from '../../src/chapters/tree/memtable/probe-scenario.ts';
-import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
+import { captionOf, openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { start, watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/memtable/';
@@ -15,7 +15,7 @@ async function open(page: Page): Promise<Locator> {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
   await toTheEnd(figure);
-  await figure.getByRole('tab', { name: 'Details' }).click();
+  await figure.getByRole('tab', { name: 'Console' }).click();
   return figure;
 }
 
@@ -40,16 +40,15 @@ test('a key is put, found and deleted, and a snapshot still sees it', async ({
 }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
-  const answer = figure.locator('.answer');
   await figure.getByRole('combobox', { name: 'Key' }).selectOption('tuna');
   for (const name of ['Put', 'Take a snapshot', 'Delete', 'Get']) {
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
   }
-  await expect(answer).toContainText('tuna is not found; checked 1 source');
+  await expect(captionOf(figure)).toContainText('tuna does not exist');
   await press(figure.getByRole('button', { name: 'Get as of the snapshot' }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer).toContainText(/tuna is \d+; checked 1\s+source/);
+  await expect(captionOf(figure)).toContainText(/tuna is \d+\./);
   expect(trouble).toEqual([]);
 });
 
@@ -63,13 +62,13 @@ test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, as
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
   }
-  await expect(figure.getByRole('group', { name: 'Memtable', exact: true })).toContainText(
-    'krill up to shrimp',
+  await expect(figure.locator('.shelves')).toHaveAccessibleName(
+    /^Memtable \d+: [^.]*krill up to shrimp/,
   );
   await figure.getByRole('combobox', { name: 'Key' }).selectOption('lobster');
   await press(button(figure, 'Get'), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('.answer')).toContainText('lobster is not found; checked 1 source');
+  await expect(captionOf(figure)).toContainText('stops at the range delete');
 });
 
 test('the figure works by keyboard alone', async ({ page }) => {
@@ -82,7 +81,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(figure.locator('.answer')).toContainText('eel is not found');
+  await expect(captionOf(figure)).toContainText('eel does not exist');
 });
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
@@ -94,7 +93,7 @@ test('a shared state is the same in a fresh browser', async ({ page, browser }) 
   await expect(page).toHaveURL(/#f=memtable\./);
   const other = await openElsewhere(browser, page.url());
   const shelves = other.locator('[data-figure="memtable"] .shelves');
-  await expect(shelves).toHaveAccessibleName(/^Memtable: krill/);
+  await expect(shelves).toHaveAccessibleName(/^Memtable \d+: krill/);
   await other.context().close();
 });
 

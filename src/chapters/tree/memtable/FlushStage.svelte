@@ -1,24 +1,38 @@
 <script lang="ts">
-// The opening stage of the memtable figure. A flush moves entries down from memory to disk, and a
+// The drawing of the memtable figure. A flush moves entries down from memory to disk, and a
 // get descends its key's column until it meets an entry (see shelves.ts).
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
-import { ANSWER_WORDS } from './caption.ts';
-import type { MemtableState } from './projection.ts';
+import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { MemtableState, Probe } from './projection.ts';
 import { cardsOf, columnsOf, linksOf, type Shelf, shelvesOf } from './shelves.ts';
-import { partOf } from './story.ts';
 
-let { now }: { now: MemtableState } = $props();
+interface Props {
+  now: MemtableState;
+  /** The total height of the shelves. */
+  heightRem?: number;
+}
+let { now, heightRem = 16.2 }: Props = $props();
+
+/** A short label for each result of checking a memtable or table. */
+const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
+  put: 'found',
+  expiring: 'found',
+  merge: 'an operand',
+  delete: 'a tombstone',
+  'range delete': 'range deleted',
+  nothing: 'no entry',
+};
 
 /** The first two shelves are in memory. The shelves shrink to fit more than one table. */
 const MEMORY_SHELVES = 2;
-/** More shelves than this leave room for only one line on a card. */
-const UNCROWDED_MAX = 4;
+/** A lower shelf has room for only one line on a card. */
+const TWO_LINES_REM = 4;
 const RECORDS_SHOWN = 6;
 
 const shelves = $derived(shelvesOf(now));
-const isCrowded = $derived(shelves.length > UNCROWDED_MAX);
+const isCrowded = $derived(heightRem / shelves.length < TWO_LINES_REM);
 const cards = $derived(cardsOf(now));
 const records = $derived(
   now.logs
@@ -28,8 +42,9 @@ const records = $derived(
     .slice(-RECORDS_SHOWN),
 );
 
-const describe = ({ name, rows }: Shelf) =>
-  `${name}: ${rows.map((row) => `${row.key} ${row.value ?? 'deleted'}`).join(', ') || 'empty'}.`;
+const rowText = ({ key, end, value }: Row) =>
+  `${key}${end ? ` up to ${end}` : ''} ${value ?? 'deleted'}`;
+const describe = ({ name, rows }: Shelf) => `${name}: ${rows.map(rowText).join(', ') || 'empty'}.`;
 const topOf = (shelf: number) =>
   `calc(${shelf} * var(--pitch) + ${shelf < MEMORY_SHELVES ? '0px' : 'var(--between)'})`;
 const at = (column: number, shelf: number) =>
@@ -41,23 +56,24 @@ const at = (column: number, shelf: number) =>
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
+  style:--height="{heightRem}rem"
   style:--columns={columnsOf(now).length}
 >
-  <Medium kind="memory" isOff={now.phase === 'off'} />
+  <Medium kind="memory" isOff={now.isOff} />
   <Medium kind="disk" />
   {#each shelves as { id, name, note, concept }, index (id)}
     {@const asked = now.lookup?.asked.find(({ place }) => place === id)}
     <div class="shelf" data-moves style:transform={at(0, index)}>
-      {#if concept && (now.phase !== 'off' || index >= MEMORY_SHELVES)}
+      {#if concept && (!now.isOff || index >= MEMORY_SHELVES)}
         <Table
           {name}
           note={asked ? `get: ${ANSWER_WORDS[asked.answer]}` : note}
           {concept}
-          part={partOf(id)}
+          part={id.replace(' ', '-')}
         >
           <div class="room"></div>
         </Table>
-      {:else if now.phase !== 'off'}
+      {:else if !now.isOff}
         <p class="ui-note">No memtable is waiting for a flush.</p>
       {/if}
     </div>
@@ -101,7 +117,7 @@ const at = (column: number, shelf: number) =>
 <style>
 /* The frames are empty. The shelves and cards lie on top of them, so that they can move across. */
 .shelves {
-  --pitch: max(2.7rem, 16.2rem / var(--shelves));
+  --pitch: max(2.7rem, var(--height) / var(--shelves));
   --heading: 1.75rem;
   --between: calc(var(--heading) + 0.75rem);
   --card: max(1rem, var(--pitch) - 2.3rem);

@@ -8,7 +8,6 @@ await prepare(memtable);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import FlushStage from './FlushStage.svelte';
@@ -17,25 +16,21 @@ import { KEYS } from './world.ts';
 let key = $state(DELETED_KEY);
 </script>
 
+{#snippet stage(player: PlayerOf<typeof memtable>)}<FlushStage now={player.state} />{/snippet}
+
 <Figure
   scenario={memtable}
   question="Where do writes and deletes go?"
+  {stage}
   stageLabel="Flush"
   stageHeight="24rem"
-  tabs={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'console', label: 'Console', body: stage }]}
   actions={({ state, buttons }, tab) =>
     tab === 'stage' ? openingButtons(state) : [...buttons, ...keyButtons(state, key)]}
 >
-  {#snippet stage(player)}
-    <FlushStage now={player.state} />
-  {/snippet}
   {#snippet controls(_, tab)}
     {#if tab !== 'stage'}
       <SelectField label="Key" options={KEYS} value={key} onchoose={(chosen) => (key = chosen)} />
     {/if}
   {/snippet}
 </Figure>
-
-{#snippet details(player: PlayerOf<typeof memtable>)}
-  <Lazy load={() => import('./MemtableStage.svelte')} props={{ now: player.state }} />
-{/snippet}

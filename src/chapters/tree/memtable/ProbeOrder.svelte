@@ -5,11 +5,11 @@ import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import MemtableStage from './MemtableStage.svelte';
+import FlushStage from './FlushStage.svelte';
 import {
+  actionsToGet,
   allPlaces,
   askedFor,
-  asking,
   checkOrders,
   firstMistake,
   type Orders,
@@ -23,7 +23,7 @@ const player = new Player(probeOrder);
 const places = allPlaces();
 let orders: Orders = $state.raw({});
 
-function name(key: string, place: string): void {
+function toggle(key: string, place: string): void {
   const named = orders[key] ?? [];
   const next = named.includes(place) ? named.filter((one) => one !== place) : [...named, place];
   orders = { ...orders, [key]: next };
@@ -32,7 +32,7 @@ function name(key: string, place: string): void {
 /** Plays the engine's lookup of the first key with a wrong answer, or else of the last key. */
 function show(): void {
   if (SOUGHT.some((key) => (orders[key] ?? []).length === 0)) return;
-  player.actInstead(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)));
+  player.actInstead(actionsToGet(firstMistake(orders) ?? (SOUGHT.at(-1) as string)));
 }
 </script>
 
@@ -65,7 +65,7 @@ function show(): void {
       question="Which sources does a get check, and in what order?"
       stageHeight="28rem"
     >
-      {#snippet stage()}<MemtableStage now={player.state} />{/snippet}
+      {#snippet stage()}<FlushStage now={player.state} heightRem={21} />{/snippet}
     </Figure>
     <form
       class="ui-stack not-content"
@@ -86,7 +86,7 @@ function show(): void {
               aria-pressed={turn > 0}
               aria-label="{place} for {key}{turn > 0 ? `, selected as number ${turn}` : ''}"
               onclick={() => {
-                name(key, place);
+                toggle(key, place);
                 changed();
               }}
             >

@@ -110,19 +110,19 @@ function cutEverywhere(): CutsTried {
 
 /** Counts the reads that match neither the acknowledged value nor the in-flight write. */
 function wrongReads(entries: readonly Recorded<MemtableFigureEvent>[]): number {
-  const promised = new Map<string, string | null>();
+  const acknowledged = new Map<string, string | null>();
   let pending: readonly [string, string | null] | undefined;
   let wrong = 0;
   for (const { event } of entries) {
     if (event.type === 'client.write') pending = event.operations[0];
     if (event.type === 'store.write.acknowledge' && pending) {
-      promised.set(...pending);
+      acknowledged.set(...pending);
       pending = undefined;
     }
     if (event.type !== 'client.read') continue;
     const { key, value } = event;
     const isPending = pending?.[0] === key && pending[1] === value;
-    if (!isPending && value !== (promised.get(key) ?? null)) wrong++;
+    if (!isPending && value !== (acknowledged.get(key) ?? null)) wrong++;
   }
   return wrong;
 }

@@ -5,9 +5,10 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import type { Asked } from './projection.ts';
-import { type MemtableScenario, memtable } from './scenario.ts';
+import type { Probe } from './projection.ts';
+import { memtable } from './scenario.ts';
 import type { MemtableAction } from './world.ts';
 
 const put = (key: string): MemtableAction => ({ do: 'put', key });
@@ -35,21 +36,21 @@ const SETUP: readonly MemtableAction[] = [
 /** The keys that the exercise looks up. */
 export const SOUGHT: readonly string[] = ['eel', 'lobster', 'shrimp', 'ray'];
 
-export const probeOrder: MemtableScenario = {
+export const probeOrder: typeof memtable = {
   ...memtable,
   id: 'probe-order',
   script: SETUP,
-  opening: ['A store is about to be filled.'],
+  opening: 'A store is about to be filled.',
   buttons: () => [],
   poster: (entries) => entries.length,
-  prompt: () => ['The store is ready. Predict the lookups below, and the figure will play one.'],
+  prompt: 'The store is ready. Predict the lookups below, and the figure will play one.',
 };
 
 /** The reader's probe order for each key. */
 export type Orders = Readonly<Record<string, readonly string[]>>;
 
 /** Returns the actions that look up `key` after the setup. */
-export const asking = (key: string): MemtableAction[] => [...SETUP, { do: 'get', key }];
+export const actionsToGet = (key: string): MemtableAction[] => [...SETUP, { do: 'get', key }];
 
 /** Lists all memtables and tables, sorted by name so that the order gives no hint. */
 export function allPlaces(): string[] {
@@ -59,8 +60,8 @@ export function allPlaces(): string[] {
 }
 
 /** Returns the memtables and tables that the engine checks for `key`, in order. */
-export function askedFor(key: string): readonly Asked[] {
-  return madeBy(probeOrder, asking(key)).state.lookup?.asked ?? [];
+export function askedFor(key: string): readonly Probe[] {
+  return madeBy(probeOrder, actionsToGet(key)).state.lookup?.asked ?? [];
 }
 
 /** Returns the first key whose probe order differs from the engine's, if any. */
@@ -75,7 +76,7 @@ export function firstMistake(orders: Orders): string | undefined {
 export function checkOrders(orders: Orders): Verdict {
   const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
   if (missing !== undefined)
-    return undecided(['Select at least one source for ', { code: missing }, '.']);
+    return undecided(sentence`Select at least one source for ${code(missing)}.`);
   const key = firstMistake(orders);
   if (key !== undefined) return incorrect(mistakeOf(key, orders[key] ?? []));
   const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);
@@ -86,19 +87,10 @@ export function checkOrders(orders: Orders): Verdict {
 function mistakeOf(key: string, named: readonly string[]): Caption {
   const asked = askedFor(key);
   const at = asked.findIndex(({ place }, index) => place !== named[index]);
-  const code = { code: key };
-  const next = asked[at];
-  if (next === undefined)
-    return [
-      'For ',
-      code,
-      `, the lookup ends at ${asked.at(-1)?.place}, which determines the result.`,
-    ];
-  if (named[at] === undefined)
-    return [
-      'For ',
-      code,
-      `, the lookup continues, because it has no result after ${plural(at, 'source')}.`,
-    ];
-  return ['For ', code, `, source ${at + 1} is not ${named[at]}. The figure shows the lookup.`];
+  if (at < 0)
+    return sentence`For ${code(key)}, the lookup ends at ${asked.at(-1)?.place ?? ''}, which determines the result.`;
+  const wrong = named[at];
+  return wrong === undefined
+    ? sentence`For ${code(key)}, the lookup continues, because it has no result after ${plural(at, 'source')}.`
+    : sentence`For ${code(key)}, source ${at + 1} is not ${wrong}. The figure shows the lookup.`;
 }

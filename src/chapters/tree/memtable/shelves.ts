@@ -1,4 +1,4 @@
-// Layout of the memtable figure's stages. Each memtable or table is a shelf, newest on top,
+// Layout of the memtable figure's drawing. Each memtable or table is a shelf, newest on top,
 // and each key has a column, so a tombstone sits directly above the value that it hides.
 //
 //     memtable          .      [deleted]      .
@@ -42,32 +42,33 @@ export interface Link {
   readonly to: number;
 }
 
-export function shelvesOf({ memtable, frozen, tables, writing }: MemtableState): Shelf[] {
-  const isUnfinished = writing && !tables.some(({ number }) => number === writing.table);
+export function shelvesOf({ memtable, frozen, tables, flushingTo }: MemtableState): Shelf[] {
+  const isUnfinished =
+    flushingTo !== undefined && !tables.some(({ number }) => number === flushingTo);
   const files = isUnfinished
-    ? [{ number: writing.table, rows: [], isNamed: false }, ...tables]
+    ? [{ number: flushingTo, rows: [], isInManifest: false }, ...tables]
     : tables;
   return [
     {
       id: `memtable ${memtable.number}`,
-      name: 'Memtable',
+      name: `Memtable ${memtable.number}`,
       note: 'accepts writes',
       concept: 'volatile',
       rows: memtable.rows,
     },
     {
       id: frozen ? `memtable ${frozen.number}` : 'no frozen memtable',
-      name: 'Frozen memtable',
+      name: frozen ? `Frozen memtable ${frozen.number}` : 'Frozen memtable',
       note: 'read-only',
       concept: frozen && 'volatile',
       rows: frozen?.rows ?? [],
     },
     ...files.map(
-      ({ number, rows, isNamed }): Shelf => ({
+      ({ number, rows, isInManifest }): Shelf => ({
         id: `table ${number}`,
         name: `Table ${number}`,
-        note: isNamed ? 'sorted, immutable' : 'being written',
-        concept: isNamed ? 'durable' : 'volatile',
+        note: isInManifest ? 'sorted, immutable' : 'being written',
+        concept: isInManifest ? 'durable' : 'volatile',
         rows,
       }),
     ),

@@ -1,23 +1,40 @@
-// The steps of the memtable figure and of its exercise.
+// The steps of the memtable figure and of its exercise, and the descriptions of their own events.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { caption } from './caption.ts';
+import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
 import { isHidden, type MemtableState } from './projection.ts';
-import type { MemtableAction, MemtableFigureEvent } from './world.ts';
+import type { MemtableAction, MemtableFigureEvent, OwnEvent } from './world.ts';
 
 type MemtablePassage = Passage<MemtableAction, MemtableState, MemtableFigureEvent>;
+
+export const events: Descriptions<ClientEvent | OwnEvent> = {
+  ...CLIENT_EVENTS,
+  'client.delete-range': ({ start, end }) =>
+    sentence`The client deletes all keys from ${code(start)} up to ${code(end)} with one range delete.`,
+  'client.get': ({ key, sequence }) =>
+    sentence`The client gets ${code(key)}. The lookup sees entries with sequence numbers up to ${sequence}.`,
+  'client.snapshot': ({ sequence }) =>
+    `The client takes a snapshot at sequence number ${sequence}. The current values stay readable until the snapshot is released.`,
+  'client.release': () => 'The snapshot is released, so the store can drop old versions.',
+  'client.work': ({ entries }) =>
+    `The store flushes one slice: up to ${entries} entries of the frozen memtable.`,
+  'client.contents': ({ table, rows }) =>
+    `Table ${table} holds ${plural(rows.length, 'entry', 'entries')}.`,
+};
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
 
-export function narrateMemtable(passage: MemtablePassage): StepDrafts {
+export function narrate(passage: MemtablePassage): StepDrafts {
   const steps = stepsOf(passage).filter((step) => !!step);
   const last = passage.entries.at(-1);
   if (steps.length > 0) return steps;
-  return [last ? eventStep(passage, last, 'memory') : { caption: 'Nothing changes.' }];
+  return [passage.stepAt(last, 'memory') ?? { caption: 'Nothing changes.' }];
 }
 
 function stepsOf(passage: MemtablePassage): StepDrafts {
@@ -32,24 +49,11 @@ function stepsOf(passage: MemtablePassage): StepDrafts {
     case 'flush':
     case 'work':
       return [freezeStep(passage), ...flushSteps(passage)];
-    case 'restart': {
-      const opened = passage.find('store.open.end');
-      return [opened && eventStep(passage, opened, partOf(`memtable ${after.memtable.number}`))];
-    }
+    case 'restart':
+      return [passage.stepAt('store.open.end', `memtable-${after.memtable.number}`)];
     default:
       return [];
   }
-}
-
-/** Returns the name by which a step highlights a source, such as `table 4`. */
-export const partOf = (place: string) => place.replaceAll(' ', '-');
-
-function eventStep(
-  passage: MemtablePassage,
-  at: Recorded<MemtableFigureEvent>,
-  focus: string,
-): StepDraft {
-  return { caption: caption(at, passage.stateAfter(at)), at, focus };
 }
 
 function freezeStep(passage: MemtablePassage): StepDraft | undefined {
@@ -135,7 +139,20 @@ function getSteps(passage: MemtablePassage): StepDrafts {
   const partAt = (ask: (typeof asks)[number] | undefined) =>
     ask ? `${ask.event.run}-${ask.event.number}` : 'memory';
   return [
-    ...misses.map((ask) => eventStep(passage, ask, partAt(ask))),
-    read && eventStep(passage, read, partAt(asks.at(-1))),
+    ...misses.map((ask) => passage.stepAt(ask, partAt(ask))),
+    read && {
+      caption: resultText(passage.after, read.event.key),
+      at: read,
+      focus: partAt(asks.at(-1)),
+    },
   ];
+}
+
+function resultText({ lookup }: MemtableState, key: string): Caption {
+  const last = lookup?.asked.at(-1);
+  if (!last?.ends) return sentence`The get finds no entry, so ${code(key)} does not exist.`;
+  if (lookup?.value)
+    return sentence`${code(key)} is ${lookup.value}. The get stopped at its newest entry, in ${last.place}.`;
+  const marker = last.answer === 'delete' ? 'tombstone' : 'range delete';
+  return sentence`The get stops at the ${marker} and ignores anything older, so ${code(key)} does not exist.`;
 }

@@ -7,7 +7,7 @@
 // 1. Flushes do not run automatically. The reader advances them two entries at a time, and so can
 //    inspect a frozen memtable or cut the power during its flush. (If the next memtable also fills
 //    up, the engine finishes the flush, because it allows only one frozen memtable.)
-// 2. The figure reads each finished table back, so the lanes show the real contents of its file.
+// 2. The figure reads each finished table back, so the drawing shows the real contents of its file.
 // 3. Events about the manifest's files, the directory, filters and block reads are omitted.
 
 import { Batch, type EngineEvent, type Snapshot, text, utf8 } from '../../../kit/engine.ts';
@@ -51,7 +51,7 @@ export type MemtableAction =
   | Cut;
 
 /** Events that this figure adds to those of the shared store simulation. */
-export type LaneEvent =
+export type OwnEvent =
   | { readonly type: 'client.delete-range'; readonly start: string; readonly end: string }
   | { readonly type: 'client.get'; readonly key: string; readonly sequence: number }
   | { readonly type: 'client.snapshot'; readonly sequence: number }
@@ -60,7 +60,7 @@ export type LaneEvent =
   /** The contents of a table that was just written, as read back from its file. */
   | { readonly type: 'client.contents'; readonly table: number; readonly rows: readonly Row[] };
 
-export type MemtableFigureEvent = StoreFigureEvent | LaneEvent;
+export type MemtableFigureEvent = StoreFigureEvent | OwnEvent;
 
 export class MemtableWorld {
   readonly #trace: (event: MemtableFigureEvent) => void;
@@ -102,11 +102,11 @@ export class MemtableWorld {
         applyStoreAction(this.store, action);
         break;
       default:
-        this.#manage(action);
+        this.#applyToStore(action);
     }
   }
 
-  #manage(action: MemtableAction): void {
+  #applyToStore(action: MemtableAction): void {
     const { store } = this.store;
     if (store === undefined) return;
     if (action.do === 'delete-range') {
