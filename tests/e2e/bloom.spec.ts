@@ -1,4 +1,4 @@
-// Tests the Bloom filter page (queries, rebuilt filters, sweeps and exercises) and the SSTable
+// Tests the Bloom filter page (queries, rebuilt filters, sweep and exercises) and the SSTable
 // page's section on block compression.
 
 import { expect, type Locator, test } from '@playwright/test';
@@ -61,22 +61,22 @@ test('a larger filter has fewer false positives for the same queries', async ({
   await expect.poll(wrong).toBeLessThan(before);
 });
 
-test('a sweep is measured in a worker, and a point of the map opens its run', {
+test('a sweep is measured in a worker, and a point of the plot opens its run', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
-  const map = await startSweep(page, 'false-positive-map');
-  await press(map.getByRole('button', { name: 'Measure it here' }), hasTouch);
-  await expect(map).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
-  await expect(map.getByRole('status')).toContainText('all results match the published values');
-  const place = map.locator('a[data-place="9"]');
+  const sweep = await startSweep(page, 'false-positives');
+  await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);
+  await expect(sweep).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
+  await expect(sweep.getByRole('status')).toContainText('all results match the published values');
+  const place = sweep.locator('a[data-place="7"]');
   await press(place, hasTouch);
   if (hasTouch) await place.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=bloom\./);
   const filter = await startFigure(page, 'bloom');
   await filter.getByRole('tab', { name: 'Details' }).click();
-  await expect(filter.getByRole('combobox', { name: 'Keys' })).toHaveValue('64');
+  await expect(filter.getByRole('combobox', { name: 'Keys' })).toHaveValue('1024');
   await expect(filter.getByLabel('Bits per key')).toHaveValue('8');
   expect(trouble).toEqual([]);
 });

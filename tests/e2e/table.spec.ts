@@ -1,5 +1,5 @@
-// Tests the tables page: linked highlighting of the map and the tree, lookups by button, typing and
-// keyboard, share links and the exercise.
+// Tests the tables page: lookups by button and by typing, the file's bytes, share links and the
+// exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { puzzle } from '../../src/chapters/tree/table/exercises/decode.ts';
@@ -7,8 +7,6 @@ import { captionOf, openElsewhere, press, startFigure, toTheEnd } from './figure
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/table/';
-
-const answer = (figure: Locator) => figure.locator('dd').last();
 
 async function open(page: Page, tab = 'Bytes'): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -43,42 +41,20 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
-  const read = figure.locator('dd').nth(2);
   await press(figure.getByRole('button', { name: 'Get lobster:spiny' }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer(figure)).toHaveText('6');
-  await expect(read).toHaveText(/^88 of \d+ B$/);
+  await expect(captionOf(figure)).toContainText('lobster:spiny is 6.');
+  await expect(figure.getByRole('option')).toContainText('block 2');
+  await expect(figure.locator('.byte[data-event]').first()).toBeVisible();
   await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer(figure)).toHaveText('not in this table');
-  await expect(read).toHaveText(/^0 of/);
+  await expect(captionOf(figure)).toContainText('read nothing from disk');
+  await expect(figure.getByRole('option')).toContainText('filter');
   await figure.getByRole('textbox').fill('ray:manta');
   await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer(figure)).toHaveText('1');
-  await expect(figure.locator('.figure-caption')).toContainText('ray:manta is 1.');
+  await expect(captionOf(figure)).toContainText('ray:manta is 1.');
   expect(trouble).toEqual([]);
-});
-
-test('the tree is one tab stop, and says what each part is', async ({ page }) => {
-  const figure = await open(page);
-  await figure.locator('[data-part="footer"]').focus();
-  await expect(figure.getByRole('note')).toContainText('footer: 64 bytes at');
-  await page.keyboard.press('End');
-  await expect(figure.getByRole('note')).toContainText('squid:giant');
-  await expect(figure.locator('.map .lit').first()).toBeAttached();
-  await page.keyboard.press('Home');
-  await page.keyboard.press('ArrowDown');
-  await expect(figure.locator('[data-part="filter"]')).toBeFocused();
-  await expect(figure.locator('.tree [tabindex="0"]')).toHaveCount(1);
-});
-
-test('hovering over the map highlights the tree', async ({ page }) => {
-  const figure = await open(page);
-  await figure.locator('.map').hover({ position: { x: 4, y: 4 } });
-  await expect(figure.getByRole('note')).toContainText('header: 64 bytes at 0');
-  await figure.locator('[data-part="block:2"]').hover();
-  await expect(figure.getByRole('note')).toContainText('block 2');
 });
 
 test('a shared lookup is the same in a fresh browser', async ({ page, browser }) => {

@@ -5,11 +5,11 @@ import { rerunWith } from '../../../kit/play/settings.ts';
 import KeyForm from '../../../kit/ui/KeyForm.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Sums from '../../../kit/ui/Sums.svelte';
-import { keyOf } from './filter.ts';
 import ProbeStage from './ProbeStage.svelte';
 import { setCount } from './projection.ts';
 import { type bloom, KEY_CHARACTERS_MAX } from './scenario.ts';
 import { percentText } from './story.ts';
+import { keyOf } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof bloom>;
@@ -17,7 +17,7 @@ interface Props {
 }
 let { player, hasFixedKeys = false }: Props = $props();
 
-const KEYS = [4, 15, 16, 32, 64, 256, 1000, 4096];
+const KEYS = [4, 15, 16, 32, 64, 256, 1000, 1024, 4096];
 const BITS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16, 20];
 
 const now = $derived(player.state);
@@ -55,7 +55,7 @@ const ask = (key: string) => player.act({ do: 'ask', key });
       class="action"
       type="button"
       disabled={now.keys === 0}
-      onclick={() => ask(keyOf((now.thereAsked % now.keys) + 1))}
+      onclick={() => ask(keyOf((now.storedAsked % now.keys) + 1))}
     >
       Query a stored key
     </button>

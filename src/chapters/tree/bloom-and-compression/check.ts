@@ -3,10 +3,10 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { FilterAction, FilterEvent } from './filter.ts';
 import type { FilterState } from './projection.ts';
 import { filterAsked } from './scenario.ts';
 import { percentText } from './story.ts';
+import type { FilterAction, FilterEvent } from './world.ts';
 
 export const KEYS = 1000;
 export const ASKED_MIN = 5000;

@@ -4,7 +4,7 @@ import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts'
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { bloom, filterAsked } from './scenario.ts';
-import { ASKED, measureFilter } from './sweeps.ts';
+import { ASKED, measureFilter } from './sweep.ts';
 
 const historyOf = (bits: number) => ({
   ...scriptOf(bloom),

@@ -1,7 +1,7 @@
 // State of the Bloom filter figure: the filter's bits and its lookup counts.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { FilterEvent } from './filter.ts';
+import type { FilterEvent } from './world.ts';
 
 /** The key that the current event refers to, and its bit positions. */
 export interface KeyShown {
@@ -23,7 +23,7 @@ export interface FilterState {
   readonly missingAsked: number;
   readonly falsePositives: number;
   /** The number of lookups of present keys. */
-  readonly thereAsked: number;
+  readonly storedAsked: number;
 }
 
 export const NO_FILTER: FilterState = {
@@ -35,7 +35,7 @@ export const NO_FILTER: FilterState = {
   shown: undefined,
   missingAsked: 0,
   falsePositives: 0,
-  thereAsked: 0,
+  storedAsked: 0,
 };
 
 export function projectFilter(state: FilterState, { event }: Recorded<FilterEvent>): FilterState {
@@ -68,7 +68,7 @@ function added(state: FilterState, { key, places }: Of<'filter.add'>): FilterSta
 function asked(state: FilterState, event: Of<'filter.ask'>): FilterState {
   const { key, places, verdict, there, missingAsked } = event;
   const shown = { key, places, verdict, there };
-  if (there) return { ...state, shown, thereAsked: state.thereAsked + 1 };
+  if (there) return { ...state, shown, storedAsked: state.storedAsked + 1 };
   return {
     ...state,
     shown,
@@ -79,8 +79,8 @@ function asked(state: FilterState, event: Of<'filter.ask'>): FilterState {
 
 /** Records the totals of a series. Its false positives were already counted individually. */
 function counted(state: FilterState, event: Of<'filter.asked'>): FilterState {
-  const thereAsked = state.thereAsked + (event.there ? event.count : 0);
-  return { ...state, shown: undefined, thereAsked, missingAsked: event.missingAsked };
+  const storedAsked = state.storedAsked + (event.there ? event.count : 0);
+  return { ...state, shown: undefined, storedAsked, missingAsked: event.missingAsked };
 }
 
 export function isSet({ bits }: FilterState, place: number): boolean {

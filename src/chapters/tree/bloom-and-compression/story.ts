@@ -1,12 +1,12 @@
-// The steps and event captions of the Bloom filter figure.
+// The steps and event descriptions of the Bloom filter figure.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
-import type { FilterAction, FilterEvent } from './filter.ts';
 import { type FilterState, type KeyShown, setCount } from './projection.ts';
+import type { FilterAction, FilterEvent } from './world.ts';
 
 type FilterPassage = Passage<FilterAction, FilterState, FilterEvent>;
 
@@ -79,18 +79,15 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
   ];
 }
 
-export function caption({ event }: Recorded<FilterEvent>, state: FilterState): Caption {
-  switch (event.type) {
-    case 'filter.build':
-      return sentence`${event.keys} keys at ${event.bitsPerKey} bits per key give a filter of ${event.bitCount} bits, with ${event.probes} probes per key.`;
-    case 'filter.add':
-      return sentence`${code(event.key)} sets ${new Set(event.places).size} bits, so ${setCount(state)} of ${state.bitCount} are now set.`;
-    case 'filter.ask':
-      return sentence`${code(event.key)}: ${answered(event)}`;
-    case 'filter.asked':
-      return sentence`The filter answers “maybe” for ${event.maybe} of ${event.count} ${event.there ? 'stored' : 'missing'} keys.`;
-  }
-}
+export const events: Descriptions<FilterEvent, FilterState> = {
+  'filter.build': ({ keys, bitsPerKey, bitCount, probes }) =>
+    sentence`${keys} keys at ${bitsPerKey} bits per key give a filter of ${bitCount} bits, with ${probes} probes per key.`,
+  'filter.add': ({ key, places }, { state }) =>
+    sentence`${code(key)} sets ${new Set(places).size} bits, so ${setCount(state)} of ${state.bitCount} are now set.`,
+  'filter.ask': (event) => sentence`${code(event.key)}: ${answered(event)}`,
+  'filter.asked': ({ maybe, count, there }) =>
+    sentence`The filter answers “maybe” for ${maybe} of ${count} ${there ? 'stored' : 'missing'} keys.`,
+};
 
 function answered({ verdict, there }: Pick<KeyShown, 'verdict' | 'there'>): Caption {
   if (verdict === 'no')
@@ -100,10 +97,6 @@ function answered({ verdict, there }: Pick<KeyShown, 'verdict' | 'there'>): Capt
   return there
     ? ['All of its bits are 1, so the filter answers “maybe.” A disk read then finds the key.']
     : sentence`Other keys have set all of its bits, so the filter’s “maybe” is a ${FALSE_POSITIVE} that wastes a disk read.`;
-}
-
-export function isFalsePositive({ event }: Recorded<FilterEvent>): boolean {
-  return event.type === 'filter.ask' && event.verdict === 'maybe' && !event.there;
 }
 
 /** Formats a percentage with two significant digits (`0.82%`), or three from 10% up. */

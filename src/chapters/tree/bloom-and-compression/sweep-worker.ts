@@ -1,6 +1,6 @@
-// The worker that computes the false positive sweeps.
+// The worker that computes the false positive sweep.
 
 import { serveSweep } from '../../../kit/sweep/serve.ts';
-import { falsePositiveMap, falsePositives } from './sweeps.ts';
+import { falsePositives } from './sweep.ts';
 
-serveSweep(falsePositives, falsePositiveMap);
+serveSweep(falsePositives);

@@ -4,9 +4,10 @@
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import Table from '../../../kit/draw/Table.svelte';
+import type { Span } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { grouped, sizeText } from '../../../kit/ui/format.ts';
-import { candidateBlocks, sizeOf } from './projection.ts';
+import { sizeOf } from './projection.ts';
 import { FIRST_KEY, type tableLookup } from './scenario.ts';
 import { STOCK_SHAPE as shape } from './world.ts';
 
@@ -18,11 +19,12 @@ let stop = $state(FIRST_KEY);
 
 const now = $derived(player.state);
 const { entries, blocks, fileBytes } = $derived(sizeOf(now));
-const filter = $derived(now.seen.find(({ id }) => id === 'filter')?.order);
-const candidates = $derived(candidateBlocks(now));
-const conceptOf = (block: number) => (now.block === block && now.reads > 0 ? 'durable' : undefined);
+const conceptOf = (block: number) =>
+  now.block === block && now.readBytes > 0 ? 'durable' : undefined;
+const isCurrent = ({ offset, size }: Span): boolean =>
+  now.examined?.offset === offset && now.examined.size === size;
 /** A narrow column breaks a key after its colon. */
-const broken = (key: string) => key.replace(':', ':\u200B');
+const breakable = (key: string) => key.replace(':', ':\u200B');
 </script>
 
 <div class="ui-stack">
@@ -32,7 +34,7 @@ const broken = (key: string) => key.replace(':', ':\u200B');
         <b>Filter:</b>
         {#if now.key}is <span translate="no">{now.key}</span> here?{:else}rules out most missing
           keys{/if}
-        {#if filter}<b>{filter === 'after' ? 'No' : 'Maybe'}</b>{/if}
+        {#if now.filter}<b>{now.filter === 'no' ? 'No' : 'Maybe'}</b>{/if}
       </p>
       <p><b>Index:</b> a lower bound for each block</p>
       {#if now.large}
@@ -41,14 +43,14 @@ const broken = (key: string) => key.replace(':', ':\u200B');
         </p>
       {:else}
         <ol class="index columns">
-          {#each shape.blocks as { id, separator }, at (id)}
+          {#each shape.blocks as { separator }, at (at)}
             <li
               class="shape"
-              class:chosen={candidates.join() === `${at}`}
+              class:chosen={now.block === at}
               data-part="separator:{at}"
               translate="no"
             >
-              {broken(separator || 'a')}…
+              {breakable(separator || 'a')}…
             </li>
           {/each}
         </ol>
@@ -65,23 +67,23 @@ const broken = (key: string) => key.replace(':', ':\u200B');
         </div>
       {:else}
         <div class="blocks columns" role="group" aria-label="Keys in the table" bind:this={file}>
-          {#each shape.blocks as block, at (block.id)}
-            <div class="block shape" data-concept={conceptOf(at)} data-part={block.id}>
+          {#each shape.blocks as block, at (at)}
+            <div class="block shape" data-concept={conceptOf(at)} data-part="block:{at}">
               <b>block {at}</b>
-              {#each block.entries as { id, key } (id)}
+              {#each block.entries as { span, key } (key)}
                 <button
                   type="button"
                   translate="no"
                   class:sought={key === now.key}
                   aria-label="Get {key}"
-                  aria-current={now.current === id ? 'step' : undefined}
+                  aria-current={isCurrent(span) ? 'step' : undefined}
                   disabled={!now.isOpen}
                   tabindex={key === stop ? 0 : -1}
                   onfocus={() => (stop = key)}
                   onkeydown={(event) => rove(event, file, 'row')}
                   onclick={() => player.act({ do: 'get', key })}
                 >
-                  {broken(key)}
+                  {breakable(key)}
                 </button>
               {/each}
             </div>

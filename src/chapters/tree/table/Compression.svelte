@@ -5,13 +5,14 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rerunWith } from '../../../kit/play/settings.ts';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { BLOCK_BYTES, blocks, VALUES, type ValueKind } from './blocks-scenario.ts';
 import CompressionStage from './CompressionStage.svelte';
+import { compression } from './compression-scenario.ts';
+import { BLOCK_BYTES, VALUES, type ValueKind } from './compression-world.ts';
 
 let {
   question = 'How much does compression save?',
   ...overrides
-}: FigureOverrides<PlayerOf<typeof blocks>> = $props();
+}: FigureOverrides<PlayerOf<typeof compression>> = $props();
 
 const LABELS: Record<ValueKind, string> = {
   orders: 'orders, as text',
@@ -20,7 +21,7 @@ const LABELS: Record<ValueKind, string> = {
 };
 </script>
 
-<Figure scenario={blocks} {question} {...overrides} stageHeight="24rem">
+<Figure scenario={compression} {question} {...overrides} stageHeight="24rem">
   {#snippet stage(player)}<CompressionStage now={player.state} />{/snippet}
   {#snippet controls(player)}
     {@const write = player.run.history.actions.find((action) => action.do === 'write')}

@@ -4,24 +4,21 @@
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { cssPercent, grouped } from '../../../kit/ui/format.ts';
-import type { TablesState } from './blocks-scenario.ts';
-import { dataBytes, isRaw } from './blocks-story.ts';
+import { dataBytes, isRaw, type TablesState } from './compression-projection.ts';
 
 let { now }: { now: TablesState } = $props();
 
-const NAMES = ['Uncompressed', 'Compressed'];
-
-const plain = $derived(now.tables[0]?.blocks ?? []);
+const plain = $derived(now.tables[0].blocks);
 const largestBytes = $derived(Math.max(...plain.map(({ size }) => size)));
 </script>
 
 <Medium kind="disk" note="one bar per block, in bytes">
   <div class="ui-columns" style:--column="8rem" style:--gap="var(--space-2)">
-    {#each NAMES as name, side (name)}
-      {@const table = now.tables[side]}
-      <Table {name} part={name} concept={table?.fileBytes ? 'durable' : 'volatile'}>
+    {#each now.tables as table, side (side)}
+      {@const name = side === 0 ? 'Uncompressed' : 'Compressed'}
+      <Table {name} part={name} concept={table.isFinished ? 'durable' : 'volatile'}>
         <ol aria-label="{name} blocks" style:--rows={plain.length}>
-          {#each table?.blocks ?? [] as { offset, size }, index (offset)}
+          {#each table.blocks as { offset, size }, index (offset)}
             {@const isRead = now.read[side] === index}
             {@const outcome = side === 0 ? '' : isRaw(now, index) ? 'raw' : 'shrunk'}
             <li class="ui-mono" data-part="{outcome} {isRead ? 'read' : ''}">

@@ -41,5 +41,5 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
 </Figure>
 
 {#snippet bytes(player: PlayerOf<typeof tableLookup>)}
-  <Lazy load={() => import('./TableStage.svelte')} props={{ player }} />
+  <Lazy load={() => import('./TableBytes.svelte')} props={{ player }} />
 {/snippet}

@@ -4,15 +4,9 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import {
-  blocks,
-  orderKey,
-  PACKED,
-  type TablesAction,
-  type TablesEvent,
-  type TablesState,
-} from './blocks-scenario.ts';
-import { dataBytes } from './blocks-story.ts';
+import { dataBytes, type TablesState } from './compression-projection.ts';
+import { compression } from './compression-scenario.ts';
+import { orderKey, type TablesAction, type TablesEvent } from './compression-world.ts';
 
 /** The limit on the total size of the compressed blocks, in bytes. */
 export const STORED_MAX = 1600;
@@ -24,12 +18,12 @@ const ordersIn = (blockBytes: number): readonly TablesAction[] => [
   { do: 'get', key: orderKey(40) },
 ];
 
-export const chooseBlocks: typeof blocks = {
-  ...blocks,
+export const chooseBlocks: typeof compression = {
+  ...compression,
   id: 'choose-blocks',
   script: ordersIn(4096),
   poster: ({ length }) => length,
-  prompt: () => ['Large blocks compress well, but a get reads a whole block. Try other sizes.'],
+  prompt: 'Large blocks compress well, but a get reads a whole block. Try other sizes.',
 };
 
 /** The only block size that meets both limits. */
@@ -38,13 +32,12 @@ export const SOLUTION = ordersIn(1024);
 export function fitsBoth({
   state,
 }: HistoryResult<TablesAction, TablesState, TablesEvent>): Verdict {
-  const row = state.tables.findIndex(({ number }) => number === PACKED);
-  const stored = state.tables[row]?.blocks ?? [];
-  const read = stored[state.read[row] ?? -1]?.size;
+  const [, compressed] = state.tables;
+  const read = compressed.blocks[state.read[1] ?? -1]?.size;
   if (state.values !== 'orders')
     return incorrect('Switch the values back: this exercise uses the orders.');
   if (read === undefined) return undecided('Look up an order to see how many bytes a get reads.');
-  const storedBytes = dataBytes(state.tables[row]);
+  const storedBytes = dataBytes(compressed);
   const found = `The compressed blocks take ${storedBytes} bytes, and a get reads ${read} of them.`;
   if (storedBytes > STORED_MAX) return incorrect(`${found} The size limit is ${STORED_MAX} bytes.`);
   if (read > READ_MAX) return incorrect(`${found} The read limit is ${READ_MAX} bytes.`);

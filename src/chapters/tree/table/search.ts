@@ -14,9 +14,9 @@ export interface Probe {
 }
 
 /** Compares two keys. The figure's keys are ASCII, so string order equals byte order. */
-export function orderOf(there: string, key: string): Order {
-  if (there === key) return 'here';
-  return there < key ? 'before' : 'after';
+export function orderOf(probed: string, key: string): Order {
+  if (probed === key) return 'here';
+  return probed < key ? 'before' : 'after';
 }
 
 /** Searches the index for the last block whose separator is at or before `key`. */

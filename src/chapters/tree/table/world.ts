@@ -114,35 +114,41 @@ export class TableWorld {
   readonly #files: Files;
   #table: Table | undefined;
   /** The engine's events during the current operation. */
-  #heard: EngineEvent[] = [];
+  #engineEvents: EngineEvent[] = [];
 
   constructor({ trace }: Context<TableFigureEvent>) {
     this.#trace = trace;
     const files = new MemoryFiles();
     writeStock(files);
     this.#files = tracedFiles(files, (event) => {
-      if (event.type === 'file.read') this.#heard.push(event);
+      if (event.type === 'file.read') this.#engineEvents.push(event);
     });
   }
 
-  open(): void {
-    this.#heard = [];
+  apply(action: TableAction): void {
+    if (action.do === 'open') this.#open();
+    else if (action.entries) this.#getLarge(action.key, action.entries);
+    else this.#get(action.key);
+  }
+
+  #open(): void {
+    this.#engineEvents = [];
     this.#table ??= Table.open(this.#files, FILE_NAME, TABLE_NUMBER, (event) =>
-      this.#heard.push(event),
+      this.#engineEvents.push(event),
     );
-    for (const event of this.#heard) this.#trace(event);
+    for (const event of this.#engineEvents) this.#trace(event);
   }
 
   /** Runs a real lookup, then replays its events with the search probes inserted in order. */
-  get(key: string): void {
+  #get(key: string): void {
     const table = this.#table;
     if (table === undefined) return;
     this.#trace({ type: 'lookup.begin', key });
-    this.#heard = [];
+    this.#engineEvents = [];
     const found = new LookupResult();
     const value = table.find(utf8(key), SEQUENCE_MAX, found) ? text(found.value) : undefined;
     let block: number | undefined;
-    for (const event of this.#heard) {
+    for (const event of this.#engineEvents) {
       if (event.type === 'file.read') block = this.#searchIndex(key, event.offset);
       this.#trace(event);
     }
@@ -153,7 +159,7 @@ export class TableWorld {
   }
 
   /** Runs a real lookup in a large table, and reports the chosen block in place of each probe. */
-  getLarge(key: string, entries: LargeSize): void {
+  #getLarge(key: string, entries: LargeSize): void {
     const { table: large, files, offsets } = largeTable(entries);
     const table = Table.open(files, LARGE_NAME, LARGE_NUMBER, (event) => {
       if (event.type === 'table.block.read')
@@ -185,14 +191,14 @@ export class TableWorld {
     if (block === undefined) return undefined;
     const { probes, found } = searchRestarts(block, key);
     for (const { at: restart, order } of probes) {
-      const there = block.entries[block.restarts[restart] as number]?.key ?? '';
-      this.#trace({ type: 'lookup.restart', block: at, restart, key: there, order });
+      const probed = block.entries[block.restarts[restart] as number]?.key ?? '';
+      this.#trace({ type: 'lookup.restart', block: at, restart, key: probed, order });
     }
     let value: string | undefined;
     for (const { at: entry, order } of walk(block, found, key)) {
-      const { key: there = '', value: stored } = block.entries[entry] ?? {};
+      const { key: probed = '', value: stored } = block.entries[entry] ?? {};
       if (order === 'here') value = stored;
-      this.#trace({ type: 'lookup.entry', block: at, entry, key: there, order });
+      this.#trace({ type: 'lookup.entry', block: at, entry, key: probed, order });
     }
     return value;
   }

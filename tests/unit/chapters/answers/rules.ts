@@ -10,11 +10,11 @@ import {
   reachesOnePercent,
   SOLUTION as TEN_BITS,
 } from '../../../../src/chapters/tree/bloom-and-compression/check.ts';
-import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/filter.ts';
 import {
   filterAsked,
   reachOnePercent,
 } from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
+import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/world.ts';
 import { answers, byRun } from './table.ts';
 
 const CLIENTS = { clients: 60, everyTicks: 10 };

@@ -29,14 +29,14 @@ import {
   realAnswers,
 } from '../../../../src/chapters/tree/skip-list/insert.ts';
 import {
-  orderKey,
-  type TablesAction,
-} from '../../../../src/chapters/tree/table/blocks-scenario.ts';
-import {
   chooseBlocks,
   fitsBoth,
   SOLUTION as ONE_KIB,
 } from '../../../../src/chapters/tree/table/choose-blocks-scenario.ts';
+import {
+  orderKey,
+  type TablesAction,
+} from '../../../../src/chapters/tree/table/compression-world.ts';
 import {
   checkDecoded,
   type Decoded,

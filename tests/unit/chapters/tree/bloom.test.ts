@@ -4,11 +4,9 @@ import {
   SOLUTION,
 } from '../../../../src/chapters/tree/bloom-and-compression/check.ts';
 import {
-  KNOWN_LINES,
-  KNOWN_MAP,
+  KNOWN_RATES,
   ONE_PLACE,
 } from '../../../../src/chapters/tree/bloom-and-compression/facts.ts';
-import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/filter.ts';
 import { untilFalsePositive } from '../../../../src/chapters/tree/bloom-and-compression/next-false-positive.ts';
 import { isSet, setCount } from '../../../../src/chapters/tree/bloom-and-compression/projection.ts';
 import {
@@ -19,13 +17,9 @@ import { percentText } from '../../../../src/chapters/tree/bloom-and-compression
 import {
   ASKED,
   expectedPercent,
-  falsePositiveMap,
-} from '../../../../src/chapters/tree/bloom-and-compression/sweeps.ts';
-import {
-  BLOCK_BYTES,
-  blocks,
-  VALUES,
-} from '../../../../src/chapters/tree/table/blocks-scenario.ts';
+  falsePositives,
+} from '../../../../src/chapters/tree/bloom-and-compression/sweep.ts';
+import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -116,10 +110,13 @@ describe('the figure of a filter', () => {
 
   test('the search for a false positive stops at the next one', () => {
     const actions = bloom.script.slice(0, 1);
-    for (const falsePositives of [1, 2]) {
+    for (const count of [1, 2]) {
       const played = run(bloom, { ...scriptOf(bloom), actions: [...actions] });
       actions.push(untilFalsePositive(played, played.entries.length));
-      expect(stateOf(actions)).toMatchObject({ falsePositives, shown: { verdict: 'maybe' } });
+      expect(stateOf(actions)).toMatchObject({
+        falsePositives: count,
+        shown: { verdict: 'maybe' },
+      });
     }
   });
 
@@ -145,9 +142,9 @@ describe('the figure of a filter', () => {
   });
 });
 
-describe('the sweeps of false positives', () => {
+describe('the sweep of false positives', () => {
   test('measured rates match the formula within sampling error', () => {
-    for (const [index, { measured = -1, formula = -1 }] of KNOWN_LINES.entries()) {
+    for (const [index, { measured = -1, formula = -1 }] of KNOWN_RATES.entries()) {
       // Five standard deviations of a count of ASKED tries, and of the bits that happen to be set.
       const share = formula / 100;
       const allowed = 500 * Math.sqrt((share * (1 - share)) / ASKED) + formula * 0.1;
@@ -156,11 +153,10 @@ describe('the sweeps of false positives', () => {
   });
 
   test('every point has a run that terminates and a link that reproduces it', () => {
-    for (const place of placesOf(falsePositiveMap, {})) {
-      const opened = historyAt(falsePositiveMap, place);
+    for (const place of placesOf(falsePositives, { keys: 1024 })) {
+      const opened = historyAt(falsePositives, place);
       for (const action of opened.actions) expect(bloom.parse(action)).toEqual(action);
     }
-    expect(KNOWN_MAP.every(({ measured }) => measured !== undefined)).toBe(true);
   });
 
   test('the formula gives the textbook value at ten bits per key', () => {
@@ -176,50 +172,5 @@ describe('the exercise "reach 1%"', () => {
     expect(reachesOnePercent(madeBy(bloom, SOLUTION)).verdict).toBe('right');
     for (const bits of [1, 2, 4, 6, 7, 8, 9]) expect(judged(bits), `${bits} bits`).toBe('wrong');
     for (const bits of [11, 12, 16, 20]) expect(judged(bits), `${bits} bits`).toBe('wrong');
-  });
-});
-
-describe('the figure of compressed blocks', () => {
-  test('rewinds', () => checkRewind(blocks));
-
-  test('the suggested press compresses the text and leaves the random bytes', () => {
-    expect(sentencesOf(blocks)).toEqual([
-      'The engine compresses each block separately, so that a get can decompress just one.',
-      'Random bytes don’t compress, so the engine stores 3 blocks unchanged.',
-      'Repetitive text does compress: 4 blocks shrank, and the table went from 6,821 to 4,704 bytes.',
-    ]);
-  });
-
-  test('compressing later, even twice, gives the same tables as writing both at once', () => {
-    const atOnce = madeBy(blocks, [{ do: 'write', values: 'mixed', blockBytes: 1024 }]);
-    expect(madeBy(blocks, [...blocks.script, { do: 'compress' }]).state).toEqual(atOnce.state);
-  });
-
-  test('both tables have the same blocks; text shrinks, noise is stored as it is', () => {
-    for (const blockBytes of BLOCK_BYTES) {
-      for (const values of VALUES) {
-        const { state, error } = madeBy(blocks, [{ do: 'write', values, blockBytes }]);
-        expect(error).toBeUndefined();
-        const [plain, packed] = state.tables.map((table) => table.blocks);
-        expect(packed?.map(({ entries }) => entries)).toEqual(plain?.map(({ entries }) => entries));
-        const raw = packed?.filter(({ size }, index) => size === plain?.[index]?.size).length ?? 0;
-        if (values === 'orders') expect(raw).toBe(0);
-        if (values === 'noise') expect(raw).toBe(plain?.length);
-        for (const [index, { size }] of (packed ?? []).entries())
-          expect(size).toBeLessThanOrEqual(plain?.[index]?.size ?? 0);
-      }
-    }
-  });
-
-  test('a lookup reads one block of each table, and a missing key none', () => {
-    const write = { do: 'write', values: 'orders', blockBytes: 1024 } as const;
-    const found = madeBy(blocks, [write, { do: 'get', key: 'order 0030' }]).state;
-    const [plain, packed] = found.tables;
-    expect(found.read).toHaveLength(2);
-    expect(found.read[0]).toBe(found.read[1]);
-    const block = found.read[0] ?? -1;
-    expect(packed?.blocks[block]?.size).toBeLessThan(plain?.blocks[block]?.size ?? 0);
-    const missing = madeBy(blocks, [write, { do: 'get', key: 'ghost 1' }]).state;
-    expect([missing.read.length, missing.verdict]).toEqual([0, 'no']);
   });
 });

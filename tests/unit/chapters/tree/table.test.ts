@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { compression } from '../../../../src/chapters/tree/table/compression-scenario.ts';
+import { BLOCK_BYTES, VALUES } from '../../../../src/chapters/tree/table/compression-world.ts';
 import { puzzle } from '../../../../src/chapters/tree/table/exercises/decode.ts';
 import {
   FACTS,
@@ -6,7 +8,6 @@ import {
   separatorFact,
   sharedFact,
 } from '../../../../src/chapters/tree/table/facts.ts';
-import { candidateBlocks } from '../../../../src/chapters/tree/table/projection.ts';
 import {
   getStored,
   MISSING_KEY,
@@ -17,11 +18,11 @@ import {
   searchIndex,
   searchRestarts,
 } from '../../../../src/chapters/tree/table/search.ts';
-import { bytesOfId, idAt } from '../../../../src/chapters/tree/table/shape.ts';
 import { STOCK, STOCK_SHAPE, type TableAction } from '../../../../src/chapters/tree/table/world.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const lookUp = (...keys: string[]) => {
@@ -33,7 +34,10 @@ const lookUp = (...keys: string[]) => {
   return { played, state: played.entries.reduce(tableLookup.project, tableLookup.initial) };
 };
 
-describe('the figure of a table and its tree', () => {
+const readsIn = (entries: readonly { event: { type: string } }[]): number =>
+  entries.filter(({ event }) => event.type === 'table.block.read').length;
+
+describe('the figure of a table', () => {
   test('rewinds', () => checkRewind(tableLookup));
 
   test('the suggested press goes from the filter to the index to one block', () => {
@@ -61,8 +65,9 @@ describe('the figure of a table and its tree', () => {
       const { played, state } = lookUp(key);
       expect(played.error).toBeUndefined();
       expect(state.answer, key).toEqual({ value });
-      expect(state.reads).toBe(1);
-      expect(candidateBlocks(state)).toEqual([state.block]);
+      expect(readsIn(played.entries)).toBe(1);
+      const entry = STOCK_SHAPE.blocks[state.block ?? -1]?.entries.find((one) => one.key === key);
+      expect(state.examined).toEqual(entry?.span);
       expect(state.readBytes).toBe(STOCK_SHAPE.blocks[state.block ?? -1]?.span.size);
     }
   });
@@ -73,9 +78,9 @@ describe('the figure of a table and its tree', () => {
       const { played, state } = lookUp(key);
       expect(played.error, key).toBeUndefined();
       expect(state.answer?.value).toBeUndefined();
-      expect(state.reads).toBeLessThanOrEqual(1);
+      expect(readsIn(played.entries)).toBeLessThanOrEqual(1);
     }
-    expect(lookUp(MISSING_KEY).state).toMatchObject({ answer: { value: undefined }, reads: 0 });
+    expect(lookUp(MISSING_KEY).state).toMatchObject({ answer: { value: undefined }, readBytes: 0 });
   });
 
   test('lookups are independent of each other', () => {
@@ -84,15 +89,13 @@ describe('the figure of a table and its tree', () => {
 
   test('opening reads both ends of the file and reports it', () => {
     const { state } = lookUp();
-    const ends = STOCK_SHAPE.regions.filter(({ id }) => !id.startsWith('block'));
-    expect(state.openBytes).toBe(ends.reduce((sum, { span }) => sum + span.size, 0));
+    const ends = STOCK_SHAPE.spans.filter(({ name }) => !name.startsWith('block'));
+    expect(state.openBytes).toBe(ends.reduce((sum, { size }) => sum + size, 0));
   });
 
   test('the last caption of a lookup reports its cost', () => {
     const { played, state } = lookUp('eel:moray');
-    const last = played.entries.at(-1);
-    if (!last) throw new Error('nothing happened');
-    expect(captionText(tableLookup.caption(last, state))).toBe(
+    expect(eventCaptions(tableLookup, played.history.actions).at(-1)).toBe(
       `eel:moray is 4. Guided by the index, the lookup read 1 of 5 blocks: ${state.readBytes} bytes, or 10% of the file.`,
     );
   });
@@ -111,15 +114,6 @@ describe('the shape of a table', () => {
     for (const { entries: inBlock, restarts } of STOCK_SHAPE.blocks)
       for (const [at, entry] of inBlock.entries())
         if (restarts.includes(at)) expect(entry.shared).toBe(0);
-  });
-
-  test('every byte maps to a part that contains it', () => {
-    for (let offset = 0; offset < STOCK_SHAPE.bytes.length; offset++) {
-      const { from = -1, to = -1 } = bytesOfId(STOCK_SHAPE, idAt(STOCK_SHAPE, offset) ?? '') ?? {};
-      expect(offset).toBeGreaterThanOrEqual(from);
-      expect(offset).toBeLessThan(to);
-    }
-    expect(bytesOfId(STOCK_SHAPE, 'block:99')).toBeUndefined();
   });
 
   test('separators tell blocks apart', () => {
@@ -158,5 +152,52 @@ describe('the exercise: a restart point decoded', () => {
     expect(bytes[answer.at]).toBe(0);
     expect(bytes[answer.at + 1]).toBe(answer.key.length);
     expect(bytes[answer.at + 2]).toBe(answer.valueBytes);
+  });
+});
+
+describe('the figure of compressed blocks', () => {
+  test('rewinds', () => checkRewind(compression));
+
+  test('the suggested press compresses the text and leaves the random bytes', () => {
+    expect(sentencesOf(compression)).toEqual([
+      'The engine compresses each block separately, so that a get can decompress just one.',
+      'Random bytes don’t compress, so the engine stores 3 blocks unchanged.',
+      'Repetitive text does compress: 4 blocks shrank, and the table went from 6,821 to 4,704 bytes.',
+    ]);
+  });
+
+  test('compressing later, even twice, gives the same tables as writing both at once', () => {
+    const atOnce = madeBy(compression, [{ do: 'write', values: 'mixed', blockBytes: 1024 }]);
+    expect(madeBy(compression, [...compression.script, { do: 'compress' }]).state).toEqual(
+      atOnce.state,
+    );
+  });
+
+  test('both tables have the same blocks; text shrinks, noise is stored as it is', () => {
+    for (const blockBytes of BLOCK_BYTES) {
+      for (const values of VALUES) {
+        const { state, error } = madeBy(compression, [{ do: 'write', values, blockBytes }]);
+        expect(error).toBeUndefined();
+        const [plain, packed] = state.tables.map((table) => table.blocks);
+        expect(packed?.length).toBe(plain?.length);
+        const raw = packed?.filter(({ size }, index) => size === plain?.[index]?.size).length ?? 0;
+        if (values === 'orders') expect(raw).toBe(0);
+        if (values === 'noise') expect(raw).toBe(plain?.length);
+        for (const [index, { size }] of (packed ?? []).entries())
+          expect(size).toBeLessThanOrEqual(plain?.[index]?.size ?? 0);
+      }
+    }
+  });
+
+  test('a lookup reads one block of each table, and a missing key none', () => {
+    const write = { do: 'write', values: 'orders', blockBytes: 1024 } as const;
+    const found = madeBy(compression, [write, { do: 'get', key: 'order 0030' }]).state;
+    const [plain, packed] = found.tables;
+    expect(found.read).toHaveLength(2);
+    expect(found.read[0]).toBe(found.read[1]);
+    const block = found.read[0] ?? -1;
+    expect(packed?.blocks[block]?.size).toBeLessThan(plain?.blocks[block]?.size ?? 0);
+    const missing = madeBy(compression, [write, { do: 'get', key: 'ghost 1' }]).state;
+    expect(missing.read).toEqual([]);
   });
 });

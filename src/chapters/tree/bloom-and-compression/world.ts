@@ -60,7 +60,7 @@ export class FilterWorld {
   #filter = new Bloom(new Uint8Array(9));
   readonly #keys = new Set<string>();
   /** The number of missing keys generated so far, which also numbers the next one. */
-  #ghosts = 0;
+  #missingKeys = 0;
   /** The number of missing keys looked up, including those that the reader typed. */
   #missingQueries = 0;
 
@@ -77,7 +77,7 @@ export class FilterWorld {
   #build(keys: number, bitsPerKey: number): void {
     const builder = new BloomBuilder();
     this.#keys.clear();
-    this.#ghosts = 0;
+    this.#missingKeys = 0;
     this.#missingQueries = 0;
     for (let number = 1; number <= keys; number++) {
       this.#keys.add(keyOf(number));
@@ -97,7 +97,7 @@ export class FilterWorld {
   #queryMany(there: boolean, count: number): void {
     let maybe = 0;
     for (let number = 1; number <= count; number++) {
-      const key = there ? keyOf(number) : missingKeyOf(++this.#ghosts);
+      const key = there ? keyOf(number) : missingKeyOf(++this.#missingKeys);
       if (this.#query(key, count > ONE_BY_ONE_MAX)) maybe++;
     }
     const missingAsked = this.#missingQueries;

@@ -1,9 +1,9 @@
-// Parameter sweeps of the measured false positive rate against bits per key and the number of keys.
+// A parameter sweep of the measured false positive rate against bits per key.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import type { FilterEvent } from './filter.ts';
+import type { Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import { bloom, filterAsked } from './scenario.ts';
+import type { FilterEvent } from './world.ts';
 
 /** Enough lookups to measure a rate of one in a thousand. */
 export const ASKED = 10_000;
@@ -39,35 +39,19 @@ export function expectedPercent(keys: number, probes: number, bitCount: number):
   return Number((100 * (1 - zero) ** probes).toPrecision(6));
 }
 
-const runAt = ({ keys = 1024, bitsPerKey = 10 }: Coordinates) =>
-  filterAsked(keys, bitsPerKey, ASKED);
-
-const bitsAxis = (values: readonly number[]) => ({
-  id: 'bitsPerKey',
-  label: 'bits per key',
-  values,
-});
-
 export const falsePositives: Sweep = {
   id: 'false-positives',
   scenario: bloom,
-  x: bitsAxis([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 14, 16]),
+  x: {
+    id: 'bitsPerKey',
+    label: 'bits per key',
+    values: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 14, 16],
+  },
   settings: [
     { id: 'keys', label: 'Keys in the filter', values: [64, 256, 1024, 4096], initial: 1024 },
   ],
   measures: [MEASURED, FORMULA],
   asides: [PROBES, BYTES],
-  actions: runAt,
-  measure: measureFilter,
-};
-
-export const falsePositiveMap: Sweep = {
-  id: 'false-positive-map',
-  scenario: bloom,
-  x: bitsAxis([2, 4, 6, 8, 10, 12]),
-  y: { id: 'keys', label: 'keys', values: [16, 64, 256, 1024, 4096] },
-  measures: [MEASURED, FORMULA],
-  asides: [PROBES, BYTES],
-  actions: runAt,
+  actions: ({ keys = 1024, bitsPerKey = 10 }) => filterAsked(keys, bitsPerKey, ASKED),
   measure: measureFilter,
 };

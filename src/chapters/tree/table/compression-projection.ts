@@ -1,0 +1,65 @@
+// State of the compression figure: the blocks of both tables, and those that a lookup has read.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import { PLAIN, type TablesEvent, type ValueKind } from './compression-world.ts';
+
+export interface TableBlocks {
+  /** A block's size is the space that it takes in the file, including its trailer. */
+  readonly blocks: readonly { readonly offset: number; readonly size: number }[];
+  readonly isFinished: boolean;
+}
+
+export interface TablesState {
+  readonly values: ValueKind;
+  readonly tables: readonly [plain: TableBlocks, compressed: TableBlocks];
+  readonly lookups: number;
+  /** The index of the block that the current lookup has read in each table so far. */
+  readonly read: readonly number[];
+}
+
+const EMPTY: TableBlocks = { blocks: [], isFinished: false };
+
+export const NO_TABLES: TablesState = {
+  values: 'mixed',
+  tables: [EMPTY, EMPTY],
+  lookups: 0,
+  read: [],
+};
+
+export function project(state: TablesState, { event }: Recorded<TablesEvent>): TablesState {
+  const [plain, compressed] = state.tables;
+  const isPlain = 'table' in event && event.table === PLAIN;
+  const table = isPlain ? plain : compressed;
+  const withTable = (changed: TableBlocks): TablesState => ({
+    ...state,
+    tables: isPlain ? [changed, compressed] : [plain, changed],
+  });
+  switch (event.type) {
+    case 'client.write':
+      return { ...NO_TABLES, values: event.values };
+    case 'client.get':
+      return { ...state, read: [], lookups: state.lookups + 1 };
+    case 'table.block.write': {
+      const { offset, size } = event;
+      return withTable({ ...table, blocks: [...table.blocks, { offset, size }] });
+    }
+    case 'table.finish':
+      return withTable({ ...table, isFinished: true });
+    case 'table.block.read': {
+      const block = table.blocks.findIndex(({ offset }) => offset === event.offset);
+      return { ...state, read: [...state.read, block] };
+    }
+    default:
+      return state;
+  }
+}
+
+/** Returns the total size of a table's data blocks. */
+export function dataBytes({ blocks }: TableBlocks): number {
+  return blocks.reduce((sum, { size }) => sum + size, 0);
+}
+
+/** Reports whether a block was left uncompressed, by comparing it with the plain table's block. */
+export function isRaw({ tables: [plain, compressed] }: TablesState, index: number): boolean {
+  return compressed.blocks[index]?.size === plain.blocks[index]?.size;
+}

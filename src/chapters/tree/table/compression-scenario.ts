@@ -1,0 +1,124 @@
+// The scenario of the compression figure, which compares an uncompressed and a compressed table.
+
+import { matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import { defineScenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
+import {
+  dataBytes,
+  isRaw,
+  NO_TABLES,
+  project,
+  type TablesState,
+} from './compression-projection.ts';
+import {
+  BLOCK_BYTES,
+  ENTRIES,
+  orderKey,
+  PLAIN,
+  type TablesAction,
+  type TablesEvent,
+  TablesWorld,
+  VALUES,
+} from './compression-world.ts';
+
+const MISSING_KEY = 'ghost 1';
+/** The keys that the button gets in turn: three that are present and one that is missing. */
+const LOOKUP_KEYS: readonly string[] = [...[10, 40, 90].map(orderKey), MISSING_KEY];
+
+export const compression = defineScenario<TablesWorld, TablesAction, TablesState, TablesEvent>({
+  id: 'compressed-blocks',
+  seed: 4,
+  script: [
+    { do: 'write', values: 'mixed', blockBytes: 1024, isPlainOnly: true },
+    { do: 'compress' },
+  ],
+  actions: {
+    write: {
+      label: ({ values }) => `Write ${values}`,
+      fields: {
+        values: oneOf(VALUES),
+        blockBytes: oneOf<number>(BLOCK_BYTES),
+        isPlainOnly: optional(oneOf([true])),
+      },
+    },
+    compress: 'Compress the table',
+    get: {
+      label: ({ key }) => (key === MISSING_KEY ? 'Get a missing key' : `Get ${key}`),
+      fields: { key: matching(/^.{0,40}$/s) },
+    },
+  },
+
+  create: (context) => new TablesWorld(context),
+  initial: NO_TABLES,
+  project,
+
+  opening: `${ENTRIES} orders are about to be written to two tables.`,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'table.finish') + 1,
+  prompt:
+    'Some blocks of this table hold text, and others hold random bytes. Press “Compress the table” to see which ones shrink.',
+  narrate,
+  events: {
+    'client.write': ({ blockBytes }) =>
+      `The entries are written in blocks of up to ${blockBytes} bytes.`,
+    'client.get': ({ key }) => sentence`The client looks up ${code(key)} in both tables.`,
+  },
+  systemOf({ event }) {
+    if (!('table' in event)) return undefined;
+    return event.table === PLAIN ? 'uncompressed' : 'compressed';
+  },
+
+  buttons({ tables: [, compressed], lookups }) {
+    const key = LOOKUP_KEYS[lookups % LOOKUP_KEYS.length] as string;
+    return [{ action: compressed.isFinished ? { do: 'get', key } : { do: 'compress' } }];
+  },
+});
+
+function narrate(passage: Passage<TablesAction, TablesState, TablesEvent>): StepDrafts {
+  const { action, after, end } = passage;
+  if (action.do === 'get')
+    return [
+      { focus: after.read.length > 0 ? 'read' : 'disk', caption: getText(after, action.key) },
+    ];
+  const [plain, compressed] = after.tables;
+  const count = compressed.blocks.length;
+  const [plainBytes, compressedBytes] = [dataBytes(plain), dataBytes(compressed)];
+  if (count === 0)
+    return [
+      {
+        focus: 'Uncompressed',
+        caption: `The uncompressed blocks take ${grouped(plainBytes)} bytes.`,
+      },
+    ];
+  const raw = compressed.blocks.filter((_, index) => isRaw(after, index)).length;
+  return [
+    {
+      until: end,
+      focus: 'Compressed',
+      caption:
+        'The engine compresses each block separately, so that a get can decompress just one.',
+    },
+    raw > 0 && {
+      focus: 'raw',
+      caption: `Random bytes don’t compress, so the engine stores ${plural(raw, 'block')} unchanged.`,
+    },
+    {
+      focus: raw < count ? 'shrunk' : 'Compressed',
+      caption:
+        raw < count
+          ? `Repetitive text does compress: ${plural(count - raw, 'block')} shrank, and the table went from ${grouped(plainBytes)} to ${grouped(compressedBytes)} bytes.`
+          : `The table still takes ${grouped(compressedBytes)} bytes, so compression saved nothing.`,
+    },
+  ];
+}
+
+function getText({ tables, read }: TablesState, key: string): Caption {
+  const [before, size = before] = tables.map(({ blocks }, row) => blocks[read[row] ?? -1]?.size);
+  if (before === undefined || size === undefined)
+    return sentence`The table rules out ${code(key)} in memory, so nothing is read or decompressed.`;
+  return size === before
+    ? sentence`The block for ${code(key)} is not compressed, so the get reads all of its ${grouped(size)} bytes.`
+    : sentence`The get of ${code(key)} reads and decompresses only one block: ${grouped(size)} bytes instead of ${grouped(before)}.`;
+}
