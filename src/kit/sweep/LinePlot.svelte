@@ -10,7 +10,7 @@ interface Props extends PlotProps {
   sweep: Sweep;
   counting: Counting;
 }
-let { sweep, run, selected, hrefOf, written, onselect, onclick, onkeydown, counting }: Props =
+let { sweep, run, selected, hrefOf, formatValue, onselect, onclick, onkeydown, counting }: Props =
   $props();
 
 const count = $derived(sweep.x.values.length);
@@ -40,9 +40,9 @@ function pathOf({ id }: Measure): string {
 function describe(index: number): string {
   const values = run.values[index];
   const measured = sweep.measures.map(
-    (measure) => `${measure.label} ${written(measure, values?.[measure.id])}`,
+    (measure) => `${measure.label} ${formatValue(measure, values?.[measure.id])}`,
   );
-  return `${sweep.x.label} ${written(sweep.x, sweep.x.values[index])}: ${measured.join(', ')}. Open this run.`;
+  return `${sweep.x.label} ${formatValue(sweep.x, sweep.x.values[index])}: ${measured.join(', ')}. Open this run.`;
 }
 </script>
 
@@ -85,7 +85,7 @@ function describe(index: number): string {
   </ChartFrame>
   <div class="values" aria-hidden="true">
     {#each sweep.x.values as value, index (value)}
-      <span data-selected={index === selected ? '' : undefined}>{written(sweep.x, value)}</span>
+      <span data-selected={index === selected ? '' : undefined}>{formatValue(sweep.x, value)}</span>
     {/each}
   </div>
   <p class="axis" aria-hidden="true">{sweep.x.label}</p>
@@ -103,9 +103,9 @@ function describe(index: number): string {
       <tbody>
         {#each sweep.x.values as value, index (value)}
           <tr>
-            <th scope="row">{written(sweep.x, value)}</th>
+            <th scope="row">{formatValue(sweep.x, value)}</th>
             {#each sweep.measures as measure (measure.id)}
-              <td>{written(measure, run.values[index]?.[measure.id])}</td>
+              <td>{formatValue(measure, run.values[index]?.[measure.id])}</td>
             {/each}
           </tr>
         {/each}

@@ -17,7 +17,7 @@ let {
   run,
   selected,
   hrefOf,
-  written,
+  formatValue,
   onselect,
   onclick,
   onkeydown,
@@ -33,8 +33,8 @@ const TINT_PERCENT_MAX = 42;
 /** The length of the longest word in any cell, which sets the column width on narrow screens. */
 const lettersMax = $derived.by(() => {
   const texts = [
-    ...sweep.x.values.map((value) => written(sweep.x, value)),
-    ...run.values.map((values) => written(measure, values?.[measure.id])),
+    ...sweep.x.values.map((value) => formatValue(sweep.x, value)),
+    ...run.values.map((values) => formatValue(measure, values?.[measure.id])),
   ];
   return Math.max(...texts.flatMap((text) => text.split(' ')).map(({ length }) => length));
 });
@@ -56,13 +56,15 @@ const tintOf = (value: number | undefined) =>
       </tr>
       <tr>
         <td></td>
-        {#each sweep.x.values as value (value)}<th scope="col">{written(sweep.x, value)}</th>{/each}
+        {#each sweep.x.values as value (value)}<th scope="col">
+            {formatValue(sweep.x, value)}
+          </th>{/each}
       </tr>
     </thead>
     <tbody>
       {#each y.values as row, rowIndex (row)}
         <tr>
-          <th scope="row">{written(y, row)}</th>
+          <th scope="row">{formatValue(y, row)}</th>
           {#each sweep.x.values as column, columnIndex (column)}
             {@const index = rowIndex * columns + columnIndex}
             {@const value = run.values[index]?.[measure.id]}
@@ -80,7 +82,7 @@ const tintOf = (value: number | undefined) =>
                 onclick={(event) => onclick(event, index)}
                 {onkeydown}
               >
-                {written(measure, value)}
+                {formatValue(measure, value)}
               </a>
             </td>
           {/each}

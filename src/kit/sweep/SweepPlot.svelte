@@ -44,17 +44,17 @@ let shownId = $state(sweep.measures[0]?.id ?? '');
 const shown = $derived(sweep.measures.find(({ id }) => id === shownId) ?? sweep.measures[0]!);
 const place = $derived(run.places[selected] ?? {});
 const values = $derived(run.values[selected]);
-const written = ({ show }: Axis | Measure, value: number | undefined) =>
+const formatValue = ({ show }: Axis | Measure, value: number | undefined) =>
   value === undefined ? '–' : show ? show(value) : String(value);
 const readout = $derived(
   [...sweep.measures, ...(sweep.asides ?? [])].map((measure) => ({
     label: measure.label,
-    text: written(measure, values?.[measure.id]),
+    text: formatValue(measure, values?.[measure.id]),
   })),
 );
 const where = $derived(
   [sweep.x, ...(sweep.y ? [sweep.y] : [])]
-    .map((axis) => `${axis.label}: ${written(axis, place[axis.id])}`)
+    .map((axis) => `${axis.label}: ${formatValue(axis, place[axis.id])}`)
     .join(', '),
 );
 const status = $derived.by(() => {
@@ -110,13 +110,13 @@ function onkeydown(event: KeyboardEvent): void {
   if (to >= 0 && to < run.places.length) void select(to, true);
 }
 
-const marks = $derived({
+const plotProps = $derived({
   run,
   selected,
   onkeydown,
   onclick,
   hrefOf,
-  written,
+  formatValue,
   onselect: (index: number) => void select(index),
 });
 </script>
@@ -145,7 +145,7 @@ const marks = $derived({
               onchange={({ currentTarget }) => run.choose(setting.id, Number(currentTarget.value))}
             >
               {#each setting.values as value (value)}
-                <option {value}>{written(setting, value)}</option>
+                <option {value}>{formatValue(setting, value)}</option>
               {/each}
             </select>
           </label>
@@ -163,9 +163,9 @@ const marks = $derived({
       </div>
     {/if}
     {#if sweep.y}
-      <MapPlot {sweep} y={sweep.y} measure={shown} {...marks} {counting} />
+      <MapPlot {sweep} y={sweep.y} measure={shown} {...plotProps} {counting} />
     {:else}
-      <LinePlot {sweep} {...marks} {counting} />
+      <LinePlot {sweep} {...plotProps} {counting} />
     {/if}
     <div class="readout ui-row">
       <p class="where">{where}</p>

@@ -10,7 +10,7 @@ export interface PlotProps {
   readonly selected: number;
   /** Returns the link that opens a point's run. */
   readonly hrefOf: (index: number) => string;
-  readonly written: (axis: Axis | Measure, value: number | undefined) => string;
+  readonly formatValue: (axis: Axis | Measure, value: number | undefined) => string;
   readonly onselect: (index: number) => void;
   readonly onclick: (event: MouseEvent, index: number) => void;
   readonly onkeydown: (event: KeyboardEvent) => void;

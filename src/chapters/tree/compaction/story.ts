@@ -1,6 +1,8 @@
 // The steps of the main compaction figure, and the descriptions of its client's events.
 
+import type { EventOf } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
+import { FILE_EVENTS } from '../../../kit/events/files.ts';
 import type { CaptionPart } from '../../../kit/play/caption.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural, sizeText } from '../../../kit/ui/format.ts';
@@ -12,7 +14,9 @@ export type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
 const BATCH_MS = 400;
 const BURST_MS_MAX = 8000;
 
-export const TREES_EVENTS: Descriptions<ClientEvent, TreesState> = {
+export const TREES_EVENTS: Descriptions<ClientEvent | EventOf<'power.cut'>, TreesState> = {
+  // The node identifies a store here, so it must not be named as a server.
+  'power.cut': (event, context) => FILE_EVENTS['power.cut'](event, { ...context, node: 0 }),
   'client.open': ({ runs, levelBytes, fanout, tableBytes }) =>
     `Compaction starts at ${runs} runs, level 1 holds ${sizeText(levelBytes)}, the fanout is ${fanout}, and tables hold ${sizeText(tableBytes)}.`,
   'client.batch': ({ range, puts, deletes }) =>

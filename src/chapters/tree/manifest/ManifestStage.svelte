@@ -54,7 +54,7 @@ const inUse = $derived(
       </div>
     {/if}
     <Log
-      name={showsSuperblocks ? `Manifest ${state.manifest}` : 'Manifest'}
+      name={showsSuperblocks && state.manifest > 0 ? `Manifest ${state.manifest}` : 'Manifest'}
       part="manifest"
       records={editsOf(state).slice(-EDITS_SHOWN)}
     />
@@ -114,6 +114,10 @@ const inUse = $derived(
 .superblocks {
   --gap: var(--space-2);
   margin-block-end: var(--space-2);
+}
+
+.superblocks > :global(*) {
+  min-height: 2rem;
 }
 
 svg {

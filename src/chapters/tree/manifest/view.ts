@@ -98,6 +98,8 @@ export function manifestsOf(state: ManifestState): Cell[] {
     const concept = isDurable(file, file.size) ? 'durable' : 'volatile';
     if (number === state.manifest) return { ...cell, concept, detail: 'current' };
     if (number === state.pendingManifest) return { ...cell, concept, detail: 'not current' };
-    return { ...cell, concept: 'lost', detail: exists(file) ? 'garbage' : 'deleted' };
+    if (!exists(file)) return { ...cell, concept: 'lost', detail: 'deleted' };
+    if (state.phase !== 'running') return { ...cell, concept, detail: 'unknown' };
+    return { ...cell, concept: 'lost', detail: 'garbage' };
   });
 }
