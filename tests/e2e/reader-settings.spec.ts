@@ -11,8 +11,8 @@ const styleOf = (page: Page, selector: string, property: string) =>
 
 test('in forced colors hatching, solid fills and the selected tab are drawn', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await page.goto('tree/compaction/');
-  const figure = await startFigure(page, 'compaction');
+  await page.goto('distribution/election/');
+  const figure = await startFigure(page, 'election');
   const tabs = await figure
     .locator('.figure-tab')
     .evaluateAll((all) => all.map((tab) => getComputedStyle(tab).borderBottomColor));

@@ -70,7 +70,7 @@ export function narrateBoth(passage: BothPassage): StepDrafts {
         batches.length > 0
           ? totalsText(after)
           : `For these ${action.operations} operations, the LSM tree read ${read('lsm')} from disk and the B-tree ${read('btree')}.`,
-      focus: ['totals', 'disk'],
+      focus: batches.length > 0 ? ['totals', 'disk'] : 'disk',
     },
   ];
 }
