@@ -18,6 +18,7 @@ const PAGE = 'distribution/commit/';
 test('the transfer survives the leader, and waits for a majority', { tag: '@phone' }, async ({
   page,
   hasTouch,
+  browser,
 }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
@@ -34,41 +35,8 @@ test('the transfer survives the leader, and waits for a majority', { tag: '@phon
   await expect(figure.locator('.figure-caption')).toContainText('no majority');
   await act(/^Coordinator A/);
   await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
-  expect(trouble).toEqual([]);
-});
-
-test('the money is preserved whichever server dies, at any time', { tag: '@phone' }, async ({
-  page,
-  browser,
-}) => {
-  const trouble = watchForTrouble(page);
-  await page.goto(PAGE);
-  const figure = await startFigure(page, 'transfer');
-  const counted = figure.getByText('read by client m 200');
-  await expect(counted).toBeVisible();
-  const after = figure.getByRole('slider', { name: 'after message' });
-  for (const [victim, isMade] of [
-    ['client k', false],
-    ['server S3', true],
-  ] as const) {
-    await figure.getByLabel('Kill').selectOption({ label: victim });
-    await after.fill('2');
-    await expect(counted).toBeVisible();
-    await expect(figure).toContainText(isMade ? 'transfer version 15' : 'transfer not in the log');
-  }
   await (await sharesItsMoment(figure, browser)).page().context().close();
   expect(trouble).toEqual([]);
-});
-
-test('the slider can be moved with the keyboard', async ({ page }) => {
-  await page.goto(PAGE);
-  const figure = await startFigure(page, 'transfer');
-  const after = figure.getByRole('slider', { name: 'after message' });
-  await after.press('Home');
-  await expect(figure.getByText(/^1 of \d+: k sends begin/)).toBeVisible();
-  await after.press('ArrowRight');
-  await expect(after).toHaveValue('1');
-  await expect(figure.getByText('read by client m 200')).toBeVisible();
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
@@ -76,8 +44,9 @@ test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
   const prediction = await startPrediction(page, 'commit/client-gone');
   const verdict = await predict(prediction, 'It is committed.', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  const figure = await startFigure(page, 'transfer');
-  await expect(figure.getByLabel('Kill')).toHaveValue('100');
+  const figure = await startFigure(page, 'crash-transfer');
+  await expect(figure.locator('[data-part="client"]')).toContainText('crashed');
+  await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
 });
 
 test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTouch }) => {
@@ -109,7 +78,7 @@ test('stopping a replicated log takes two crashes', { tag: '@phone' }, async ({
   await act(/^Crash A$/);
   await act(/^Transfer/);
   await expect(verdict).toContainText('the transfer still committed');
-  await act(/^Crash B$/);
+  await act(/^Coordinator B/);
   await act(/^Transfer/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });

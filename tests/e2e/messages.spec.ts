@@ -47,14 +47,13 @@ test('a paused server is suspected, and a link reproduces the run', {
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
-  const root = await startFigure(page, 'messages');
-  await root.getByRole('tab', { name: 'Space-time' }).click();
+  const root = await startFigure(page, 'false-suspicion');
   await toTheEnd(root);
   await expect(root.locator('[data-suspected]')).toHaveCount(0);
   await press(root.getByRole('button', { name: 'Pause B' }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('[data-suspected]')).toHaveCount(2);
-  await expect(root.locator('.suspicion[data-node="2"]').first()).toBeVisible();
+  await expect(root.locator('.lane-bar[data-node="2"]').first()).toBeVisible();
   await (await sharesItsMoment(root, browser)).page().context().close();
   expect(trouble).toEqual([]);
 });
@@ -62,7 +61,6 @@ test('a paused server is suspected, and a link reproduces the run', {
 test('the initial caption describes the scene, and a step replaces it', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
-  await root.getByRole('tab', { name: 'Space-time' }).click();
   const caption = captionOf(root);
   await expect(caption).toContainText('only through its heartbeats');
   await root.getByRole('button', { name: 'Step forward' }).click();
@@ -71,36 +69,31 @@ test('the initial caption describes the scene, and a step replaces it', async ({
 
 test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => {
   await page.goto(PAGE);
-  const root = await startFigure(page, 'messages');
-  await root.getByRole('tab', { name: 'Space-time' }).click();
+  const root = await startFigure(page, 'false-suspicion');
   await toTheEnd(root);
-  await heartbeat(root, 8, 'A', 'B').press('Enter');
-  await expect(root.locator('.picked')).toContainText('A to B: number 8');
+  await heartbeat(root, 5, 'A', 'B').press('Enter');
+  await expect(root.locator('.picked')).toContainText('A to B: number 5');
   await root.getByRole('button', { name: 'Drop', exact: true }).press('Enter');
   await toTheEnd(root);
   await expect(root.locator('.picked')).toContainText('dropped by hand');
-  await root.getByLabel('Suspect after').selectOption('60');
-  await toTheEnd(root);
-  await expect(root.getByLabel('Suspect after')).toHaveValue('60');
 });
 
 test('a sweep matches the numbers from the build, and a point opens its run', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const plot = await startSweep(page, 'detection-time');
+  const plot = await startSweep(page, 'false-suspicions');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
   await expect(plot.getByRole('status')).toContainText('all results match the published values');
   const third = plot.locator('a[data-place="2"]');
   await press(third, hasTouch);
-  await expect(plot.locator('.where')).toContainText('160 ms');
+  await expect(plot.locator('.where')).toContainText('100 ms');
   if (hasTouch) await third.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=messages\./);
   const root = await startFigure(page, 'messages');
-  await root.getByRole('tab', { name: 'Space-time' }).click();
   await toTheEnd(root);
-  await expect(root.getByLabel('Suspect after')).toHaveValue('160');
+  await expect(root.locator('.monitor').first()).toContainText('max 100 ms');
 });
 
 test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
@@ -144,9 +137,9 @@ test('two servers are made to disagree by dropping two heartbeats', async ({ pag
 
 test('where lines cross, the line under the pointer is selected', async ({ page }) => {
   await page.goto(PAGE);
-  const root = await startFigure(page, 'messages');
-  await root.getByRole('tab', { name: 'Space-time' }).click();
+  const root = await startFigure(page, 'false-suspicion');
   await root.locator('path.reach').first().waitFor({ state: 'attached' });
+  await root.locator('.diagram').scrollIntoViewIfNeeded();
   const diagram = await root.locator('.diagram').boundingBox();
   const lines = await root.locator('path.reach').evaluateAll((paths) =>
     paths.map((path) => {

@@ -42,8 +42,7 @@ test('the two buttons spread the load over all servers', { tag: '@phone' }, asyn
 test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
-  const figure = await startFigure(page, 'moving');
-  await figure.getByRole('tab', { name: 'Heat map' }).click();
+  const figure = await startFigure(page, 'balance');
   await expect(figure.getByLabel('The range of')).toBeVisible();
   await toTheEnd(figure);
   const loads = figure.locator('.load b');
@@ -77,9 +76,8 @@ test('the exercise is judged by the load that servers report', { tag: '@phone' }
 
 test('a key is selected in the map and its range is split, by keyboard', async ({ page }) => {
   await page.goto(PAGE);
-  const figure = await startFigure(page, 'moving');
+  const figure = await startFigure(page, 'balance');
   await toTheEnd(figure);
-  await figure.getByRole('tab', { name: 'Heat map' }).click();
   await figure.locator('.key').filter({ hasText: 'dab' }).click();
   const key = figure.getByLabel('The range of');
   await expect(key).toHaveValue('dab');

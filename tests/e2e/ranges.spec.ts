@@ -2,15 +2,7 @@
 // servers don't check range ownership.
 
 import { expect, test } from '@playwright/test';
-import {
-  predict,
-  press,
-  startFigure,
-  startPrediction,
-  tabTo,
-  toTheEnd,
-  verdictOf,
-} from './figure.ts';
+import { predict, press, startFigure, startPrediction, toTheEnd, verdictOf } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/ranges/';
@@ -29,10 +21,6 @@ test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page
   await toTheEnd(figure);
   await expect(figure.locator('[data-holder]')).toHaveAttribute('data-holder', 'S3');
   await expect(figure.getByText('stale', { exact: true })).toBeVisible();
-  await press(figure.getByRole('tab', { name: 'Ranges' }), hasTouch);
-  await expect(
-    figure.getByRole('img', { name: 'S3, keys before dab: has a replica' }),
-  ).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -62,8 +50,7 @@ test('the figure works by keyboard', async ({ page }) => {
   const figure = await startFigure(page, 'ranges');
   await toTheEnd(figure);
   const read = figure.getByRole('button', { name: 'Client k reads cod' });
-  await figure.getByRole('tab').first().focus();
-  await tabTo(read);
+  await read.focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await expect(figure.getByRole('listitem').last()).toContainText('cod = 10');

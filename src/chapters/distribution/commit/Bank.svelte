@@ -1,47 +1,111 @@
 <script lang="ts">
-// The state of the bank: the coordinators, their log, the balance on each storage server, and the
-// total according to the log.
-import Server from '../../../kit/draw/Server.svelte';
-import ServerRow from '../../../kit/draw/ServerRow.svelte';
-import Sums from '../../../kit/ui/Sums.svelte';
-import { coordinatorsIn, type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
-import Tape from '../../../kit/worlds/database/Tape.svelte';
-import { tapeOf } from '../../../kit/worlds/database/tape.ts';
-import { ACCOUNTS, balancesOf, countedIn, transferIn } from './transfer-scenario.ts';
+// The live cluster's map, reduced to one client, two large balances and their total.
+import type { ComponentProps } from 'svelte';
+import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
+import { isDown } from '../../../kit/worlds/database/outage.ts';
+import { moneyIn } from '../../../kit/worlds/database/state.ts';
+import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import { ACCOUNTS, AMOUNT, balanceOn, EACH, PAYER, replicasOf, transferIn } from './bank.ts';
+import { hasEntry } from './recorder.ts';
 
-let { state }: { state: DatabaseState } = $props();
+type Props = ComponentProps<typeof ClusterMap> & {
+  /** The log index of the first transfer, to draw its entry on the coordinators that have it. */
+  entry?: number;
+};
+let { state: database, entry = 0, ...map }: Props = $props();
 
-/** The number of recent transactions shown above the tape. */
-const TRANSACTIONS = 2;
-
-const version = $derived(transferIn(state));
+const isCommitted = $derived(transferIn(database) !== undefined);
 </script>
 
-<div class="ui-stack">
-  <ServerRow label="Coordinators">
-    {#each coordinatorsIn(state) as { id, machine, role } (id)}
-      {@const isDown = machine === 'down'}
-      <Server node={id} {isDown} isLeader={!isDown && role === 'leader'}>
-        {isDown ? 'crashed' : role}
-      </Server>
-    {/each}
-  </ServerRow>
-  <Tape {...tapeOf(state, TRANSACTIONS)} />
-  <p class="ui-note">Each line ends at a storage server’s position in the log.</p>
-  <ServerRow label="Storage servers">
-    {#each ACCOUNTS as { name, key } (key)}
-      {#each balancesOf(state, key) as { node, isDown, balance } (node)}
-        <Server {node} {isDown}>{name} <b>{balance ?? '–'}</b></Server>
-      {/each}
-    {/each}
-  </ServerRow>
-  <div data-part="total">
-    <Sums
-      sums={{
-        'Total in the log': moneyIn(state) ?? '–',
-        'read by client m': countedIn(state) ?? '–',
-        transfer: version ? `version ${version}` : 'not in the log',
-      }}
-    />
-  </div>
+<div class="cluster">
+  <ClusterMap state={database} clients={[PAYER]} {...map}>
+    {#snippet insideCoordinator(node)}
+      <div class="log">
+        {#if isDown(database, node)}
+          crashed
+        {:else if hasEntry(database, node, entry)}
+          <span class="entry" class:committed={isCommitted} data-part="entry">
+            Ann ${EACH - AMOUNT}<br />Bob ${EACH + AMOUNT}
+            <span class="sr-only">{isCommitted ? 'committed' : 'not committed'}</span>
+          </span>
+        {:else}
+          {nodeOf(database.cluster, node)?.role}
+        {/if}
+      </div>
+    {/snippet}
+    {#snippet inside(node)}
+      <div class="accounts" data-part="accounts">
+        {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
+          {@const balance = balanceOn(database, node, key)}
+          <p data-account={name} class:changed={balance !== EACH}>{name} <b>${balance}</b></p>
+        {/each}
+      </div>
+    {/snippet}
+  </ClusterMap>
+  <p class="total" data-part="total">Ann + Bob = <b>${moneyIn(database) ?? 0}</b></p>
 </div>
+
+<style>
+.cluster {
+  position: relative;
+  max-width: 44rem;
+  margin-inline: auto;
+}
+
+/* The transfer is the only cargo here, so its coins can be larger than in the live cluster. */
+.cluster :global([data-cargo]) {
+  padding: 3px 7px;
+  font-size: 1.05rem;
+}
+
+.log {
+  display: grid;
+  place-content: center;
+  height: 100%;
+  text-align: center;
+  white-space: nowrap;
+}
+
+.entry {
+  padding-inline: var(--space-2);
+  background: var(--f-value);
+  border: var(--stroke) dashed var(--x-intent);
+  border-radius: 6px;
+  font-weight: 700;
+  color: var(--f-value-ink);
+}
+
+.committed {
+  background: var(--x-committed);
+  border-color: transparent;
+  color: var(--on-solid);
+}
+
+.accounts {
+  min-height: 3.4rem;
+  padding-block: var(--space-1);
+  font-size: var(--text-ui);
+  font-weight: 600;
+  text-align: center;
+}
+
+.accounts b {
+  display: block;
+  font-size: clamp(1.4rem, 36cqw, 2.5rem);
+  line-height: 1;
+}
+
+.changed b {
+  color: var(--x-committed);
+}
+
+.total {
+  position: absolute;
+  inset: auto 0 -0.35rem auto;
+  line-height: 1.2;
+}
+
+.total b {
+  font-size: var(--text-h3);
+}
+</style>

@@ -2,7 +2,7 @@
 // Exercise: crash one server so that the others can neither commit nor abort.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { blocksTwoPhase } from './stuck-scenario.ts';
+import { blocksTwoPhase } from './two-phase/check.ts';
 import Stage from './two-phase/Stage.svelte';
 import { BLOCKED, twoPhase } from './two-phase/scenario.ts';
 

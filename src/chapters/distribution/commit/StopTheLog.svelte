@@ -4,7 +4,8 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Bank from './Bank.svelte';
-import { STOPPED, stopsLog, stopTheLog } from './stuck-scenario.ts';
+import { shownTransfers } from './bank.ts';
+import { STOPPED, stopsLog, stopTheLog, toggleOf } from './stop-scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
@@ -25,8 +26,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'With A and B down, C is the only one of the three coordinators left. It can’t win an election, so no entry can commit.',
   }}
   question="How many servers must crash to block a transfer?"
-  stageHeight="27rem"
+  stageHeight="23rem"
   {children}
 >
-  {#snippet stage(player)}<Bank state={player.state} />{/snippet}
+  {#snippet stage(player)}
+    <Bank
+      state={player.state}
+      nowTicks={player.nowTicks}
+      transfers={shownTransfers(player.state)}
+      carries={() => undefined}
+      onselect={(node) => player.act(toggleOf(player.state, node).action)}
+    />
+  {/snippet}
 </FigureExercise>

@@ -2,7 +2,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import {
   keySteps,
@@ -13,11 +13,11 @@ import {
 import { listText } from '../../../kit/ui/format.ts';
 import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import type { CrashState } from './crash-scenario.ts';
-import { hasEntry, type Step } from './steps.ts';
-import { blockedBy, countedIn, transferIn } from './transfer-scenario.ts';
+import { blockedBy, countedIn, PAYER, transferIn } from './bank.ts';
+import type { CrashState } from './crash-projection.ts';
+import { hasEntry, type TransferStep } from './recorder.ts';
 
-type CrashPassage = Passage<unknown, CrashState, Step>;
+type CrashPassage = Passage<unknown, CrashState, TransferStep>;
 
 /** The time that a coin takes to cross a cable. */
 export const HOP_MS = 550;
@@ -27,10 +27,10 @@ export function narrate(passage: CrashPassage): StepDrafts {
   if (last === undefined) return [];
   const drafts = keySteps(passage, (entry) => keyStep(passage, entry));
   if (drafts.at(-1)?.at !== last)
-    drafts.push({ caption: caption(last, passage.after), at: last, focus: 'total' });
+    drafts.push({ caption: passage.describe(last), at: last, focus: 'total' });
   let first = passage.first;
   return drafts.map(({ at, ...draft }) => {
-    const entry = at as Recorded<Step>;
+    const entry = at as Recorded<TransferStep>;
     // Each event of a step gets the time of one hop.
     const motionMs = (entry.index - first) * HOP_MS;
     first = entry.index + 1;
@@ -41,24 +41,24 @@ export function narrate(passage: CrashPassage): StepDrafts {
 
 function keyStep(
   passage: CrashPassage,
-  entry: Recorded<Step>,
+  entry: Recorded<TransferStep>,
 ): (StepDraft & { weight: number }) | undefined {
   const { type, node } = entry.event;
-  const who = letterOf(node);
-  const focus = `node-${node}`;
+  const name = letterOf(node);
+  const focus = node === PAYER ? 'client' : `node-${node}`;
   const neighbor = (offset: number) => passage.entries[entry.index - passage.first + offset]?.event;
   switch (type) {
     case 'transfer.crash':
     case 'transfer.restart': {
       const isMidway = neighbor(-1)?.type === 'transfer.replicate' && neighbor(-1)?.node === node;
       const text = isMidway
-        ? `${who} crashes just after sending both new balances to the followers.`
-        : caption(entry, passage.stateAfter(entry));
+        ? `${name} crashes just after sending both new balances to the followers.`
+        : passage.describe(entry);
       return { caption: text, focus, weight: 4 };
     }
     case 'transfer.replicate': {
       if (neighbor(1)?.type === 'transfer.crash') return undefined;
-      const text = `The leader, ${who}, sends both new balances to the followers in one log entry.`;
+      const text = `The leader, ${name}, sends both new balances to the followers in one log entry.`;
       return { caption: text, focus, weight: 1 };
     }
     case 'transfer.commit': {
@@ -66,7 +66,7 @@ function keyStep(
         ({ event, index }) => event.type === 'transfer.elected' && index < entry.index,
       );
       const text = isNew
-        ? `${who}, the newly elected leader, commits the transfer’s log entry.`
+        ? `${name}, the newly elected leader, commits the transfer’s log entry.`
         : 'A majority stores the entry, so the transfer is committed.';
       return { caption: text, focus: isNew ? focus : 'entry', weight: 3 };
     }
@@ -81,40 +81,32 @@ function keyStep(
   }
 }
 
-export function caption({ event }: Recorded<Step>, state: CrashState): Caption {
-  const { database } = state;
-  const who = letterOf(event.node);
-  switch (event.type) {
-    case 'transfer.ready':
-      return ['Ann’s account is on S1 and S2, and Bob’s is on S3 and S4. No server has both.'];
-    case 'transfer.request':
-      return [requestText(state, who)];
-    case 'transfer.replicate':
-      return [`${who} writes the whole transfer as one log entry, and sends it to the followers.`];
-    case 'transfer.stored':
-      return [storedText(state)];
-    case 'transfer.commit':
-      return sentence`A majority has the entry, so the transfer is ${{ concept: 'committed' }}. No crash can undo it now, although no balance has changed yet.`;
-    case 'transfer.respond':
-      return [`${who} tells the client that the transfer has committed.`];
-    case 'transfer.deliver':
-      return ['Each storage server that is behind gets its half of the transfer from the log.'];
-    case 'transfer.applied':
-      return ['Every storage server that is up has applied the transfer.'];
-    case 'transfer.counted':
-      return [countedText(database)];
-    case 'transfer.crash':
-      return crashCaption(event.node, database);
-    case 'transfer.restart':
-      return [`${who} restarts from its disk, and will get anything that it missed from the log.`];
-    case 'transfer.elected':
-      return [`${who} wins an election and takes over as `, { concept: 'leader' }, '.'];
-    case 'transfer.blocked':
-      return [
-        `Clients have to wait, because ${blockedBy(database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
-      ];
-  }
-}
+export const TRANSFER_EVENTS: Descriptions<TransferStep, CrashState> = {
+  'transfer.ready': () =>
+    'Ann’s account is on S1 and S2, and Bob’s is on S3 and S4. No server has both.',
+  'transfer.request': ({ node }, { state }) => requestText(state, letterOf(node)),
+  'transfer.replicate': ({ node }) =>
+    `${letterOf(node)} writes the whole transfer as one log entry, and sends it to the followers.`,
+  'transfer.stored': (_, { state }) => storedText(state),
+  'transfer.commit': () =>
+    sentence`A majority has the entry, so the transfer is ${{ concept: 'committed' }}. No crash can undo it now, although no balance has changed yet.`,
+  'transfer.respond': ({ node }) =>
+    `${letterOf(node)} tells the client that the transfer has committed.`,
+  'transfer.deliver': () =>
+    'Each storage server that is behind gets its half of the transfer from the log.',
+  'transfer.applied': () => 'Every storage server that is up has applied the transfer.',
+  'transfer.counted': (_, { state }) => countedText(state.database),
+  'transfer.crash': ({ node }, { state }) =>
+    node === PAYER
+      ? 'The client crashes, but its request is already in flight and holds both new balances.'
+      : crashCaption(node, state.database),
+  'transfer.restart': ({ node }) =>
+    `${letterOf(node)} restarts from its disk, and will get anything that it missed from the log.`,
+  'transfer.elected': ({ node }) =>
+    sentence`${letterOf(node)} wins an election and takes over as ${{ concept: 'leader' }}.`,
+  'transfer.blocked': (_, { state }) =>
+    `Clients have to wait, because ${blockedBy(state.database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
+};
 
 function requestText({ requests, database }: CrashState, leader: string): string {
   if (requests === 1)

@@ -2,15 +2,17 @@
 // Every action runs until a second client has added up the balances, or until the cluster is blocked.
 
 import type { Context } from '../../../kit/play/scenario.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { type Step, StepRecorder } from './steps.ts';
-import { COUNT, PAY, SETUP, transfer } from './transfer-scenario.ts';
+import { CLUSTER, COUNT, PAY, PAYER, SETUP } from './bank.ts';
+import { StepRecorder, type TransferStep } from './recorder.ts';
 
 export type CrashAction = (
   | { readonly do: 'transfer' }
   /** Runs the transfer, and crashes the leader while the entry is on its way to the followers. */
   | { readonly do: 'interrupt' }
+  /** Runs the transfer, and crashes the client as soon as it has sent its request. */
+  | { readonly do: 'abandon' }
   | { readonly do: 'crash' | 'restart'; readonly node: number }
 ) & {
   /** Stops the action after this many steps. */
@@ -19,38 +21,43 @@ export type CrashAction = (
 
 /** Enough time for an election, and for every node to find the new leader. */
 const TIMEOUT_TICKS = ms(2_500);
-const LEADER = 1;
-/** The request and its replication. */
-const STEPS_BEFORE_CRASH = 2;
+/** The node that an action crashes, and the number of the transfer's steps before it does. */
+const CRASHES = {
+  interrupt: { node: 1, after: 2 },
+  abandon: { node: PAYER, after: 1 },
+};
 
 export class CrashWorld {
   readonly #machine: DatabaseMachine;
   readonly #recorder: StepRecorder;
   #stepsLeft = 0;
 
-  constructor({ seed, trace }: Context<Step>) {
+  constructor({ seed, trace }: Context<TransferStep>) {
     this.#recorder = new StepRecorder((step) => {
       this.#stepsLeft--;
       trace(step);
     });
     let [node, nowTicks] = [0, 0];
-    this.#machine = transfer.create({
-      seed,
-      trace: (event) => this.#recorder.record(event, node, nowTicks),
-      stamp: (...stamp) => {
-        [node, nowTicks] = stamp;
+    this.#machine = new DatabaseMachine(
+      {
+        seed,
+        trace: (event) => this.#recorder.record(event, node, nowTicks),
+        stamp: (...stamp) => {
+          [node, nowTicks] = stamp;
+        },
       },
-    });
+      CLUSTER,
+    );
     for (const action of SETUP) this.#machine.apply(action);
     this.#recorder.emit('ready');
     this.#machine.apply({ ...PAY, forTicks: 0 });
   }
 
   *apply({ steps = Number.POSITIVE_INFINITY, ...action }: CrashAction): Generator<void> {
-    if (action.do === 'interrupt') {
-      yield* this.apply({ do: 'transfer', steps: Math.min(steps, STEPS_BEFORE_CRASH) });
-      if (steps > STEPS_BEFORE_CRASH)
-        yield* this.apply({ do: 'crash', node: LEADER, steps: steps - STEPS_BEFORE_CRASH });
+    if (action.do === 'interrupt' || action.do === 'abandon') {
+      const { node, after } = CRASHES[action.do];
+      yield* this.apply({ do: 'transfer', steps: Math.min(steps, after) });
+      if (steps > after) yield* this.apply({ do: 'crash', node, steps: steps - after });
       return;
     }
     const recorder = this.#recorder;

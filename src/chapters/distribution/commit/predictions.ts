@@ -3,18 +3,10 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import {
-  killed,
-  MOMENTS,
-  type Moment,
-  PAYER,
-  transfer,
-  transferIn,
-  whenCounted,
-} from './transfer-scenario.ts';
+import { transferIn } from './bank.ts';
+import { crashTransfer } from './crash-scenario.ts';
 
-const requested = MOMENTS.findLast(({ node }) => node === PAYER) as Moment;
-const { history, entries, state } = madeBy(transfer, killed(PAYER, requested));
+const { history, state } = madeBy(crashTransfer, [{ do: 'abandon' }]);
 
 export const clientGone: PredictionDeclaration = {
   id: 'commit/client-gone',
@@ -37,6 +29,6 @@ export const clientGone: PredictionDeclaration = {
       why: 'Both new balances are in the same log entry, which commits atomically.',
     },
   ],
-  answer: transferIn(state) === undefined ? 'nothing' : 'committed',
-  see: linkToRun(transfer.id, history, whenCounted(entries)),
+  answer: transferIn(state.database) === undefined ? 'nothing' : 'committed',
+  see: linkToRun(crashTransfer.id, history),
 };

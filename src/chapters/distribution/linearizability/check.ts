@@ -37,13 +37,13 @@ function why({ nodes, operations, terms }: ClusterState): string {
 }
 
 /** The leader in the exercise's cluster. */
-export const LEADER_THERE = 2;
+export const EXERCISE_LEADER = 2;
 
 /** Slows the leader's clock first, while the cluster is still healthy. */
 export const SOLUTION: readonly ClusterAction[] = [
   ...breakLease.script,
-  { do: 'clock', node: LEADER_THERE, ratePpm: SLOW_PPM },
-  { do: 'isolate', node: LEADER_THERE, forTicks: 450_000 },
+  { do: 'clock', node: EXERCISE_LEADER, ratePpm: SLOW_PPM },
+  { do: 'isolate', node: EXERCISE_LEADER, forTicks: 450_000 },
   { do: 'put', client: 100, key: 'x', value: '3', forTicks: 450_000 },
   { do: 'get', client: 101, key: 'x', forTicks: 350_000 },
 ];

@@ -27,6 +27,6 @@ export const LEASE_READ = lastCall(READ_AGAIN, 0);
 export const INDEX_READ = lastCall(READ_AGAIN, 1);
 
 /** The most attempts to place a call that the checker needs for any preset history. */
-export const STEPS_MOST = Math.max(
+export const CHECKER_STEPS_MAX = Math.max(
   ...NAMES.map((name) => checkLinearizable(historyOf(NAMED[name])).steps),
 );

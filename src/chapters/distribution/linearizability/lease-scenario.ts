@@ -14,7 +14,7 @@ import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 
 const MS = TICKS_PER_MS;
 const K = 100;
-const L = 101;
+const M = 101;
 /** The first leader with this seed. */
 export const LEADER = 3;
 /** The slowest clock that the simulator supports: a tenth of the normal rate. */
@@ -27,20 +27,20 @@ const setup = { servers: 3, clients: 2, clientTimeoutTicks: 120 * MS } as const;
 const BEGUN: readonly ClusterAction[] = [
   { do: 'run', ticks: 500 * MS },
   { do: 'put', client: K, key: 'x', value: '1', forTicks: 100 * MS },
-  { do: 'get', client: L, key: 'x', forTicks: 100 * MS },
+  { do: 'get', client: M, key: 'x', forTicks: 100 * MS },
 ];
 
 /** Adds a read by a client that already knows the leader, to measure its latency. */
 export const READ_AGAIN: readonly ClusterAction[] = [
   ...BEGUN,
-  { do: 'get', client: L, key: 'x', forTicks: 200 * MS },
+  { do: 'get', client: M, key: 'x', forTicks: 200 * MS },
 ];
 
 /** Partitions the leader, lets the others elect a new one, and writes a value to the new leader. */
 const DEPOSED: readonly ClusterAction[] = [
   { do: 'isolate', node: LEADER, forTicks: 450 * MS },
   { do: 'put', client: K, key: 'x', value: '2', forTicks: 350 * MS },
-  { do: 'get', client: L, key: 'x', forTicks: 500 * MS },
+  { do: 'get', client: M, key: 'x', forTicks: 500 * MS },
 ];
 
 const SKEW: ClusterAction = { do: 'clock', node: LEADER, ratePpm: SLOW_PPM };
@@ -49,16 +49,15 @@ const pair = pairScenario({
   id: 'leases',
   seed: SEED,
   script: [...BEGUN, SKEW, ...DEPOSED],
-  opening: ['These two clusters differ only in how they serve reads.'],
-  prompt: () => [
+  opening: 'These two clusters differ only in how they serve reads.',
+  prompt:
     'x is now 2, but C is partitioned and still considers itself the leader. Press “m gets x” to read from C.',
-  ],
   sides: [
     { name: 'leases', ...setup, raft: { leaseReads: true } },
     { name: 'ReadIndex', ...setup },
   ],
   buttons: [
-    { do: 'get', client: L, key: 'x', forTicks: 350 * MS },
+    { do: 'get', client: M, key: 'x', forTicks: 350 * MS },
     { do: 'put', client: K, key: 'x', value: '3', forTicks: 350 * MS },
     { do: 'run', ticks: 300 * MS },
     { do: 'heal', forTicks: 400 * MS },
@@ -84,13 +83,12 @@ const alone = clusterScenario({
   ...setup,
   raft: { leaseReads: true },
   script: BEGUN,
-  opening: ['Three servers that use lease reads are about to start.'],
-  prompt: ({ nodes }) => [
+  opening: 'Three servers that use lease reads are about to start.',
+  prompt: ({ nodes }) =>
     `${letterOf(nodes.find(({ role }) => role === 'leader')?.id ?? 0)} is the leader and serves reads under its lease. So far, no read has been stale.`,
-  ],
   buttons: [
     'put',
-    { do: 'get', client: L, key: 'x', forTicks: 350 * MS },
+    { do: 'get', client: M, key: 'x', forTicks: 350 * MS },
     'isolate leader',
     clock(1),
     clock(2),

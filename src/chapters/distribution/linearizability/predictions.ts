@@ -2,10 +2,10 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
-import { bench } from './scenario.ts';
+import { editor } from './scenario.ts';
 
 /** The history as loaded and checked, before any edits. */
-const { state, entries } = madeBy(bench, bench.script.slice(0, 2));
+const { state, entries } = madeBy(editor, editor.script.slice(0, 2));
 
 export const newThenOld: PredictionDeclaration = {
   id: 'linearizability/new-then-old',
@@ -29,5 +29,5 @@ export const newThenOld: PredictionDeclaration = {
     },
   ],
   answer: state.verdict?.verdict === 'linearizable' ? 'yes' : 'no',
-  see: { figure: bench.id, cursor: entries.length },
+  see: { figure: editor.id, cursor: entries.length },
 };

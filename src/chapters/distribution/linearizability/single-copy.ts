@@ -2,14 +2,17 @@
 
 import type { HistoryBar, HistoryShape } from '../../../kit/draw/client-history.ts';
 import { drawHistory, type Operation } from '../../../kit/engine.ts';
-import { LINE_MS } from './calls.ts';
-import type { BenchState } from './scenario.ts';
+import type { EditorState } from './world.ts';
 
 /** A stand-in verdict for drawing a history that hasn't been checked. */
 const NOT_CHECKED = { verdict: 'unknown', keys: [], steps: 0 } as const;
 
 /** Returns the history's bars, in lanes whose order stays fixed while calls move past each other. */
-export function pictureOf({ calls, operations, verdict }: BenchState): HistoryShape {
+export function pictureOf({
+  calls,
+  operations,
+  verdict,
+}: EditorState): Pick<HistoryShape, 'lanes' | 'bars'> {
   const lanes = [...new Set(calls.map(({ client }) => client))];
   const laneOf = (id: number) =>
     lanes.indexOf(operations.find((one) => one.id === id)?.client ?? '');
@@ -17,12 +20,10 @@ export function pictureOf({ calls, operations, verdict }: BenchState): HistorySh
   return {
     lanes,
     bars: bars.map((bar) => ({ ...bar, lane: laneOf(bar.id) })),
-    fromTicks: 0,
-    toTicks: LINE_MS * 1000,
   };
 }
 
-export interface SingleCopy {
+export interface CopyTimeline {
   /** The linearization points, in order. Empty unless the history is linearizable. */
   readonly points: readonly {
     readonly id: number;
@@ -36,7 +37,7 @@ export function copyOf(
   bars: readonly HistoryBar[],
   operations: readonly Operation[],
   endTicks: number,
-): SingleCopy {
+): CopyTimeline {
   if (bars.some(({ mark }) => mark !== 'none')) return { points: [], values: [] };
   const placed = bars
     .flatMap(({ id, lane, point, fromTicks, toTicks = endTicks }) =>

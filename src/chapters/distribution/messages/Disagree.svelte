@@ -30,5 +30,5 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   stageHeight="32rem"
   {children}
 >
-  {#snippet stage(player)}<Stage {player} fixedTimeout />{/snippet}
+  {#snippet stage(player)}<Stage {player} />{/snippet}
 </FigureExercise>

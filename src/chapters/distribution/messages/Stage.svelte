@@ -1,34 +1,49 @@
 <script lang="ts">
-// The stage of the failure detector figure: a space-time diagram with a bar under each suspecting
+// The stage of the failure detector exercises: a space-time diagram with a bar under each suspecting
 // server's lane, and a row per server with its view of its peers and its controls.
 import type { Selection } from '../../../kit/draw/cluster-selection.ts';
+import LaneBars from '../../../kit/draw/LaneBars.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import SpaceTime from '../../../kit/draw/SpaceTime.svelte';
 import type { Sheet } from '../../../kit/draw/space-time.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
 import { plural } from '../../../kit/ui/format.ts';
-import SelectField from '../../../kit/ui/SelectField.svelte';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import Picked from '../../../kit/worlds/raft/Picked.svelte';
 import { beforeActing } from '../../../kit/worlds/raft/picked.ts';
 import type { MessagesAction } from './actions.ts';
-import { opinionText, serverButtons, suspicionLines } from './lines.ts';
-import { FOR_TICKS, type MessagesScenario } from './scenario.ts';
+import { FOR_TICKS, serverButtons } from './buttons.ts';
+import type { Opinion } from './projection.ts';
+import type { messages } from './scenario.ts';
 import { conditionOf } from './story.ts';
+import { SERVERS } from './world.ts';
 
-interface Props {
-  player: PlayerOf<MessagesScenario>;
-  fixedTimeout?: boolean;
-}
-let { player, fixedTimeout = false }: Props = $props();
+let { player }: { player: PlayerOf<typeof messages> } = $props();
 
 const WINDOW_TICKS = 420_000;
-const TIMEOUTS_MS = [60, 80, 100, 120, 160, 200, 300];
 
 let selected: Selection | undefined = $state.raw();
 
 const now = $derived(player.state);
+const bars = $derived(
+  now.suspicions.map(({ by, of, fromTicks, toTicks, isFalse }) => ({
+    node: by,
+    fromTicks,
+    toTicks,
+    label: `${letterOf(of)}?`,
+    // A server can suspect both of its peers at once.
+    track: SERVERS.filter((id) => id !== by).indexOf(of),
+    isDashed: isFalse,
+    color: { 'data-node': of },
+  })),
+);
+
+function opinionText({ heardTicks, suspectedTicks }: Opinion): string {
+  if (suspectedTicks !== undefined) return 'suspected';
+  if (heardTicks === undefined) return 'not heard';
+  return `${Math.round((now.cluster.nowTicks - heardTicks) / 1000)} ms ago`;
+}
 
 function onselect(selection: Selection | undefined): void {
   player.pause();
@@ -44,17 +59,7 @@ function act(action: ClusterAction): void {
 </script>
 
 {#snippet besides(sheet: Sheet)}
-  {#each suspicionLines(now, sheet) as { key, of, isFalse, from, to, lane, nameAt } (key)}
-    <g class="suspicion" data-node={of} data-false={isFalse ? '' : undefined}>
-      {#if sheet.direction === 'across'}
-        <path d="M{from} {lane}H{to}" />
-        <text class="mono" x={nameAt} y={lane + 13}>{letterOf(of)}?</text>
-      {:else}
-        <path d="M{lane} {from}V{to}" />
-        <text class="mono" x={lane + 4} y={nameAt + 10}>{letterOf(of)}?</text>
-      {/if}
-    </g>
-  {/each}
+  <LaneBars {bars} {sheet} nowTicks={now.cluster.nowTicks} />
 {/snippet}
 
 <div class="diagram">
@@ -81,7 +86,7 @@ function act(action: ClusterAction): void {
 <ul>
   {#each now.cluster.nodes as node (node.id)}
     <li class="ui-row">
-      <p class="who">
+      <p class="condition">
         <span class="node" data-node={node.id}>{letterOf(node.id)}</span>
         {conditionOf(node)}
       </p>
@@ -91,7 +96,7 @@ function act(action: ClusterAction): void {
           data-suspected={opinion.suspectedTicks === undefined ? undefined : ''}
         >
           <b>{letterOf(opinion.of)}</b>
-          {node.machine === 'down' ? '–' : opinionText(opinion, now.cluster.nowTicks)}
+          {node.machine === 'down' ? '–' : opinionText(opinion)}
         </p>
       {/each}
       <Actions {player} buttons={serverButtons(node)} isSecondary />
@@ -99,43 +104,13 @@ function act(action: ClusterAction): void {
   {/each}
 </ul>
 
-<div class="ui-row">
-  {#if !fixedTimeout}
-    <SelectField
-      label="Suspect after"
-      options={TIMEOUTS_MS}
-      value={now.timeoutTicks / 1000}
-      textOf={(ms) => `${ms} ms`}
-      onchoose={(ms) => player.act({ do: 'timeout', timeoutTicks: ms * 1000, forTicks: FOR_TICKS })}
-    />
-  {/if}
-  <p class="ui-note">
-    {plural(now.falseCount, 'false suspicion')} so far (the suspected server had not crashed).
-  </p>
-</div>
+<p class="ui-note">
+  {plural(now.falseCount, 'false suspicion')} so far (the suspected server had not crashed).
+</p>
 
 <style>
 .diagram {
   min-height: 10rem;
-}
-
-.suspicion path {
-  fill: none;
-  stroke: var(--tone);
-  stroke-width: 4;
-}
-
-.suspicion[data-false] path {
-  stroke-dasharray: 3 3;
-}
-
-.diagram .suspicion text {
-  font-size: 12px;
-  font-weight: 700;
-  fill: var(--ink);
-  paint-order: stroke;
-  stroke: var(--surface);
-  stroke-width: 3px;
 }
 
 ul {
@@ -155,7 +130,7 @@ li > :global(.figure-actions) {
   padding: 0;
 }
 
-.who {
+.condition {
   width: 5rem;
 }
 

@@ -6,15 +6,16 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import type { MessagesAction } from './actions.ts';
+import { FOR_TICKS } from './buttons.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
-import type { MessagesEvent } from './machine.ts';
 import type { MessagesState } from './projection.ts';
-import { FOR_TICKS, falseSuspicion } from './scenario.ts';
+import { falseSuspicion } from './scenario.ts';
+import type { MessagesEvent } from './world.ts';
 
-type Made = HistoryResult<MessagesAction, MessagesState, MessagesEvent>;
+type Attempt = HistoryResult<MessagesAction, MessagesState, MessagesEvent>;
 
 /** Passes if a server that never crashed was suspected, with the timeout unchanged. */
-export function suspectsLiveServer({ entries, state }: Made): Verdict {
+export function suspectsLiveServer({ entries, state }: Attempt): Verdict {
   const crash = entries.find(({ event }) => event.type === 'node.crash');
   if (crash)
     return incorrect(
@@ -39,17 +40,17 @@ function closest({ opinions, cluster }: MessagesState): string {
 /**
  * Passes if only messages were affected, and one server suspects a live peer that another trusts.
  */
-export function disagree(made: Made): Verdict {
-  const touched = made.history.actions.find(
+export function disagree(attempt: Attempt): Verdict {
+  const touched = attempt.history.actions.find(
     (action) => 'node' in action || action.do === 'timeout',
   );
   if (touched) return incorrect('This time, leave the servers alone: only drop or delay messages.');
-  const found = made.state.suspicions.find((one) => isAlone(one, made.state));
+  const found = attempt.state.suspicions.find((one) => isAlone(one, attempt.state));
   if (!found) {
-    const none = made.state.falseCount === 0;
+    const none = attempt.state.falseCount === 0;
     return incorrect(
       none
-        ? `No server is suspected.${lost(made.state)}`
+        ? `No server is suspected.${lost(attempt.state)}`
         : 'Both peers suspect the same server, so they agree.',
     );
   }

@@ -6,12 +6,13 @@ import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';
+import { FOR_TICKS } from './buttons.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
 import { encodeHeartbeat } from './heartbeat.ts';
 import { crossing, type SendEvent, sendEvents } from './lamport.ts';
-import { CYCLE_TICKS, NETWORK } from './machine.ts';
-import { FOR_TICKS, messages } from './scenario.ts';
-import { CRASHES, detectionTime, falseSuspicions } from './sweeps.ts';
+import { messages } from './scenario.ts';
+import { CRASHES, falseSuspicions } from './sweeps.ts';
+import { CYCLE_TICKS, NETWORK } from './world.ts';
 
 export { describeHeartbeat } from './heartbeat.ts';
 
@@ -25,7 +26,7 @@ const latencies = NETWORK.latency?.map(([, from, to]) => [from, to] as const) ??
 export const QUICKEST = String(Math.min(...latencies.map(([from]) => from)) / TICKS_PER_MS);
 export const SLOWEST = whole(Math.max(...latencies.map(([, to]) => to)));
 
-/** The duration of each run behind the plots. */
+/** The duration of each run behind the plot. */
 export const TRIAL_SECONDS = Math.round((CRASHES * CYCLE_TICKS) / (1000 * TICKS_PER_MS));
 
 export const EXAMPLE = encodeHeartbeat({ sender: 3, number: 5 });
@@ -64,29 +65,26 @@ export function firstSuspicion(actions: readonly MessagesAction[]): number {
   return entries.findIndex(({ event }) => event.type === 'peer.suspect') + 1;
 }
 
-export const KNOWN_TIMES = recorded('messages/times', () => measureAll(detectionTime));
 export const KNOWN_FALSE = recorded('messages/false', () => measureAll(falseSuspicions));
 
-/** Returns the measurements for one timeout and loss rate in the plots. */
+/** Returns the measurements for one timeout and loss rate in the plot. */
 export function at(timeoutMs: number, lossPercent: number) {
   const lossPpm = lossPercent * 10_000;
-  const values = measureAt(detectionTime, { timeoutTicks: timeoutMs * TICKS_PER_MS, lossPpm });
+  const values = measureAt(falseSuspicions, { timeoutTicks: timeoutMs * TICKS_PER_MS, lossPpm });
   return {
     usual: whole(values['usual'] ?? 0),
-    longest: whole(values['longest'] ?? 0),
     falsePerMinute: values['false'] ?? 0,
   };
 }
 
 /** Two heartbeats whose Lamport timestamps are in the opposite order to their send times. */
 const crossed = crossing(sendEvents(script.entries));
-const words = (one: SendEvent | undefined) =>
+const describeSend = (one: SendEvent | undefined) =>
   one && {
-    who: letterOf(one.from),
-    whom: letterOf(one.to),
-    what: one.note,
+    sender: letterOf(one.from),
+    receiver: letterOf(one.to),
     at: msText(one.timeTicks),
     count: one.count,
   };
-export const EARLIER = words(crossed?.[0]);
-export const LATER = words(crossed?.[1]);
+export const EARLIER = describeSend(crossed?.[0]);
+export const LATER = describeSend(crossed?.[1]);

@@ -53,7 +53,7 @@ export function describeHeartbeat(bytes: Uint8Array): Span[] {
       doc: 'FB, which identifies the message format',
     },
     { name: 'version', kind: 'version', offset: 2, size: 1, doc: 'the format version' },
-    { name: 'sender', kind: 'type', offset: 3, size: 1, value: sender, doc: whoText(sender) },
+    { name: 'sender', kind: 'type', offset: 3, size: 1, value: sender, doc: senderText(sender) },
     {
       name: 'number',
       kind: 'sequence',
@@ -72,7 +72,7 @@ export function describeHeartbeat(bytes: Uint8Array): Span[] {
   ];
 }
 
-function whoText(sender: number): string {
+function senderText(sender: number): string {
   return `the sender’s node ID: ${sender} is server ${letterOf(sender)}`;
 }
 

@@ -10,13 +10,12 @@
 // (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978.)
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { MessagesEvent } from './machine.ts';
+import type { MessagesEvent } from './world.ts';
 
 /** A send event. */
 export interface SendEvent {
   readonly from: number;
   readonly to: number;
-  readonly note: string;
   readonly timeTicks: number;
   readonly count: number;
 }
@@ -31,7 +30,7 @@ export function sendEvents(entries: readonly Recorded<MessagesEvent>[]): SendEve
       const count = (clocks.get(event.from) ?? 0) + 1;
       clocks.set(event.from, count);
       sentAt.set(event.message, count);
-      found.push({ from: event.from, to: event.to, note: event.note, timeTicks, count });
+      found.push({ from: event.from, to: event.to, timeTicks, count });
     } else if (event.type === 'net.deliver') {
       const told = sentAt.get(event.message) ?? 0;
       clocks.set(event.to, Math.max(clocks.get(event.to) ?? 0, told) + 1);

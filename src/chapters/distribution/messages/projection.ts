@@ -11,7 +11,7 @@ import {
   nodeOf,
 } from '../../../kit/worlds/projections/cluster.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
-import { type MessagesEvent, SERVERS } from './machine.ts';
+import { type MessagesEvent, SERVERS } from './world.ts';
 
 /** One server's view of a peer. */
 export interface Opinion {

@@ -1,15 +1,17 @@
 // The narration of the failure detector, which contrasts a server's state with what its peers see.
 
 import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { labelMessages, type MessagesAction } from './actions.ts';
-import { messagesCaption } from './caption.ts';
-import { type MessagesEvent, SERVERS } from './machine.ts';
+import type { DetectorEvent } from './detector.ts';
 import type { MessagesState } from './projection.ts';
+import { type MessagesEvent, SERVERS } from './world.ts';
 
 /** The server that the drawing watches. */
 export const C = 3;
@@ -66,7 +68,7 @@ function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefi
     };
   if (!first) return undefined;
   if (first.event.type !== 'node.pause' && first.event.type !== 'node.crash')
-    return { caption: messagesCaption(first, passage.stateAfter(first)), at: first, focus };
+    return { caption: passage.describe(first), at: first, focus };
   const what = first.event.type === 'node.pause' ? 'is paused' : 'crashes';
   return {
     caption: `${letterOf(first.node)} ${what}, so its heartbeats stop and its peers hear only silence.`,
@@ -108,5 +110,36 @@ function resultOf(state: MessagesState): StepDraft {
     condition === 'crashed'
       ? `${subject} ${name}, which really has crashed. The evidence is the same as for a pause: the heartbeats stopped.`
       : `${subject} that ${name} has crashed, but it is ${condition === 'healthy' ? '' : 'only '}${condition}. Missing heartbeats don’t reveal their cause.`,
+  );
+}
+
+export const DETECTOR_EVENTS: Descriptions<DetectorEvent, MessagesState> = {
+  'peer.suspect': ({ peer, silentTicks }, { node, who, state }) =>
+    `${who} suspects ${letterOf(peer)} after ${msText(silentTicks)} without a heartbeat. ${truthOf(state.cluster, peer, node)}`,
+  'peer.trust': ({ peer, suspectedTicks }, { who }) =>
+    `${who} hears from ${letterOf(peer)} again, after suspecting it for ${msText(suspectedTicks)}.`,
+  'heartbeat.refused': ({ from }, { who }) =>
+    sentence`${who} ignores a ${{ concept: 'corrupt' }} message from ${letterOf(from)}.`,
+  'detector.timeout': ({ timeoutTicks }, { who }) =>
+    `${who} sets its timeout to ${msText(timeoutTicks)}.`,
+};
+
+/** Describes a server's actual state, which its peers cannot observe. */
+function truthOf(cluster: ClusterState, id: number, by: number): string {
+  const node = nodeOf(cluster, id);
+  const name = letterOf(id);
+  if (!node || node.machine === 'down' || node.machine === 'off') return `${name} is in fact down.`;
+  if (node.machine === 'paused') return `${name} is only paused.`;
+  if (node.slowTicks > 0) return `${name} is only slow.`;
+  if (waitsUnread(cluster, id, by))
+    return `${name} is healthy, but ${letterOf(by)} hasn’t read its queued heartbeats yet.`;
+  return `${name} is healthy, but its heartbeats didn’t arrive in time.`;
+}
+
+/** Reports whether a message has arrived but has not been processed yet. */
+function waitsUnread({ network, nowTicks }: ClusterState, from: number, to: number): boolean {
+  return network.messages.some(
+    (one) =>
+      one.from === from && one.to === to && one.fate === 'flying' && one.arrivesAtTicks <= nowTicks,
   );
 }

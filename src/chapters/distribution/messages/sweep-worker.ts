@@ -1,6 +1,6 @@
-// The worker that runs the failure detector's parameter sweeps.
+// The worker that runs the failure detector's parameter sweep.
 
 import { serveSweep } from '../../../kit/sweep/serve.ts';
-import { detectionTime, falseSuspicions } from './sweeps.ts';
+import { falseSuspicions } from './sweeps.ts';
 
-serveSweep(detectionTime, falseSuspicions);
+serveSweep(falseSuspicions);

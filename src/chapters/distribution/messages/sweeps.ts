@@ -1,12 +1,12 @@
-// Parameter sweeps over the timeout, which measure the time to detect a crash and the rate of false
+// A sweep over the timeout, which measures the time to detect a crash and the rate of false
 // suspicions. Each data point is a run in which server C crashes ten times.
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
-import { type MessagesEvent, SERVERS } from './machine.ts';
 import { messages } from './scenario.ts';
+import { type MessagesEvent, SERVERS } from './world.ts';
 
 export const CRASHES = 10;
 const TICKS_PER_MINUTE = 60_000_000;
@@ -70,31 +70,18 @@ function measureDetection(entries: readonly Recorded<MessagesEvent>[]): Values {
   };
 }
 
-const timeoutAxis = (ms: readonly number[]) => ({
-  id: 'timeoutTicks',
-  label: 'timeout',
-  values: ms.map((each) => each * 1000),
-  show: wholeMs,
-});
-const loss = { id: 'lossPpm', label: 'heartbeats lost', values: LOSSES, show: lossText };
-
-export const detectionTime: Sweep = {
-  id: 'detection-time',
-  scenario: messages,
-  x: timeoutAxis([80, 120, 160, 200, 240, 280, 320, 360, 400]),
-  settings: [{ ...loss, label: 'Heartbeats lost', initial: 0 }],
-  measures: [USUAL, LONGEST],
-  asides: [FALSE],
-  actions: runAt,
-  measure: measureDetection,
-};
-
 export const falseSuspicions: Sweep = {
   id: 'false-suspicions',
   scenario: messages,
-  x: timeoutAxis([60, 80, 100, 120, 160, 200, 300]),
-  y: loss,
+  x: {
+    id: 'timeoutTicks',
+    label: 'timeout',
+    values: [60, 80, 100, 120, 160, 200, 300].map((each) => each * 1000),
+    show: wholeMs,
+  },
+  y: { id: 'lossPpm', label: 'heartbeats lost', values: LOSSES, show: lossText },
   measures: [FALSE, USUAL],
+  asides: [LONGEST],
   actions: runAt,
   measure: measureDetection,
 };

@@ -10,13 +10,17 @@ await prepare(balance);
 // sequential keys.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { balances, LIMIT, SOLUTION } from './balance.ts';
-import MovingStage from './MovingStage.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
+import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { balances, LIMIT, SOLUTION } from './check.ts';
+import HeatMap from './HeatMap.svelte';
+import Loads from './Loads.svelte';
 import { buttonsAt } from './rebalance.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
 let chosen = $state('eel');
+const onchoose = (key: string) => (chosen = key);
 </script>
 
 <FigureExercise
@@ -40,13 +44,19 @@ let chosen = $state('eel');
   actions={(player) => [...buttonsAt(player.state, chosen), ...player.buttons]}
   {children}
 >
-  {#snippet stage(player)}
-    <MovingStage
-      state={player.state}
-      keys={ROW_KEYS}
-      limit={LIMIT}
-      {chosen}
-      onchoose={(key) => (chosen = key)}
-    />
+  {#snippet stage({ state })}
+    {@const range = rangeAt(state.seconds.at(-1) ?? [], chosen)}
+    <div class="ui-stack">
+      <Loads {state} limit={LIMIT} />
+      <HeatMap keys={ROW_KEYS} seconds={state.seconds} {chosen} {onchoose} />
+      <div class="ui-row">
+        <SelectField label="The range of" options={ROW_KEYS} value={chosen} {onchoose} />
+        <span class="ui-note">
+          {#if !range?.perSecond}has no requests.
+          {:else if range.middle}is best split before <code>{range.middle}</code>.
+          {:else}has one hot key.{/if}
+        </span>
+      </div>
+    </div>
   {/snippet}
 </FigureExercise>

@@ -3,11 +3,11 @@
 // for its share of the requests.
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import Table from '../../../kit/draw/Table.svelte';
-import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import Loads from './Loads.svelte';
 import { PRODUCT_KEYS } from './load.ts';
+import type { MovingState } from './projection.ts';
 import { keyRates, keysIn, nameOf } from './rebalance.ts';
-import type { MovingState } from './scenario.ts';
 
 let { state }: { state: MovingState } = $props();
 

@@ -2,9 +2,10 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { BALANCED } from './balance.ts';
+import { BALANCED } from './check.ts';
 import { LOADS, type LoadName } from './load.ts';
-import { moving, requestRates } from './scenario.ts';
+import { requestRates } from './projection.ts';
+import { moving } from './scenario.ts';
 import type { MovingAction, Sent } from './world.ts';
 
 /** Splits a range and moves one half to another server. */
@@ -24,13 +25,13 @@ export const SPLIT = recorded('moving/split', () => sentBy('range.split'));
 export const MOVE = recorded('moving/move', () => sentBy('range.move'));
 
 /** Applies the exercise's solution and then switches to another workload. */
-export const turnedTo = (load: LoadName): readonly MovingAction[] => [
+export const switchedTo = (load: LoadName): readonly MovingAction[] => [
   ...BALANCED,
   { do: 'load', load },
 ];
 
 const BUSIEST = recorded('moving/busiest', () =>
-  LOADS.map((load) => Math.max(...requestRates(madeBy(moving, turnedTo(load)).state))),
+  LOADS.map((load) => Math.max(...requestRates(madeBy(moving, switchedTo(load)).state))),
 );
 
 /** Returns the busiest server's requests per second under that workload. */

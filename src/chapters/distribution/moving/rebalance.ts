@@ -3,10 +3,10 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
-import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
+import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { type LoadName, loadOf, PER_SECOND, PRODUCT_KEYS } from './load.ts';
-import { lastReport, type MovingState, requestRates } from './scenario.ts';
+import { lastReport, type MovingState, requestRates } from './projection.ts';
 import type { BusyRange, MovingAction } from './world.ts';
 
 /** Returns the number of requests that one second of the workload sends to each product key. */

@@ -15,7 +15,7 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { SmallWorld, STORAGE } from '../../../kit/worlds/database/small-world.ts';
+import { SmallCluster, STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { CLIENTS, type LoadName, loadOf, PRODUCT_KEYS, VALUE } from './load.ts';
 
 export type MovingAction =
@@ -61,17 +61,17 @@ const SECONDS_AFTER = 2;
 
 export class MovingWorld {
   readonly #trace: (event: MovingEvent) => void;
-  readonly #small: SmallWorld;
+  readonly #cluster: SmallCluster;
   #sent: Sent = { bytes: 0, versions: 0 };
 
   constructor({ seed, trace }: Context<MovingEvent>) {
     this.#trace = trace;
     const onEvent = (event: WorldEvent) => this.#onEvent(event);
-    this.#small = new SmallWorld({ seed, clients: CLIENTS, onEvent });
+    this.#cluster = new SmallCluster({ seed, clients: CLIENTS, onEvent });
     const [first = 0] = STORAGE;
-    this.#small.move('', first);
+    this.#cluster.move('', first);
     for (const key of PRODUCT_KEYS)
-      this.#small.ask(FIRST_CLIENT, { run: 'put', key, value: VALUE });
+      this.#cluster.request(FIRST_CLIENT, { run: 'put', key, value: VALUE });
     this.#load('products');
   }
 
@@ -83,33 +83,33 @@ export class MovingWorld {
   }
 
   #load(load: LoadName): void {
-    this.#small.load = loadOf(load);
+    this.#cluster.load = loadOf(load);
     this.#trace({ type: 'load.begin', load });
   }
 
   #split(key: string): void {
     this.#sent = { bytes: 0, versions: 0 };
-    this.#small.split(key);
+    this.#cluster.split(key);
     this.#trace({ type: 'range.split', key, ...this.#sent });
   }
 
   #move(key: string, to: number): void {
-    const from = this.#small.holderOf(key);
+    const from = this.#cluster.holderOf(key);
     if (from === to) return;
     this.#sent = { bytes: 0, versions: 0 };
-    this.#small.move(key, to);
+    this.#cluster.move(key, to);
     this.#trace({ type: 'range.move', key, from, to, ...this.#sent });
   }
 
   *#second(): Generator<void> {
-    const small = this.#small;
+    const cluster = this.#cluster;
     for (let step = 0; step < STEPS; step++) {
-      small.run(SECOND_TICKS / STEPS);
+      cluster.run(SECOND_TICKS / STEPS);
       yield;
     }
-    const ranges = small.ranges.map(({ start, end, copies }): BusyRange => {
+    const ranges = cluster.ranges.map(({ start, end, copies }): BusyRange => {
       const { node = 0 } = copies[0] ?? {};
-      const { loads } = small.world.node(node).program as StorageView;
+      const { loads } = cluster.simulator.node(node).program as StorageView;
       const load = loads.find((one) => text(one.start) === start);
       const middle = load?.busyMiddle && text(load.busyMiddle);
       return { start, end, node, perSecond: load?.perSecond, middle };

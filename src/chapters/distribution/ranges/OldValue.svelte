@@ -2,7 +2,7 @@
 // An exercise in causing a stale read when servers do not check that they own the range.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { readsOldValue, SOLUTION } from './old-value.ts';
+import { readsOldValue, SOLUTION } from './check.ts';
 import RoutingStage from './RoutingStage.svelte';
 import { unchecked } from './scenario.ts';
 

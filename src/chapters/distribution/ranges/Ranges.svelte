@@ -8,23 +8,15 @@ await prepare(ranges);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import RoutingStage from './RoutingStage.svelte';
 </script>
 
 <Figure
   scenario={ranges}
   question="How does a client find out that a range has moved?"
-  stageLabel="Cluster"
   stageHeight="23rem"
-  tabs={[{ id: 'ranges', label: 'Ranges', body: keyLine }]}
 >
   {#snippet stage(player)}
     <RoutingStage state={player.state} />
   {/snippet}
 </Figure>
-
-{#snippet keyLine(player: PlayerOf<typeof ranges>)}
-  <Lazy load={() => import('./RangesStage.svelte')} props={{ state: player.state }} />
-{/snippet}

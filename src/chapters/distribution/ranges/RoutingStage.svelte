@@ -5,9 +5,9 @@
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import Server from '../../../kit/draw/Server.svelte';
-import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
-import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
-import { type Asked, holderIn, type RangesState } from './scenario.ts';
+import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import { type ClientRequest, holderIn, type RangesState } from './projection.ts';
 import { KEY, KEYS } from './world.ts';
 
 let { state: now }: { state: RangesState } = $props();
@@ -15,7 +15,7 @@ let { state: now }: { state: RangesState } = $props();
 const COORDINATOR = 1;
 
 const holder = $derived(holderIn(now.ranges));
-const cached = $derived(holderIn(now.known));
+const cached = $derived(holderIn(now.cached));
 const isStale = $derived(cached !== 0 && cached !== holder);
 const moving = $derived(rangeAt(now.ranges, KEY));
 const joining = $derived(moving?.copies.find(({ serves }) => !serves)?.node);
@@ -24,10 +24,10 @@ const columnOf = (node: number) => STORAGE.indexOf(node);
 /** Returns the center of a storage server, as a percentage of the width. */
 const centerOf = (node: number) => ((columnOf(node) + 0.5) * 100) / STORAGE.length;
 
-function textOf({ answer }: Asked): string {
-  if (answer === 'map') return `${KEY} is on ${letterOf(cached)}`;
-  if (answer === 'value') return `${KEY} = ${now.read?.value}${now.read?.isOld ? ', old' : ''}`;
-  return answer ?? `${KEY}?`;
+function textOf({ response }: ClientRequest): string {
+  if (response === 'map') return `${KEY} is on ${letterOf(cached)}`;
+  if (response === 'value') return `${KEY} = ${now.read?.value}${now.read?.isOld ? ', old' : ''}`;
+  return response ?? `${KEY}?`;
 }
 </script>
 
@@ -43,12 +43,12 @@ function textOf({ answer }: Asked): string {
       x1="50%"
       x2="50%"
       y2="100%"
-      class:used={now.asked.some(({ node }) => node === undefined)}
+      class:used={now.requests.some(({ node }) => node === undefined)}
     />
   </svg>
   <svg class="down" aria-hidden="true">
     {#each STORAGE as node (node)}
-      {@const isUsed = now.asked.some((one) => one.node === node)}
+      {@const isUsed = now.requests.some((one) => one.node === node)}
       <line
         x1="50%"
         x2="{centerOf(node)}%"
@@ -97,9 +97,9 @@ function textOf({ answer }: Asked): string {
     {/if}
   </div>
   <ol aria-label="Client k’s requests">
-    {#each now.asked as one, i (i)}
+    {#each now.requests as one, i (i)}
       <li
-        data-answer={one.answer === 'value' && now.read?.isOld ? 'stale' : one.answer}
+        data-response={one.response === 'value' && now.read?.isOld ? 'stale' : one.response}
         data-to={one.node === undefined ? 'coordinator' : 'storage'}
         style:--x={one.node === undefined ? 50 : 50 + (centerOf(one.node) - 50) * 0.92}
       >
@@ -238,12 +238,12 @@ li i {
   color: var(--on-solid);
 }
 
-li:is([data-answer='moved'], [data-answer='stale']) {
+li:is([data-response='moved'], [data-response='stale']) {
   background: var(--c-corrupt-wash);
   border-color: var(--c-corrupt);
 }
 
-li[data-answer='value'] {
+li[data-response='value'] {
   background: var(--s-committed);
   border-color: var(--s-committed);
   color: var(--on-solid);

@@ -3,8 +3,8 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { crc32, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
-import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
+import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { ranges } from './scenario.ts';
 import { KEYS, type RangesAction } from './world.ts';
 
@@ -12,13 +12,13 @@ import { KEYS, type RangesAction } from './world.ts';
 export const CORRECTED: readonly RangesAction[] = [...ranges.script, { do: 'read' }];
 
 /** Returns the number of requests that the last read needs. */
-function questions(actions: readonly RangesAction[]): number {
-  return madeBy(ranges, actions).state.asked.length;
+function requestCount(actions: readonly RangesAction[]): number {
+  return madeBy(ranges, actions).state.requests.length;
 }
 
-export const QUESTIONS = {
-  corrected: questions(CORRECTED),
-  again: questions([...CORRECTED, { do: 'read' }]),
+export const REQUESTS = {
+  corrected: requestCount(CORRECTED),
+  again: requestCount([...CORRECTED, { do: 'read' }]),
 };
 
 const initialRanges = madeBy(ranges, []).state.ranges;

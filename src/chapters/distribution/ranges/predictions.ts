@@ -11,7 +11,7 @@ const { history, state } = madeBy(ranges, CORRECTED);
 function answer(): string {
   if (state.read === undefined) return 'error';
   if (state.read.isOld) return 'old';
-  return state.asked.some((one) => one.answer === 'moved') ? 'corrected' : 'told';
+  return state.requests.some((one) => one.response === 'moved') ? 'corrected' : 'told';
 }
 
 export const oldMap: PredictionDeclaration = {

@@ -13,8 +13,8 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import type { KeyRange } from '../../../kit/worlds/database/key-line.ts';
-import { SmallWorld } from '../../../kit/worlds/database/small-world.ts';
+import type { KeyRange } from '../../../kit/worlds/database/key-range.ts';
+import { SmallCluster } from '../../../kit/worlds/database/small-cluster.ts';
 
 /** The reading client and the writing client. */
 const READER = FIRST_CLIENT;
@@ -55,7 +55,7 @@ export type RangesEvent =
 type Sent = Extract<WorldEvent, { type: 'net.send' }>;
 
 export class RangesWorld {
-  readonly #small: SmallWorld;
+  readonly #cluster: SmallCluster;
   readonly #truth = new DatabaseOracle();
   /** Undefined during setup. */
   #trace: ((event: RangesEvent) => void) | undefined;
@@ -66,27 +66,31 @@ export class RangesWorld {
   /** @param checksMap if false, servers keep serving ranges that have moved away */
   constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
     const onEvent = (event: WorldEvent) => this.#onEvent(event);
-    this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, onEvent });
-    this.#small.layOut(STARTS);
+    this.#cluster = new SmallCluster({ seed, clients: 2, server: { checksMap }, onEvent });
+    this.#cluster.layOut(STARTS);
     this.#write();
     this.#trace = trace;
-    trace({ type: 'map.begin', ranges: this.#small.ranges, value: this.#value });
+    trace({ type: 'map.begin', ranges: this.#cluster.ranges, value: this.#value });
   }
 
   apply(action: RangesAction): void {
     if (action.do === 'read') {
       this.#trace?.({ type: 'client.begin' });
-      this.#small.ask(READER, { run: 'get', key: KEY });
-    } else if (action.do === 'move') this.#small.move(KEY, action.to);
+      this.#cluster.request(READER, { run: 'get', key: KEY });
+    } else if (action.do === 'move') this.#cluster.move(KEY, action.to);
     else {
       this.#value++;
       this.#write();
-      this.#trace?.({ type: 'client.write', node: this.#small.holderOf(KEY), value: this.#value });
+      this.#trace?.({
+        type: 'client.write',
+        node: this.#cluster.holderOf(KEY),
+        value: this.#value,
+      });
     }
   }
 
   #write(): void {
-    this.#small.ask(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
+    this.#cluster.request(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
   }
 
   #onEvent(event: WorldEvent): void {
@@ -94,7 +98,7 @@ export class RangesWorld {
       this.#truth.apply(event);
       const { record: change } = event;
       if (change === 'join' || change === 'serve')
-        this.#trace?.({ type: 'map.change', change, ranges: this.#small.ranges });
+        this.#trace?.({ type: 'map.change', change, ranges: this.#cluster.ranges });
     } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
     else if (event.type === 'net.send') this.#onMessage(event);
     else if (event.type === 'transaction.end' && event.call === 'get')
@@ -114,7 +118,7 @@ export class RangesWorld {
 
   /** The reading client's cached map. */
   get #known(): readonly KeyRange[] {
-    const { locations } = this.#small.world.node(READER).program as ClientView;
+    const { locations } = this.#cluster.simulator.node(READER).program as ClientView;
     return locations.map(({ start, end, replicas }) => ({
       start: text(start),
       end: end && text(end),

@@ -5,9 +5,9 @@ import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import type { Spots } from '../../../kit/draw/raft-layout.ts';
 import type { DrawnServer, RaftView } from '../../../kit/draw/raft-view.ts';
 import { seesUpdate } from './check.ts';
+import type { TrialView } from './projection.ts';
 import { nameOf } from './story.ts';
 import { A, ANN, B, BOB, C, type Call, NEW, OLD, SERVERS } from './trial.ts';
-import type { TrialView } from './view.ts';
 
 let { view, nowTicks }: { view: TrialView; nowTicks: number } = $props();
 

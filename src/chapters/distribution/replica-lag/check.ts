@@ -1,7 +1,7 @@
 // The exercise's check, which runs the reader's settings through four trials.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { A, B, type Call, NEW, type Settings, type Trial, TrialRun } from './trial.ts';
+import { A, B, type Call, NEW, type Settings, type Trial, TrialCluster } from './trial.ts';
 
 const TRIALS = [
   { story: 'reload' },
@@ -14,7 +14,7 @@ export const seesUpdate = ({ response }: Call): boolean =>
   response?.type === 'value' && response.value === NEW;
 
 function faultOf(trial: Trial): string | undefined {
-  const call = new TrialRun(trial).play();
+  const call = new TrialCluster(trial).run();
   if (trial.story === 'outage')
     return call.response ? undefined : 'With one follower down, the leader acknowledges no write.';
   if (call.server === A) return 'Ann sees her update, but the leader had to serve the read.';

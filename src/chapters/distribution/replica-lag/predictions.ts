@@ -5,7 +5,7 @@ import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { seesUpdate } from './check.ts';
 import { failover } from './scenario.ts';
-import { TrialRun } from './trial.ts';
+import { TrialCluster } from './trial.ts';
 
 export const afterFailover: PredictionDeclaration = {
   id: 'replica-lag/after-failover',
@@ -28,6 +28,6 @@ export const afterFailover: PredictionDeclaration = {
       why: 'A acknowledged the write without waiting for a follower, and B continues from the log that it has.',
     },
   ],
-  answer: seesUpdate(new TrialRun(failover.initial.trial).play()) ? 'synced' : 'old',
+  answer: seesUpdate(new TrialCluster(failover.initial.trial).run()) ? 'synced' : 'old',
   see: linkToRun(failover.id, scriptOf(failover)),
 };

@@ -1,11 +1,11 @@
 // Scenarios: each figure of the chapter runs one trial, with settings that the reader can change.
 
-import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { integer, oneOf } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { decisiveTrial } from './check.ts';
-import { captionOf, narrateTrial } from './story.ts';
-import { type Settings, type Trial, type TrialEvent, TrialRun } from './trial.ts';
-import { projectTrial, startOf, type TrialView } from './view.ts';
+import { projectTrial, startOf, type TrialView } from './projection.ts';
+import { narrateTrial, TRIAL_EVENTS } from './story.ts';
+import { type Settings, type Trial, TrialCluster, type TrialEvent } from './trial.ts';
 
 export type TrialAction = ({ readonly do: 'set' } & Settings) | { readonly do: 'run' };
 
@@ -39,40 +39,39 @@ function scenarioOf(
   opening: string,
   choose?: (settings: Settings) => Trial,
 ): TrialScenario {
-  return {
+  return defineScenario({
     id,
-    version: 1,
-    seed: 1,
     script: choose ? [set(first)] : [set(first), RUN],
     create: (context) => ({ context, settings: first, nowTicks: 0 }),
+    actions: {
+      set: {
+        label: 'Change a setting',
+        fields: {
+          read: oneOf(['follower', 'leader', 'position', 'latest']),
+          replicas: integer(1, 3),
+          promote: oneOf(['B', 'C', 'longest']),
+        },
+      },
+      run: button,
+    },
     apply(world, action) {
       if (action.do === 'set') world.settings = action;
       const { read, replicas, promote } = world.settings;
       const trial = { ...first, read, replicas, promote };
       const chosen = action.do === 'run' && choose ? choose(trial) : trial;
-      const run = new TrialRun(chosen, world.context, world.nowTicks);
-      if (action.do === 'run') run.play();
-      world.nowTicks = run.world.nowTicks;
+      const cluster = new TrialCluster(chosen, world.context, world.nowTicks);
+      if (action.do === 'run') cluster.run();
+      world.nowTicks = cluster.simulator.nowTicks;
     },
     ticksPerMs: 20,
     initial: startOf(first),
     project: projectTrial,
-    opening: [opening],
+    opening,
     poster: () => 1,
     narrate: (passage) =>
       passage.action.do === 'run' ? narrateTrial(passage) : [{ caption: opening, focus: 'node-1' }],
-    caption: ({ event }, state) => [captionOf(event, state)],
-    label: (action) => (action.do === 'run' ? button : 'Change a setting'),
-    buttons: () => [{ action: RUN }],
-    parse: actionParser<TrialAction>({
-      set: {
-        read: oneOf(['follower', 'leader', 'position', 'latest']),
-        replicas: integer(1, 3),
-        promote: oneOf(['B', 'C', 'longest']),
-      },
-      run: {},
-    }),
-  };
+    events: TRIAL_EVENTS,
+  });
 }
 
 export const reload = scenarioOf(

@@ -1,10 +1,11 @@
 // The sentences that narrate a trial.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { seesUpdate } from './check.ts';
-import { ANN, BOB, type Call, NEW, OLD, type TrialEvent } from './trial.ts';
-import type { TrialView } from './view.ts';
+import type { TrialView } from './projection.ts';
+import { ANN, BOB, type Call, NEW, OLD, type OwnEvent, type TrialEvent } from './trial.ts';
 
 type TrialPassage = Passage<unknown, TrialView, TrialEvent>;
 
@@ -34,8 +35,8 @@ export function narrateTrial(passage: TrialPassage): StepDrafts {
   if (story === 'failover') return [saving, ...failoverSteps(passage, last)];
   const caption =
     'The network fails between the data centers. C keeps running, but cannot reach A.';
-  const cut = { caption, at: passage.find('net.links'), focus: 'node-3' };
-  return [cut, saving, ...partitionSteps(passage, last)];
+  const partition = { caption, at: passage.find('net.links'), focus: 'node-3' };
+  return [partition, saving, ...partitionSteps(passage, last)];
 }
 
 /** Returns the entry at which the last read reaches its server. */
@@ -107,25 +108,14 @@ function partitionSteps(passage: TrialPassage, read: Call): StepDrafts {
   ];
 }
 
-export function captionOf(event: TrialEvent, { network }: TrialView): string {
-  switch (event.type) {
-    case 'trial.begin':
-      return `Every server has ${OLD}.`;
-    case 'trial.append':
-      return `${nameOf(event.server)} appends ${event.value} to its log.`;
-    case 'trial.promote':
-      return `${nameOf(event.server)} becomes the leader.`;
-    case 'trial.request':
-      return `${nameOf(event.client)} starts a ${event.request.type}.`;
-    case 'trial.response':
-      return `${nameOf(event.client)} ${event.response ? 'has a response' : 'times out'} after ${event.waitedMs} ms.`;
-    case 'node.crash':
-      return 'A server crashes.';
-    case 'net.links':
-      return 'The network is partitioned.';
-  }
-  const message = network.messages.find(({ id }) => id === event.message);
-  if (!message) return 'A message is in flight.';
-  const fate = message.fate === 'flying' ? 'in flight' : message.fate;
-  return `“${message.note}” from ${nameOf(message.from)} to ${nameOf(message.to)} is ${fate}.`;
-}
+/** The descriptions of messages name a client by its letter, so these give both of its names. */
+const clientText = (id: number): string => `${nameOf(id)} (client ${letterOf(id)})`;
+
+export const TRIAL_EVENTS: Descriptions<OwnEvent> = {
+  'trial.begin': () => `Every server has ${OLD}.`,
+  'trial.append': ({ server, value }) => `${nameOf(server)} appends ${value} to its log.`,
+  'trial.promote': ({ server }) => `${nameOf(server)} becomes the leader.`,
+  'trial.request': ({ client, request }) => `${clientText(client)} starts a ${request.type}.`,
+  'trial.response': ({ client, response, waitedMs }) =>
+    `${clientText(client)} ${response ? 'has a response' : 'times out'} after ${waitedMs} ms.`,
+};

@@ -39,8 +39,10 @@ export interface Call {
   readonly waitedMs?: number;
 }
 
-export type TrialEvent =
-  | Extract<WorldEvent, { type: `net.${string}` | 'node.crash' }>
+export type TrialEvent = Extract<WorldEvent, { type: `net.${string}` | 'node.crash' }> | OwnEvent;
+
+/** The events that a trial adds to those of the simulator. */
+export type OwnEvent =
   | { readonly type: 'trial.begin'; readonly trial: Trial }
   | { readonly type: 'trial.append'; readonly server: number; readonly value: string }
   | { readonly type: 'trial.promote'; readonly server: number }
@@ -60,8 +62,8 @@ function labelOf(message: Message): string {
   return Number(message.position) > 0 ? `read ≥ ${message.position}` : 'read';
 }
 
-export class TrialRun {
-  readonly world: World;
+export class TrialCluster {
+  readonly simulator: World;
   readonly #trial: Trial;
   #trace: ((event: TrialEvent) => void) | undefined;
   #response: Message | undefined;
@@ -69,7 +71,7 @@ export class TrialRun {
   /** Starts a cluster in which every server has the old value, and advances it to `startTicks`. */
   constructor(trial: Trial, context?: Context<TrialEvent>, startTicks = 0) {
     this.#trial = trial;
-    this.world = new World({
+    this.simulator = new World({
       seed: 1,
       nodes: [...SERVERS.map((id) => this.#server(id)), this.#client(ANN), this.#client(BOB)],
       network: { latency: fixed(LATENCY_MS) },
@@ -82,21 +84,21 @@ export class TrialRun {
     });
     this.#lead(A, [B, C]);
     this.#call(ANN, A, { type: 'write', value: OLD });
-    this.world.run(Math.max(startTicks - this.world.nowTicks, TIMEOUT_MS * TICKS_PER_MS));
+    this.simulator.run(Math.max(startTicks - this.simulator.nowTicks, TIMEOUT_MS * TICKS_PER_MS));
     this.#trace = context?.trace;
-    context?.stamp(0, this.world.nowTicks);
+    context?.stamp(0, this.simulator.nowTicks);
     this.#trace?.({ type: 'trial.begin', trial });
   }
 
-  /** Plays the story. Returns the last call, which is the write if that was not acknowledged. */
-  play(): Call {
+  /** Runs the story. Returns the last call, which is the write if that was not acknowledged. */
+  run(): Call {
     const { story, read } = this.#trial;
     const apart = [
       [A, B, ANN],
       [C, BOB],
     ];
-    if (story === 'partition') this.world.act({ do: 'partition', groups: apart });
-    if (story === 'outage') this.world.act({ do: 'crash', node: B });
+    if (story === 'partition') this.simulator.act({ do: 'partition', groups: apart });
+    if (story === 'outage') this.simulator.act({ do: 'crash', node: B });
     const write = this.#call(ANN, A, { type: 'write', value: NEW });
     if (story === 'outage' || write.response?.type !== 'saved') return write;
     if (story === 'failover') {
@@ -111,12 +113,12 @@ export class TrialRun {
 
   /** Crashes the leader, which loses the records that it is still sending, and replaces it. */
   #failOver(): number {
-    const { world } = this;
-    world.act({ do: 'crash', node: A });
-    for (const { message, from } of world.inFlight())
-      if (from === A) world.act({ do: 'drop', message });
-    world.run(LATENCY_MS * TICKS_PER_MS);
-    const positionOf = (id: number) => (world.node(id).program as Replica).position;
+    const { simulator } = this;
+    simulator.act({ do: 'crash', node: A });
+    for (const { message, from } of simulator.inFlight())
+      if (from === A) simulator.act({ do: 'drop', message });
+    simulator.run(LATENCY_MS * TICKS_PER_MS);
+    const positionOf = (id: number) => (simulator.node(id).program as Replica).position;
     const longest = positionOf(C) > positionOf(B) ? C : B;
     const server = { B, C, longest }[this.#trial.promote];
     this.#lead(server, [server === B ? C : B]);
@@ -126,22 +128,22 @@ export class TrialRun {
 
   #lead(leader: number, followers: readonly number[]): void {
     const command: Roles = { leader, followers, replicas: this.#trial.replicas };
-    for (const node of [leader, ...followers]) this.world.act({ do: 'command', node, command });
+    for (const node of [leader, ...followers]) this.simulator.act({ do: 'command', node, command });
   }
 
   /** Sends a request, and runs the world until the response arrives or the client times out. */
   #call(client: number, server: number, request: Message): Call {
-    const { world } = this;
-    const startMs = world.nowMs;
-    const endTicks = world.nowTicks + TIMEOUT_MS * TICKS_PER_MS;
+    const { simulator } = this;
+    const startMs = simulator.nowMs;
+    const endTicks = simulator.nowTicks + TIMEOUT_MS * TICKS_PER_MS;
     this.#response = undefined;
     this.#trace?.({ type: 'trial.request', client, server, request });
-    world.act({ do: 'command', node: client, command: { server, request } });
-    while (!this.#response && world.nextTicks <= endTicks) this.#step();
-    if (!this.#response) world.run(endTicks - world.nowTicks);
+    simulator.act({ do: 'command', node: client, command: { server, request } });
+    while (!this.#response && simulator.nextTicks <= endTicks) this.#step();
+    if (!this.#response) simulator.run(endTicks - simulator.nowTicks);
     // An action without an effect, so that the next event has the current time.
-    world.act({ do: 'run', ticks: 0 });
-    const waitedMs = Math.round(world.nowMs - startMs);
+    simulator.act({ do: 'run', ticks: 0 });
+    const waitedMs = Math.round(simulator.nowMs - startMs);
     const call = { client, server, request, response: this.#response, waitedMs };
     this.#trace?.({ type: 'trial.response', ...call });
     return call;
@@ -149,12 +151,13 @@ export class TrialRun {
 
   /** Processes one event, and slows down the log records that it sent. */
   #step(): void {
-    const { world } = this;
-    world.step();
-    for (const { message, to, bytes, sentAtTicks, arrivesAtTicks } of world.inFlight()) {
+    const { simulator } = this;
+    simulator.step();
+    for (const { message, to, bytes, sentAtTicks, arrivesAtTicks } of simulator.inFlight()) {
       const lagMs = to === (this.#trial.slow ?? C) ? SLOW_MS : FAST_MS;
       const ticks = sentAtTicks + lagMs * TICKS_PER_MS - arrivesAtTicks;
-      if (decode(bytes).type === 'record' && ticks > 0) world.act({ do: 'delay', message, ticks });
+      if (decode(bytes).type === 'record' && ticks > 0)
+        simulator.act({ do: 'delay', message, ticks });
     }
   }
 

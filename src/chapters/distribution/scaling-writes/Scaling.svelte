@@ -13,7 +13,7 @@ const FIGURES = {
   keys: { scenario: keyPatterns, chart: KEYS_CHART, question: 'Which workloads scale?' },
 };
 
-const WORK: Record<string, readonly Cost[]> = {
+const COST_GROUPS: Record<string, readonly Cost[]> = {
   'Copying bytes': ['byte'],
   'Handling messages': ['receive', 'send', 'step', 'admit'],
   'Writing logs': ['append', 'sync', 'entry'],
@@ -35,7 +35,7 @@ const { scenario, chart, question } = $derived(FIGURES[compares]);
         ? `Percentage of CPU time on ${letterOf(busiest.node)}, the busiest of ${cluster.servers} servers`
         : 'Run a load test to see how the busiest server spends its CPU time.'}
       max={100}
-      bars={Object.entries(WORK).map(([name, costs]) => ({
+      bars={Object.entries(COST_GROUPS).map(([name, costs]) => ({
         name,
         part: name,
         count:

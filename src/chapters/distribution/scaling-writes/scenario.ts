@@ -3,8 +3,8 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { DATABASE_BEHAVIOR_VERSION, FIRST_STORAGE, type ServerLoad } from '../../../kit/engine.ts';
-import { actionParser, integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { preloadResults, resultOf } from './results.ts';
 import { KEYS, PATHS, type Series, SIZES } from './series.ts';
@@ -65,12 +65,17 @@ function scenarioOf(id: string, series: readonly Series[], opening: string): Sca
     verb === 'set'
       ? []
       : (servers ? [servers] : SIZES).map((size) => ({ ...at(line).trial, servers: size }));
-  return {
+  const label = ({ line, servers }: ScalingAction) =>
+    servers ? `${at(line).name}, ${servers} servers` : at(line).button;
+  return defineScenario({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
-    seed: 1,
     script: [{ do: 'set', line: 0, servers: COORDINATORS }],
     create: (context) => context,
+    actions: {
+      set: { label, fields: { line: isLine, servers: oneOf(SIZES) } },
+      measure: { label, fields: { line: isLine, servers: optional(oneOf(SIZES)) } },
+    },
     preload: (actions, report) => preloadResults(actions.flatMap(trialsOf), report),
     apply({ trace }, action) {
       const { line } = action;
@@ -87,7 +92,7 @@ function scenarioOf(id: string, series: readonly Series[], opening: string): Sca
         points: { ...points, [line]: { ...points[line], [servers]: result.perSecond } },
       };
     },
-    opening: [opening],
+    opening,
     narrate({ action, entries: [first], after: { cluster } }) {
       const { result } = cluster;
       if (!result || !first?.event.result) return [{ caption: opening }];
@@ -111,16 +116,10 @@ function scenarioOf(id: string, series: readonly Series[], opening: string): Sca
         limit !== undefined && { caption: limit, focus },
       ];
     },
-    caption: ({ event }) => [`${clusterText(event)}.`],
-    label: ({ line, servers }) =>
-      servers ? `${at(line).name}, ${servers} servers` : at(line).button,
+    events: { [type]: (event) => `${clusterText(event)}.` },
     buttons: ({ points }) =>
       series.map((_, line) => ({ action: { do: 'measure', line }, isSuggested: !points[line] })),
-    parse: actionParser<ScalingAction>({
-      set: { line: isLine, servers: oneOf(SIZES) },
-      measure: { line: isLine, servers: optional(oneOf(SIZES)) },
-    }),
-  };
+  });
 }
 
 export const scaling: ScalingScenario = {

@@ -17,12 +17,7 @@ import {
   type ProgramCall,
 } from '../../engine.ts';
 import { boolean, type Guard, integer, listOf, oneOf } from '../../play/action-schema.ts';
-import {
-  type ClusterAction,
-  clusterLabel,
-  parseClusterAction,
-  shortenCluster,
-} from '../raft/actions.ts';
+import { type ClusterAction, clusterLabel, parseClusterAction } from '../raft/actions.ts';
 
 /** These figures do not load the SQL layer. */
 type RunCall = Exclude<ProgramCall, { run: 'sql' }>;
@@ -125,11 +120,6 @@ function pick(given: Fields, head: Fields, checks: Readonly<Record<string, unkno
     picked[name] = given[name];
   }
   return picked as unknown as Command;
-}
-
-/** Returns the action, cut short after the given number of events. */
-export function shortenDatabase(action: DatabaseAction, events: number): DatabaseAction {
-  return shortenCluster(action as ClusterAction, events) as DatabaseAction;
 }
 
 /** Returns a short label for an action's button and branch. */

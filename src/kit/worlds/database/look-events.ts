@@ -2,7 +2,7 @@
 
 import { letterOf } from '../../draw/nodes.ts';
 import type { Descriptions } from '../../events/description.ts';
-import { keysText } from './key-line.ts';
+import { keysText } from './key-range.ts';
 import type { LookEvent } from './machine.ts';
 
 export const LOOK_EVENTS: Descriptions<LookEvent> = {
@@ -36,5 +36,4 @@ export const LOOK_EVENTS: Descriptions<LookEvent> = {
     perSecond === 0
       ? 'Clients stop starting transactions.'
       : `Clients start ${perSecond} transactions per second.`,
-  'look.metrics': () => 'Every running node reports its metrics.',
 };

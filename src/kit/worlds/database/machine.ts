@@ -8,9 +8,7 @@
 
 import {
   type CoordinatorView,
-  type DatabaseMetrics,
   DatabaseOracle,
-  databaseMetrics,
   databaseNodes,
   databaseWorld,
   type DatabaseSetup as NodesSetup,
@@ -25,7 +23,7 @@ import {
 } from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
-import type { KeyRange } from './key-line.ts';
+import type { KeyRange } from './key-range.ts';
 
 type KeysView = Pick<KeyRange, 'start' | 'end'>;
 
@@ -66,9 +64,7 @@ export type LookEvent =
   /** A storage server has discarded the versions before this one. */
   | { readonly type: 'look.oldest'; readonly version: number }
   | { readonly type: 'look.copies'; readonly copies: readonly StoredReplicaView[] }
-  | { readonly type: 'look.load'; readonly perSecond: number }
-  /** The metrics of all live nodes. */
-  | { readonly type: 'look.metrics'; readonly metrics: DatabaseMetrics };
+  | { readonly type: 'look.load'; readonly perSecond: number };
 
 export type DatabaseWorldEvent = WorldEvent | LookEvent;
 
@@ -77,8 +73,6 @@ export interface DatabaseOptions extends NodesSetup {
   readonly make?: (options: Parameters<typeof databaseWorld>[0]) => World;
   /** Custom actions, which the `stage` action runs by name. */
   readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
-  /** The interval at which metrics are sampled. By default they are not sampled. */
-  readonly metricsTicks?: number;
   /** Creates a custom workload. It must not use the machine until it is first called. */
   readonly driver?: (machine: DatabaseMachine, random: Random) => Driver;
   /** Checks only reads of about this many of the newest versions. By default all are checked. */
@@ -129,9 +123,6 @@ export class DatabaseMachine {
   #drained = '';
   readonly #stored = new Map<number, Stored>();
 
-  readonly #metricsTicks: number | undefined;
-  #metricsAtTicks = 0;
-
   // Workload state.
   #accounts = 0;
   #perSecond = 0;
@@ -139,8 +130,7 @@ export class DatabaseMachine {
   #transactionCount = 0;
 
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
-    const { stages = {}, make = databaseWorld, metricsTicks, driver, ...setup } = options;
-    this.#metricsTicks = metricsTicks;
+    const { stages = {}, make = databaseWorld, driver, ...setup } = options;
     this.#checkedVersions = options.checkedVersions ?? Number.POSITIVE_INFINITY;
     this.#toleratesErrors = options.toleratesErrors ?? false;
     this.#stages = stages;
@@ -288,11 +278,6 @@ export class DatabaseMachine {
       this.#stamp(node, this.world.nowTicks);
       if (program !== undefined && isCoordinator) this.#lookAtMap(program as CoordinatorView);
       else if (program !== undefined) this.#lookAtReplicas(node, program as StorageView);
-    }
-    if (this.#metricsTicks !== undefined && this.world.nowTicks >= this.#metricsAtTicks) {
-      this.#metricsAtTicks = this.world.nowTicks + this.#metricsTicks;
-      this.#stamp(0, this.world.nowTicks);
-      this.#trace({ type: 'look.metrics', metrics: databaseMetrics(this.world) });
     }
     if (this.#wrong !== undefined && !this.#toleratesErrors)
       this.world.violate({ invariant: 'answers are right', message: this.#wrong, entries: [] });

@@ -23,10 +23,10 @@ export function isServed(state: DatabaseState, { copies }: RangeView): boolean {
 
 /** Describes the consequence of a crash, given the state after it. */
 export function crashCaption(node: number, state: DatabaseState): Caption {
-  const who = letterOf(node);
+  const name = letterOf(node);
   if (isClient(node))
-    return [`Client ${who} crashes. A commit request that it has already sent can still succeed.`];
-  return [`${who} crashes. ${consequenceOf(node, state)}`];
+    return [`Client ${name} crashes. A commit request that it has already sent can still succeed.`];
+  return [`${name} crashes. ${consequenceOf(node, state)}`];
 }
 
 function consequenceOf(node: number, state: DatabaseState): string {

@@ -3,12 +3,10 @@
 //
 //     export const readAsOf = databaseScenario({
 //       id: 'read-as-of',                       // in every link
-//       seed: 7,
 //       coordinators: 3, storage: 3, clients: 2,
 //       network: { latency: [[1, 4_000, 9_000]] },     // microseconds: slow enough to be watched
-//       script: [...OPENED, { do: 'load', perSecond: 5, forTicks: 500_000 }],
-//       opening: ['Four accounts, and a log that everybody follows.'],
-//       buttons: [{ do: 'run', ticks: 300_000 }, transfer(0, 2, 5)],
+//       script: [...opened(4), { do: 'load', perSecond: 5, forTicks: 500_000 }],
+//       opening: 'Every storage server follows the log.',
 //     });
 //
 //     player.state                              a DatabaseState: see state.ts
@@ -18,16 +16,10 @@
 // Test the scenario with `checkRewind(readAsOf)`.
 
 import { DATABASE_BEHAVIOR_VERSION, databaseNodes, FIRST_CLIENT } from '../../engine.ts';
-import type { CaptionSource } from '../../play/caption.ts';
-import { type ActionButton, defineScenario, type Scenario } from '../../play/scenario.ts';
-import { VIOLATED } from '../raft/actions.ts';
+import { defineScenario, type Scenario } from '../../play/scenario.ts';
+import { shortenCluster, VIOLATED } from '../raft/actions.ts';
 import { ms } from '../time.ts';
-import {
-  type DatabaseAction,
-  databaseLabel,
-  parseDatabaseAction,
-  shortenDatabase,
-} from './actions.ts';
+import { type DatabaseAction, databaseLabel, parseDatabaseAction } from './actions.ts';
 import { LOOK_EVENTS } from './look-events.ts';
 import { DatabaseMachine, type DatabaseOptions, type DatabaseWorldEvent } from './machine.ts';
 import { type DatabaseState, databaseProjection } from './state.ts';
@@ -40,19 +32,21 @@ export type DatabaseScenario = Scenario<
   DatabaseWorldEvent
 >;
 
-export interface DatabaseScenarioOptions extends DatabaseOptions {
+type Overrides =
+  | 'seed'
+  | 'script'
+  | 'opening'
+  | 'buttons'
+  | 'label'
+  | 'narrate'
+  | 'poster'
+  | 'prompt'
+  | 'ticksPerMs';
+
+export interface DatabaseScenarioOptions
+  extends DatabaseOptions,
+    Partial<Pick<DatabaseScenario, Overrides>> {
   readonly id: string;
-  readonly seed: number;
-  readonly script: readonly DatabaseAction[];
-  readonly opening: CaptionSource;
-  /** The buttons below the figure. The default is a button that runs more time. */
-  readonly buttons?: readonly (DatabaseAction | ActionButton<DatabaseAction>)[];
-  /** Virtual ticks per millisecond of playback. Defaults to 30. */
-  readonly ticksPerMs?: number;
-  /** Default: `narrateDatabase`. */
-  readonly narrate?: DatabaseScenario['narrate'];
-  readonly poster?: DatabaseScenario['poster'];
-  readonly prompt?: DatabaseScenario['prompt'];
 }
 
 const TICKS_PER_PLAYED_MS = 30;
@@ -69,30 +63,26 @@ export function opened(accounts: number): readonly DatabaseAction[] {
   ];
 }
 
+/** By default, the only button runs more time, and `narrateDatabase` narrates every action. */
 export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScenario {
-  const { id, seed, script, opening, poster, prompt, buttons = [WAIT], ...rest } = options;
-  const { narrate = narrateDatabase, ...more } = rest;
-  const { ticksPerMs = TICKS_PER_PLAYED_MS, ...setup } = more;
-  const { initial, project } = databaseProjection(databaseNodes(setup));
+  const { id, seed = 1, script = [], opening, poster, prompt } = options;
   return defineScenario({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
-    keeps: () => false, // no run from an earlier version replays identically
     seed,
     script,
-    create: (context) => new DatabaseMachine(context, setup),
-    shorten: shortenDatabase,
+    create: (context) => new DatabaseMachine(context, options),
+    actions: { parse: parseDatabaseAction, label: options.label ?? databaseLabel },
+    shorten: shortenCluster,
     atOnce: ({ do: verb }) => verb !== 'run' && verb !== 'stage',
     ended: ({ cluster }) => cluster.violation && VIOLATED,
-    ticksPerMs,
-    initial,
-    project,
-    opening,
-    narrate,
+    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    ...databaseProjection(databaseNodes(options)),
+    narrate: options.narrate ?? narrateDatabase,
     events: LOOK_EVENTS,
-    actions: { parse: parseDatabaseAction, label: databaseLabel },
-    buttons: () => buttons.map((one) => ('action' in one ? one : { action: one })),
-    ...(poster ? { poster } : {}),
-    ...(prompt ? { prompt } : {}),
+    buttons: options.buttons ?? (() => [{ action: WAIT }]),
+    ...(opening && { opening }),
+    ...(poster && { poster }),
+    ...(prompt && { prompt }),
   });
 }

@@ -1,18 +1,14 @@
-// The state of a distributed database figure, folded from its events. Tape, KeyLine and the lab
-// draw it.
+// The state of a distributed database figure, folded from its events.
 //
 //     log            the newest versions, with their record types and writes
-//     storage        each storage server's applied version and replicas
+//     storage        each storage server's applied version
 //     ranges         the range map at the newest version
 //     transactions   open transactions, and the outcomes of recent ones
 //     accounts       the balances according to the log
 //     cluster        machines, roles, terms and messages, as in any cluster figure
-//
-// Most components use `coordinatorsIn`, `storageIn`, `rangesIn` and `moneyIn`.
 
 import { letterOf } from '../../draw/nodes.ts';
 import {
-  type DatabaseMetrics,
   KIND_DELETE,
   KIND_DELETE_RANGE,
   KIND_PUT,
@@ -24,7 +20,7 @@ import {
 } from '../../engine.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
-import type { DatabaseWorldEvent, LookEvent, RangeView, StoredReplicaView } from './machine.ts';
+import type { DatabaseWorldEvent, LookEvent, RangeView } from './machine.ts';
 
 /** One version: a log entry and its outcome. */
 export interface VersionView {
@@ -71,32 +67,25 @@ export interface TransactionView extends TransactionName {
   readonly steps: readonly Step[];
 }
 
-interface StorageRecord {
+/** A server, and the newest version that it has applied. */
+interface Progress {
   readonly node: number;
   readonly applied: number;
-  readonly oldest: number;
-  readonly copies: readonly StoredReplicaView[];
 }
 
 export interface DatabaseState {
   readonly cluster: ClusterState;
-  readonly coordinators: readonly { readonly node: number; readonly applied: number }[];
-  readonly storage: readonly StorageRecord[];
+  readonly coordinators: readonly Progress[];
+  readonly storage: readonly Progress[];
   /** Oldest first. */
   readonly log: readonly VersionView[];
   /** The newest version that any coordinator has applied. */
   readonly version: number;
-  readonly floor: number;
   readonly ranges: readonly RangeView[];
-  /** The storage servers that are being drained. */
-  readonly drained: readonly number[];
   readonly transactions: readonly TransactionView[];
   /** The number of attempts with each outcome, over the whole run. */
   readonly ended: Readonly<Record<Ending, number>>;
   readonly accounts: Readonly<Record<string, number>>;
-  readonly perSecond: number;
-  /** The latest sample. Undefined if the scenario does not sample metrics. */
-  readonly metrics: DatabaseMetrics | undefined;
 }
 
 export interface DatabaseNodes {
@@ -115,23 +104,19 @@ export function databaseProjection({ coordinators, storage, clients }: DatabaseN
   const initial: DatabaseState = {
     cluster: cluster.initial,
     coordinators: coordinators.map((node) => ({ node, applied: 0 })),
-    storage: storage.map((node) => ({ node, applied: 0, oldest: 0, copies: [] })),
+    storage: storage.map((node) => ({ node, applied: 0 })),
     log: [],
     version: 0,
-    floor: 0,
     ranges: [],
-    drained: [],
     transactions: [],
     ended: { committed: 0, conflict: 0, unknown: 0, failed: 0 },
     accounts: {},
-    perSecond: 0,
-    metrics: undefined,
   };
   const project = (before: DatabaseState, entry: Recorded<DatabaseWorldEvent>): DatabaseState => {
     const { event, node, timeTicks } = entry;
     if (isLook(event)) return look(before, event, node);
-    const told = { ...entry, event: withNames(event, before) };
-    const after = cluster.project(before.cluster, told);
+    const named = { ...entry, event: withNames(event, before) };
+    const after = cluster.project(before.cluster, named);
     const state = after === before.cluster ? before : { ...before, cluster: after };
     return databaseEvent(state, event, node, timeTicks);
   };
@@ -141,27 +126,6 @@ export function databaseProjection({ coordinators, storage, clients }: DatabaseN
 /** Returns each coordinator's role, term, machine state and applied version. */
 export function coordinatorsIn({ cluster, coordinators }: DatabaseState) {
   return coordinators.map((one) => ({ ...machineOf(cluster, one.node), applied: one.applied }));
-}
-
-/** Returns the storage servers with their machine state. */
-export function storageIn({ cluster, storage, drained }: DatabaseState) {
-  return storage.map((one) => ({
-    ...one,
-    isDrained: drained.includes(one.node),
-    machine: machineOf(cluster, one.node).machine,
-  }));
-}
-
-/** Returns the range map, with the progress of each replica that is being copied. */
-export function rangesIn({ ranges, storage }: DatabaseState) {
-  const copiedTo = (node: number, start: string) =>
-    storage
-      .find((one) => one.node === node)
-      ?.copies.find((copy) => copy.start === start && copy.until === undefined)?.copiedTo;
-  return ranges.map((range) => ({
-    ...range,
-    copies: range.copies.map((copy) => ({ ...copy, copiedTo: copiedTo(copy.node, range.start) })),
-  }));
 }
 
 /** Returns the total balance according to the log, or undefined before any account exists. */
@@ -188,28 +152,12 @@ function withNames(event: WorldEvent, { cluster }: DatabaseState): WorldEvent {
 }
 
 function look(state: DatabaseState, event: LookEvent, node: number): DatabaseState {
-  switch (event.type) {
-    case 'look.map':
-      return { ...state, ranges: event.ranges };
-    case 'look.floor':
-      return { ...state, floor: event.floor };
-    case 'look.drained':
-      return { ...state, drained: event.nodes };
-    case 'look.load':
-      return { ...state, perSecond: event.perSecond };
-    case 'look.metrics':
-      return { ...state, metrics: event.metrics };
-    case 'look.followed':
-      return stored(state, node, { applied: event.version });
-    case 'look.oldest':
-      return stored(state, node, { oldest: event.version });
-    case 'look.copies':
-      return stored(state, node, { copies: event.copies });
-  }
+  if (event.type === 'look.map') return { ...state, ranges: event.ranges };
+  return event.type === 'look.followed' ? withApplied(state, node, event.version) : state;
 }
 
-function stored(state: DatabaseState, node: number, now: Partial<StorageRecord>): DatabaseState {
-  const storage = state.storage.map((one) => (one.node === node ? { ...one, ...now } : one));
+function withApplied(state: DatabaseState, node: number, applied: number): DatabaseState {
+  const storage = state.storage.map((one) => (one.node === node ? { node, applied } : one));
   return { ...state, storage };
 }
 
@@ -228,9 +176,9 @@ function databaseEvent(
       return event.version > state.version ? withVersion(after, event, node, nowTicks) : after;
     }
     case 'storage.start':
-      return stored(state, node, { applied: event.version });
+      return withApplied(state, node, event.version);
     case 'storage.apply':
-      return stored(state, node, { applied: event.upTo });
+      return withApplied(state, node, event.upTo);
     case 'transaction.begin': {
       const { id, call } = event;
       const begun: TransactionView = {

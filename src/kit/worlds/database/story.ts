@@ -10,7 +10,7 @@ import { leadersOf } from '../projections/cluster.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { msText } from '../time.ts';
 import type { DatabaseAction } from './actions.ts';
-import { keysText } from './key-line.ts';
+import { keysText } from './key-range.ts';
 import type { DatabaseWorldEvent, RangeView } from './machine.ts';
 import { crashCaption, hasMajority, isServed } from './outage.ts';
 import { type DatabaseState, moneyIn } from './state.ts';
@@ -103,17 +103,17 @@ function mapStep(before: readonly RangeView[], after: readonly RangeView[]): Key
     if (old === undefined) {
       if (range.start === '') return undefined;
       const caption = ['One log entry splits the range before ', { code: range.start }, '.'];
-      return { caption, focus: `range-${range.start}`, weight: 2 };
+      return { caption, weight: 2 };
     }
     const changed = range.copies.find(
       ({ node, serves }) => old.copies.find((copy) => copy.node === node)?.serves !== serves,
     );
     if (changed === undefined) continue;
-    const who = letterOf(changed.node);
+    const name = letterOf(changed.node);
     const caption = changed.serves
-      ? `${who} has copied the ${keysText(range)}, and starts to serve them.`
-      : `${who} starts to copy the ${keysText(range)}.`;
-    return { caption, focus: `replica-${changed.node}-${range.start}`, weight: 2 };
+      ? `${name} has copied the ${keysText(range)}, and starts to serve them.`
+      : `${name} starts to copy the ${keysText(range)}.`;
+    return { caption, focus: partOf(changed.node), weight: 2 };
   }
   return undefined;
 }
@@ -122,7 +122,7 @@ function outcomeOf(passage: DatabasePassage): StepDraft {
   const { action, before, after } = passage;
   if (after.cluster.violation) return { caption: VIOLATED };
   const obstacle = obstacleIn(after);
-  if (obstacle) return { caption: obstacle, focus: 'log' };
+  if (obstacle) return { caption: obstacle };
   const isCall = action.do === 'command' && effectOf(passage) !== undefined;
   const own = isCall && passage.find('transaction.end', ({ node }) => node === action.node);
   if (own) return { caption: passage.describe(own), focus: 'total' };
@@ -152,5 +152,5 @@ function obstacleIn(state: DatabaseState): string | undefined {
 }
 
 function partOf(node: number): string {
-  return node === 0 || isClient(node) ? 'log' : `node-${node}`;
+  return isClient(node) ? 'client' : `node-${node}`;
 }

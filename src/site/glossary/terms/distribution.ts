@@ -308,7 +308,7 @@ export const distribution: readonly Term[] = [
     word: 'storage server',
     text: 'A server that stores key ranges and serves reads. It takes no part in commit decisions: it follows the coordinators’ log and applies the writes to its own ranges.',
     page: RANGES,
-    see: { figure: 'transfer', event: 'storage.apply' },
+    see: { figure: 'crash-transfer', event: 'transfer.deliver' },
     markedIn: [],
   },
   {

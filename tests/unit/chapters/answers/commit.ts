@@ -1,20 +1,20 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { SETUP } from '../../../../src/chapters/distribution/commit/bank.ts';
 import {
-  blocksTwoPhase,
   STOPPED,
   stopsLog,
   stopTheLog,
-} from '../../../../src/chapters/distribution/commit/stuck-scenario.ts';
-import { SETUP } from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
-import {
-  switchOf,
-  type TwoPhaseAction,
-} from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
-import { COORDINATORS } from '../../../../src/chapters/distribution/commit/two-phase/machine.ts';
+} from '../../../../src/chapters/distribution/commit/stop-scenario.ts';
+import { switchOf } from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
+import { blocksTwoPhase } from '../../../../src/chapters/distribution/commit/two-phase/check.ts';
 import {
   BLOCKED,
   twoPhase,
 } from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import {
+  COORDINATORS,
+  type TwoPhaseAction,
+} from '../../../../src/chapters/distribution/commit/two-phase/world.ts';
 import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
 import { answers, byRun } from './table.ts';
 

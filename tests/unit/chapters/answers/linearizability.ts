@@ -1,7 +1,7 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import {
   breaksLease,
-  LEADER_THERE,
+  EXERCISE_LEADER,
   SOLUTION,
 } from '../../../../src/chapters/distribution/linearizability/check.ts';
 import {
@@ -14,7 +14,7 @@ import { answers, byRun } from './table.ts';
 const forTicks = 450 * TICKS_PER_MS;
 const run: ClusterAction = { do: 'run', ticks: forTicks };
 const slow = (node: number): ClusterAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
-const isolate: ClusterAction = { do: 'isolate', node: LEADER_THERE, forTicks };
+const isolate: ClusterAction = { do: 'isolate', node: EXERCISE_LEADER, forTicks };
 const put: ClusterAction = { do: 'put', client: 100, key: 'x', value: '3', forTicks };
 const get: ClusterAction = { do: 'get', client: 101, key: 'x', forTicks };
 const judging = byRun(breakLease, breaksLease);
@@ -24,9 +24,9 @@ export const breaks = answers<readonly ClusterAction[]>({
   judge: (actions) => judging([...breakLease.script, ...actions]),
   right: {
     'the solution': SOLUTION.slice(breakLease.script.length),
-    'each button seen to its end': [slow(LEADER_THERE), isolate, put, get],
-    'after a while': [run, slow(LEADER_THERE), isolate, put, get],
-    'and healed in the end': [slow(LEADER_THERE), isolate, put, get, { do: 'heal', forTicks }],
+    'each button seen to its end': [slow(EXERCISE_LEADER), isolate, put, get],
+    'after a while': [run, slow(EXERCISE_LEADER), isolate, put, get],
+    'and healed in the end': [slow(EXERCISE_LEADER), isolate, put, get, { do: 'heal', forTicks }],
   },
   wrong: {
     'time alone': [[run], 'No new value has been written'],
@@ -37,14 +37,14 @@ export const breaks = answers<readonly ClusterAction[]>({
       'knew that it was no longer leader, or that its lease had expired',
     ],
     'a clock that is slowed too late': [
-      [isolate, slow(LEADER_THERE), put, get],
+      [isolate, slow(EXERCISE_LEADER), put, get],
       'fit into one order',
     ],
     'the clock of another server': [[slow(1), isolate, put, get], 'fit into one order'],
     'a slow leader that is replaced before the cut': [
-      [slow(LEADER_THERE), run, isolate, put, get],
+      [slow(EXERCISE_LEADER), run, isolate, put, get],
       'fit into one order',
     ],
-    'nothing new to miss': [[slow(LEADER_THERE), isolate, get], 'No new value has been written'],
+    'nothing new to miss': [[slow(EXERCISE_LEADER), isolate, get], 'No new value has been written'],
   },
 });

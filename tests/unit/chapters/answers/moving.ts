@@ -4,7 +4,7 @@ import {
   BALANCED,
   balances,
   SOLUTION,
-} from '../../../../src/chapters/distribution/moving/balance.ts';
+} from '../../../../src/chapters/distribution/moving/check.ts';
 import { balance } from '../../../../src/chapters/distribution/moving/scenario.ts';
 import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
 import { answers, byRun } from './table.ts';

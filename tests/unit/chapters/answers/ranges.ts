@@ -1,6 +1,6 @@
 // Answers to the exercise about servers that don't check range ownership.
 
-import { readsOldValue, SOLUTION } from '../../../../src/chapters/distribution/ranges/old-value.ts';
+import { readsOldValue, SOLUTION } from '../../../../src/chapters/distribution/ranges/check.ts';
 import { unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import type { RangesAction } from '../../../../src/chapters/distribution/ranges/world.ts';
 import { answers, byRun } from './table.ts';

@@ -1,63 +1,77 @@
 import { expect, test } from 'vitest';
 import {
-  committed,
-  firstFollows,
-  type Place,
-} from '../../../../src/chapters/distribution/commit/facts.ts';
-import { stopTheLog } from '../../../../src/chapters/distribution/commit/stuck-scenario.ts';
-import {
-  ANN,
-  BOB,
-  balancesOf,
+  ACCOUNTS,
+  balanceOn,
+  COUNT,
   countedIn,
-  killed,
-  killIn,
-  MOMENTS,
+  PAY,
   PAYER,
+  replicasOf,
+  SERVERS,
+  SETUP,
   SUM,
-  transfer,
   transferIn,
-  VICTIMS,
-} from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
+} from '../../../../src/chapters/distribution/commit/bank.ts';
+import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import { committed } from '../../../../src/chapters/distribution/commit/facts.ts';
+import { stopTheLog } from '../../../../src/chapters/distribution/commit/stop-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { moneyIn } from '../../../../src/kit/worlds/database/state.ts';
+import type { DatabaseState } from '../../../../src/kit/worlds/database/state.ts';
+import { ms } from '../../../../src/kit/worlds/time.ts';
 
-test('the figures rewind', { tags: 'extended' }, () => {
-  checkRewind(transfer);
+const balancesIn = (state: DatabaseState) =>
+  ACCOUNTS.flatMap(({ key }) => replicasOf(state, key).map((node) => balanceOn(state, node, key)));
+
+/** Returns the transfer's simulation steps that send messages, and the events up to each. */
+function sendingSteps(): { node: number; events: number }[] {
+  const { entries } = madeBy(stopTheLog, [...SETUP, PAY]);
+  const first = madeBy(stopTheLog, SETUP).entries.length;
+  const last = entries.findLastIndex(({ event }) => event.type === 'storage.apply');
+  const steps = new Map<string, { node: number; events: number }>();
+  for (const { event, index, node, timeTicks } of entries.slice(first, last + 1))
+    if (event.type === 'net.send')
+      steps.set(`${node} ${timeTicks}`, { node, events: index + 1 - first });
+  return [...steps.values()];
+}
+
+test('the exercise rewinds', { tags: 'extended' }, () => {
   checkRewind(stopTheLog);
 });
 
-test.each(VICTIMS)(
+test.each([PAYER, ...SERVERS])(
   'killing node %i after any message preserves the total balance',
   { tags: 'extended' },
-  (victim) => {
-    const asked = MOMENTS.findLastIndex(({ node }) => node === PAYER);
-    for (const [index, moment] of MOMENTS.entries()) {
-      const actions = killed(victim, moment);
-      const { state, error } = madeBy(transfer, actions);
+  (node) => {
+    const steps = sendingSteps();
+    expect(steps.length).toBeGreaterThan(10);
+    const request = steps.findLastIndex((step) => step.node === PAYER);
+    // The other servers need time to detect the loss of a coordinator.
+    const crash = { do: 'crash', node, forTicks: ms(node <= 3 ? 1_200 : 300) } as const;
+    for (const [index, { events }] of steps.entries()) {
+      const { state, error } = madeBy(stopTheLog, [...SETUP, { ...PAY, events }, crash, COUNT]);
       const where = `after message ${index + 1}`;
       expect(error, where).toBeUndefined();
       expect(countedIn(state), where).toBe(`${SUM}`);
-      // Only the client can leave without having asked for anything.
-      expect(transferIn(state) !== undefined, where).toBe(victim !== PAYER || index >= asked);
-      expect(killIn(actions)).toEqual({ victim, moment: index });
+      // The transfer is dropped only if the client crashes before it sends its commit request.
+      expect(transferIn(state) !== undefined, where).toBe(node !== PAYER || index >= request);
     }
   },
 );
 
-function stateAt({ actions, cursor }: Place) {
-  const { entries } = run(transfer, { ...scriptOf(transfer), actions });
-  return entries.slice(0, cursor).reduce(transfer.project, transfer.initial);
-}
+test('a transaction commits before any storage server learns of it', () => {
+  const { database } = madeBy(crashTransfer, committed.actions)
+    .entries.slice(0, committed.cursor)
+    .reduce(crashTransfer.project, crashTransfer.initial);
+  expect(transferIn(database)).toBeDefined();
+  expect(balancesIn(database)).toEqual([100, 100, 100, 100]);
+});
 
-test('a transaction commits before any storage server learns of it, and one learns first', () => {
-  const balances = (place: Place) =>
-    [ANN, BOB].flatMap((key) => balancesOf(stateAt(place), key).map(({ balance }) => balance));
-  expect(moneyIn(stateAt(committed))).toBe(SUM);
-  expect(transferIn(stateAt(committed))).toBeDefined();
-  expect(balances(committed)).toEqual([100, 100, 100, 100]);
-  const some = balances(firstFollows).filter((balance) => balance !== 100);
-  expect(some).toHaveLength(1);
+test('one storage server applies the transfer before the others', () => {
+  let state = stopTheLog.initial;
+  const changed = madeBy(stopTheLog, [...SETUP, PAY]).entries.map((entry) => {
+    state = stopTheLog.project(state, entry);
+    return balancesIn(state).filter((balance) => balance === 70 || balance === 130).length;
+  });
+  expect(changed).toContain(1);
 });

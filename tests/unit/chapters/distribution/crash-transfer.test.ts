@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
+import { countedIn, SUM, transferIn } from '../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
-import {
-  countedIn,
-  SUM,
-  transferIn,
-} from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -25,6 +21,12 @@ test('a new leader commits the entry that the old leader had sent', () => {
   expect(stepsOf(LEADER_CRASHES)).toBe(
     'ready request replicate crash stored elected commit request respond deliver applied counted',
   );
+});
+
+test('the transfer commits although its client crashes after sending the request', () => {
+  const history = { ...scriptOf(crashTransfer), actions: [{ do: 'abandon' }] as const };
+  checkRewind(crashTransfer, history);
+  expect(stepsOf(history.actions)).toMatch(/^ready request crash replicate .* applied counted$/);
 });
 
 test.each([

@@ -10,7 +10,7 @@ import {
   rangeOf,
 } from '../../../../src/chapters/distribution/linearizability/calls.ts';
 import {
-  LEADER_THERE,
+  EXERCISE_LEADER,
   SOLUTION,
 } from '../../../../src/chapters/distribution/linearizability/check.ts';
 import {
@@ -23,29 +23,27 @@ import {
   LEADER,
   leases,
 } from '../../../../src/chapters/distribution/linearizability/lease-scenario.ts';
-import {
-  type BenchAction,
-  bench,
-} from '../../../../src/chapters/distribution/linearizability/scenario.ts';
+import { editor } from '../../../../src/chapters/distribution/linearizability/scenario.ts';
 import { inMs } from '../../../../src/chapters/distribution/linearizability/verdict.ts';
+import type { EditorAction } from '../../../../src/chapters/distribution/linearizability/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
   judge(eventsOfSide(actions, which)).verdict.verdict;
 
-const verdictAfter = (...actions: BenchAction[]) => madeBy(bench, actions).state.verdict?.verdict;
+const verdictAfter = (...actions: EditorAction[]) => madeBy(editor, actions).state.verdict?.verdict;
 
-describe('the bench', () => {
+describe('the history editor', () => {
   test('rewinds, with every history and every kind of change', () => {
-    checkRewind(bench);
-    const picked = NAMES.map((name): BenchAction => ({ do: 'pick', name }));
-    checkRewind(bench, {
-      ...scriptOf(bench),
+    checkRewind(editor);
+    const picked = NAMES.map((name): EditorAction => ({ do: 'pick', name }));
+    checkRewind(editor, {
+      ...scriptOf(editor),
       actions: [
         ...picked,
         { do: 'move', call: 0, end: 'answer', byMs: -1 },
@@ -69,19 +67,19 @@ describe('the bench', () => {
   });
 
   test('the script ends with a linearizable history: two calls that touch overlap', () => {
-    expect(verdictAfter(...bench.script)).toBe('linearizable');
-    expect(verdictAfter(...bench.script.slice(0, 2))).toBe('not linearizable');
+    expect(verdictAfter(...editor.script)).toBe('linearizable');
+    expect(verdictAfter(...editor.script.slice(0, 2))).toBe('not linearizable');
   });
 
   test('each history has a change that reverses the verdict', () => {
     for (const name of NAMES) {
       const before = verdictAfter({ do: 'pick', name });
       const calls = NAMED[name];
-      const edits = calls.flatMap((_, call): BenchAction[] => [
-        ...answersOf(calls).map((value): BenchAction => ({ do: 'answer', call, value })),
+      const edits = calls.flatMap((_, call): EditorAction[] => [
+        ...answersOf(calls).map((value): EditorAction => ({ do: 'answer', call, value })),
         ...(['call', 'answer'] as const).flatMap((end) =>
           [-9, -7, -5, -3, -1, 1, 3, 5, 7].map(
-            (byMs): BenchAction => ({ do: 'move', call, end, byMs }),
+            (byMs): EditorAction => ({ do: 'move', call, end, byMs }),
           ),
         ),
       ]);
@@ -118,15 +116,14 @@ describe('the bench', () => {
       { do: 'answer', call: 0, value: 'a long value' },
       { do: 'answer', call: -1, value: null },
     ])
-      expect(bench.parse(bad)).toBeUndefined();
+      expect(editor.parse(bad)).toBeUndefined();
   });
 
   test('explanations give times in milliseconds', () => {
     expect(inMs('c read x = 1 (ticks 5000 to 6500) after all')).toBe(
       'c read x = 1 (5.0 ms to 6.5 ms) after all',
     );
-    const { entries, state } = madeBy(bench, bench.script);
-    expect(captionText(bench.caption(entries.at(-1) as never, state))).not.toMatch(/tick/);
+    expect(eventCaptions(editor).join(' ')).not.toMatch(/tick/);
   });
 });
 
@@ -145,16 +142,12 @@ describe('leases compared with ReadIndex', () => {
 
   test('the partitioned server is the leader, and it serves reads from its lease', () => {
     const { entries } = run(leases, scriptOf(leases));
-    const reads = entries.filter(
-      ({ event: { side, event } }) => side === 0 && event.type === 'raft.read',
-    );
+    const reads = entries.filter(({ event }) => event.side === 0 && event.type === 'raft.read');
     expect(reads.at(-1)?.node).toBe(LEADER);
-    expect(reads.at(-1)?.event.event).toMatchObject({ lease: true });
-    const elsewhere = entries.filter(
-      ({ event: { side, event } }) => side === 1 && event.type === 'raft.read',
-    );
+    expect(reads.at(-1)?.event).toMatchObject({ lease: true });
+    const elsewhere = entries.filter(({ event }) => event.side === 1 && event.type === 'raft.read');
     expect(elsewhere.at(-1)?.node).not.toBe(LEADER);
-    expect(elsewhere.at(-1)?.event.event).toMatchObject({ lease: false });
+    expect(elsewhere.at(-1)?.event).toMatchObject({ lease: false });
   });
 });
 
@@ -166,13 +159,13 @@ describe('the exercise "break a lease"', () => {
 
   test('the slowed server is the leader', () => {
     const { state } = madeBy(breakLease, breakLease.script);
-    expect(state.nodes.find(({ role }) => role === 'leader')?.id).toBe(LEADER_THERE);
+    expect(state.nodes.find(({ role }) => role === 'leader')?.id).toBe(EXERCISE_LEADER);
   });
 });
 
 describe('the narration', () => {
   test('of the suggested press points at the two reads that conflict', () => {
-    expect(sentencesOf(bench, { do: 'check' })).toEqual([
+    expect(sentencesOf(editor, { do: 'check' })).toEqual([
       'b’s read returns 2 at 8 ms, so x must have become 2 by then.',
       'c’s read starts later, at 10 ms, but returns 1.',
       'Not linearizable: no write sets x back to 1 in between, so a single copy couldn’t give both results.',

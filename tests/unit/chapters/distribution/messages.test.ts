@@ -23,10 +23,7 @@ import {
   messages,
   twoOpinions,
 } from '../../../../src/chapters/distribution/messages/scenario.ts';
-import {
-  detectionTime,
-  falseSuspicions,
-} from '../../../../src/chapters/distribution/messages/sweeps.ts';
+import { falseSuspicions } from '../../../../src/chapters/distribution/messages/sweeps.ts';
 import { letterOf } from '../../../../src/kit/draw/nodes.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -133,7 +130,7 @@ describe('the figure of three servers', () => {
   });
 
   test('Lamport timestamps and real time may disagree', () => {
-    expect(EARLIER?.who).not.toBe(LATER?.who);
+    expect(EARLIER?.sender).not.toBe(LATER?.sender);
     expect(EARLIER?.count).toBeGreaterThan(LATER?.count ?? Number.NaN);
   });
 
@@ -157,7 +154,7 @@ describe('the figure of three servers', () => {
 
 describe('the sweeps', () => {
   const lossless = (timeoutMs: number) =>
-    measureAt(detectionTime, { timeoutTicks: timeoutMs * MS, lossPpm: 0 });
+    measureAt(falseSuspicions, { timeoutTicks: timeoutMs * MS, lossPpm: 0 });
 
   test('a longer timeout delays crash detection by the same amount', () => {
     const [short, long] = [lossless(120), lossless(300)];

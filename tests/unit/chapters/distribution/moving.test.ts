@@ -1,22 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { BALANCED, LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
+import { BALANCED, LIMIT } from '../../../../src/chapters/distribution/moving/check.ts';
 import {
   busiestWith,
   MOVE,
   SPLIT,
   SPLIT_AND_MOVE,
-  turnedTo,
+  switchedTo,
 } from '../../../../src/chapters/distribution/moving/facts.ts';
 import { PER_SECOND, VALUE } from '../../../../src/chapters/distribution/moving/load.ts';
-import {
-  balance,
-  moving,
-  requestRates,
-} from '../../../../src/chapters/distribution/moving/scenario.ts';
+import { requestRates } from '../../../../src/chapters/distribution/moving/projection.ts';
+import { balance, moving } from '../../../../src/chapters/distribution/moving/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { eventCaptions } from '../sentences.ts';
 
 test('rewinds', () => {
   checkRewind(moving, { ...scriptOf(moving), actions: SPLIT_AND_MOVE });
@@ -27,9 +24,7 @@ test('a split transfers no data, and a move transfers the moved half', () => {
   // eel, fly, gnu, hen and jay
   expect(MOVE.bytes).toBeGreaterThan(5 * VALUE.length);
   expect(MOVE.bytes).toBeLessThan(7 * VALUE.length);
-  const { entries, state } = madeBy(moving, SPLIT_AND_MOVE);
-  const captions = entries.map((entry) => captionText(moving.caption(entry, state)));
-  expect(captions).toContain(
+  expect(eventCaptions(moving, SPLIT_AND_MOVE)).toContain(
     'The range is split before eel, which takes one log entry and copies 0 bytes.',
   );
 });
@@ -47,7 +42,7 @@ describe('the load that servers report', () => {
     expect(busiestWith('hashed orders')).toBeLessThan(0.6 * PER_SECOND);
     for (const load of ['orders', 'one key'] as const)
       expect(busiestWith(load)).toBeGreaterThan(0.9 * PER_SECOND);
-    expect(madeBy(moving, turnedTo('one key')).error).toBeUndefined();
+    expect(madeBy(moving, switchedTo('one key')).error).toBeUndefined();
   });
 });
 

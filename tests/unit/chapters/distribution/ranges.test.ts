@@ -1,20 +1,17 @@
 import { describe, expect, test } from 'vitest';
+import { SOLUTION } from '../../../../src/chapters/distribution/ranges/check.ts';
 import {
   CORRECTED,
   MOVED_BY_MODULO,
   PLACES,
-  QUESTIONS,
+  REQUESTS,
 } from '../../../../src/chapters/distribution/ranges/facts.ts';
-import { SOLUTION } from '../../../../src/chapters/distribution/ranges/old-value.ts';
-import {
-  holderIn,
-  ranges,
-  unchecked,
-} from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import { holderIn } from '../../../../src/chapters/distribution/ranges/projection.ts';
+import { ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { eventCaptions } from '../sentences.ts';
 
 test('rewinds', () => {
   checkRewind(ranges, { ...scriptOf(ranges), actions: CORRECTED });
@@ -23,23 +20,22 @@ test('rewinds', () => {
 
 describe('a client with a stale range map', () => {
   test('is redirected and caches the new location', () => {
-    const { entries, state } = madeBy(ranges, CORRECTED);
-    expect(state.asked).toEqual([
-      { node: 11, answer: 'moved' },
-      { node: undefined, answer: 'map' },
-      { node: 12, answer: 'value' },
+    const { state } = madeBy(ranges, CORRECTED);
+    expect(state.requests).toEqual([
+      { node: 11, response: 'moved' },
+      { node: undefined, response: 'map' },
+      { node: 12, response: 'value' },
     ]);
     expect(state.read).toEqual({ value: 10, isOld: false });
-    expect(holderIn(state.known)).toBe(holderIn(state.ranges));
-    const captions = entries.map((entry) => captionText(ranges.caption(entry, state)));
-    expect(captions).toContain(
+    expect(holderIn(state.cached)).toBe(holderIn(state.ranges));
+    expect(eventCaptions(ranges, CORRECTED)).toContain(
       'Client k follows its cache to S1, which no longer owns the range and responds with “moved”.',
     );
-    expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
+    expect(REQUESTS).toEqual({ corrected: 3, again: 1 });
   });
 
   test('does not show its earlier read once the range has moved', () => {
-    expect(madeBy(ranges, ranges.script).state).toMatchObject({ asked: [], read: undefined });
+    expect(madeBy(ranges, ranges.script).state).toMatchObject({ requests: [], read: undefined });
   });
 
   test('reads a stale value if servers don’t check range ownership', () => {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
+import { LIMIT } from '../../../../src/chapters/distribution/moving/check.ts';
+import { requestRates } from '../../../../src/chapters/distribution/moving/projection.ts';
 import { choicesIn, keyRates } from '../../../../src/chapters/distribution/moving/rebalance.ts';
-import { moving, requestRates } from '../../../../src/chapters/distribution/moving/scenario.ts';
+import { moving } from '../../../../src/chapters/distribution/moving/scenario.ts';
 import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 

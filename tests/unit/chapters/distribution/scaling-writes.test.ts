@@ -1,16 +1,15 @@
 // The chapter's main result and its single commit. The long test checks the other load tests.
 
 import { expect, test } from 'vitest';
+import { databaseWorld, FIRST_CLIENT } from '../../../../engine/index.ts';
 import {
   DIRECT,
   factorOf,
   LOG_SERVERS,
 } from '../../../../src/chapters/distribution/scaling-writes/facts.ts';
-import { commitRoute } from '../../../../src/chapters/distribution/scaling-writes/route-scenario.ts';
 import { LOAD, PATHS } from '../../../../src/chapters/distribution/scaling-writes/series.ts';
 import { measure } from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { ms } from '../../../../src/kit/worlds/time.ts';
 
 test('with log servers, the chart climbs as servers are added', { tags: 'extended' }, () => {
   const perSecond = (servers: number) => measure({ ...PATHS.at(-1)!.trial, servers }).perSecond;
@@ -18,15 +17,27 @@ test('with log servers, the chart climbs as servers are added', { tags: 'extende
 });
 
 test.each([
-  ['direct', ['leader', 'follower', 'storage server']],
-  ['log-servers', ['proxy', 'log server', 'storage server']],
-] as const)('on the path %s, the value goes to %j', (path, roles) => {
-  const { entries } = checkRewind(commitRoute, {
-    ...scriptOf(commitRoute),
-    actions: [{ do: 'commit', path }],
+  ['direct', ['append', 'propose', 'versions']],
+  ['log-servers', ['fetched', 'propose', 'store']],
+] as const)('on the path %s, the value travels in %j', (commitPath, names) => {
+  const large = new Set<string>();
+  const world = databaseWorld({
+    seed: 1,
+    storage: 6,
+    coordinator: { balances: false, ...(commitPath !== 'direct' && { commitPath }) },
+    trace(event) {
+      if (event.type === 'net.send' && event.sizeBytes >= LOAD.valueBytes) large.add(event.name);
+    },
   });
-  const large = entries.filter(({ event }) => event.sizeBytes >= LOAD.valueBytes);
-  expect(large.map(({ event }) => event.to)).toEqual(roles);
+  const command = { run: 'put', key: 'a', value: 'x'.repeat(LOAD.valueBytes) };
+  world.run(ms(800));
+  // The first two commits let the client find its proxy, and the proxy register itself.
+  for (let commit = 0; commit < 3; commit++) {
+    large.clear();
+    world.act({ do: 'command', node: FIRST_CLIENT, command });
+    world.run(ms(100));
+  }
+  expect([...large].sort()).toEqual(names);
 });
 
 test('the recorded benchmark supports the text', () => {

@@ -5,14 +5,16 @@ import {
   PAYMENTS,
   parseTwoPhase,
   switchOf,
-  type TwoPhaseAction,
 } from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
-import { COORDINATORS } from '../../../../src/chapters/distribution/commit/two-phase/machine.ts';
 import { moneyOf } from '../../../../src/chapters/distribution/commit/two-phase/projection.ts';
 import {
   BLOCKED,
   twoPhase,
 } from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import {
+  COORDINATORS,
+  type TwoPhaseAction,
+} from '../../../../src/chapters/distribution/commit/two-phase/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
@@ -47,7 +49,7 @@ describe('the figure of two-phase commit', () => {
     const ways = new Set<number>();
     entries.reduce((before, entry) => {
       const after = twoPhase.project(before, entry);
-      ways.add(moneyOf(after).onTheirWay);
+      ways.add(moneyOf(after).inTransit);
       return after;
     }, twoPhase.initial);
     expect(ways.size).toBeGreaterThan(1);

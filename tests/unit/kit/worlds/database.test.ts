@@ -6,12 +6,12 @@ import {
   type DatabaseAction,
   parseDatabaseAction,
 } from '../../../../src/kit/worlds/database/actions.ts';
+import { crashCaption, isDown } from '../../../../src/kit/worlds/database/outage.ts';
 import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
 import {
   coordinatorsIn,
   type DatabaseState,
   moneyIn,
-  storageIn,
 } from '../../../../src/kit/worlds/database/state.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
@@ -42,7 +42,7 @@ describe('the database as a scenario', () => {
   test('reports the leader, the progress of followers, and the contents of each version', () => {
     const state = after({ do: 'run', ticks: SECOND / 2 });
     expect(coordinatorsIn(state).filter(({ role }) => role === 'leader')).toHaveLength(1);
-    expect(storageIn(state).map(({ machine }) => machine)).toEqual(Array(4).fill('up'));
+    expect(state.storage.map(({ node }) => isDown(state, node))).toEqual(Array(4).fill(false));
     for (const { applied } of state.storage) expect(applied).toBeGreaterThanOrEqual(state.version);
     const versions = state.log.map(({ version }) => version);
     expect(versions).toEqual(versions.map((_, i) => i + 1));
@@ -64,7 +64,15 @@ describe('the database as a scenario', () => {
     const ends = state.transactions.filter(({ outcome }) => outcome === 'committed');
     expect(ends.length).toBeGreaterThan(10);
     for (const { call, value } of ends) if (call === 'sum') expect(value).toBe('400');
-    expect(storageIn(state)[0]?.machine).toBe('down');
+    expect(isDown(state, FIRST_STORAGE)).toBe(true);
+  });
+
+  test.each([
+    [[1, 2], 'nothing can commit'],
+    [[FIRST_STORAGE], 'Other servers have replicas'],
+  ])('the crash of %j is described by its consequence', (nodes, words) => {
+    const state = after(...nodes.map((node) => ({ do: 'crash', node }) as const));
+    expect(crashCaption(nodes.at(-1) as number, state).join('')).toContain(words);
   });
 
   test('a moved range ends on the new server', () => {
@@ -79,8 +87,6 @@ describe('the database as a scenario', () => {
     );
     const now = moved.ranges[0]?.copies.map(({ node }) => node) ?? [];
     expect([...now].sort()).toEqual([...has.filter((node) => node !== from), to].sort());
-    const copies = moved.storage.find(({ node }) => node === to)?.copies;
-    expect(copies).toMatchObject([{ start: '', copiedTo: undefined }]);
   });
 });
 

@@ -2,6 +2,7 @@
 // The stage of the two-phase commit figure: the accounts and their total, a space-time diagram with
 // a bar under each in-doubt participant, the actions on a selected message, and the clients' results.
 import type { Selection } from '../../../../kit/draw/cluster-selection.ts';
+import LaneBars from '../../../../kit/draw/LaneBars.svelte';
 import { isClient, letterOf, msText } from '../../../../kit/draw/nodes.ts';
 import Server from '../../../../kit/draw/Server.svelte';
 import ServerRow from '../../../../kit/draw/ServerRow.svelte';
@@ -11,25 +12,22 @@ import type { PlayerOf } from '../../../../kit/play/player.svelte.ts';
 import Actions from '../../../../kit/ui/Actions.svelte';
 import Sums from '../../../../kit/ui/Sums.svelte';
 import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
-import {
-  accountName,
-  momentActions,
-  namedNote,
-  paymentText,
-  type TwoPhaseAction,
-} from './actions.ts';
-import { doubtLines } from './doubt-lines.ts';
-import { COORDINATORS, clientOf } from './machine.ts';
-import { holderOf, moneyOf } from './projection.ts';
-import type { TwoPhaseScenario } from './scenario.ts';
+import { accountName, momentActions, namedNote, paymentText } from './actions.ts';
+import { holderOf, moneyOf, outerDoubts } from './projection.ts';
+import type { twoPhase } from './scenario.ts';
+import { COORDINATORS, clientOf, type TwoPhaseAction } from './world.ts';
 
-let { player }: { player: PlayerOf<TwoPhaseScenario> } = $props();
+let { player }: { player: PlayerOf<typeof twoPhase> } = $props();
 
 const WINDOW_TICKS = 200_000;
+/** Keeps a bar's label clear of the vote message at its start. */
+const LABEL_INDENT = 24;
+const IN_DOUBT = { label: 'in doubt', isDashed: true, color: { 'data-concept': 'intent' } };
 
 let selected: Selection | undefined = $state.raw();
 
 const now = $derived(player.state);
+const bars = $derived(outerDoubts(now).map((doubt) => ({ ...doubt, ...IN_DOUBT })));
 const money = $derived(moneyOf(now));
 const message = $derived(
   selected && now.cluster.network.messages.find(({ id }) => id === selected?.id),
@@ -56,17 +54,7 @@ function actThen(action: TwoPhaseAction): void {
 </script>
 
 {#snippet besides(sheet: Sheet)}
-  {#each doubtLines(now.doubts, sheet, now.cluster.nowTicks) as { key, from, to, lane, nameAt } (key)}
-    <g class="doubt" data-concept="intent">
-      {#if sheet.direction === 'across'}
-        <path d="M{from} {lane}H{to}" />
-        <text x={nameAt} y={lane + 13}>in doubt</text>
-      {:else}
-        <path d="M{lane} {from}V{to}" />
-        <text x={lane + 4} y={nameAt + 10}>in doubt</text>
-      {/if}
-    </g>
-  {/each}
+  <LaneBars {bars} {sheet} nowTicks={now.cluster.nowTicks} indent={LABEL_INDENT} />
 {/snippet}
 
 <ServerRow label="Servers">
@@ -85,7 +73,7 @@ function actThen(action: TwoPhaseAction): void {
     </Server>
   {/each}
 </ServerRow>
-<div data-part="total"><Sums sums={{ Total: money.sum, 'in transit': money.onTheirWay }} /></div>
+<div data-part="total"><Sums sums={{ Total: money.sum, 'in transit': money.inTransit }} /></div>
 
 <div class="diagram">
   <SpaceTime
@@ -137,21 +125,6 @@ function actThen(action: TwoPhaseAction): void {
 <style>
 .diagram {
   min-height: 14rem;
-}
-
-.doubt path {
-  fill: none;
-  stroke: var(--tone);
-  stroke-width: 4;
-  stroke-dasharray: 3 3;
-}
-
-.diagram .doubt text {
-  font-size: 12px;
-  fill: var(--ink);
-  paint-order: stroke;
-  stroke: var(--surface);
-  stroke-width: 3px;
 }
 
 .picked,

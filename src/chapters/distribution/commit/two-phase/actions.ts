@@ -1,7 +1,7 @@
 // The actions of the two-phase commit figure: transfers, crashes and lost messages.
 
 import { letterOf } from '../../../../kit/draw/nodes.ts';
-import { accountsOf, type WorldAction } from '../../../../kit/engine.ts';
+import { accountsOf } from '../../../../kit/engine.ts';
 import { actionParser, integer, oneOf } from '../../../../kit/play/action-schema.ts';
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
 import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
@@ -9,32 +9,20 @@ import type { NodeView } from '../../../../kit/worlds/projections/cluster-node.t
 import {
   clusterLabel,
   parseClusterAction,
-  shortenCluster,
+  withTiming,
 } from '../../../../kit/worlds/raft/actions.ts';
 import { ms } from '../../../../kit/worlds/time.ts';
-import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
-
-const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
-
-export type TwoPhaseAction = (
-  | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
-  | { readonly do: 'run'; readonly ticks: number }
-  | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
-) & {
-  /** The virtual time to run after the action. */
-  readonly forTicks?: number;
-  /** Stops after the step that reaches this many events. */
-  readonly events?: number;
-};
-
-export interface Payment {
-  readonly from: number;
-  readonly to: number;
-  readonly amount: number;
-}
+import {
+  COORDINATORS,
+  PARTICIPANTS,
+  type Payment,
+  SETUP,
+  type TwoPhaseAction,
+  VERBS,
+} from './world.ts';
 
 const AMOUNT_MAX = 1000;
-const ACCOUNTS: readonly number[] = HOLDERS.flatMap((id) =>
+const ACCOUNTS: readonly number[] = PARTICIPANTS.flatMap((id) =>
   accountsOf(id, SETUP).map(([account]) => account),
 );
 
@@ -68,13 +56,7 @@ export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
     const action = parseClusterAction(given);
     return oneOf(VERBS)(action?.do) ? (action as TwoPhaseAction) : undefined;
   }
-  // A placeholder verb lets the cluster parser read the timing.
-  const timed = parseClusterAction({ ...(given as object), do: 'heal' });
-  return timed && payment.from !== payment.to ? { ...payment, ...timed, do: 'pay' } : undefined;
-}
-
-export function shortenTwoPhase(action: TwoPhaseAction, events: number): TwoPhaseAction {
-  return shortenCluster(action as Parameters<typeof shortenCluster>[0], events) as TwoPhaseAction;
+  return payment.from === payment.to ? undefined : withTiming(payment, given);
 }
 
 export function labelTwoPhase(action: TwoPhaseAction): string {

@@ -16,8 +16,7 @@ import {
   type ClusterState,
   clusterProjection,
 } from '../../../../kit/worlds/projections/cluster.ts';
-import type { Payment } from './actions.ts';
-import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
+import { COORDINATORS, PARTICIPANTS, type Payment, SETUP } from './world.ts';
 
 export interface AccountView {
   readonly id: number;
@@ -61,12 +60,12 @@ const KEPT_MAX = 24;
 const REQUESTS_MAX = 3;
 
 const { initial: cluster, project: projectCluster } = clusterProjection({
-  servers: [...HOLDERS, ...COORDINATORS],
+  servers: [...PARTICIPANTS, ...COORDINATORS],
 });
 
 export const NOTHING_PAID: TwoPhaseState = {
   cluster,
-  accounts: HOLDERS.flatMap((id) =>
+  accounts: PARTICIPANTS.flatMap((id) =>
     accountsOf(id, SETUP).map(([account, balance]) => ({ id: account, balance, isLocked: false })),
   ),
   doubts: [],
@@ -85,21 +84,30 @@ export function isQuiet({ cluster, doubts, requests }: TwoPhaseState): boolean {
 
 /** Returns the participants that have voted yes and are waiting for a decision. */
 export function inDoubt({ doubts }: TwoPhaseState): number[] {
-  return HOLDERS.filter((id) =>
+  return PARTICIPANTS.filter((id) =>
     doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
   );
+}
+
+/** Returns the in-doubt intervals that no other interval on the same node encloses. */
+export function outerDoubts({ doubts }: TwoPhaseState): Doubt[] {
+  const encloses = (outer: Doubt, inner: Doubt) =>
+    outer.node === inner.node &&
+    outer.fromTicks < inner.fromTicks &&
+    (outer.toTicks ?? Infinity) >= (inner.toTicks ?? Infinity);
+  return doubts.filter((doubt) => !doubts.some((other) => encloses(other, doubt)));
 }
 
 /** Returns the sum of all balances and the amount in transit. */
 export function moneyOf({ accounts, transactions }: TwoPhaseState) {
   const onAccounts = accounts.reduce((sum, { balance }) => sum + balance, 0);
-  let onTheirWay = 0;
+  let inTransit = 0;
   for (const { isCommitted, applied, from, to, amount } of transactions) {
     if (!isCommitted) continue;
-    if (applied.includes(holderOf(from))) onTheirWay += amount;
-    if (applied.includes(holderOf(to))) onTheirWay -= amount;
+    if (applied.includes(holderOf(from))) inTransit += amount;
+    if (applied.includes(holderOf(to))) inTransit -= amount;
   }
-  return { onAccounts, onTheirWay, sum: onAccounts + onTheirWay };
+  return { onAccounts, inTransit, sum: onAccounts + inTransit };
 }
 
 export function projectTwoPhase(before: TwoPhaseState, entry: Recorded<WorldEvent>): TwoPhaseState {

@@ -6,7 +6,8 @@ import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { PER_SECOND } from './load.ts';
-import { balance, type MovingState, requestRates } from './scenario.ts';
+import { type MovingState, requestRates } from './projection.ts';
+import { balance } from './scenario.ts';
 import type { MovingAction, MovingEvent } from './world.ts';
 
 /** In requests per second. */
@@ -14,19 +15,19 @@ export const LIMIT = 16;
 export const SPLITS = 3;
 export const MOVES = 2;
 /** The number of splits that suffices to show that more will not help. */
-const SPLITS_IN_VAIN = 2;
+const ORDER_SPLITS_MIN = 2;
 /** The load at which one server counts as having all requests, allowing for sampling boundaries. */
-const ALL_OF_IT = 0.85 * PER_SECOND;
+const WHOLE_LOAD = 0.85 * PER_SECOND;
 
 export function balances({
   entries,
   state,
 }: HistoryResult<MovingAction, MovingState, MovingEvent>): Verdict {
-  const turned = entries.findIndex(
+  const switchedAt = entries.findIndex(
     ({ event }) => event.type === 'load.begin' && event.load !== 'products',
   );
-  if (turned < 0) return beforeTheTurn(state);
-  const before = entries.slice(0, turned).reduce(balance.project, balance.initial);
+  if (switchedAt < 0) return checkBalancing(state);
+  const before = entries.slice(0, switchedAt).reduce(balance.project, balance.initial);
   if (!isBalanced(before))
     return (
       overBudget(before) ??
@@ -35,10 +36,10 @@ export function balances({
       )
     );
   const orderSplits = entries
-    .slice(turned)
+    .slice(switchedAt)
     .flatMap(({ event }) => (event.type === 'range.split' ? [event.key] : []))
     .filter((key) => key.startsWith('order'));
-  return afterTheTurn(state, new Set(orderSplits).size);
+  return checkOrders(state, new Set(orderSplits).size);
 }
 
 function overBudget({ splits, moves }: MovingState): Verdict | undefined {
@@ -52,7 +53,7 @@ function overBudget({ splits, moves }: MovingState): Verdict | undefined {
   );
 }
 
-function beforeTheTurn(state: MovingState): Verdict {
+function checkBalancing(state: MovingState): Verdict {
   const { splits, moves } = state;
   const most = busiest(state);
   if (isBalanced(state))
@@ -70,13 +71,13 @@ function beforeTheTurn(state: MovingState): Verdict {
 }
 
 /** @param splits the number of splits between order keys since the workload changed */
-function afterTheTurn(state: MovingState, splits: number): Verdict {
+function checkOrders(state: MovingState, splits: number): Verdict {
   const most = busiest(state);
-  if (splits < SPLITS_IN_VAIN)
+  if (splits < ORDER_SPLITS_MIN)
     return undecided(
       `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
     );
-  if (most < ALL_OF_IT)
+  if (most < WHOLE_LOAD)
     return undecided(
       'During this second, the orders crossed from one range into the next. Wait another second.',
     );

@@ -3,7 +3,8 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { holderIn, type RangesState, unchecked } from './scenario.ts';
+import { holderIn, type RangesState } from './projection.ts';
+import { unchecked } from './scenario.ts';
 import type { RangesAction, RangesEvent } from './world.ts';
 
 export function readsOldValue({
@@ -16,9 +17,11 @@ export function readsOldValue({
     );
   if (entries.at(-1)?.event.type !== 'client.read')
     return undecided('Client k has to read to see a value.');
-  const isAskedStill = state.asked.at(-1)?.node === holderIn(state.ranges);
-  return isAskedStill
-    ? incorrect('Client k got the latest value, because it asked the server that owns the range.')
+  const isFromOwner = state.requests.at(-1)?.node === holderIn(state.ranges);
+  return isFromOwner
+    ? incorrect(
+        'Client k got the latest value, because it read from the server that owns the range.',
+      )
     : incorrect(
         'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
       );

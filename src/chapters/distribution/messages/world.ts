@@ -14,7 +14,7 @@ import { nameHeartbeat } from './heartbeat.ts';
 
 export type MessagesEvent = WorldEvent | DetectorEvent;
 
-export const SERVERS = [1, 2, 3] as const;
+export const SERVERS: readonly number[] = [1, 2, 3];
 
 /** Latencies long enough to watch. One message in ten is slower than the rest. */
 export const NETWORK: NetworkOptions = {
@@ -30,8 +30,8 @@ const UP_TICKS = 1500 * TICKS_PER_MS;
 const DOWN_TICKS = 700 * TICKS_PER_MS;
 export const CYCLE_TICKS = UP_TICKS + DOWN_TICKS;
 
-export class MessagesMachine {
-  readonly world: World;
+export class MessagesWorld {
+  readonly #simulator: World;
   /** Acts like a setting in a configuration file: a restarted server reads it again. */
   #timeoutTicks = TIMEOUT_TICKS;
   #eventCount = 0;
@@ -39,7 +39,7 @@ export class MessagesMachine {
 
   constructor({ seed, trace, stamp }: Context<MessagesEvent>) {
     const program = detector(SERVERS);
-    this.world = new World({
+    this.#simulator = new World({
       seed,
       nodes: SERVERS.map((id) => ({ id, program })),
       network: NETWORK,
@@ -55,13 +55,13 @@ export class MessagesMachine {
   apply({ forTicks = 0, events, ...action }: MessagesAction): void {
     this.#eventCount = 0;
     this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
-    this.#do(action as MessagesAction);
+    this.#perform(action as MessagesAction);
     if (forTicks > 0) this.#run(forTicks);
   }
 
-  #do(action: MessagesAction): void {
+  #perform(action: MessagesAction): void {
     if (action.do === 'run') this.#run(action.ticks);
-    else if (action.do === 'trial') this.#try(action.crashes);
+    else if (action.do === 'trial') this.#runTrial(action.crashes);
     else if (action.do === 'timeout') {
       this.#timeoutTicks = action.timeoutTicks;
       for (const node of SERVERS) this.#configure(node);
@@ -75,12 +75,12 @@ export class MessagesMachine {
   }
 
   #restart(node: number): void {
-    if (!SERVERS.some((id) => id === node) || this.world.node(node).state !== 'down') return;
+    if (!SERVERS.includes(node) || this.#simulator.node(node).state !== 'down') return;
     this.#act({ do: 'restart', node });
     if (this.#timeoutTicks !== TIMEOUT_TICKS) this.#configure(node);
   }
 
-  #try(crashes: number): void {
+  #runTrial(crashes: number): void {
     for (let i = 0; i < crashes; i++) {
       this.#run(UP_TICKS);
       this.#act({ do: 'crash', node: VICTIM });
@@ -90,12 +90,11 @@ export class MessagesMachine {
   }
 
   #act(action: WorldAction): void {
-    if (this.#eventCount < this.#eventCountMax) this.world.act(action);
+    if (this.#eventCount < this.#eventCountMax) this.#simulator.act(action);
   }
 
   #run(ticks: number): void {
-    const { world } = this;
     const left = this.#eventCountMax - this.#eventCount;
-    if (left > 0) world.run(ticks, left);
+    if (left > 0) this.#simulator.run(ticks, left);
   }
 }

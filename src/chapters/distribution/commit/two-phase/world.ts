@@ -12,10 +12,26 @@ import {
   type WorldEvent,
 } from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
-import type { TwoPhaseAction } from './actions.ts';
+import type { Timed } from '../../../../kit/worlds/raft/actions.ts';
+
+/** The simulator actions that the figure accepts. */
+export const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
+
+export type TwoPhaseAction = (
+  | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
+  | { readonly do: 'run'; readonly ticks: number }
+  | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
+) &
+  Timed;
+
+export interface Payment {
+  readonly from: number;
+  readonly to: number;
+  readonly amount: number;
+}
 
 export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients: 2, accounts: 2 };
-export const HOLDERS = participantsOf(SETUP);
+export const PARTICIPANTS = participantsOf(SETUP);
 export const COORDINATORS = coordinatorsOf(SETUP);
 
 /** Returns the client that sends its requests to this coordinator. */
@@ -23,13 +39,13 @@ export function clientOf(coordinator: number): number {
   return FIRST_CLIENT + COORDINATORS.indexOf(coordinator);
 }
 
-export class TwoPhaseMachine {
-  readonly world: World;
+export class TwoPhaseWorld {
+  readonly #simulator: World;
   #eventCount = 0;
   #eventCountMax = Number.POSITIVE_INFINITY;
 
   constructor({ seed, trace, stamp }: Context<WorldEvent>) {
-    this.world = twoPhaseWorld({
+    this.#simulator = twoPhaseWorld({
       ...SETUP,
       seed,
       stamp,
@@ -52,11 +68,11 @@ export class TwoPhaseMachine {
   }
 
   #act(action: WorldAction): void {
-    if (this.#eventCount < this.#eventCountMax) this.world.act(action);
+    if (this.#eventCount < this.#eventCountMax) this.#simulator.act(action);
   }
 
   #run(ticks: number): void {
     const left = this.#eventCountMax - this.#eventCount;
-    if (left > 0) this.world.run(ticks, left);
+    if (left > 0) this.#simulator.run(ticks, left);
   }
 }

@@ -4,11 +4,11 @@
 
 import { barText } from '../../../kit/draw/client-history.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
-import type { BenchState } from './scenario.ts';
 import { copyOf, pictureOf } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
+import type { EditorState } from './world.ts';
 
-let { state: now }: { state: BenchState } = $props();
+let { state: now }: { state: EditorState } = $props();
 
 /** The distance between the lines of the time scale. */
 const RULE_TICKS = 2000;

@@ -5,16 +5,17 @@ import type { ActionButton } from '../../../kit/play/scenario.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { moved } from './calls.ts';
-import OneCopy from './OneCopy.svelte';
-import { type BenchAction, type BenchState, bench, checkButton } from './scenario.ts';
+import SingleCopy from './SingleCopy.svelte';
+import { checkButton, editor } from './scenario.ts';
+import type { EditorAction, EditorState } from './world.ts';
 
 /** One step makes the two reads of the initial history overlap. */
 const STEP_MS = 3;
 
-function buttonsOf(state: BenchState): ActionButton<BenchAction>[] {
+function buttonsOf(state: EditorState): ActionButton<EditorAction>[] {
   const { calls } = state;
   const call = calls.findLastIndex(({ kind }) => kind === 'get');
-  const move = (byMs: number, word: string): ActionButton<BenchAction> => ({
+  const move = (byMs: number, word: string): ActionButton<EditorAction> => ({
     label: `${calls[call]?.client ?? 'c'} starts ${word}`,
     action: { do: 'move', call, end: 'call', byMs },
     unavailable: moved(calls, call, 'call', byMs) ? undefined : `The read can’t start any ${word}.`,
@@ -24,17 +25,17 @@ function buttonsOf(state: BenchState): ActionButton<BenchAction>[] {
 </script>
 
 <Figure
-  scenario={bench}
+  scenario={editor}
   question="Could a single copy have returned these results?"
   stageLabel="History"
   stageHeight="20rem"
-  tabs={[{ id: 'edit', label: 'Edit', body: editor }]}
+  tabs={[{ id: 'edit', label: 'Edit', body: editTab }]}
   actions={({ state, buttons }, tab) => (tab === 'stage' ? buttonsOf(state) : buttons)}
   source={false}
 >
-  {#snippet stage({ state })}<OneCopy {state} />{/snippet}
+  {#snippet stage({ state })}<SingleCopy {state} />{/snippet}
 </Figure>
 
-{#snippet editor(player: PlayerOf<typeof bench>)}
-  <Lazy load={() => import('./BenchStage.svelte')} props={{ player }} />
+{#snippet editTab(player: PlayerOf<typeof editor>)}
+  <Lazy load={() => import('./Editor.svelte')} props={{ player }} />
 {/snippet}

@@ -2,10 +2,10 @@
 // coordinator, three storage servers and one replica per range. Ranges are split and moved only
 // manually.
 //
-//     const small = new SmallWorld({ seed: 1, onEvent: (event, node) => ... });
-//     small.layOut(['', 'm']);                                    a range on S1, one on S2
-//     small.ask(FIRST_CLIENT, { run: 'get', key: 'crab' });       runs until the response arrives
-//     small.move('crab', 12);                                     runs until S2 serves the key
+//     const cluster = new SmallCluster({ seed: 1, onEvent: (event, node) => ... });
+//     cluster.layOut(['', 'm']);                                    a range on S1, one on S2
+//     cluster.request(FIRST_CLIENT, { run: 'get', key: 'crab' });       runs until the response arrives
+//     cluster.move('crab', 12);                                     runs until S2 serves the key
 
 import {
   type AdminCall,
@@ -20,7 +20,7 @@ import {
   type World,
   type WorldEvent,
 } from '../../engine.ts';
-import { type KeyRange, rangeAt } from './key-line.ts';
+import { type KeyRange, rangeAt } from './key-range.ts';
 
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
 const COORDINATOR = 1;
@@ -41,8 +41,8 @@ export interface Load {
   readonly next: () => { readonly client: number; readonly call: ProgramCall };
 }
 
-export class SmallWorld {
-  readonly world: World;
+export class SmallCluster {
+  readonly simulator: World;
   /** A separate client for admin commands, so that its lookups do not fill the others' caches. */
   readonly #operator: number;
   /** The client that is waiting for a response, or 0. */
@@ -53,7 +53,7 @@ export class SmallWorld {
   constructor({ seed, clients = 1, server, onEvent }: SmallSetup) {
     this.#operator = FIRST_CLIENT + clients;
     let speaker = 0;
-    this.world = databaseWorld({
+    this.simulator = databaseWorld({
       seed,
       clients: clients + 1,
       coordinators: 1,
@@ -67,8 +67,8 @@ export class SmallWorld {
       },
       server: { windowTicks: WINDOW_TICKS, ...server },
       trace: (event) => {
-        const isAnswer = event.type === 'transaction.end' || event.type === 'database.change';
-        if (isAnswer && speaker === this.#waitingClient) this.#waitingClient = 0;
+        const isResponse = event.type === 'transaction.end' || event.type === 'database.change';
+        if (isResponse && speaker === this.#waitingClient) this.#waitingClient = 0;
         onEvent(event, speaker);
       },
       stamp: (node) => {
@@ -105,33 +105,33 @@ export class SmallWorld {
   }
 
   /** Sends a command from a client and runs until it completes. */
-  ask(client: number, command: ProgramCall | AdminCall): void {
+  request(client: number, command: ProgramCall | AdminCall): void {
     this.#waitingClient = client;
-    this.world.act({ do: 'command', node: client, command });
+    this.simulator.act({ do: 'command', node: client, command });
     this.#until(() => this.#waitingClient === 0);
   }
 
   /** Splits a range in two, before `key`. */
   split(key: string): void {
-    this.ask(this.#operator, { admin: 'split', at: key });
+    this.request(this.#operator, { admin: 'split', at: key });
   }
 
   /** Moves the range that contains `key` to another server. */
   move(key: string, to: number): void {
     const from = this.holderOf(key);
     if (from === to) return;
-    this.ask(this.#operator, { admin: 'move', key, from, to });
+    this.request(this.#operator, { admin: 'move', key, from, to });
     this.#until(() => this.holderOf(key) === to);
   }
 
   get #state() {
-    return (this.world.node(COORDINATOR).program as CoordinatorView).machine?.state;
+    return (this.simulator.node(COORDINATOR).program as CoordinatorView).machine?.state;
   }
 
   /** Replaces the background workload. */
   set load(load: Load | undefined) {
     this.#load = load;
-    this.#loadAtTicks = this.world.nowTicks;
+    this.#loadAtTicks = this.simulator.nowTicks;
   }
 
   run(ticks: number): void {
@@ -139,19 +139,19 @@ export class SmallWorld {
   }
 
   #until(isDone: () => boolean, ticks = TIMEOUT_TICKS): void {
-    const { world } = this;
-    const endTicks = world.nowTicks + ticks;
-    while (!isDone() && world.nowTicks < endTicks) {
+    const { simulator } = this;
+    const endTicks = simulator.nowTicks + ticks;
+    while (!isDone() && simulator.nowTicks < endTicks) {
       const untilTicks = this.#load ? Math.min(endTicks, this.#loadAtTicks) : endTicks;
-      if (world.nextTicks <= untilTicks) world.step();
-      else world.run(untilTicks - world.nowTicks);
-      if (this.#load && world.nowTicks >= this.#loadAtTicks) this.#sendNext(this.#load);
+      if (simulator.nextTicks <= untilTicks) simulator.step();
+      else simulator.run(untilTicks - simulator.nowTicks);
+      if (this.#load && simulator.nowTicks >= this.#loadAtTicks) this.#sendNext(this.#load);
     }
   }
 
   #sendNext({ everyTicks, next }: Load): void {
     const { client, call } = next();
-    this.world.act({ do: 'command', node: client, command: call });
+    this.simulator.act({ do: 'command', node: client, command: call });
     this.#loadAtTicks += everyTicks;
   }
 }

@@ -6,7 +6,6 @@
 // is the cluster's real state, although heartbeats and disk writes get no step of their own.
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
-import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { coordinatorsIn, type DatabaseState } from '../../../kit/worlds/database/state.ts';
@@ -14,11 +13,12 @@ import {
   ACCOUNTS,
   AMOUNT,
   ANN,
+  bankProjection,
   PAYER,
-  transfer,
+  replicasOf,
   transferIn,
   transfersIn,
-} from './transfer-scenario.ts';
+} from './bank.ts';
 
 export type StepName =
   | 'ready'
@@ -41,7 +41,7 @@ export interface Coin {
   readonly label: string;
 }
 
-export interface Step {
+export interface TransferStep {
   readonly type: `transfer.${StepName}`;
   /** The node that the step is about, or 0. */
   readonly node: number;
@@ -56,11 +56,12 @@ type Sent = Extract<WorldEvent, { type: 'net.send' }>;
 type Hop = 'request' | 'replicate' | 'deliver' | 'respond';
 
 export class StepRecorder {
-  state: DatabaseState = transfer.initial;
-  readonly #trace: (step: Step) => void;
+  state: DatabaseState = bankProjection.initial;
+  readonly #trace: (step: TransferStep) => void;
   #events: Recorded<DatabaseWorldEvent>[] = [];
   #eventCount = 0;
   #isWatching = false;
+  #isClientDown = false;
   #entry = 0;
   /** The message ID of the latest commit request. */
   #request = 0;
@@ -71,7 +72,7 @@ export class StepRecorder {
   /** The step that reports the arrival of the latest coins. */
   #awaited: 'stored' | 'applied' | undefined;
 
-  constructor(trace: (step: Step) => void) {
+  constructor(trace: (step: TransferStep) => void) {
     this.#trace = trace;
   }
 
@@ -87,8 +88,9 @@ export class StepRecorder {
     const entry = { index: this.#eventCount++, node, timeTicks, event };
     const wasCommitted = transferIn(this.state) !== undefined;
     this.#events.push(entry);
-    this.state = transfer.project(this.state, entry);
+    this.state = bankProjection.project(this.state, entry);
     if (!this.#isWatching) return;
+    if (event.type === 'node.crash' && node === PAYER) this.#isClientDown = true;
     const version = transferIn(this.state);
     if (event.type === 'net.send') this.#onSend(event);
     else if (event.type === 'raft.role' && event.role === 'leader') this.emit('elected', node);
@@ -119,7 +121,9 @@ export class StepRecorder {
 
   /** Reports whether the transfer is over, on the client and on every server that is up. */
   get isSettled(): boolean {
-    const isOver = transfersIn(this.state).at(-1)?.outcome !== 'open';
+    const isOver = this.#isClientDown
+      ? transferIn(this.state) !== undefined
+      : transfersIn(this.state).at(-1)?.outcome !== 'open';
     const isReported = this.#coins.size === 0 && this.#awaited !== 'applied';
     return isOver && isReported && serversBehind(this.state).length === 0;
   }
@@ -170,11 +174,6 @@ export function hasEntry(state: DatabaseState, node: number, index: number): boo
   return (
     index <= log.base || log.entries.some((one) => one.index === index && one.kind === 'command')
   );
-}
-
-/** Returns the storage servers that serve an account. */
-export function replicasOf({ ranges }: DatabaseState, key: string): number[] {
-  return rangeAt(ranges, key)?.copies.flatMap(({ node, serves }) => (serves ? [node] : [])) ?? [];
 }
 
 /** Returns the servers that are up and have yet to apply the committed transfer to an account. */

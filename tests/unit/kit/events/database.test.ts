@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../../engine/index.ts';
-import { partText } from '../../../../src/kit/play/caption.ts';
+import { describeEvent } from '../../../../src/kit/events/describe.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
 import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
+import { eventCaptions } from '../../chapters/sentences.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 const COORDINATOR = 1;
@@ -17,7 +19,6 @@ function scenarioWith(faults: readonly DatabaseAction[]) {
     clients: 1,
     coordinator: { tailBytesMax: 1_024, silentTicks: SECOND / 2 },
     script: [...opened(4), ...faults, { do: 'run', ticks: SECOND }],
-    opening: [],
   });
 }
 
@@ -26,10 +27,9 @@ function captionsOf(type: string, faults: readonly DatabaseAction[]): string[] {
   const scenario = scenarioWith(faults);
   const { entries, error } = run(scenario, scriptOf(scenario));
   expect(error).toBeUndefined();
-  const state = entries.reduce(scenario.project, scenario.initial);
   return entries
     .filter(({ event }) => event.type === type)
-    .map((entry) => scenario.caption(entry, state).map(partText).join(''));
+    .map((entry) => captionText(describeEvent(entry, entries)));
 }
 
 test('an eviction names the leader and the failed server', () => {
@@ -41,23 +41,9 @@ test('an eviction names the leader and the failed server', () => {
   expect(captions).toEqual([expect.stringMatching(/^A evicts the failed storage server S1\b/)]);
 });
 
-test.each([
-  [COORDINATOR, 'nothing can commit'],
-  [FIRST_STORAGE, 'Other servers have replicas'],
-])('the crash of node %i is described by its consequence', (node, words) => {
-  expect(captionsOf('node.crash', [{ do: 'crash', node }])).toEqual([
-    expect.stringContaining(words),
-  ]);
-});
-
 test('messages are described by their purpose', () => {
-  const scenario = scenarioWith([]);
-  let state = scenario.initial;
-  for (const entry of run(scenario, scriptOf(scenario)).entries) {
-    state = scenario.project(state, entry);
-    const caption = scenario.caption(entry, state).map(partText).join('');
-    expect(caption).not.toMatch(/ receives \S+ from |to arrive in/);
-  }
+  for (const caption of eventCaptions(scenarioWith([])))
+    expect(caption).not.toMatch(/ receives \S+ from /);
 });
 
 test('a step of the wall clock is described with its size', () => {
@@ -73,7 +59,6 @@ test.each([
   [{ type: 'storage.rebuild', stage: 'started' }, 'S1 starts to copy its ranges'],
   [{ type: 'storage.rebuild', stage: 'finished' }, 'S1 has rebuilt its store'],
 ] as const)('%o has a caption', (event, words) => {
-  const { caption, initial } = scenarioWith([]);
   const entry = { index: 0, node: FIRST_STORAGE, timeTicks: 0, event };
-  expect(caption(entry, initial).map(partText).join('')).toContain(words);
+  expect(captionText(describeEvent(entry, []))).toContain(words);
 });

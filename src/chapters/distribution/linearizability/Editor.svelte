@@ -1,23 +1,22 @@
 <script lang="ts">
-// The history editor: calls drawn as bars with the checker's annotations, and a row of controls for
-// each call. Every edit is checked immediately.
+// The history editor: the history, and a row of controls for each call. Every edit is checked
+// immediately.
 
-import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { answersOf, type EditableCall, type End, moved } from './calls.ts';
-import type { BenchAction, BenchScenario } from './scenario.ts';
-import { pictureOf } from './single-copy.ts';
-import VerdictStamp from './VerdictStamp.svelte';
+import SingleCopy from './SingleCopy.svelte';
+import type { editor } from './scenario.ts';
+import type { EditorAction } from './world.ts';
 
-let { player }: { player: PlayerOf<BenchScenario> } = $props();
+let { player }: { player: PlayerOf<typeof editor> } = $props();
 
 const now = $derived(player.state);
 const answers = $derived(answersOf(now.calls));
 const ENDS: readonly End[] = ['call', 'answer'];
 const END_LABELS: Readonly<Record<End, string>> = { call: 'start', answer: 'end' };
 
-function act(action: BenchAction): void {
+function act(action: EditorAction): void {
   player.act(action);
   player.seek(player.length);
 }
@@ -52,10 +51,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
   </button>
 {/snippet}
 
-<VerdictStamp verdict={now.verdict} />
-<div class="history" data-part="history copy">
-  <ClientHistory picture={pictureOf(now)} />
-</div>
+<SingleCopy state={now} />
 
 <ul bind:this={list}>
   {#each now.calls as call, index (index)}
@@ -99,10 +95,6 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
 </ul>
 
 <style>
-.history {
-  min-height: 15rem;
-}
-
 li {
   --gap: var(--space-1) var(--space-3);
 

@@ -1,0 +1,59 @@
+// The state of the rebalancing figures: the range map, and the load on each range in each second.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import type { LoadName } from './load.ts';
+import type { BusyRange, MovingEvent } from './world.ts';
+
+export interface MovingState {
+  readonly load: LoadName;
+  readonly seconds: readonly (readonly BusyRange[])[];
+  /** The range map, which changes before the next second's report. */
+  readonly ranges: readonly Pick<BusyRange, 'start' | 'end' | 'node'>[];
+  readonly splits: number;
+  readonly moves: number;
+}
+
+/** Returns each storage server's requests in the last second. */
+export function requestRates({ seconds }: Pick<MovingState, 'seconds'>): readonly number[] {
+  const ranges = seconds.at(-1) ?? [];
+  return STORAGE.map((node) =>
+    ranges.reduce((sum, range) => sum + (range.node === node ? (range.perSecond ?? 0) : 0), 0),
+  );
+}
+
+/** Returns the latest second for which the load of every range is known. */
+export function lastReport({ seconds }: MovingState): readonly BusyRange[] {
+  return seconds.findLast(isComplete) ?? [];
+}
+
+export const isComplete = (ranges: readonly BusyRange[]): boolean =>
+  ranges.every(({ perSecond }) => perSecond !== undefined);
+
+export function project(state: MovingState, { event }: Recorded<MovingEvent>): MovingState {
+  switch (event.type) {
+    case 'load.begin':
+      return { ...state, load: event.load };
+    case 'load.second':
+      return { ...state, ranges: event.ranges, seconds: [...state.seconds, event.ranges] };
+    case 'range.split': {
+      const { key } = event;
+      const ranges = state.ranges.flatMap((range) =>
+        rangeAt([range], key) && range.start !== key
+          ? [
+              { ...range, end: key },
+              { ...range, start: key },
+            ]
+          : [range],
+      );
+      return { ...state, ranges, splits: state.splits + 1 };
+    }
+    case 'range.move': {
+      const ranges = state.ranges.map((range) =>
+        rangeAt([range], event.key) ? { ...range, node: event.to } : range,
+      );
+      return { ...state, ranges, moves: state.moves + 1 };
+    }
+  }
+}

@@ -1,0 +1,57 @@
+// The sentences of the ranges figures.
+
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
+import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
+import { holderIn, type RangesState } from './projection.ts';
+import { KEY, type RangesAction, type RangesEvent } from './world.ts';
+
+/** Each response and each change is a step. The requests play before their responses. */
+export function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>): StepDrafts {
+  const steps = keySteps(passage, (entry) => {
+    const { event } = entry;
+    if (event.type === 'client.begin' || event.type === 'client.ask') return undefined;
+    return passage.stepAt(entry, focusOf(event, passage.stateAfter(entry)));
+  });
+  if (steps.length > 0) return steps;
+  const holder = holderIn(passage.after.ranges);
+  return [{ caption: `${letterOf(holder)} already owns the range.`, focus: 'range' }];
+}
+
+function focusOf(event: RangesEvent, { requests }: RangesState): string[] {
+  if (event.type === 'client.learn') return ['node-1', 'client'];
+  if (event.type === 'map.change') return [event.change === 'join' ? 'copy' : 'range'];
+  return [`node-${'node' in event ? event.node : requests.at(-1)?.node}`];
+}
+
+export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
+  'map.begin': ({ ranges, value }) =>
+    sentence`Each server has one range. ${code(KEY)} is on ${letterOf(holderIn(ranges))}, and its value is ${value}.`,
+  'map.change'({ ranges }) {
+    const holder = letterOf(holderIn(ranges));
+    const joining = rangeAt(ranges, KEY)?.copies.find(({ serves }) => !serves);
+    return joining
+      ? sentence`${letterOf(joining.node)} copies the range of ${code(KEY)}. Meanwhile, ${holder} still serves reads.`
+      : `The copy is complete. From this version on, only ${holder} owns the range. Clients are not notified.`;
+  },
+  'client.begin': () => sentence`Client k wants to read ${code(KEY)}.`,
+  'client.ask': ({ node }) =>
+    sentence`Client k follows its cached map, and asks ${letterOf(node)} for ${code(KEY)}.`,
+  'client.moved': ({ node }) =>
+    `Client k follows its cache to ${letterOf(node)}, which no longer owns the range and responds with “moved”.`,
+  'client.learn': ({ known }) =>
+    sentence`Client k asks the coordinator which server has ${code(KEY)}, and caches the result: ${letterOf(holderIn(known))}.`,
+  'client.read'({ value, isOld }, { state }) {
+    const server = letterOf(state.requests.at(-1)?.node ?? 0);
+    if (isOld)
+      return sentence`${server} returns ${{ concept: 'corrupt', text: `${value}, a stale value` }}, because it missed the write of ${state.value} and didn’t check that it owns the range.`;
+    const cost = state.requests.some(({ response }) => response === 'moved')
+      ? ` The stale cache cost ${state.requests.length - 1} extra requests, but the result is correct.`
+      : '';
+    return `${server} returns ${value}, the latest value.${cost}`;
+  },
+  'client.write': ({ node, value }) =>
+    sentence`Client m writes ${code(`${KEY} = ${value}`)} to ${letterOf(node)}, which owns the range.`,
+};
