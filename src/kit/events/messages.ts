@@ -28,8 +28,9 @@ const SENTENCES: Readonly<Record<string, readonly [sent: Sentence, delivered: Se
     (_, to) => `${to} caches the key’s location, so later reads can skip the lookup`,
   ],
   read: [
-    (from, to) => `${from} reads directly from ${to}, without involving the coordinators`,
-    (from, to) => `${to} can serve ${from} once it has applied the log up to the read’s version`,
+    (from, to) => `${from} sends its read directly to ${to}, which has a replica of the data`,
+    (from, to) =>
+      `${to} can serve ${from} once it has applied as much of the log as the read requires`,
   ],
   page: [
     (from, to, note) =>
@@ -58,8 +59,9 @@ const SENTENCES: Readonly<Record<string, readonly [sent: Sentence, delivered: Se
     (from, to) => `${to} learns how much of the log ${from} has, which counts toward a majority`,
   ],
   heartbeat: [
-    (from, to) => `${from} sends ${to} a heartbeat, so that ${to} doesn’t start an election`,
-    (from, to) => `${to} has heard from ${from}, so it has no reason to start an election`,
+    (from, to) => `${from} sends ${to} a heartbeat, to show that it is still running`,
+    (from, to) =>
+      `${to} has heard from ${from}, so it has no reason to suspect that ${from} has failed`,
   ],
   pull: [
     (from, to) => `${from} asks ${to} for new log entries, to keep its replicas up to date`,

@@ -13,7 +13,7 @@ const DROPPED: Readonly<Record<WorldEventOf<'net.drop'>['reason'], string>> = {
   severed: 'the link is cut',
   'node is down': 'the receiver is down',
   'queue is full': 'the link’s queue is full',
-  'dropped by hand': 'you dropped it',
+  'dropped by hand': 'it was dropped on purpose',
 };
 
 /** Returns the event that sent a message, or the message of which it is a duplicate. */
