@@ -29,10 +29,14 @@ const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
 const MEMORY_SHELVES = 2;
 /** A lower shelf has room for only one line on a card. */
 const TWO_LINES_REM = 4;
+/** More columns than this fit on a phone only if each is as wide as its key needs. */
+const EQUAL_COLUMNS_MAX = 6;
 const RECORDS_SHOWN = 6;
 
 const shelves = $derived(shelvesOf(now));
 const isCrowded = $derived(heightRem / shelves.length < TWO_LINES_REM);
+const columns = $derived(columnsOf(now));
+const isDense = $derived(columns.length > EQUAL_COLUMNS_MAX);
 const cards = $derived(cardsOf(now));
 const records = $derived(
   now.logs
@@ -47,17 +51,21 @@ const rowText = ({ key, end, value }: Row) =>
 const describe = ({ name, rows }: Shelf) => `${name}: ${rows.map(rowText).join(', ') || 'empty'}.`;
 const topOf = (shelf: number) =>
   `calc(${shelf} * var(--pitch) + ${shelf < MEMORY_SHELVES ? '0px' : 'var(--between)'})`;
+/** Returns the total width of a range of columns, in units of `--column`. */
+const widthOf = (from: number, to: number) =>
+  columns.slice(from, to).reduce((sum, key) => sum + (isDense ? key.length + 2 : 1), 0);
 const at = (column: number, shelf: number) =>
-  `translate(calc(${column} * var(--column)), ${topOf(shelf)})`;
+  `translate(calc(${widthOf(0, column)} * var(--column)), ${topOf(shelf)})`;
 </script>
 
 <div
   class="shelves"
+  class:dense={isDense}
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
   style:--height="{heightRem}rem"
-  style:--columns={columnsOf(now).length}
+  style:--columns={widthOf(0, columns.length)}
 >
   <Medium kind="memory" isOff={now.isOff} />
   <Medium kind="disk" />
@@ -85,6 +93,7 @@ const at = (column: number, shelf: number) =>
   {#each linksOf(cards) as { column, from, to } (`${column} ${to}`)}
     <span
       class="link"
+      style:--width={widthOf(column, column + 1)}
       style:transform={at(column, from)}
       style:height="calc({topOf(to)} - {topOf(from)} - var(--card))"
     ></span>
@@ -99,10 +108,10 @@ const at = (column: number, shelf: number) =>
       data-concept={shelves[card.shelf]?.concept}
       data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
       data-hidden={card.isHidden ? '' : undefined}
-      style:--width={card.width}
+      style:--width={widthOf(card.column, card.column + card.width)}
       style:transform={at(card.column, card.shelf)}
     >
-      {#if end}range delete{:else if value === null && isCrowded}deleted{:else}
+      {#if end}range delete{:else if value === null && isCrowded && !isDense}deleted{:else}
         <b>{key}</b>
         <span>
           {value === null || isCrowded ? '' : '='}
@@ -177,6 +186,10 @@ const at = (column: number, shelf: number) =>
   line-height: 1;
 }
 
+.dense .card {
+  font-size: var(--text-min);
+}
+
 .card[data-hidden] {
   border-color: var(--c-lost);
   color: var(--ink-soft);
@@ -196,9 +209,16 @@ const at = (column: number, shelf: number) =>
   height: 1rem;
 }
 
+/* The shape of a tombstone identifies it where the word does not fit. */
+@container (width < 30rem) {
+  .dense .card[data-kind='tombstone'] span {
+    display: none;
+  }
+}
+
 .link {
   top: calc(var(--heading) + var(--pitch) - 0.55rem);
-  left: calc(12px + var(--column) * 0.85);
+  left: calc(12px + var(--width) * var(--column) * 0.85);
   border-inline-start: 2px solid var(--ink);
 }
 

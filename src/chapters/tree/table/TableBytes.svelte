@@ -20,7 +20,7 @@ const current = $derived(large ? undefined : examined);
     label="the table of {shape.blocks.length} blocks"
     spans={shape.spans}
     {current}
-    selected={current?.offset ?? shape.blocks[0]?.span.offset ?? 0}
+    selected={current ? current.offset + current.size - 1 : (shape.blocks[0]?.span.offset ?? 0)}
   />
   <KeyForm
     verb="Get"
