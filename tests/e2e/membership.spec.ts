@@ -1,8 +1,8 @@
-// Tests the membership page: changing members, the search that finds two leaders, and the exercise.
+// Tests the membership page: changing members, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { press, sharesItsMoment, startFigure, toTheEnd, verdictOf } from './figure.ts';
-import { start, watchForTrouble } from './pages.ts';
+import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/membership/';
 
@@ -35,41 +35,6 @@ test('a joint configuration completes, the leader is removed, and a link reprodu
   await toTheEnd(root);
   await expect(needs(root).filter({ hasText: '3 of 4' }).first()).toBeVisible();
   await (await sharesItsMoment(root, browser)).page().context().close();
-  expect(trouble).toEqual([]);
-});
-
-test('disjoint majorities can be selected by keyboard', async ({ page }) => {
-  await page.goto(PAGE);
-  const root = page.locator('[data-arithmetic]');
-  await root.scrollIntoViewIfNeeded();
-  const e = root.getByRole('group', { name: 'Members after' }).getByRole('button', { name: 'E' });
-  await e.dispatchEvent('pointerover');
-  await expect(page.locator('astro-island', { has: root })).not.toHaveAttribute('ssr');
-  await expect(root).toContainText('have no server in common');
-  await e.press('Enter');
-  await expect(root.locator('dd').first()).toContainText('minimal majorities overlap');
-  await expect(root.locator('dd').first()).not.toContainText('disjoint');
-});
-
-test('the search finds two leaders, and the figure shows them', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
-  const trouble = watchForTrouble(page);
-  await page.goto(PAGE);
-  const hunt = page.locator('[data-hunt]');
-  await start(hunt);
-  await press(hunt.getByRole('button', { name: 'Search' }), hasTouch);
-  await press(hunt.getByRole('button', { name: 'Cancel' }), hasTouch);
-  await expect(hunt).toHaveAttribute('data-phase', 'cancelled');
-  await press(hunt.getByRole('button', { name: 'Search' }), hasTouch);
-  await expect(hunt).toHaveAttribute('data-phase', 'over', { timeout: 60_000 });
-  await expect(hunt.getByRole('status')).toContainText('Found two leaders');
-  await press(hunt.getByRole('button', { name: 'Show it in the figure' }), hasTouch);
-  await expect(page).toHaveURL(/#f=naive-change\./);
-  const root = await startFigure(page, 'naive-change');
-  await toTheEnd(root);
-  await expect(root.locator('.violation')).toContainText('election safety');
   expect(trouble).toEqual([]);
 });
 

@@ -1,8 +1,7 @@
-// Opens a run in a figure on the current page by setting the URL fragment to its share link.
+// Builds the link that opens a run in a figure on the current page.
 
 import { EVENTS_MAX, type History } from './history.ts';
 import { encodeLink } from './link.ts';
-import { followLink } from './link-figure.ts';
 import type { AnyAction } from './scenario.ts';
 
 /** Returns the URL fragment that shows the run at `cursor`, or at its end by default. */
@@ -12,8 +11,4 @@ export function linkToRun<A extends AnyAction>(
   cursor = EVENTS_MAX,
 ): string {
   return encodeLink(figure, { history, cursor });
-}
-
-export function showRun(...link: Parameters<typeof linkToRun>): void {
-  followLink(linkToRun(...link));
 }

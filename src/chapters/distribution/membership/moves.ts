@@ -1,17 +1,16 @@
-// Manual stepping for a cluster: a timeout expires or a message arrives only on request. In a
-// figure the reader chooses each move, and the search tries all of them.
+// Manual stepping for a cluster: a timeout expires or a message arrives only on request.
 //
 // 1. Timeouts and latencies last seconds, while a move lasts milliseconds. That is long enough for
 //    disk I/O and nothing else.
 // 2. A timeout is triggered by advancing the server's clock, so the real timer fires.
-// 3. A message is delivered early with the simulator's `fire`, as in the search.
+// 3. A message is delivered early with the simulator's `fire`.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { World } from '../../../kit/engine.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
 /** Options for a cluster that advances only by moves. */
-export const STILL = {
+export const MANUAL_SETUP = {
   clients: 0,
   raft: {
     preVote: false,
@@ -40,20 +39,19 @@ export function moveLabel(name: string): string {
   return name.replace('loses patience', 'times out');
 }
 
-/** Performs a move. Returns false if its message is not in flight. */
-export function doMove(world: World, move: Move): boolean {
+/** Performs a move, unless its message is not in flight. */
+export function doMove(world: World, move: Move): void {
   if ('timeout' in move) {
     world.act({ do: 'clock', node: move.timeout, jumpTicks: CLOCK_JUMP_TICKS });
     world.run(MOVE_TICKS);
-    return true;
+    return;
   }
   const next = world
     .pending()
     .find(({ kind, from, node }) => kind === 'message' && from === move.from && node === move.to);
-  if (next === undefined) return false;
+  if (next === undefined) return;
   world.fire(next.id);
   world.run(MOVE_TICKS);
-  return true;
 }
 
 /** Lists every possible move among the given servers. */

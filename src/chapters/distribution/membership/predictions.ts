@@ -1,12 +1,8 @@
 // How many leaders can one term have? The answer covers every way to cast five votes.
 
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
-import { scriptOf } from '../../../kit/play/history.ts';
-import { linkToRun } from '../../../kit/play/show-run.ts';
-import { SOLUTION } from './check.ts';
-import { foundersOf, STEPS } from './founders.ts';
 import { leadersMax } from './quorum-pairs.ts';
-import { naive } from './scenario.ts';
+import { foundersOf } from './scenario.ts';
 
 export const howManyLeaders: PredictionDeclaration = {
   id: 'membership/how-many-leaders',
@@ -29,6 +25,5 @@ export const howManyLeaders: PredictionDeclaration = {
       why: 'Two leaders use up all five votes, so none is left for a third.',
     },
   ],
-  answer: String(leadersMax([1, 2, 3, 4, 5], foundersOf(STEPS['at once']))),
-  see: linkToRun(naive.id, { ...scriptOf(naive), actions: SOLUTION }),
+  answer: String(leadersMax([1, 2, 3, 4, 5], foundersOf)),
 };

@@ -1,4 +1,5 @@
-// Compares the quorums of two configurations, using the engine's vote counting.
+// Finds the quorums of a configuration, and the leaders that they allow, with
+// the engine's vote counting.
 
 import { type Configuration, type Founders, voteResult } from '../../../kit/engine.ts';
 
@@ -31,20 +32,6 @@ export function quorumsOf(founders: Founders): number[][] {
         ),
     );
   return sets.filter((set) => decides(founders, set) && isLeast(set));
-}
-
-export interface Overlap {
-  readonly pairs: number;
-  /** Pairs of quorums with no server in common. */
-  readonly disjoint: number;
-  readonly example: { readonly a: readonly number[]; readonly b: readonly number[] } | undefined;
-}
-
-/** Compares every quorum of `a` with every quorum of `b`. */
-export function overlapOf(a: Founders, b: Founders): Overlap {
-  const pairs = quorumsOf(a).flatMap((one) => quorumsOf(b).map((other) => ({ a: one, b: other })));
-  const apart = pairs.filter(({ a: one, b: other }) => !one.some((id) => other.includes(id)));
-  return { pairs: pairs.length, disjoint: apart.length, example: apart[0] };
 }
 
 /** Returns the most servers that can win an election in one term when each server votes once. */

@@ -2,7 +2,7 @@
 // servers disagree about the membership.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { FIRST_CLIENT, type ReplicaView } from '../../../kit/engine.ts';
+import { FIRST_CLIENT, type Founders, type ReplicaView } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
@@ -11,10 +11,8 @@ import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 import { narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { foundersOf, STEPS } from './founders.ts';
-import { SEED, START_TICKS } from './hunt.ts';
 import { currentOf, type Members, nextSteps } from './members.ts';
-import { allMoves, doMove, type Move, moveLabel, moveName, STILL } from './moves.ts';
+import { allMoves, doMove, MANUAL_SETUP, type Move, moveLabel, moveName } from './moves.ts';
 import { narrateChange, narrateMove } from './story.ts';
 
 const FIVE = [1, 2, 3, 4, 5] as const;
@@ -124,7 +122,14 @@ function membersIn(action: ClusterAction): Members | undefined {
 
 const letters = (ids: readonly number[]) => ids.map(letterOf).join(' ');
 
-const NAIVE = STEPS['at once'];
+/**
+ * Gives A, B and C the old configuration and D and E the new one, as in the middle of a change that
+ * switches each server independently. The engine itself never starts servers this way: it takes its
+ * configuration from the log (engine/raft/membership.ts).
+ */
+export function foundersOf(server: number): Founders {
+  return { voters: server <= 3 ? [1, 2, 3] : FIVE };
+}
 
 const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
 
@@ -133,16 +138,18 @@ export function historyOf(moves: readonly Move[]): ClusterAction[] {
   return [...started, ...moves.map(stageOf)];
 }
 
-const started: readonly ClusterAction[] = [{ do: 'run', ticks: START_TICKS }];
+/** Runs until all servers have started. */
+const started: readonly ClusterAction[] = [{ do: 'run', ticks: ms(40) }];
 
-/** Creates a manually stepped scenario of five servers that disagree about the membership. */
-function still(id: string, opening: string): ClusterScenario {
-  const scenario = clusterScenario({
-    ...STILL,
-    id,
-    seed: SEED,
-    servers: NAIVE.servers,
-    foundersOf: foundersOf(NAIVE),
+const TASK = 'You control every timeout and message. Elect two leaders in one term.';
+
+/** The exercise: five servers that disagree about the membership, and advance only by moves. */
+export const byHand: ClusterScenario = {
+  ...clusterScenario({
+    ...MANUAL_SETUP,
+    id: 'both-lead',
+    servers: FIVE.length,
+    foundersOf,
     stages: Object.fromEntries(
       allMoves(FIVE).map((move) => [
         moveName(move),
@@ -154,12 +161,13 @@ function still(id: string, opening: string): ClusterScenario {
     watch: raftInvariants(),
     script: started,
     ticksPerMs: 16,
-    opening: [opening],
-    prompt: () => [opening],
+    opening: TASK,
+    prompt: TASK,
     narrate: narrateMove,
-  });
-  return { ...scenario, buttons: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
-}
+  }),
+  buttons: movesFrom,
+  label: (action) => moveLabel(clusterLabel(action)),
+};
 
 /** Lists the available moves: each possible timeout, and the oldest message on each link. */
 function movesFrom(state: ClusterState): ActionButton<ClusterAction>[] {
@@ -170,13 +178,3 @@ function movesFrom(state: ClusterState): ActionButton<ClusterAction>[] {
   const moves: Move[] = [...waiting.map(({ id }) => ({ timeout: id })), ...links.values()];
   return moves.map((move) => ({ action: stageOf(move) }));
 }
-
-export const naive = still(
-  'naive-change',
-  'A, B and C use the old three-server configuration. D and E use the new five-server one.',
-);
-
-export const byHand = still(
-  'both-lead',
-  'You control every timeout and message. Elect two leaders in one term.',
-);

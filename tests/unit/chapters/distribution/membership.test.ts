@@ -1,21 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { SOLUTION } from '../../../../src/chapters/distribution/membership/check.ts';
-import { foundersOf, STEPS } from '../../../../src/chapters/distribution/membership/founders.ts';
-import { reportOf, startHunt } from '../../../../src/chapters/distribution/membership/hunt.ts';
 import { currentOf, nextSteps } from '../../../../src/chapters/distribution/membership/members.ts';
 import {
   leadersMax,
-  overlapOf,
   quorumsOf,
 } from '../../../../src/chapters/distribution/membership/quorum-pairs.ts';
 import {
   addPartitioned,
   byHand,
   configure,
-  historyOf,
+  foundersOf,
   membership,
-  naive,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
+import type { Founders } from '../../../../src/kit/engine.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
@@ -95,6 +92,10 @@ describe('the live cluster', () => {
 
 describe('majorities', () => {
   const old = { voters: [1, 2, 3] };
+  const disjointPairs = (a: Founders, b: Founders): number =>
+    quorumsOf(a).flatMap((one) =>
+      quorumsOf(b).filter((other) => !one.some((id) => other.includes(id))),
+    ).length;
 
   test('match the engine’s quorums', () => {
     expect(quorumsOf(old)).toEqual([
@@ -109,44 +110,29 @@ describe('majorities', () => {
     const [three, four, five] = [3, 4, 5].map((n) => ({
       voters: Array.from({ length: n }, (_, i) => i + 1),
     }));
-    expect(overlapOf(three!, five!)).toMatchObject({ disjoint: 3, pairs: 30 });
-    expect(overlapOf(three!, four!).disjoint).toBe(0);
-    expect(overlapOf(four!, five!).disjoint).toBe(0);
+    expect(disjointPairs(three!, five!)).toBe(3);
+    expect(disjointPairs(three!, four!)).toBe(0);
+    expect(disjointPairs(four!, five!)).toBe(0);
     const joint = { ...five!, outgoing: three!.voters };
-    expect(overlapOf(three!, joint).disjoint).toBe(0);
-    expect(overlapOf(joint, five!).disjoint).toBe(0);
+    expect(disjointPairs(three!, joint)).toBe(0);
+    expect(disjointPairs(joint, five!)).toBe(0);
   });
 
   test('at most two leaders exist when servers disagree about the membership', () => {
-    const five = [1, 2, 3, 4, 5];
-    expect(leadersMax(five, foundersOf(STEPS['at once']))).toBe(2);
-    expect(leadersMax(five, foundersOf(STEPS.joint))).toBe(1);
-    expect(leadersMax(five.slice(0, 4), foundersOf(STEPS['one more']))).toBe(1);
+    expect(leadersMax([1, 2, 3, 4, 5], foundersOf)).toBe(2);
+    expect(leadersMax([1, 2, 3], foundersOf)).toBe(1);
   });
 });
 
 describe('the direct membership change', () => {
   test('rewinds', () => {
-    checkRewind(naive);
     checkRewind(byHand, { ...scriptOf(byHand), actions: SOLUTION });
   });
 
-  test('the search finds two leaders, and the figure plays what it found', {
-    tags: 'extended',
-  }, () => {
-    const explorer = startHunt({ step: 'at once' });
-    while (explorer.work(100));
-    const { verdict, moves, message } = reportOf(explorer);
-    expect(verdict).toBe('found');
-    const { state } = madeBy(naive, historyOf(moves!));
-    expect(state.violation?.invariant).toBe('election safety');
-    expect(state.violation?.message).toBe(message);
-  });
-
   test('every button does something', () => {
-    const { state, entries } = madeBy(naive, SOLUTION.slice(0, 4));
-    for (const { action } of naive.buttons(state))
-      expect(madeBy(naive, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
+    const { state, entries } = madeBy(byHand, SOLUTION.slice(0, 4));
+    for (const { action } of byHand.buttons(state))
+      expect(madeBy(byHand, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
         entries.length,
       );
   });
