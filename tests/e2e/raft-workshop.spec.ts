@@ -106,7 +106,9 @@ test('a run can be stopped, and a forgotten vote opens a replay next to its line
   const replay = step.locator('[data-figure][data-state="ready"]');
   await expect(replay).toContainText(/election safety/i);
   await expect(replay).toBeInViewport({ ratio: 0.99 });
-  await expect(replay.getByRole('list', { name: 'Servers' })).toContainText('follower');
+  await expect(replay.getByRole('table', { name: 'The log of each server' })).toContainText(
+    'follower',
+  );
   await expect(step.locator('.cm-wrong')).toBeInViewport();
   await expect(step.locator('.cm-wrong')).toContainText('RequestVoteResponse');
   expect(trouble).toEqual([]);

@@ -59,7 +59,7 @@ test('diverged logs are reconciled, by keyboard', async ({ page }) => {
   await act(figure, 'Heal the network', false);
   const rows = await figure.locator('.matrix tbody tr').all();
   const logs = await Promise.all(
-    rows.map((row) => row.locator('[data-what="entry"] b').allTextContents()),
+    rows.map((row) => row.locator('[data-kind="entry"] b').allTextContents()),
   );
   expect(logs[0]?.length).toBeGreaterThan(2);
   expect(new Set(logs.map(String)).size).toBe(1);

@@ -2,102 +2,140 @@
 // An accessible table of all servers' Raft logs. Each cell shows an entry's term, colored by that
 // term's leader. See log-matrix.ts for the notation.
 //
-//     <LogMatrix state={player.state} />
+//     <LogMatrix table={layoutMatrix(player.state)} />
 import '../styles/cluster.css';
-import type { ClusterState } from '../worlds/projections/cluster.ts';
-import { type LogCell, layoutMatrix } from './log-matrix.ts';
-import { letterOf } from './nodes.ts';
+import type { Snippet } from 'svelte';
+import type { LogCell, LogTable } from './log-matrix.ts';
 
 interface Props {
-  state: ClusterState;
-  /** Older columns are dropped. A phone shows the last six, or ten narrow ones. */
-  columnsMax?: number;
+  table: LogTable;
+  /** Draws low rows without the markers below the entries. */
+  isCompact?: boolean;
+  /** A note in the top left corner. */
+  corner?: string | undefined;
+  /** Content below each server's log. */
+  below?: Snippet<[server: number]> | undefined;
 }
-let { state: cluster, columnsMax = 14 }: Props = $props();
+let { table, isCompact = false, corner, below }: Props = $props();
 
-const layout = $derived(layoutMatrix(cluster, columnsMax));
+const { columns, rows, notableIndex, isDense } = $derived(table);
 
-function spoken(cell: LogCell): string {
-  if (cell.what === 'snapshot') return 'in the snapshot';
-  if (cell.what === 'ghost') return `term ${cell.term}, lost`;
+function descriptionOf(cell: LogCell): string {
+  if (cell.description) return cell.description;
+  if (cell.kind === 'snapshot') return 'in the snapshot';
+  if (cell.kind === 'ghost') return `term ${cell.term}, lost`;
   const parts = [`term ${cell.term}`, cell.label, cell.reach];
-  if (!cell.persisted) parts.push('not durable');
+  if (cell.isVolatile) parts.push('not durable');
   if (cell.isApplied) parts.push('applied up to here');
   return parts.filter(Boolean).join(', ');
 }
+
+/** Scrolls until the notable column is the last but one in view. */
+function followNotable(scroller: HTMLElement): void {
+  const column = scroller.querySelector<HTMLElement>(`[data-index="${notableIndex}"]`);
+  if (column)
+    scroller.scrollLeft = column.offsetLeft + 2.1 * column.offsetWidth - scroller.clientWidth;
+}
+
+/** While the logs overflow and have the focus, the arrow keys scroll them instead of the run. */
+function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+  const { scrollWidth, clientWidth } = event.currentTarget;
+  if (scrollWidth > clientWidth && event.key.startsWith('Arrow')) event.stopPropagation();
+}
 </script>
 
-<table class="matrix" data-wide={layout.isWide ? '' : undefined}>
-  <caption class="sr-only">The log of each server</caption>
-  <thead>
-    <tr>
-      <th scope="col"><span class="sr-only">Server</span></th>
-      {#each layout.columns as index (index)}<th scope="col">{index}</th>{/each}
-    </tr>
-  </thead>
-  <tbody>
-    {#each layout.rows as { node, cells, progress } (node.id)}
-      <tr
-        data-part="node-{node.id} snapshot-{node.id}"
-        data-machine={node.machine}
-        data-leader={node.role === 'leader' && node.machine !== 'down' ? '' : undefined}
-      >
-        <th scope="row">
-          <span
-            class="node"
-            data-node={node.id}
-            data-down={node.machine === 'down' ? '' : undefined}
-          >
-            {letterOf(node.id)}
-          </span>
-          <span class="role">
-            {node.machine === 'down' ? 'down' : node.role === 'leader' ? 'leader' : progress}
-          </span>
-        </th>
-        {#each cells as cell, i (layout.columns[i])}
-          <td>
-            {#if cell.what !== 'none'}
-              <span
-                class="entry"
-                data-what={cell.what}
-                data-reach={cell.reach}
-                data-node={cell.author || undefined}
-                data-volatile={cell.persisted ? undefined : ''}
-                title={spoken(cell)}
-              >
-                {#if cell.what === 'snapshot'}
-                  {#if cells[i - 1]?.what !== 'snapshot'}<small
-                      class="stands-for"
-                      aria-hidden="true"
-                    >
-                      snapshot
-                    </small>{/if}
-                  <span class="sr-only">{spoken(cell)}</span>
-                {:else}
-                  <b aria-hidden="true"><span class="word">term&nbsp;</span>{cell.term}</b>
-                  <small aria-hidden="true">{cell.label}</small>
-                  <span class="sr-only">{spoken(cell)}</span>
-                {/if}
-                {#if cell.replacedTerm}<i title="replaced an entry from term {cell.replacedTerm}">
-                    {cell.replacedTerm}
-                  </i>{/if}
-              </span>
-            {/if}
-            <span class="places">
-              {#if cell.isApplied}<span class="applied" title="applied up to here"></span>{/if}
-              {#if cell.isMatch}<span class="match">match</span>{/if}
-              {#if cell.isNext}next{/if}
-            </span>
-          </td>
+{#snippet entry(cell: LogCell, previous: LogCell | undefined)}
+  <span
+    class="entry"
+    data-kind={cell.kind}
+    data-reach={cell.reach}
+    data-node={cell.author || undefined}
+    data-volatile={cell.isVolatile ? '' : undefined}
+    title={descriptionOf(cell)}
+  >
+    {#if cell.kind !== 'snapshot'}
+      {#if cell.term !== undefined}<b aria-hidden="true">
+          <span class="word">term&nbsp;</span>{cell.term}
+        </b>{/if}
+      <small aria-hidden="true">{cell.label}</small>
+    {:else if previous?.kind !== 'snapshot'}
+      <small class="stands-for" aria-hidden="true">snapshot</small>
+    {/if}
+    <span class="sr-only">{descriptionOf(cell)}</span>
+    {#if cell.replacedTerm}<i title="replaced an entry from term {cell.replacedTerm}">
+        {cell.replacedTerm}
+      </i>{/if}
+  </span>
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (long logs scroll, by keys too) -->
+<div
+  class="scroller"
+  role="group"
+  aria-label="Logs"
+  tabindex="0"
+  {@attach followNotable}
+  onkeydowncapture={keepArrows}
+>
+  <table
+    class="matrix"
+    class:compact={isCompact}
+    class:dense={isDense}
+    class:empty={columns.length === 0}
+    style:--columns={columns.length}
+  >
+    <caption class="sr-only">The log of each server</caption>
+    <thead>
+      <tr>
+        <th scope="col">{corner}<span class="sr-only">Server</span></th>
+        {#each columns as index (index)}
+          <th scope="col" data-index={index}>{isCompact && !isDense ? 'index ' : ''}{index}</th>
         {/each}
       </tr>
-    {/each}
-  </tbody>
-</table>
+    </thead>
+    <tbody>
+      {#each rows as { id, name, isDown, isLeader, status, cells } (id)}
+        <tr data-part="node-{id} snapshot-{id}" class:down={isDown} class:leader={isLeader}>
+          <th scope="row">
+            <span class="node" data-node={id} data-down={isDown ? '' : undefined}>{name}</span>
+            <span class="role">{status.join('\n')}</span>
+          </th>
+          {#each cells as cell, i (columns[i])}
+            <td>
+              {#if cell.kind !== 'none'}{@render entry(cell, cells[i - 1])}{/if}
+              <span class="markers">
+                {#if cell.isApplied}<span class="applied" title="applied up to here"></span>{/if}
+                {#if cell.isMatch}<span class="match">match</span>{/if}
+                {#if cell.isNext}next{/if}
+              </span>
+            </td>
+          {/each}
+        </tr>
+        {#if below}
+          <tr>
+            <td colspan={columns.length + 1}><div class="below">{@render below(id)}</div></td>
+          </tr>
+        {/if}
+      {/each}
+    </tbody>
+  </table>
+</div>
 
 <style>
+.scroller {
+  position: relative;
+  padding: 0 4px 4px;
+  overflow: auto hidden;
+  container: logs / inline-size;
+  isolation: isolate;
+  scrollbar-width: thin;
+}
+
 .matrix {
-  width: 100%;
+  --head-width: 5.6rem;
+  --column-width: 2.9rem;
+
+  width: max(100%, var(--head-width) + var(--columns) * var(--column-width));
   table-layout: fixed;
   border-collapse: separate;
   border-spacing: 3px 0;
@@ -117,15 +155,20 @@ thead th {
   color: var(--ink-soft);
 }
 
-thead th:first-child {
-  width: 5.6rem;
+th:first-child {
+  position: sticky;
+  left: -4px;
+  z-index: 1;
+  width: var(--head-width);
+  background: var(--surface);
+  font-family: inherit;
 }
 
-tbody td {
+tbody td:not([colspan]) {
   height: 3.75rem;
 }
 
-.places:first-child {
+.markers:first-child {
   padding-block-start: 2.55rem;
 }
 
@@ -138,10 +181,11 @@ tbody th {
 
 .role {
   margin-inline-start: 0.3rem;
+  white-space: pre;
   color: var(--ink-soft);
 }
 
-[data-leader] .role {
+.leader .role {
   font-weight: 700;
   color: var(--ink);
 }
@@ -220,7 +264,7 @@ tbody th {
   color: var(--c-lost);
 }
 
-.entry[data-what='ghost'] {
+.entry[data-kind='ghost'] {
   background: linear-gradient(
       to top right,
       transparent calc(50% - 0.8px),
@@ -232,12 +276,12 @@ tbody th {
   color: var(--ink-soft);
 }
 
-.entry[data-what='snapshot'] {
+.entry[data-kind='snapshot'] {
   background: repeating-linear-gradient(-45deg, var(--line-strong) 0 1px, var(--surface) 1px 5px);
   border-color: var(--line-strong);
 }
 
-.places {
+.markers {
   display: block;
   height: 1.1rem;
   line-height: 1.1rem;
@@ -252,16 +296,25 @@ tbody th {
   border-block-end: 7px solid var(--s-committed);
 }
 
-[data-machine='down'] .entry {
+.down .entry {
   background: var(--surface);
 }
 
-@container figure (width < 40rem) {
-  thead th:first-child {
-    width: 3.5rem;
+.below {
+  position: sticky;
+  left: 0;
+  width: 100cqw;
+  padding-inline-start: 1.85rem;
+  text-align: start;
+}
+
+@container logs (width < 38rem) {
+  .matrix {
+    --head-width: 3.5rem;
   }
 
-  :is(.match, .word, .stands-for) {
+  :is(.match, .word, .stands-for),
+  .dense small {
     display: none;
   }
 
@@ -274,21 +327,78 @@ tbody th {
     margin: 0;
   }
 
-  .matrix:not([data-wide]) :is(th, td):nth-last-child(n + 7):not(:first-child),
-  :is(th, td):nth-last-child(n + 11):not(:first-child) {
-    display: none;
-  }
+  .dense {
+    --column-width: 1.65rem;
 
-  [data-wide] {
     border-spacing: 1px 0;
   }
+}
 
-  [data-wide] small {
-    display: none;
+.matrix.compact {
+  --head-width: 8rem;
+  --c-lost: var(--wrong);
+
+  width: calc(var(--head-width) + var(--columns) * var(--column-width));
+  border-spacing: 2px 2px;
+
+  &:not(.dense) {
+    --column-width: 3.85rem;
   }
 
-  [data-wide] .entry {
-    padding-inline-start: 3px;
+  &:not(.dense) .word {
+    display: inline;
+  }
+
+  &.empty {
+    --head-width: 100cqw;
+  }
+
+  :is(th, td, .entry, .entry b) {
+    font-family: inherit;
+    font-size: inherit;
+    line-height: 1.05;
+  }
+
+  tbody th {
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+    padding: 0;
+    overflow: hidden;
+  }
+
+  :is(tbody th, tbody td:not([colspan]), .entry) {
+    height: 1.8rem;
+  }
+
+  .node {
+    flex: none;
+    width: 1.6rem;
+    height: 1.6rem;
+    outline-offset: -2px;
+  }
+
+  .role::first-line {
+    font-weight: 600;
+    color: var(--ink);
+  }
+
+  .leader .role {
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
+
+  .entry:not([data-kind='ghost']) {
+    --tone: var(--s-committed);
+  }
+
+  .entry[data-kind='entry'][data-reach='appended'] {
+    background: none;
+    border-color: var(--line-strong);
+  }
+
+  .markers {
+    display: none;
   }
 }
 </style>

@@ -1,4 +1,5 @@
-// Pure layout functions for LogMatrix.svelte, with a row per server and a column per log index.
+// The table that LogMatrix.svelte draws, with a row per server and a column per log index, and the
+// functions that lay out the logs of the engine's Raft in it.
 //
 //              1    2    3    4    5
 //     A     ‖  1 ‖  1 ‖  2 |  3   [3]      ‖ committed   | replicated    nothing: appended
@@ -10,56 +11,57 @@
 
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import {
-  entryAt,
-  type LogEntry,
-  type LogView,
-  lastIndex,
-} from '../worlds/projections/cluster-log.ts';
+import { entryAt, type LogEntry, lastIndex } from '../worlds/projections/cluster-log.ts';
 import type { NodeView, PeerView } from '../worlds/projections/cluster-node.ts';
 import { leaderOf } from '../worlds/projections/cluster-terms.ts';
 import { letterOf } from './nodes.ts';
 
 export interface LogCell {
-  readonly index: number;
-  readonly term: number;
-  /** The leader of the entry's term, which determines its color, or 0 if no longer known. */
-  readonly author: number;
-  /** `none`: the log has nothing here. */
-  readonly what: 'entry' | 'ghost' | 'snapshot' | 'none';
+  /** A `ghost` is an entry that has been deleted. `none`: the log has nothing here. */
+  readonly kind: 'entry' | 'ghost' | 'snapshot' | 'none';
+  readonly term?: number | undefined;
+  /** The leader of the entry's term, which determines its color, if it is known. */
+  readonly author?: number;
   /** The entry's replication status. */
-  readonly reach: 'committed' | 'replicated' | 'appended';
-  readonly persisted: boolean;
+  readonly reach?: 'committed' | 'replicated' | 'appended';
+  readonly isVolatile?: boolean;
   /** The entry's content: `x=1`, `no-op` or `config`. Empty if no event has revealed it yet. */
-  readonly label: string;
-  /** The term of the entry that this one replaced, or 0. */
-  readonly replacedTerm: number;
-  readonly isApplied: boolean;
+  readonly label?: string;
+  /** The term of the entry that this one replaced. */
+  readonly replacedTerm?: number | undefined;
+  /** Replaces the default text for screen readers and the tooltip. */
+  readonly description?: string;
+  readonly isApplied?: boolean;
   /** Set at the leader's next index (`isNext`) and match index (`isMatch`) for this follower. */
-  readonly isNext: boolean;
-  readonly isMatch: boolean;
+  readonly isNext?: boolean;
+  readonly isMatch?: boolean;
 }
 
 export interface LogRow {
-  readonly node: NodeView;
+  readonly id: number;
+  readonly name: string;
+  readonly isDown: boolean;
+  readonly isLeader: boolean;
+  /** The lines of text beside the name. */
+  readonly status: readonly string[];
   /** One for each column. */
   readonly cells: readonly LogCell[];
-  /** The leader's mode for this follower: `probe`, `replicate`, `snapshot`, `cut off`, or empty. */
-  readonly progress: string;
 }
 
-export interface LogMatrixLayout {
+export interface LogTable {
   readonly columns: readonly number[];
-  /** Set if a log ends before the newest columns, so a phone needs more columns to show it. */
-  readonly isWide: boolean;
   readonly rows: readonly LogRow[];
+  /** The index that stays in view if the columns have to scroll. */
+  readonly notableIndex: number | undefined;
+  /** Set if a narrow table should show only the terms, so that more columns are in view. */
+  readonly isDense: boolean;
 }
 
 /** The number of columns that a phone shows. */
 const COLUMNS_MIN = 6;
 
 /** Lays out the newest `columnsMax` indexes of any log, plus one empty column. */
-export function layoutMatrix(state: ClusterState, columnsMax: number): LogMatrixLayout {
+export function layoutMatrix(state: ClusterState, columnsMax = 14): LogTable {
   const { nodes } = state;
   const last = Math.max(
     1,
@@ -74,15 +76,20 @@ export function layoutMatrix(state: ClusterState, columnsMax: number): LogMatrix
   const names = labelsOf(state);
   const hears = (from: number, to: number) =>
     !state.network.severed.some(([one, other]) => one === from && other === to);
+  /** Returns the leader's mode for a follower, such as `probe` or `replicate`. */
   const progressOf = ({ peer, state: how }: PeerView) =>
     leader && !hears(leader.id, peer) && !hears(peer, leader.id) ? 'cut off' : how;
-  const rows = nodes.map((node) => {
-    const peer = leader?.peers.find((one) => one.peer === node.id);
+  const rows = nodes.map((node): LogRow => {
+    const { id, machine, role } = node;
+    const peer = leader?.peers.find((one) => one.peer === id);
     const cells = columns.map((index) => cellOf(state, node, index, names, peer));
-    return { node, cells, progress: leader && peer && node !== leader ? progressOf(peer) : '' };
+    const isDown = machine === 'down';
+    const isLeader = role === 'leader' && !isDown;
+    const status = isDown ? 'down' : isLeader ? 'leader' : peer ? progressOf(peer) : '';
+    return { id, name: letterOf(id), isDown, isLeader, status: [status], cells };
   });
   const shortest = Math.min(...nodes.map(({ log }) => lastIndex(log)));
-  return { columns, isWide: shortest <= end - COLUMNS_MIN, rows };
+  return { columns, rows, notableIndex: last, isDense: shortest <= end - COLUMNS_MIN };
 }
 
 function cellOf(
@@ -96,39 +103,22 @@ function cellOf(
   const entry = entryAt(log, index);
   const ghost = entry ? undefined : log.ghosts.find((one) => one.index === index);
   const shown = entry ?? ghost;
-  const places = { isNext: peer?.nextIndex === index, isMatch: peer?.matchIndex === index };
-  if (!shown) return emptyCell(index, log, places);
+  const markers = {
+    isApplied: index === log.appliedIndex,
+    isNext: peer?.nextIndex === index,
+    isMatch: peer?.matchIndex === index,
+  };
+  if (!shown)
+    return { kind: index <= log.base ? 'snapshot' : 'none', reach: 'committed', ...markers };
   return {
-    index,
+    kind: entry ? 'entry' : 'ghost',
     term: shown.term,
     author: leaderOf(state.terms, shown.term),
-    what: entry ? 'entry' : 'ghost',
     reach: entry ? reachOf(state, node, entry) : 'appended',
-    persisted: shown.persisted,
+    isVolatile: !shown.persisted,
     label: labelOf(shown, names),
     replacedTerm: shown.replacedTerm,
-    isApplied: index === log.appliedIndex,
-    ...places,
-  };
-}
-
-/** Returns the cell for an index that is covered by a snapshot or is past the end of the log. */
-function emptyCell(
-  index: number,
-  { base, appliedIndex }: LogView,
-  places: Pick<LogCell, 'isNext' | 'isMatch'>,
-): LogCell {
-  return {
-    index,
-    term: 0,
-    author: 0,
-    what: index <= base ? 'snapshot' : 'none',
-    reach: 'committed',
-    persisted: true,
-    label: '',
-    replacedTerm: 0,
-    isApplied: index === appliedIndex,
-    ...places,
+    ...markers,
   };
 }
 
@@ -148,10 +138,10 @@ function labelOf({ index, term, kind }: LogEntry, names: ReadonlyMap<string, str
 
 /** Returns command labels by index and term, from the client request or the command itself. */
 function labelsOf({ commands, operations }: ClusterState): Map<string, string> {
-  const asked = new Map(operations.map((one) => [`${one.client}:${one.request}`, one]));
+  const byRequest = new Map(operations.map((one) => [`${one.client}:${one.request}`, one]));
   return new Map(
     commands.map(({ index, term, call, client, request }) => {
-      const operation = asked.get(`${client}:${request}`);
+      const operation = byRequest.get(`${client}:${request}`);
       return [`${index}:${term}`, operation ? operationText(operation) : shortCall(call)];
     }),
   );

@@ -20,6 +20,7 @@ import type { Snippet } from 'svelte';
 import { liveHistory } from '../../draw/client-history.ts';
 import type { Selection } from '../../draw/cluster-selection.ts';
 import LogMatrix from '../../draw/LogMatrix.svelte';
+import { layoutMatrix } from '../../draw/log-matrix.ts';
 import RaftCluster from '../../draw/RaftCluster.svelte';
 import TermTape from '../../draw/TermTape.svelte';
 import type { Button } from '../../ui/Actions.svelte';
@@ -191,7 +192,7 @@ const otherTabs = $derived(
 {#snippet logs(player: ClusterPlayer)}
   <div class="ui-stack">
     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
-    <LogMatrix state={player.state} />
+    <LogMatrix table={layoutMatrix(player.state)} />
   </div>
 {/snippet}
 

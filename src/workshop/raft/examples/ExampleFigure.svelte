@@ -4,7 +4,7 @@
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Diagram from '../figure/Diagram.svelte';
-import ServerStates from '../figure/ServerStates.svelte';
+import ServerLogs from '../figure/ServerLogs.svelte';
 import Stage from '../figure/Stage.svelte';
 import { scenarioOf } from '../figure/scenario.ts';
 import type { Example } from './examples.ts';
@@ -16,10 +16,9 @@ const { id, question, opening, button, recording, steps } = example;
 const player = new Player({
   ...scenarioOf(recording),
   id,
-  opening: [opening],
+  opening,
   poster: () => 0,
-  mark: () => undefined,
-  narrate: () => steps.map(({ caption, at, node }) => ({ caption, at, focus: `server-${node}` })),
+  narrate: () => steps.map(({ caption, at, node }) => ({ caption, at, focus: `node-${node}` })),
 });
 const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
 
@@ -42,7 +41,7 @@ function play(): void {
           onseek={(cursor) => player.seek(cursor, true)}
         />
       {/snippet}
-      <ServerStates servers={player.state} {states} event={undefined} />
+      <ServerLogs servers={player.state} {states} event={undefined} />
     </Stage>
   {/snippet}
 </Figure>

@@ -7,7 +7,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import type { Replay } from '../judge/replay.ts';
 import Diagram from './Diagram.svelte';
 import EventDetails from './EventDetails.svelte';
-import ServerStates from './ServerStates.svelte';
+import ServerLogs from './ServerLogs.svelte';
 import Stage from './Stage.svelte';
 import { focusOf, scenarioOf } from './scenario.ts';
 
@@ -82,7 +82,7 @@ onMount(() => {
             onseek={(cursor) => player.seek(cursor, true)}
           />
         {/snippet}
-        <ServerStates
+        <ServerLogs
           moment={focus < 0 ? undefined : 'at the highlighted event'}
           {servers}
           {states}

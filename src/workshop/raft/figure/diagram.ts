@@ -9,7 +9,7 @@
 // A shrunk run has no meaningful times, so the rows show only the order of events.
 
 import { type ClusterEvent, isClient, type Message } from '../sim/events.ts';
-import { chipOf } from './captions.ts';
+import { chipOf } from './event-text.ts';
 import { initialServers, serversAfter } from './frames.ts';
 import type { Recording } from './recording.ts';
 

@@ -1,13 +1,10 @@
 // Wraps a replay as a scenario, so that the standard player can step through it. The program is not
 // rerun: the scenario's only action emits the recorded events, and then the verdict.
 
-import type { Recorded } from '../../../kit/engine.ts';
-import { actionParser } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
 import type { ClusterEvent } from '../sim/events.ts';
-import { captionOf } from './captions.ts';
+import { sentenceOf } from './event-text.ts';
 import { initialServers, type Servers, serversAfter, withVariables } from './frames.ts';
 import type { Recording } from './recording.ts';
 
@@ -21,54 +18,47 @@ const WEIGHTS: Partial<Record<ClusterEvent['type'], number>> = {
 const EVIDENCE_WEIGHT = 3;
 const NOTE_WEIGHT = 4;
 
-type ReplayEvent = ClusterEvent | { readonly type: 'verdict' };
-type Play = { readonly do: 'replay' };
+/** An event of the reader's cluster with the judge's remark on it, or the judge's verdict. */
+type ReplayEvent =
+  | {
+      readonly type: 'recorded';
+      readonly recorded: ClusterEvent;
+      readonly note: string | undefined;
+    }
+  | { readonly type: 'verdict' };
+type ReplayAction = { readonly do: 'replay' };
 type Trace = (event: ReplayEvent) => void;
 
-export function scenarioOf(replay: Recording): Scenario<Trace, Play, Servers, ReplayEvent> {
+export function scenarioOf(replay: Recording): Scenario<Trace, ReplayAction, Servers, ReplayEvent> {
   const notes = new Map(replay.notes.map(({ event, message }) => [event, message]));
 
-  function caption({ event, index }: Recorded<ReplayEvent>, servers: Servers): Caption {
-    if (event.type === 'verdict') return [replay.message];
-    const note = notes.get(index);
-    return [...captionOf(event, servers), ...(note ? [` ${note}`] : [])];
-  }
-
   /** The judge's remarks tell the story, and the one on the divergence is always among them. */
-  function narrate(passage: Passage<Play, Servers, ReplayEvent>): StepDrafts {
+  function narrate(passage: Passage<ReplayAction, Servers, ReplayEvent>): StepDrafts {
     const steps = keySteps(passage, (entry) => {
       const { event, index } = entry;
       if (event.type === 'verdict') return undefined;
-      const note = notes.get(index);
+      const { recorded, note } = event;
       if (note) return { caption: note, weight: NOTE_WEIGHT + Number(index === replay.divergence) };
-      const weight = replay.evidence.includes(index) ? EVIDENCE_WEIGHT : WEIGHTS[event.type];
-      return weight ? { caption: captionOf(event, passage.stateAfter(entry)), weight } : undefined;
+      const weight = replay.evidence.includes(index) ? EVIDENCE_WEIGHT : WEIGHTS[recorded.type];
+      return weight ? { caption: passage.describe(entry), weight } : undefined;
     });
     return [...steps, { caption: replay.message }];
   }
 
-  function mark({ event, index }: Recorded<ReplayEvent>): Mark | undefined {
-    if (event.type === 'verdict') return { kind: 'error', label: 'the test fails' };
-    if (event.type === 'crash') return { kind: 'crash', label: 'a server crashes' };
-    const label = notes.get(index);
-    return label === undefined ? undefined : { kind: 'fork', label };
-  }
-
-  return {
+  return defineScenario({
     id: 'your-cluster',
-    version: 1,
-    seed: 0,
     script: [{ do: 'replay' }],
     create: ({ trace }) => trace,
     apply(trace) {
-      for (const event of replay.events) trace(event);
+      for (const [index, recorded] of replay.events.entries())
+        trace({ type: 'recorded', recorded, note: notes.get(index) });
       trace({ type: 'verdict' });
     },
     initial: initialServers(replay),
     project: (servers, { event, index }) =>
       event.type === 'verdict'
         ? servers
-        : withVariables(serversAfter(servers, event), replay, index),
+        : withVariables(serversAfter(servers, event.recorded), replay, index),
     opening: [
       replay.earlier.length > 0 ? 'The replay begins partway through the run. ' : '',
       replay.timedFrom === undefined
@@ -76,12 +66,16 @@ export function scenarioOf(replay: Recording): Scenario<Trace, Play, Servers, Re
         : 'Messages that only repeat earlier ones are not shown.',
     ],
     narrate,
-    caption,
-    mark,
-    label: () => 'Replay',
+    events: {
+      recorded: ({ recorded, note }, { state }) => [
+        ...sentenceOf(recorded, state),
+        ...(note ? [` ${note}`] : []),
+      ],
+      verdict: () => replay.message,
+    },
+    actions: { replay: 'Replay' },
     buttons: () => [],
-    parse: actionParser<Play>({ replay: {} }),
-  };
+  });
 }
 
 /** Returns the index of the event whose line and data are shown at a cursor position. */

@@ -142,11 +142,11 @@ test('the matrix shows committed entries, their effects, and the leader', () => 
   const { columns, rows } = layoutMatrix(state, 14);
   expect(columns).toEqual([1, 2, 3, 4, 5, 6]);
   for (const { cells } of rows) {
-    expect(cells[0]).toMatchObject({ what: 'entry', reach: 'committed', label: 'no-op' });
-    expect(cells[1]).toMatchObject({ label: 'x=1', persisted: true, isApplied: true });
-    expect(cells[2]?.what).toBe('none');
+    expect(cells[0]).toMatchObject({ kind: 'entry', reach: 'committed', label: 'no-op' });
+    expect(cells[1]).toMatchObject({ label: 'x=1', isVolatile: false, isApplied: true });
+    expect(cells[2]?.kind).toBe('none');
   }
-  expect(rows.filter(({ progress }) => progress === 'replicate')).toHaveLength(4);
+  expect(rows.filter(({ status }) => status[0] === 'replicate')).toHaveLength(4);
 });
 
 test('the matrix shows which servers are cut off from the leader', () => {
@@ -160,9 +160,7 @@ test('the matrix shows which servers are cut off from the leader', () => {
     ),
   };
   const { rows } = layoutMatrix({ ...state, network }, 14);
-  expect(rows.filter(({ progress }) => progress === 'cut off').map(({ node }) => node.id)).toEqual([
-    away,
-  ]);
+  expect(rows.filter(({ status }) => status[0] === 'cut off').map(({ id }) => id)).toEqual([away]);
 });
 
 test('a client’s bar extends from its request to its response', () => {

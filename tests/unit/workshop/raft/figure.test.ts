@@ -8,11 +8,16 @@ import { exampleOf } from '../../../../src/workshop/raft/examples/examples.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { lanesOf, outagesOf, rowsOf } from '../../../../src/workshop/raft/figure/diagram.ts';
 import { isLeader } from '../../../../src/workshop/raft/figure/frames.ts';
-import { cellAt, indexesOf, notableIndex } from '../../../../src/workshop/raft/figure/log-cells.ts';
+import {
+  cellAt,
+  indexesOf,
+  logTableOf,
+  statusLines,
+} from '../../../../src/workshop/raft/figure/log-table.ts';
 import { focusOf, scenarioOf } from '../../../../src/workshop/raft/figure/scenario.ts';
-import { statusLines } from '../../../../src/workshop/raft/figure/server-text.ts';
 import type { Replay } from '../../../../src/workshop/raft/judge/replay.ts';
 import type { ClusterEvent, EventBody } from '../../../../src/workshop/raft/sim/events.ts';
+import { eventCaptions } from '../../chapters/sentences.ts';
 
 const at = (node: number, body: EventBody, line?: number): ClusterEvent => ({
   ...body,
@@ -77,11 +82,12 @@ test('a lane is interrupted from a crash to the restart', () => {
 
 test('a restart keeps only the saved state, and the last step is the verdict', () => {
   const scenario = scenarioOf(REPLAY);
+  const captions = eventCaptions(scenario);
   let servers = scenario.initial;
   const steps = run(scenario, scriptOf(scenario)).entries.map((entry) => {
     servers = scenario.project(servers, entry);
     const leads = servers.some((server) => isLeader(servers, server));
-    return { leads, caption: captionText(scenario.caption(entry, servers)) };
+    return { leads, caption: captions[entry.index] };
   });
   expect(steps.findLastIndex(({ leads }) => leads)).toBe(4);
   expect(servers[0]).toMatchObject({ saved: '{"term":2,"vote":1}', term: undefined });
@@ -115,11 +121,15 @@ test('a deleted entry stays visible until the log changes again, whatever fields
   ];
   const player = new Player(scenarioOf({ ...REPLAY, states }));
   const frames = [0, 4, 7, 8].map((cursor) => player.stateAt(cursor));
-  const statuses = (index: number) => frames.map(([, server]) => cellAt(server!, index)?.status);
-  expect(statuses(39)).toEqual(['uncommitted', 'deleted', 'deleted', undefined]);
-  expect(statuses(0).slice(1, 3)).toEqual(['uncommitted', 'committed']);
-  expect(notableIndex(frames[1]!, indexesOf(frames))).toBe(20);
-  expect([0, 1].map((index) => cellAt(frames[0]![1]!, index)?.label)).toEqual(['""=""', '__p…=""']);
+  const cells = (index: number) => frames.map(([, server]) => cellAt(server!, index));
+  expect(cells(39).map(({ kind }) => kind)).toEqual(['entry', 'ghost', 'ghost', 'none']);
+  expect(
+    cells(0)
+      .slice(1, 3)
+      .map(({ reach }) => reach),
+  ).toEqual(['appended', 'committed']);
+  expect(logTableOf(frames[1]!, indexesOf(frames), false).notableIndex).toBe(20);
+  expect([0, 1].map((index) => cellAt(frames[0]![1]!, index).label)).toEqual(['""=""', '__p…=""']);
   expect(frames[1]!.flatMap(statusLines)).toEqual(['won term 1', '', '', '']);
 });
 
@@ -150,8 +160,8 @@ test('the repair example does what its captions say', async () => {
   ]);
   const [repaired] = new Player(scenarioOf(recording)).state;
   expect([1, 2, 3].map((index) => cellAt(repaired!, index))).toMatchObject([
-    { term: 1, status: 'committed' },
-    { term: 3, status: 'committed', replaced: { term: 2 } },
-    { term: 2, status: 'deleted' },
+    { term: 1, reach: 'committed' },
+    { term: 3, reach: 'committed', replacedTerm: 2 },
+    { term: 2, kind: 'ghost' },
   ]);
 });

@@ -1,4 +1,5 @@
-// Text for each event: a sentence for the caption, and a few words for the diagram.
+// Text for each event of the reader's cluster: a sentence for the caption, and a few words for
+// the diagram.
 
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -16,7 +17,7 @@ import { type Servers, type ServerView, savedFields } from './frames.ts';
 const CHIP_CHARACTERS_MAX = 160;
 
 /** `servers` is the state after the event. */
-export function captionOf(event: ClusterEvent, servers: Servers): Caption {
+export function sentenceOf(event: ClusterEvent, servers: Servers): Caption {
   const name = nodeName(event.node);
   const server = servers[event.node - 1] as ServerView;
   switch (event.type) {
