@@ -6,7 +6,7 @@ import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
 import type { Selection } from './cluster-selection.ts';
 import { nearestLine } from './nearest-line.ts';
-import { MESSAGE_SHAPES, messageText } from './nodes.ts';
+import { messageText } from './nodes.ts';
 import { rove } from './roving.ts';
 import {
   bandsOf,
@@ -45,6 +45,16 @@ let {
   onselect,
   besides,
 }: Props = $props();
+
+/** An SVG outline for each kind of message, centered on (0, 0). */
+const MESSAGE_SHAPES: Readonly<Record<MessageView['kind'], string>> = {
+  election: 'M0-7.5L7.5 0L0 7.5L-7.5 0Z',
+  entries: 'M-5.5-5.5H5.5V5.5H-5.5Z',
+  heartbeat: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0Z',
+  snapshot: 'M-8-6H8V6H-8ZM-8-1.5H8',
+  client: 'M-6 5.5L0-6.5L6 5.5Z',
+  other: 'M-5 0L0-5L5 0L0 5ZM-5-5L5 5',
+};
 
 let root: SVGSVGElement | undefined = $state();
 let stop = $state(0);
@@ -330,5 +340,15 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
 
 .head {
   pointer-events: none;
+}
+
+.mark {
+  fill: var(--m);
+  stroke: var(--m);
+  stroke-width: 2;
+}
+
+[data-reply] .mark {
+  fill: var(--surface);
 }
 </style>
