@@ -156,13 +156,14 @@ async function start(figure) {
   await figure.and(figure.page().locator('[data-state="ready"]')).waitFor();
   // Some figures start with a run that is too short to measure.
   return figure.evaluate(async (root, selector) => {
-    const { cursor, seek } = root.ferrisFigure;
+    const player = root.ferrisFigure;
+    const { cursor } = player;
     const button = root.querySelector(selector);
-    seek(0);
+    player.seek(0);
     button.click();
     for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
     const goesOn = button.textContent.trim() === 'Pause';
-    seek(cursor);
+    player.seek(cursor);
     return goesOn;
   }, PLAY);
 }
@@ -223,8 +224,8 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
 async function openScenario(figure, id) {
   await figure.getByLabel('Scenario').selectOption(id);
   await figure.page().waitForFunction((wanted) => {
-    const { run, playing, progress } = document.querySelector('[data-live]').ferrisLive;
-    return run.setup.id === wanted && playing && progress === undefined;
+    const { source, playing } = document.querySelector('[data-live]').ferrisFigure;
+    return source.run.setup.id === wanted && playing && source.progress === undefined;
   }, id);
   await figure.getByText('Loading this view.').waitFor({ state: 'detached' });
   await figure.locator('.live-map').evaluate((map) => map.scrollIntoView({ block: 'center' }));

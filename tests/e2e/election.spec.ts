@@ -47,9 +47,9 @@ test('the leader is crashed mid-run, and another server takes over', { tag: '@ph
     await seek(figure, at);
   await press(leader, hasTouch);
   await press(figure.getByRole('button', { name: 'Crash', exact: true }), hasTouch);
-  expect(await figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.branches)).toBe(
-    2,
-  );
+  expect(
+    await figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.branches.list.length),
+  ).toBe(2);
   expect((await moment(figure)).hash).not.toBe(before.hash);
   await toTheEnd(figure);
   await expect(figure.locator('.server[data-machine="down"]')).toHaveCount(1);

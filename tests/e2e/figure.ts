@@ -1,19 +1,11 @@
 // Helpers that find, start, operate and inspect figures, sweeps, predictions and exercises.
 
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
+import type { AnyPlayer } from '../../src/kit/play/player.svelte.ts';
 import { start } from './pages.ts';
 
-/** A figure's test hook; see FigureHook in src/kit/ui/Figure.svelte. */
-export interface Hook {
-  readonly cursor: number;
-  readonly length: number;
-  readonly hash: string;
-  readonly branches: number;
-  sentencesAhead(): string[];
-  stateHash(): string;
-  pause(): void;
-  seek(cursor: number): void;
-}
+/** The player of a figure, which `Playback.mount` exposes. */
+export type Hook = AnyPlayer;
 export type Hooked = Element & { readonly ferrisFigure: Hook };
 
 async function started(part: Locator): Promise<Locator> {
@@ -87,8 +79,9 @@ export async function predict(part: Locator, answer: string, hasTouch: boolean):
 /** Returns a figure's current position. */
 export const moment = (of: Locator) =>
   of.evaluate((root) => {
-    const { cursor, length, hash, stateHash } = (root as unknown as Hooked).ferrisFigure;
-    return { cursor, length, hash, state: stateHash() };
+    const player = (root as unknown as Hooked).ferrisFigure;
+    const { cursor, length, hash } = player;
+    return { cursor, length, hash, state: player.stateHash() };
   });
 
 /** Moves a figure to an event, by default to the end, without watching what is in between. */

@@ -72,7 +72,7 @@ test('Firefox: a swarm run of the database ends at the same event as in Node', a
   expected.advanceTo(atTicks);
   await page.goto(`${baseURL}lab/database/${hash}`, { waitUntil: 'load' });
   await page.waitForSelector('[data-live][data-state="ready"]');
-  const lastEvent = `JSON.stringify(document.querySelector('[data-live]').ferrisLive.run.entries.at(-1))`;
+  const lastEvent = `JSON.stringify(document.querySelector('[data-live]').ferrisFigure.source.run.entries.at(-1))`;
   expect(await page.evaluate(lastEvent)).toBe(JSON.stringify(expected.entries.at(-1)));
 });
 

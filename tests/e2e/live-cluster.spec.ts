@@ -4,18 +4,19 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { type DatabaseConsole, drawDatabase } from '../../engine/index.ts';
 import { linkOf } from '../../scripts/sim/story.ts';
-import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
+import type { LivePlayer } from '../../src/kit/play/live-player.svelte.ts';
+import type { DatabaseSource } from '../../src/labs/live/run/database-source.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
 
-type Hooked = HTMLElement & { readonly ferrisLive: LivePlayer };
+type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<DatabaseSource> };
 
 const PAGE = 'lab/database/';
 
 const button = (figure: Locator, name: string | RegExp) => figure.getByRole('button', { name });
 const caption = (figure: Locator) => figure.locator('.figure-caption');
 const nowTicks = (figure: Locator) =>
-  figure.evaluate((root: Hooked) => root.ferrisLive.frame.atTicks);
+  figure.evaluate((root: Hooked) => root.ferrisFigure.frame.atTicks);
 
 async function open(page: Page, reducedMotion: 'reduce' | 'no-preference' = 'reduce') {
   await page.emulateMedia({ reducedMotion });
@@ -27,11 +28,11 @@ async function open(page: Page, reducedMotion: 'reduce' | 'no-preference' = 'red
 
 /** Pauses, and advances virtual time. */
 const advance = (figure: Locator, ms: number) =>
-  figure.evaluate(async ({ ferrisLive: player }: Hooked, ticks) => {
+  figure.evaluate(async ({ ferrisFigure: player }: Hooked, ticks) => {
     await player.settle();
     player.pause();
-    player.run.advance(ticks);
-    player.run.publish();
+    player.source.run.advance(ticks);
+    player.source.run.publish();
   }, ms * 1_000);
 
 test('the leader is killed, another takes over, and the total stays', { tag: '@phone' }, async ({
@@ -166,6 +167,20 @@ test('the run rewinds, forks, and opens from its link', async ({ page }) => {
   await expect(figure).toHaveAttribute('data-state', 'ready');
   expect(await nowTicks(figure)).toBe(sharedTicks);
   expect(await figure.locator('.storage').textContent()).toBe(text);
+});
+
+test('the keyboard rewinds, returns and plays', async ({ page }) => {
+  const figure = await open(page);
+  await figure.getByRole('slider', { name: 'Time' }).focus();
+  await page.keyboard.press('End');
+  const endTicks = await nowTicks(figure);
+  await page.keyboard.press('ArrowLeft');
+  expect(await nowTicks(figure)).toBe(endTicks - 350_000);
+  await page.keyboard.press('Shift+ArrowRight');
+  expect(await nowTicks(figure)).toBe(endTicks - 315_000);
+  await page.keyboard.press('Space');
+  await expect(button(figure, 'Pause')).toBeVisible();
+  await expect.poll(() => nowTicks(figure)).toBeGreaterThan(endTicks);
 });
 
 test('the link of a swarm run opens that run', async ({ page }) => {

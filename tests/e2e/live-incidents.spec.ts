@@ -2,20 +2,21 @@
 
 import { expect, type Locator, test } from '@playwright/test';
 import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
-import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
+import type { LivePlayer } from '../../src/kit/play/live-player.svelte.ts';
+import type { DatabaseSource } from '../../src/labs/live/run/database-source.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, violations, watchForTrouble } from './pages.ts';
 
-type Hooked = HTMLElement & { readonly ferrisLive: LivePlayer };
+type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<DatabaseSource> };
 
 /** Pauses, and advances virtual time. */
 const advance = (figure: Locator, ms: number) =>
   figure.evaluate(async (root, ticks) => {
-    const player = (root as unknown as Hooked).ferrisLive;
+    const player = (root as unknown as Hooked).ferrisFigure;
     await player.settle();
     player.pause();
-    player.run.advance(ticks);
-    player.run.publish();
+    player.source.run.advance(ticks);
+    player.source.run.publish();
   }, ms * 1_000);
 
 test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async ({

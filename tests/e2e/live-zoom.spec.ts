@@ -1,28 +1,45 @@
 // Tests zooming into the live cluster: each level, the way back out, and that the run is unchanged.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
+import type { LivePlayer } from '../../src/kit/play/live-player.svelte.ts';
+import type { DatabaseSource } from '../../src/labs/live/run/database-source.svelte.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
 
-type Live = HTMLElement & { ferrisLive: LivePlayer };
+type Live = HTMLElement & { ferrisFigure: LivePlayer<DatabaseSource> };
 
 async function openPaused(page: Page): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('lab/database/');
   const figure = page.locator('[data-live]');
   await start(figure);
-  await figure.evaluate((root: Live) => root.ferrisLive.pause());
+  await figure.evaluate((root: Live) => root.ferrisFigure.pause());
   return figure;
 }
 
 const positionOf = (figure: Locator) =>
-  figure.evaluate(({ ferrisLive: { run } }: Live) => [run.nowTicks, run.entries.at(-1)?.index]);
+  figure.evaluate(
+    ({
+      ferrisFigure: {
+        source: { run },
+      },
+    }: Live) => [run.nowTicks, run.entries.at(-1)?.index],
+  );
 
 function advance(figure: Locator, ms: number): Promise<void> {
-  return figure.evaluate(({ ferrisLive: { run } }: Live, ticks) => {
-    run.advance(ticks);
-    run.publish();
-  }, ms * 1000);
+  return figure.evaluate(
+    (
+      {
+        ferrisFigure: {
+          source: { run },
+        },
+      }: Live,
+      ticks,
+    ) => {
+      run.advance(ticks);
+      run.publish();
+    },
+    ms * 1000,
+  );
 }
 
 test('a transfer leads to its bytes and back by keyboard, without moving the run', {
@@ -76,7 +93,7 @@ test('the zoomed views keep up with the run', async ({ page }) => {
   await expect(figure.locator('.flight.followed')).toHaveText(['$3', '$3']);
   await figure.getByRole('button', { name: 'Play until it is stored' }).click();
   await expect(figure.getByRole('button', { name: /, (memtable|SSTable)$/ })).toHaveCount(4);
-  await expect.poll(() => figure.evaluate((root: Live) => root.ferrisLive.playing)).toBe(false);
+  await expect.poll(() => figure.evaluate((root: Live) => root.ferrisFigure.playing)).toBe(false);
   await advance(figure, 2_000);
   await expect(figure.getByRole('button', { name: /, SSTable$/ }).first()).toBeVisible();
   await expect(level).toHaveText('Ann pays Eve $3');

@@ -3,11 +3,12 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
-import type { RaftPlayer } from '../../src/workshop/raft/live/run/raft-player.svelte.ts';
+import type { LivePlayer } from '../../src/kit/play/live-player.svelte.ts';
+import type { RaftSource } from '../../src/workshop/raft/live/run/raft-source.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
 
-type Hooked = HTMLElement & { readonly ferrisLive: RaftPlayer };
+type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<RaftSource> };
 
 const button = (figure: Locator, name: string | RegExp) => figure.getByRole('button', { name });
 const caption = (figure: Locator) => figure.locator('.figure-caption');
@@ -21,10 +22,11 @@ async function open(page: Page): Promise<Locator> {
 
 /** Pauses, and advances virtual time. */
 const advance = (figure: Locator, ms: number) =>
-  figure.evaluate(async ({ ferrisLive: player }: Hooked, ms) => {
+  figure.evaluate(async ({ ferrisFigure: player }: Hooked, ms) => {
+    await player.settle();
     player.pause();
     await player.settle();
-    player.seek(Math.ceil(player.frame.atTicks / 1_000) + ms);
+    player.source.moveTo((Math.ceil(player.frame.atTicks / 1_000) + ms) * 1_000);
     await player.settle();
   }, ms);
 

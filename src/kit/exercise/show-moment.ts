@@ -5,7 +5,7 @@
 const WAIT_MS = 30_000;
 const STEP_MS = 50;
 
-/** A figure's root element. The hook is set on hydration (see src/kit/ui/Figure.svelte). */
+/** A figure's root element. Its player is set on hydration (see `Playback.mount`). */
 type FigureElement = Element & { readonly ferrisFigure?: { show(cursor: number): void } };
 
 /**

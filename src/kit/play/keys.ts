@@ -2,11 +2,13 @@
 //
 //     Space                play or pause
 //     Left, Right          previous or next step
-//     Shift + Left, Right  previous or next event
+//     Shift + Left, Right  previous or next event, or sample of a live run
 //     Home, End            start or end of the run
 //     Up, Down             another playback control (together they are one tab stop)
 
-export type PlayerKey =
+import type { Playback } from './playback.svelte.ts';
+
+type PlayerKey =
   | 'toggle'
   | 'back'
   | 'forward'
@@ -56,4 +58,29 @@ export function playerKey({
   if (!shiftKey) return PLAIN[key];
   if (key === 'ArrowLeft') return 'previousEvent';
   return key === 'ArrowRight' ? 'nextEvent' : undefined;
+}
+
+const COMMANDS: Partial<Record<PlayerKey, (player: Playback) => void>> = {
+  toggle: (player) => player.toggle(),
+  back: (player) => player.back(),
+  forward: (player) => player.forward(),
+  previousEvent: (player) => player.nudge(-1),
+  nextEvent: (player) => player.nudge(1),
+  start: (player) => player.seek(0),
+  end: (player) => player.seek(player.length),
+};
+
+/** Performs the command of a key press, unless the focused element handles that key. */
+export function controlByKey(player: Playback, event: KeyboardEvent): void {
+  const key = playerKey(event);
+  const command = key && COMMANDS[key];
+  if (event.defaultPrevented || !command || keepsKey(event.target as HTMLElement, key)) return;
+  event.preventDefault();
+  command(player);
+}
+
+/** Reports whether `target` handles the key itself: any key in a text field, Space on a button. */
+function keepsKey(target: HTMLElement, key: PlayerKey): boolean {
+  if (target.closest('select, textarea, input:not([type="range"]), [contenteditable]')) return true;
+  return key === 'toggle' && target.closest('button, a, summary, [role="tab"]') !== null;
 }

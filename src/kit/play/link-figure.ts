@@ -11,9 +11,14 @@ export function reveal(figure: Element): void {
   if (!document.documentElement.hasAttribute('data-alone')) figure.scrollIntoView();
 }
 
+/** Removes the fragment from the URL, without scrolling. */
+export function clearLink(): void {
+  history.replaceState(history.state, '', location.pathname + location.search);
+}
+
 /** Follows a share link on this page. The fragment is cleared first, so it also works twice. */
 export function followLink(fragment: string): void {
-  history.replaceState(history.state, '', location.pathname + location.search);
+  clearLink();
   location.hash = fragment;
 }
 

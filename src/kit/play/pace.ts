@@ -14,14 +14,6 @@ const LEAD_IN_MS_MAX = 1800;
 /** A message needs this long to cross a drawing visibly, however short its virtual time. */
 const FLIGHT_MS_MIN = 900;
 
-const SPEEDS = [1, 2, 4, 0.5] as const;
-export type Speed = (typeof SPEEDS)[number];
-
-/** Returns the next speed, wrapping around. */
-export function nextSpeed(speed: Speed): Speed {
-  return SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length] as Speed;
-}
-
 function wordCount(caption: Caption): number {
   return captionText(caption).match(/\S+/g)?.length ?? 0;
 }

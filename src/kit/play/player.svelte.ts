@@ -1,4 +1,4 @@
-// The playback state of one figure: the current branch, the cursor, and the step being narrated.
+// Plays a finite run. It holds the current branch, the cursor, and the step being narrated.
 //
 //     branches --run--> entries --fold at cursor--> state --> stage, tabs
 //                          \----narrate----------> steps --> caption, highlights
@@ -8,14 +8,14 @@
 // at the end of a step. Anywhere else, it is that of the current event.
 
 import { Fold, type Recorded, shareLink } from '../engine.ts';
-import { type MarkKind, markOf } from '../events/marks.ts';
+import { markOf } from '../events/marks.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
-import { type Caption, captionOf } from './caption.ts';
-import { FrameClock } from './clock.ts';
+import { type Caption, captionOf, captionText } from './caption.ts';
 import { type History, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
 import { Narration } from './narration.ts';
-import { nextSpeed, type Speed, type Timing, timingOf } from './pace.ts';
+import { type Timing, timingOf } from './pace.ts';
+import { type Mark, Playback } from './playback.svelte.ts';
 import { press, whyEnded } from './press.ts';
 import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
@@ -25,19 +25,13 @@ const TWEEN_MS = 200;
 /** The Step button answers promptly, so it plays the events of a step within this time. */
 const MANUAL_STEP_MS_MAX = 800;
 
-/** A notable position in a run, marked on the scrubber. */
-export interface Mark {
-  readonly kind: MarkKind;
-  readonly cursor: number;
-}
-
 export interface Place<A extends AnyAction> {
   readonly branches: Branches<A>;
   readonly cursor: number;
 }
 
 /** A step in progress. */
-interface Playback {
+interface Motion {
   readonly step: Step;
   readonly timing: Timing;
   /** The cursor position and virtual time at which the step began. */
@@ -46,20 +40,18 @@ interface Playback {
   elapsedMs: number;
 }
 
-export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
+export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playback {
   readonly #hashes: HashMemory = new WeakMap();
   readonly scenario: Scenario<W, A, S, E>;
   #branches: Branches<A> = $state.raw() as Branches<A>;
   #run: Run<A, E> = $state.raw() as Run<A, E>;
   #cursor = $state(0);
-  #playing = $state(false);
-  #speed: Speed = $state(1);
   #t = $state(1);
   /** The playback position in virtual time, which may be between two events. */
   #clockTicks = $state(0);
   /** The caption's subject. `cursor` selects the step that ends there, or else the event. */
   #narrated: Step | 'event' | 'cursor' = $state.raw('cursor');
-  #playback: Playback | undefined = $state.raw();
+  #motion: Motion | undefined = $state.raw();
   #previous: S = $state.raw() as S;
   #refusal: Refusal | undefined = $state.raw();
   /** Identifies the press or link that is waiting for `Scenario.preload`. */
@@ -106,15 +98,14 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   });
   readonly #marks = $derived.by(() => marksOf(this.#run));
 
-  readonly #clock = new FrameClock((elapsedMs) => this.#tick(elapsedMs));
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   #taken = 0;
   /** The initial cursor position. */
   readonly #openedAt: number;
   #tweenMs = 0;
-  #reducedMotion = false;
 
   constructor(scenario: Scenario<W, A, S, E>) {
+    super();
     this.scenario = scenario;
     const history = scriptOf(scenario);
     this.#run = run(scenario, history);
@@ -177,9 +168,12 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Returns the steps from the current position to the end of the run. */
   stepsAhead(): Step[] {
     const steps: Step[] = [];
-    let step = this.#playback?.step ?? this.nextStep;
+    let step = this.#motion?.step ?? this.nextStep;
     for (; step; step = this.#narration.after(step)) steps.push(step);
     return steps;
+  }
+  sentencesAhead(): string[] {
+    return this.stepsAhead().map(({ caption }) => captionText(caption));
   }
   /** Returns the caption of the event at a cursor position. */
   captionAt(cursor: number): Caption {
@@ -204,13 +198,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Virtual time of the current event, or slightly later during playback. */
   get nowTicks(): number {
     const atTicks = this.entry?.timeTicks ?? 0;
-    return this.#playback ? Math.max(this.#clockTicks, atTicks) : atTicks;
-  }
-  get playing(): boolean {
-    return this.#playing;
-  }
-  get speed(): Speed {
-    return this.#speed;
+    return this.#motion ? Math.max(this.#clockTicks, atTicks) : atTicks;
   }
   /** The reason that the share link in the URL was rejected. */
   get refusal(): Refusal | undefined {
@@ -219,6 +207,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get posterCursor(): number {
     const { poster } = this.scenario;
     return poster ? clamp(poster(this.#run.entries), this.length) : this.length;
+  }
+  /** Hash of all events in the run. */
+  get hash(): string {
+    return this.#run.hash;
   }
   stateHash(): string {
     return stateHash(this.#state, this.#hashes);
@@ -235,9 +227,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
   /** Plays the next step and pauses. If a step is still in motion, it completes first. */
   forward(): void {
-    const moving = this.#playback?.step;
+    const moving = this.#motion?.step;
     // During playback, a sentence that has not appeared yet is the next one.
-    const isUnseen = this.#playing && moving !== this.#narrated;
+    const isUnseen = this.playing && moving !== this.#narrated;
     if (moving) this.#showStep(moving);
     if (isUnseen) return;
     const step = this.nextStep;
@@ -258,25 +250,21 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     this.seek(this.#cursor + count, true);
     this.#narrate('event');
   }
+  override nudge(direction: 1 | -1): void {
+    this.moveByEvents(direction);
+  }
   /** Plays to the end. At the end, replays the reader's last action, or else the whole script. */
-  play(): void {
+  override play(): void {
     this.#taken = 0;
-    const step = this.#playback?.step ?? this.nextStep;
+    const step = this.#motion?.step ?? this.nextStep;
     if (step) this.#startPlaying(step);
     else if (isSame(this.#run.history, scriptOf(this.scenario))) this.#playAction(-1);
     else this.#playAction(this.#run.spans.length - 1);
   }
-  pause(): void {
-    this.#playing = false;
-    this.#playback = undefined;
+  override pause(): void {
+    super.pause();
+    this.#motion = undefined;
     if (this.#heldCaption) this.#narrate('cursor');
-  }
-  toggle(): void {
-    if (this.#playing) this.pause();
-    else this.play();
-  }
-  changeSpeed(): void {
-    this.#speed = nextSpeed(this.#speed);
   }
 
   // Actions and branches.
@@ -286,20 +274,20 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
    * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
    */
   act(action: A): Promise<void> | void {
-    const standing = {
+    const position = {
       cursor: this.#cursor,
       taken: this.#taken,
-      isPlaying: this.#playing,
+      isPlaying: this.playing,
       stateAt: (cursor: number) => this.#fold.at(cursor),
     };
-    const { at, branches } = press(this.scenario, this.#branches, this.#run, standing, action);
+    const { at, branches } = press(this.scenario, this.#branches, this.#run, position, action);
     if (!branches) {
-      if (!this.#playing) this.seek(at, true);
+      if (!this.playing) this.seek(at, true);
       return;
     }
     return this.afterPreload(currentBranch(branches).history.actions, () => {
       const caption = this.#caption;
-      this.#show(branches, this.#cursor);
+      this.#showBranch(branches, this.#cursor);
       this.#playPress(caption);
     });
   }
@@ -331,11 +319,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   switchTo(id: number): void {
     this.pause();
     const branches = switchTo(this.#branches, id, this.#cursor);
-    this.#show(branches, currentBranch(branches).cursor);
+    this.#showBranch(branches, currentBranch(branches).cursor);
   }
   /** Discards all branches, and returns to the script at the initial position. */
   reset(): void {
-    this.pause();
+    this.beginAttempt();
     this.#refusal = undefined;
     this.replace(scriptOf(this.scenario), 'script');
     this.#moveTo(this.posterCursor, false);
@@ -343,7 +331,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Replaces all branches with one history, from a share link or an exercise. */
   replace(history: History<A>, name: string, cursor = 0): void {
     this.pause();
-    this.#show(rootBranch(history, name), cursor);
+    this.#showBranch(rootBranch(history, name), cursor);
   }
   /** Returns the URL fragment for this history and cursor. @throws FERRIS_TOO_LARGE */
   share(figure: string): string {
@@ -362,30 +350,20 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Switches to the branch with this history, or replaces all branches if there is none. */
   visit(history: History<A>, cursor: number): void {
     const known = this.#branches.list.find((branch) => isSame(branch.history, history));
-    if (known) this.#show(switchTo(this.#branches, known.id, this.#cursor), cursor);
+    if (known) this.#showBranch(switchTo(this.#branches, known.id, this.#cursor), cursor);
     else
       this.replace(history, isSame(history, scriptOf(this.scenario)) ? 'script' : 'linked', cursor);
   }
-  /** A snapshot of the branches and cursor, for `restore`. */
+  /** Seeks to a position in the initial run. */
+  show(cursor: number): void {
+    this.visit(scriptOf(this.scenario), cursor);
+  }
+  /** The branches and the cursor, for `restore`. */
   get place(): Place<A> {
     return { branches: this.#branches, cursor: this.#cursor };
   }
   restore({ branches, cursor }: Place<A>): void {
-    this.#show(branches, cursor);
-  }
-
-  // Lifecycle calls from the page.
-
-  setVisible(visible: boolean): void {
-    this.#clock.setVisible(visible);
-  }
-  setReducedMotion(reduced: boolean): void {
-    this.#reducedMotion = reduced;
-  }
-  /** Stops the frame loop permanently. */
-  destroy(): void {
-    this.pause();
-    this.#clock.setVisible(false);
+    this.#showBranch(branches, cursor);
   }
 
   get #position(): Step | number {
@@ -397,7 +375,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
   }
 
-  #show(branches: Branches<A>, cursor: number): void {
+  #showBranch(branches: Branches<A>, cursor: number): void {
     this.#pending = undefined;
     this.pause();
     this.#narrate('cursor');
@@ -415,10 +393,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     if (target === this.#cursor) return;
     this.#previous = this.#state;
     this.#cursor = target;
-    const moves = tween && !this.#reducedMotion;
+    const moves = tween && !this.isStill;
     this.#t = moves ? 0 : 1;
     this.#tweenMs = 0;
-    if (moves) this.#clock.start();
+    if (moves) this.requestFrames();
   }
 
   #narrate(subject: Step | 'event' | 'cursor'): void {
@@ -447,7 +425,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   #startPlaying(step: Step, held?: Caption): void {
-    this.#playing = true;
+    super.play();
     this.#begin(step, Number.POSITIVE_INFINITY, held);
   }
 
@@ -458,37 +436,36 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const virtualMs = ticksPerMs ? (this.#ticksAt(step.end) - fromTicks) / ticksPerMs : 0;
     const motionMs = Math.min(
       timingOf(step, step.end - from, virtualMs).motionMs,
-      this.#reducedMotion ? 0 : motionMsMax,
+      this.isStill ? 0 : motionMsMax,
     );
     const timing = timingOf({ ...step, motionMs }, step.end - from);
     if (typeof this.#narrated !== 'object') this.#heldCaption = held;
-    this.#playback = { step, timing, from, fromTicks, elapsedMs: 0 };
+    this.#motion = { step, timing, from, fromTicks, elapsedMs: 0 };
     this.#clockTicks = fromTicks;
-    this.#clock.start();
+    this.requestFrames();
   }
 
-  /** Advances playback by one frame, and reports whether another frame is needed. */
-  #tick(elapsedMs: number): boolean {
+  protected tick(elapsedMs: number): boolean {
     this.#tweenMs += elapsedMs;
     if (this.#t < 1) this.#t = ease(this.#tweenMs / TWEEN_MS);
-    if (this.#playback) this.#advance(this.#playback, elapsedMs * this.#speed);
-    return this.#playback !== undefined || this.#t < 1;
+    if (this.#motion) this.#advance(this.#motion, elapsedMs * this.speed);
+    return this.#motion !== undefined || this.#t < 1;
   }
 
-  #advance(playback: Playback, elapsedMs: number): void {
-    const { step, timing } = playback;
-    playback.elapsedMs += elapsedMs;
-    const progress = timing.motionMs > 0 ? Math.min(playback.elapsedMs / timing.motionMs, 1) : 1;
-    this.#playEvents(playback, progress);
-    if (playback.elapsedMs >= timing.captionMs) this.#narrate(step);
+  #advance(motion: Motion, elapsedMs: number): void {
+    const { step, timing } = motion;
+    motion.elapsedMs += elapsedMs;
+    const progress = timing.motionMs > 0 ? Math.min(motion.elapsedMs / timing.motionMs, 1) : 1;
+    this.#playEvents(motion, progress);
+    if (motion.elapsedMs >= timing.captionMs) this.#narrate(step);
     if (progress < 1) return;
-    const next = this.#playing ? this.#narration.after(step) : undefined;
+    const next = this.playing ? this.#narration.after(step) : undefined;
     if (!next) this.pause();
-    else if (playback.elapsedMs >= timing.endMs) this.#startPlaying(next);
+    else if (motion.elapsedMs >= timing.endMs) this.#startPlaying(next);
   }
 
   /** Shows the events that are due at `progress`, from 0 to 1, in virtual time if there is any. */
-  #playEvents({ step, from, fromTicks }: Playback, progress: number): void {
+  #playEvents({ step, from, fromTicks }: Motion, progress: number): void {
     const spanTicks = this.scenario.ticksPerMs ? this.#ticksAt(step.end) - fromTicks : 0;
     if (spanTicks <= 0) {
       const due = from + 1 + Math.floor(progress * (step.end - from - 1));

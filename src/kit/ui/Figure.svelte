@@ -16,42 +16,25 @@ export interface FigureOverrides<P> {
   readonly id?: string;
   readonly question?: string;
 }
-
-/** The test hook of a figure: `document.querySelector('[data-figure]').ferrisFigure`. */
-export interface FigureHook {
-  readonly cursor: number;
-  readonly length: number;
-  /** Hash of all events in the run. */
-  readonly hash: string;
-  readonly branches: number;
-  /** The sentences from the current position to the end of the run. */
-  sentencesAhead(): string[];
-  stateHash(): string;
-  pause(): void;
-  seek(cursor: number): void;
-  /** Seeks to this position in the initial run. */
-  show(cursor: number): void;
-}
 </script>
 
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
-// The frame shared by all figures. From the top: the question and tabs, the drawing (stage), the
-// caption, the actions, and the playback controls (transport). The styles are in
+// The figure of a scenario. From the top: the question and tabs, the drawing (stage), the caption,
+// the actions, and the playback controls (transport). The styles are in
 // src/kit/styles/figure.css. For usage, see content/docs/contribute/figures.mdx.
 import '../styles/tall.css';
 import { onMount, tick } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
 import { captionText } from '../play/caption.ts';
-import { watchVisibility } from '../play/clock.ts';
-import { type PlayerKey, playerKey } from '../play/keys.ts';
+import Frame from './Frame.svelte';
+import { SHORTCUTS } from '../play/keys.ts';
 import Lazy from './Lazy.svelte';
 import { followAddress } from '../play/follow-address.ts';
-import { scriptOf } from '../play/history.ts';
-import { figureOfLink } from '../play/link-figure.ts';
+import { clearLink, figureOfLink } from '../play/link-figure.ts';
 import { Player as PlayerClass } from '../play/player.svelte.ts';
 import type { Scenario } from '../play/scenario.ts';
-import Transport from './Transport.svelte';
+import type { TransportParts } from './Transport.svelte';
 
 /** Height of the page's fixed bars, rounded down. */
 const BARS_PX = 56;
@@ -102,10 +85,6 @@ let root = $state() as HTMLElement;
 let ready = $state(false);
 let tab = $state('stage');
 let areToolsOpen = $state(false);
-let notice = $state('');
-/** The link that was shared last, while its options are shown. */
-let sharedUrl = $state('');
-let scrubbing = $state(false);
 
 const allTabs = $derived([{ id: 'stage', label: stageLabel }, ...tabs]);
 const buttons = $derived(
@@ -133,107 +112,55 @@ $effect(() => {
   }
 });
 
-// The link describes one position, so its options disappear when the reader moves on.
-$effect(() => {
-  void player.cursor;
-  clearNotice();
-});
-
 const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
-onMount(() => {
-  const motion = matchMedia('(prefers-reduced-motion: reduce)');
-  const listen = () => player.setReducedMotion(motion.matches);
-  const stopWatching = watchVisibility(root, (isVisible) => player.setVisible(isVisible));
-  listen();
-  const address = followAddress(root, id, player);
-  void address.opened.finally(() => (ready = true));
-  motion.addEventListener('change', listen);
-  Object.assign(root, { ferrisFigure: hook() });
-  return () => {
-    stopWatching();
-    motion.removeEventListener('change', listen);
-    address.stop();
-    player.destroy();
-  };
+const isAtEnd = $derived(player.cursor === player.length && player.nextStep === undefined);
+const transport: TransportParts = $derived({
+  back: {
+    control: 'back',
+    text: 'Back',
+    icon: 'back',
+    'aria-label': 'Step back',
+    'aria-disabled': player.cursor === 0 && !player.step,
+  },
+  play: {
+    ...(isAtEnd && !player.playing && { text: 'Replay' }),
+    'aria-disabled': player.length === 0,
+  },
+  afterPlay: {
+    control: 'forward',
+    text: 'Step',
+    icon: 'forward',
+    onclick: () => player.forward(),
+    'aria-label': 'Step forward',
+    'aria-keyshortcuts': SHORTCUTS.forward,
+    'aria-disabled': isAtEnd,
+  },
+  scrubber: {
+    label: 'Event',
+    valueText: `${player.cursor} of ${player.length}: ${captionText(player.caption)}`,
+  },
+  last: {
+    control: 'more',
+    text: 'More',
+    icon: 'more',
+    onclick: () => (areToolsOpen = !areToolsOpen),
+    'aria-label': 'More: events, speed and branches',
+    'aria-expanded': areToolsOpen,
+    'aria-controls': `${uid}-tools`,
+  },
+  hint: 'Left and Right move between steps, or between single events with Shift.',
 });
 
-function hook(): FigureHook {
-  return {
-    get cursor() {
-      return player.cursor;
-    },
-    get length() {
-      return player.length;
-    },
-    get hash() {
-      return player.run.hash;
-    },
-    get branches() {
-      return player.branches.list.length;
-    },
-    sentencesAhead: () => player.stepsAhead().map(({ caption }) => captionText(caption)),
-    stateHash: () => player.stateHash(),
-    pause: () => player.pause(),
-    seek: (cursor) => player.seek(cursor),
-    show: (cursor) => player.visit(scriptOf(player.scenario), cursor),
-  };
-}
-
-function clearNotice(): void {
-  notice = '';
-  sharedUrl = '';
-}
+onMount(() => {
+  const address = followAddress(root, id, player);
+  void address.opened.finally(() => (ready = true));
+  return address.stop;
+});
 
 function startOver(): void {
-  clearNotice();
-  if (figureOfLink(location.hash) === id) {
-    history.replaceState(history.state, '', location.pathname + location.search);
-  }
+  if (figureOfLink(location.hash) === id) clearLink();
   player.reset();
-}
-
-const linkHere = () => new URL(location.pathname + player.share(id), location.href).href;
-
-async function share(): Promise<void> {
-  clearNotice();
-  player.pause();
-  try {
-    const url = linkHere();
-    history.replaceState(history.state, '', new URL(url).hash);
-    sharedUrl = url;
-    notice = 'The link is in the address bar.';
-    await navigator.clipboard.writeText(url);
-    notice = 'Link copied. It opens the figure at this exact point.';
-  } catch (error) {
-    if (!notice) notice = (error as Error).message;
-  }
-}
-
-const COMMANDS: Partial<Record<PlayerKey, () => void>> = {
-  toggle: () => player.toggle(),
-  back: () => player.back(),
-  forward: () => player.forward(),
-  previousEvent: () => player.moveByEvents(-1),
-  nextEvent: () => player.moveByEvents(1),
-  start: () => player.seek(0),
-  end: () => player.seek(player.length),
-};
-
-function onkeydown(event: KeyboardEvent): void {
-  const key = playerKey(event);
-  const command = key && COMMANDS[key];
-  if (event.defaultPrevented || !command || keepsKey(event.target as HTMLElement, key)) return;
-  event.preventDefault();
-  command();
-}
-
-/**
- * Reports whether `target` handles the key itself: any key in a text field, Space on a button.
- */
-function keepsKey(target: HTMLElement, key: PlayerKey): boolean {
-  if (target.closest('select, textarea, input:not([type="range"]), [contenteditable]')) return true;
-  return key === 'toggle' && target.closest('button, a, summary, [role="tab"]') !== null;
 }
 
 async function onTabKey(event: KeyboardEvent): Promise<void> {
@@ -249,24 +176,24 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
 
 <svelte:window bind:innerHeight={windowPx} />
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a click on the drawing gives the figure the keys) -->
-<figure
-  class="figure not-content"
+<Frame
+  {player}
+  {question}
+  {transport}
+  isReady={ready}
+  linkHere={isRecording ? undefined : () => player.share(id)}
+  ending={player.ended}
+  refusal={player.refusal?.message}
+  onstartover={startOver}
   data-figure={id}
   data-width={width}
-  data-state={ready ? 'ready' : 'loading'}
   data-preloading={player.isPreloading ? '' : undefined}
-  data-scrubbing={scrubbing ? '' : undefined}
   data-tall={ready && isTall ? '' : undefined}
-  aria-labelledby="{uid}-question"
-  tabindex="-1"
-  style:--stage-height={stageHeight}
-  bind:this={root}
-  bind:offsetHeight={heightPx}
-  {onkeydown}
+  style="--stage-height: {stageHeight}"
+  bind:root
+  bind:heightPx
 >
-  <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">{question}</p>
+  {#snippet head()}
     {#if tabs.length > 0}
       <div class="figure-tabs" role="tablist" aria-label="View">
         {#each allTabs as { id: tabId, label } (tabId)}
@@ -286,7 +213,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
         {/each}
       </div>
     {/if}
-  </header>
+  {/snippet}
   <div
     class="figure-stage"
     id="{uid}-stage"
@@ -301,78 +228,19 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
     <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
   {/if}
   <div class="figure-room"></div>
-  <!-- svelte-ignore a11y_no_static_element_interactions (only watches the scrubber inside) -->
-  <div
-    class="figure-controls"
-    onpointerdown={({ target }) => (scrubbing = target instanceof HTMLInputElement)}
-    onpointerup={() => (scrubbing = false)}
-    onpointercancel={() => (scrubbing = false)}
-  >
-    <Transport
-      {player}
-      hintId="{uid}-hint"
-      toolsId="{uid}-tools"
-      bind:areToolsOpen
-      onshare={isRecording ? undefined : share}
-    />
-    <p class="sr-only" id="{uid}-hint">
-      Left and Right move between steps, or between single events with Shift. Space plays. Up and
-      Down move between the controls.
-    </p>
-  </div>
-  {#if player.ended}
-    <p class="figure-note" role="status">
-      <span>The run ends here. {player.ended} Go back to do something else, or start over.</span>
-      <button class="action" type="button" onclick={startOver}>Start over</button>
-    </p>
-  {/if}
-  {#if player.refusal}
-    <p class="figure-note" role="alert">
-      {player.refusal.message}
-      <button class="action" type="button" onclick={startOver}>Start over</button>
-    </p>
-  {/if}
-  <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
-  {#if sharedUrl}
-    <Lazy load={() => import('./SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
-  {/if}
-  <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>
-    {#if areToolsOpen}
-      <Lazy
-        load={() => import('./Tools.svelte')}
-        props={{ player, hasSource: source, onstartover: isRecording ? undefined : startOver }}
-      />
-    {/if}
-  </div>
-</figure>
+  {#snippet foot()}
+    <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>
+      {#if areToolsOpen}
+        <Lazy
+          load={() => import('./Tools.svelte')}
+          props={{ player, hasSource: source, onstartover: isRecording ? undefined : startOver }}
+        />
+      {/if}
+    </div>
+  {/snippet}
+</Frame>
 
 <style>
-/* The page's scroll padding covers its bars plus 1.5rem. The controls need that 1.5rem below. */
-.figure {
-  scroll-margin-top: calc(var(--space-2) - 1.5rem);
-}
-
-.figure[data-preloading] {
-  cursor: progress;
-}
-
-.figure:focus-visible {
-  outline-offset: 4px;
-}
-
-.figure-note {
-  display: flex;
-  gap: var(--space-2) var(--space-4);
-  align-items: center;
-  padding: var(--space-2) var(--figure-pad);
-  background: var(--accent-wash);
-}
-
-.figure-note .action {
-  flex: none;
-  margin-inline-start: auto;
-}
-
 .figure-tools {
   padding: var(--space-3) var(--figure-pad);
   border-top: 1px solid var(--line);

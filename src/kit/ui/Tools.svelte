@@ -40,7 +40,7 @@ let view: (typeof VIEWS)[number][0] = $state('events');
     Next event
   </button>
   <button class="action" type="button" onclick={() => player.changeSpeed()}>
-    Speed {player.speed === 0.5 ? '½' : player.speed}×
+    Speed {player.speedText}
   </button>
   <span class="transport-count">
     Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {(

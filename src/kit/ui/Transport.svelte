@@ -1,33 +1,55 @@
+<script lang="ts" module>
+import type { HTMLButtonAttributes } from 'svelte/elements';
+import type { IconName } from './Icon.svelte';
+
+/** A button. It shows an icon, or else a value such as the speed, above its text. */
+interface Control extends HTMLButtonAttributes {
+  /** Identifies the button in `data-control`. */
+  readonly control: string;
+  readonly text: string;
+  readonly icon?: IconName;
+  readonly value?: string;
+}
+
+/** The parts of the transport that differ between a `Player` and a `LivePlayer`. */
+export interface TransportParts {
+  readonly back: Control;
+  /** Overrides the attributes of Play. */
+  readonly play?: Partial<Control>;
+  readonly afterPlay: Control;
+  readonly scrubber: { readonly label: string; readonly valueText: string };
+  /** The displayed time, next to the scrubber. */
+  readonly seconds?: string;
+  readonly last: Control;
+  /** Describes the Left and Right keys to a screen reader. */
+  readonly hint: string;
+}
+</script>
+
 <script lang="ts">
-// The playback controls of every figure: Back, Play, Step, the scrubber, Share and More. They form a
-// single tab stop, and Up and Down move between them.
-import { captionText } from '../play/caption.ts';
+// The playback controls of every figure. They form a single tab stop, and Up and Down move between
+// them.
 import { playerKey, SHORTCUTS } from '../play/keys.ts';
-import type { AnyPlayer } from '../play/player.svelte.ts';
-import Icon, { type IconName } from './Icon.svelte';
+import type { Playback } from '../play/playback.svelte.ts';
+import Icon from './Icon.svelte';
 import { drawnMarks } from './scrubber-marks.ts';
 
 interface Props {
-  player: AnyPlayer;
-  /** ID of the element that describes the keyboard shortcuts. */
-  hintId: string;
-  /** ID of the panel that More opens. */
-  toolsId: string;
-  areToolsOpen: boolean;
-  /** Absent for a recorded run, which cannot be shared. */
+  player: Playback;
+  parts: TransportParts;
+  /** Absent if the run cannot be shared. */
   onshare: (() => void) | undefined;
 }
-let { player, hintId, toolsId, areToolsOpen = $bindable(), onshare }: Props = $props();
+let { player, parts, onshare }: Props = $props();
 
+const uid = $props.id();
 let root: HTMLElement;
 /** The control that currently holds the tab stop. */
 let stop = $state('scrubber');
 /** Width of the scrubber. The initial value suits a phone, and applies until it is measured. */
 let linePx = $state(130);
 
-const at = $derived(player.length === 0 ? 0 : player.cursor / player.length);
-const isAtEnd = $derived(player.cursor === player.length && player.nextStep === undefined);
-const playLabel = $derived(player.playing ? 'Pause' : isAtEnd ? 'Replay' : 'Play');
+const fractionOf = (cursor: number): number => cursor / Math.max(player.length, 1);
 
 function onkeydown(event: KeyboardEvent): void {
   const key = playerKey(event);
@@ -42,18 +64,22 @@ function onfocusin({ target }: FocusEvent): void {
   const control = (target as HTMLElement).closest<HTMLElement>('[data-control]');
   if (control?.dataset.control) stop = control.dataset.control;
 }
+
+function grabScrubber(): void {
+  player.pause();
+  player.isScrubbing = true;
+}
 </script>
 
-{#snippet button(control: string, text: string, icon: IconName, onclick: () => void, aria: object)}
+{#snippet button({ control, text, icon, value, ...attributes }: Control)}
   <button
     class="transport-button"
     type="button"
     data-control={control}
     tabindex={control === stop ? 0 : -1}
-    {onclick}
-    {...aria}
+    {...attributes}
   >
-    <Icon name={icon} size={18} />{text}
+    {#if icon}<Icon name={icon} size={18} />{:else}<b>{value}</b>{/if}{text}
   </button>
 {/snippet}
 
@@ -62,33 +88,29 @@ function onfocusin({ target }: FocusEvent): void {
   class="transport"
   role="group"
   aria-label="Playback"
-  aria-describedby={hintId}
+  aria-describedby="{uid}-hint"
   bind:this={root}
   {onkeydown}
   {onfocusin}
 >
-  {@render button('back', 'Back', 'back', () => player.back(), {
-    'aria-label': 'Step back',
+  {@render button({
+    onclick: () => player.back(),
     'aria-keyshortcuts': SHORTCUTS.back,
-    'aria-disabled': player.cursor === 0 && !player.step,
+    ...parts.back,
   })}
-  {@render button('play', playLabel, player.playing ? 'pause' : 'play', () => player.toggle(), {
+  {@render button({
+    control: 'play',
+    text: player.playing ? 'Pause' : 'Play',
+    icon: player.playing ? 'pause' : 'play',
+    onclick: () => player.toggle(),
     'aria-keyshortcuts': SHORTCUTS.toggle,
-    'aria-disabled': player.length === 0,
+    ...parts.play,
   })}
-  {@render button('forward', 'Step', 'forward', () => player.forward(), {
-    'aria-label': 'Step forward',
-    'aria-keyshortcuts': SHORTCUTS.forward,
-    'aria-disabled': isAtEnd,
-  })}
+  {@render button(parts.afterPlay)}
   <div class="scrubber" bind:clientWidth={linePx}>
-    <span class="scrubber-past" style:width="{at * 100}%"></span>
-    {#each drawnMarks(player.marks, player.length, linePx) as mark (mark.cursor)}
-      <span
-        class="scrubber-mark"
-        data-kind={mark.kind}
-        style:--at={mark.cursor / Math.max(player.length, 1)}
-      ></span>
+    <span class="scrubber-past" style:width="{fractionOf(player.cursor) * 100}%"></span>
+    {#each drawnMarks(player.marks, player.length, linePx) as { kind, cursor }, place (place)}
+      <span class="scrubber-mark" data-kind={kind} style:--at={fractionOf(cursor)}></span>
     {/each}
     <input
       class="scrubber-range"
@@ -98,19 +120,34 @@ function onfocusin({ target }: FocusEvent): void {
       value={player.cursor}
       data-control="scrubber"
       tabindex={stop === 'scrubber' ? 0 : -1}
-      aria-label="Event"
-      aria-valuetext="{player.cursor} of {player.length}: {captionText(player.caption)}"
+      aria-label={parts.scrubber.label}
+      aria-valuetext={parts.scrubber.valueText}
       oninput={(event) => player.seek(event.currentTarget.valueAsNumber)}
+      onpointerdown={grabScrubber}
+      onpointerup={() => (player.isScrubbing = false)}
+      onpointercancel={() => (player.isScrubbing = false)}
     />
   </div>
+  {#if parts.seconds}
+    <span class="transport-count" style:--digits="6ch"><b>{parts.seconds}</b> s</span>
+  {/if}
   {#if onshare}
-    {@render button('share', 'Share', 'share', onshare, {
+    {@render button({
+      control: 'share',
+      text: 'Share',
+      icon: 'share',
+      onclick: onshare,
       'aria-label': 'Share a link to this moment',
     })}
   {/if}
-  {@render button('more', 'More', 'more', () => (areToolsOpen = !areToolsOpen), {
-    'aria-label': 'More: events, speed and branches',
-    'aria-expanded': areToolsOpen,
-    'aria-controls': toolsId,
-  })}
+  {@render button(parts.last)}
 </div>
+<p class="sr-only" id="{uid}-hint">
+  {parts.hint} Space plays. Up and Down move between the controls.
+</p>
+
+<style>
+.transport-button b {
+  font: var(--text-ui) / 18px var(--font-mono);
+}
+</style>

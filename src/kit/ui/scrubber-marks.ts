@@ -2,7 +2,7 @@
 // important of two is drawn.
 
 import type { MarkKind } from '../events/marks.ts';
-import type { Mark } from '../play/player.svelte.ts';
+import type { Mark } from '../play/playback.svelte.ts';
 
 /** Width of a mark, including the gap after it. */
 const MARK_PX = 11;

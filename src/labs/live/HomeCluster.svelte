@@ -11,28 +11,21 @@ await replay(run, run.openTicks);
 <script lang="ts">
 // The live cluster on the home page, with one fault to inject and no timeline.
 import { onMount, untrack } from 'svelte';
-import { MediaQuery } from 'svelte/reactivity';
 import ClusterMap from '../../kit/draw/cluster/ClusterMap.svelte';
 import { machineName } from '../../kit/draw/cluster/names.ts';
-import { CaptionPacer } from '../../kit/play/caption-pacer.ts';
+import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import LiveButton from '../../kit/ui/LiveButton.svelte';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
 import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
-import { LivePlayer } from './run/live-player.svelte.ts';
+import { DatabaseSource } from './run/database-source.svelte.ts';
 import { kill } from './view/faults.ts';
 import { narrate } from './view/narration.ts';
 
-const player = new LivePlayer(run);
-const pacer = new CaptionPacer();
-const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
+const player = new LivePlayer(new DatabaseSource(run));
 const storage = run.state.storage
   .map(({ node }) => node)
   .filter((node) => !SANDBOX.spares?.includes(node));
-/** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
-const isPlayQueued =
-  !import.meta.env.SSR &&
-  document.querySelector('.home-cluster [data-control="play"][data-taken]') !== null;
 
 let root = $state() as HTMLElement;
 let ready = $state(false);
@@ -47,14 +40,13 @@ const killed = $derived(
 const condition = $derived(
   narrate({ state: database, atTicks: untrack(() => run.nowTicks) }, SANDBOX, actions, run.samples),
 );
-const caption = $derived(
-  pacer.pace(condition, run.nowTicks / SANDBOX.ticksPerMs, player.playing, actions),
-);
+const caption = $derived(player.pace(condition));
 
 onMount(() => {
+  const unmount = player.mount(root);
   ready = true;
-  if (!isPlayQueued && !reducedMotion.current) player.play();
-  return player.mount(root);
+  player.autoplay();
+  return unmount;
 });
 
 function killOrRestart(): void {
@@ -82,7 +74,7 @@ function killOrRestart(): void {
       type="button"
       data-control="play"
       aria-label={player.playing ? 'Pause' : 'Play'}
-      onclick={() => (player.playing ? player.pause() : player.play())}
+      onclick={() => player.toggle()}
     >
       <Icon name={player.playing ? 'pause' : 'play'} size={18} />
     </button>
@@ -91,7 +83,7 @@ function killOrRestart(): void {
     state={database}
     nowTicks={run.nowTicks}
     transfers={run.transfers}
-    isStill={reducedMotion.current}
+    isStill={player.isStill}
     reusesElements={player.playing}
     {storage}
   />

@@ -19,13 +19,12 @@ function takeOpening(): ReactiveRun {
 // The live cluster: an endless run of the distributed database that the reader can break, rewind
 // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
 import { onMount, tick, untrack } from 'svelte';
-import { MediaQuery } from 'svelte/reactivity';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
-import { CaptionPacer } from '../../kit/play/caption-pacer.ts';
-import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
+import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
 import {
@@ -35,27 +34,21 @@ import {
   REPLAY_IDS,
   seedOfLink,
 } from './run/live-link.ts';
-import { LivePlayer } from './run/live-player.svelte.ts';
+import { DatabaseSource } from './run/database-source.svelte.ts';
 import type { LiveSetup } from './run/setup.ts';
 import { actionName } from './view/faults.ts';
 import LiveActions from './view/LiveActions.svelte';
 import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
 import LiveMap from './view/LiveMap.svelte';
-import LiveTransport from '../../kit/ui/LiveTransport.svelte';
+import LiveFigure from '../../kit/ui/LiveFigure.svelte';
 import { narrate } from './view/narration.ts';
 import type { ZoomPath } from './zoom/instant.ts';
 
 const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 const LINKED_IDS = [...SETUPS.map(({ id }) => id), ...REPLAY_IDS];
 
-const uid = $props.id();
-const player = new LivePlayer(takeOpening());
-const pacer = new CaptionPacer();
-const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
-/** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
-const isPlayQueued =
-  !import.meta.env.SSR &&
-  document.querySelector('[data-live] [data-control="play"][data-taken]') !== null;
+const source = new DatabaseSource(takeOpening());
+const player = new LivePlayer(source);
 /** Hydration resets the menu, so a choice that was made while the scripts loaded is read first. */
 const earlyChoice = import.meta.env.SSR
   ? undefined
@@ -66,49 +59,41 @@ let ready = $state(false);
 let hasStarted = $state(false);
 let showsHousekeeping = $state(false);
 let closeup: ZoomPath | undefined = $state.raw();
-let notice = $state('');
-let sharedUrl = $state('');
+let refusal: string | undefined = $state();
 
-const run = $derived(player.run);
+const run = $derived(source.run);
 const setup = $derived(run.setup);
 const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
+const question = $derived(
+  incident
+    ? `Incident: ${incident.title}`
+    : (setup.replay?.title ?? 'Can you make this bank lose money?'),
+);
 const frame = $derived(player.frame);
 /** An incident's state changes faster than anyone can read, so it is sampled during playback. */
 const isSampled = $derived(
-  incident !== undefined && player.playing && player.progress === undefined,
+  incident !== undefined && player.playing && source.progress === undefined,
 );
 const database = $derived(isSampled ? run.sampledState : frame.state);
 const total = $derived(moneyIn(database));
 const commits = $derived(database.ended.committed);
-const samples = $derived(player.timeline.samples);
+const samples = $derived(player.samples);
 const actions = $derived(run.history.actions);
-const marks = $derived(
-  actions.map(({ atTicks, action }) => ({ atTicks, name: actionName(action) })),
-);
 /** The condition follows the state, so frames without an event or a sample do not recompute it. */
 const condition = $derived(
   narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions, samples),
 );
-const caption = $derived(
-  pacer.pace(condition, frame.atTicks / setup.ticksPerMs, player.playing, actions),
-);
+const caption = $derived(player.pace(condition));
 
 $effect(() => {
-  if (!player.playing) return;
-  hasStarted = true;
-  sharedUrl = '';
-  notice = '';
+  if (player.playing) hasStarted = true;
 });
 
-onMount(() => {
-  if (earlyChoice) void startOver(earlyChoice.setup).then(() => (ready = true));
-  else
-    void openLink().then((isLinked) => {
-      ready = true;
-      const startsItself = !isLinked || document.documentElement.hasAttribute('data-alone');
-      if (startsItself && !isPlayQueued && !reducedMotion.current) player.play();
-    });
-  return player.mount(root);
+onMount(async () => {
+  if (earlyChoice) await startOver(earlyChoice.setup);
+  else if (!(await openLink()) || document.documentElement.hasAttribute('data-alone'))
+    player.autoplay();
+  ready = true;
 });
 
 /** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
@@ -124,39 +109,25 @@ async function openLink(): Promise<boolean> {
       SETUPS.find((one) => one.id === id) ??
       (await import('./run/replays.ts')).replaySetup(id, seedOfLink(hash));
     const moment = openLiveLink(hash, linked);
-    notice = typeof moment === 'string' ? moment : '';
-    if (typeof moment !== 'string') await player.open(linked, moment);
+    refusal = typeof moment === 'string' ? moment : undefined;
+    if (typeof moment !== 'string') player.open({ setup: linked, moment });
+    await player.settle();
   } catch {
-    notice = 'This link contains a run that can’t be replayed.';
+    refusal = 'This link contains a run that can’t be replayed.';
   }
   return true;
 }
 
-async function startOver(next: LiveSetup): Promise<void> {
-  if (LINKED_IDS.includes(figureOfLink(location.hash) ?? ''))
-    history.replaceState(history.state, '', location.pathname + location.search);
+/** A replay has no beginning of its own, so it gives way to the default cluster. */
+async function startOver(next: LiveSetup = setup.replay ? SANDBOX : setup): Promise<void> {
+  if (LINKED_IDS.includes(figureOfLink(location.hash) ?? '')) clearLink();
   closeup = undefined;
-  notice = '';
-  sharedUrl = '';
-  await player.open(next);
+  refusal = undefined;
+  player.open({ setup: next });
+  await player.settle();
   // An incident needs the whole height of the screen.
   if (next !== SANDBOX) reveal(root);
-  if (!reducedMotion.current) player.play();
-}
-
-async function share(): Promise<void> {
-  player.pause();
-  notice = '';
-  try {
-    sharedUrl = new URL(liveLink({ history: run.history, atTicks: frame.atTicks }), location.href)
-      .href;
-    history.replaceState(history.state, '', sharedUrl);
-    notice = 'The link is in the address bar.';
-    await navigator.clipboard.writeText(sharedUrl);
-    notice = 'Link copied. It opens the cluster at this exact moment.';
-  } catch (error) {
-    if (!notice) notice = (error as Error).message;
-  }
+  if (!player.isStill) player.play();
 }
 
 const loadZoom = () => import('./zoom/Zoom.svelte');
@@ -185,21 +156,18 @@ function branchName({ history }: LiveMoment): string {
 
 <svelte:window onhashchange={openLink} />
 
-<figure
-  class="figure not-content live"
+<LiveFigure
+  {player}
+  {question}
+  {refusal}
+  isReady={ready}
+  linkHere={() => liveLink({ history: run.history, atTicks: frame.atTicks })}
+  onstartover={() => startOver()}
   data-live="live"
   data-opens={LINKED_IDS.join(' ')}
-  data-width="full"
-  data-state={ready ? 'ready' : 'loading'}
-  aria-labelledby="{uid}-question"
-  bind:this={root}
+  bind:root
 >
-  <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">
-      {incident
-        ? `Incident: ${incident.title}`
-        : (setup.replay?.title ?? 'Can you make this bank lose money?')}
-    </p>
+  {#snippet head()}
     <select
       class="control live-choice"
       aria-label="Scenario"
@@ -214,13 +182,13 @@ function branchName({ history }: LiveMoment): string {
         </option>{/each}
       {#if setup.replay}<option value={setup.id} disabled>Linked run</option>{/if}
     </select>
-  </header>
-  <IncidentLayout {run} {incident} isHidden={closeup !== undefined}>
+  {/snippet}
+  <IncidentLayout {run} {incident} {act} isHidden={closeup !== undefined}>
     {#if closeup}
       <div class="figure-stage">
         <Lazy
           load={loadZoom}
-          props={{ player, start: closeup, isStill: reducedMotion.current, onclose: zoomOut }}
+          props={{ player, start: closeup, isStill: player.isStill, onclose: zoomOut }}
         />
       </div>
     {:else}
@@ -242,17 +210,17 @@ function branchName({ history }: LiveMoment): string {
               {showsHousekeeping}
               {act}
               isPlaying={player.playing}
-              isStill={reducedMotion.current}
+              isStill={player.isStill}
               onzoom={(node) => zoomIn({ node })}
               onfollow={(transaction) => zoomIn({ transaction })}
             />
           {/key}
           <p class="live-hint">Select a server<span>, cut a cable</span> or drag a range.</p>
-          {#if player.progress !== undefined}
+          {#if source.progress !== undefined}
             <p class="live-overlay ui-row ui-panel" role="status">
-              Replaying <progress value={player.progress} aria-label="Replay"></progress>
+              Replaying <progress value={source.progress} aria-label="Replay"></progress>
             </p>
-          {:else if !hasStarted && !sharedUrl}
+          {:else if !hasStarted}
             <button class="action live-start" type="button" onclick={() => player.play()}>
               <Icon name="play" size={18} />Start
             </button>
@@ -262,9 +230,9 @@ function branchName({ history }: LiveMoment): string {
         <div class="live-chart">
           <LiveChart
             {samples}
-            index={player.index}
+            index={player.cursor}
             sampleTicks={setup.sampleTicks}
-            actions={marks}
+            actions={source.actions}
           />
         </div>
         <div class="live-tools ui-spread">
@@ -279,29 +247,15 @@ function branchName({ history }: LiveMoment): string {
       </div>
     {/if}
   </IncidentLayout>
-  <div class="figure-controls">
-    <LiveTransport
-      {player}
-      sampleTicks={setup.sampleTicks}
-      actions={marks}
-      onreset={() => startOver(setup.replay ? SANDBOX : setup)}
-      onshare={share}
-    />
-  </div>
-  {#if player.branches.length > 0}
-    <div class="branches" role="group" aria-label="Other branches">
-      {#each player.branches as branch (branch)}
-        <button class="branch" type="button" onclick={() => player.switchTo(branch)}>
-          Return to the branch with {branchName(branch)}
-        </button>
-      {/each}
-    </div>
-  {/if}
-  <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
-  {#if sharedUrl}
-    <Lazy
-      load={() => import('../../kit/ui/SharePanel.svelte')}
-      props={{ figure: root, url: sharedUrl }}
-    />
-  {/if}
-</figure>
+  {#snippet foot()}
+    {#if source.branches.length > 0}
+      <div class="branches" role="group" aria-label="Other branches">
+        {#each source.branches as moment (moment)}
+          <button class="branch" type="button" onclick={() => player.open({ setup, moment })}>
+            Return to the branch with {branchName(moment)}
+          </button>
+        {/each}
+      </div>
+    {/if}
+  {/snippet}
+</LiveFigure>

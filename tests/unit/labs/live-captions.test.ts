@@ -43,7 +43,7 @@ function check(caption: string, run: LiveRun, newCommits: number): void {
 }
 
 /** Returns the captions in the order of their appearance. */
-function play(steps: readonly Step[]): string[] {
+function captionsOf(steps: readonly Step[]): string[] {
   const run = new LiveRun(SANDBOX);
   run.advanceTo(run.openTicks);
   const pacer = new CaptionPacer();
@@ -107,5 +107,5 @@ test.each<[string, Step[], string[]]>([
     ['no replicas', 'first copies', 'now serves', 'Each coin'],
   ],
 ])('the captions are true and readable when %s', { tags: 'extended' }, (_, steps, story) => {
-  expect(play(steps)).toEqual(story.map((part) => expect.stringContaining(part)));
+  expect(captionsOf(steps)).toEqual(story.map((part) => expect.stringContaining(part)));
 });

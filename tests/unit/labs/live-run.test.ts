@@ -5,10 +5,11 @@ import { DATABASE_BEHAVIOR_VERSION, shareLink } from '../../../engine/index.ts';
 import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
 import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
+import { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
+import { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
-import { LivePlayer } from '../../../src/labs/live/run/live-player.svelte.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
 import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
 import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
@@ -68,7 +69,7 @@ describe('a run', () => {
     const run = started();
     run.advance(20_000 * MS);
     expect(run.history.actions).toEqual([]);
-    expect([run.samples.length, run.frames.length]).toEqual([SAMPLES_MAX, SAMPLES_MAX]);
+    expect(run.samples).toHaveLength(SAMPLES_MAX);
     expect(run.entries.length).toBeLessThanOrEqual(2 * ENTRIES_KEPT);
     expect(run.state.cluster.nodes[0]?.log.base).toBeGreaterThan(0);
     expect(moneyIn(run.state)).toBe(800);
@@ -148,23 +149,25 @@ describe('the player', () => {
   });
 
   test('rewinds the machine, forks, and returns to the old branch', async () => {
-    const player = new LivePlayer(new ReactiveRun(SANDBOX));
-    player.run.advance(500 * MS);
+    const source = new DatabaseSource(new ReactiveRun(SANDBOX));
+    const player = new LivePlayer(source);
+    source.advance(500 * MS);
     await player.act(kill(1));
-    player.run.advance(500 * MS);
-    const end = summary(player.run);
-    player.scrub(5);
+    source.advance(500 * MS);
+    const end = summary(source.run);
+    player.seek(5);
     const { frame } = player;
     await player.settle();
-    expect(player.run.state).toEqual(frame.state);
+    expect(source.run.state).toEqual(frame.state);
 
-    player.scrub(3);
+    player.seek(3);
     await player.act(kill(2)); // before the machine has moved
     const atTicks = frame.atTicks - 2 * SANDBOX.sampleTicks;
-    expect(player.run.history.actions).toEqual([{ atTicks, action: kill(2) }]);
-    await player.switchTo(player.branches[0]!);
-    expect(summary(player.run)).toEqual(end);
-    expect(player.branches).toHaveLength(1);
+    expect(source.run.history.actions).toEqual([{ atTicks, action: kill(2) }]);
+    player.open({ setup: SANDBOX, moment: source.branches[0]! });
+    await player.settle();
+    expect(summary(source.run)).toEqual(end);
+    expect(source.branches).toHaveLength(1);
   });
 });
 

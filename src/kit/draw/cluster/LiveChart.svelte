@@ -2,13 +2,14 @@
 // Throughput and latency over the last few simulated seconds, with the reader's actions marked.
 import { untrack } from 'svelte';
 import { TICKS_PER_MS } from '../../engine.ts';
+import type { ActionMark } from '../../play/live-player.svelte.ts';
 import type { Sample } from '../../worlds/database/meter.ts';
-import { axisMax, type Mark, positionOf, scalesOf, throughputOf, windowOf } from './chart.ts';
+import { axisMax, positionOf, scalesOf, throughputOf, windowOf } from './chart.ts';
 
 interface Props {
   samples: readonly Sample[];
   sampleTicks: number;
-  actions: readonly Mark[];
+  actions: readonly ActionMark[];
   /** The index of the displayed sample. */
   index: number;
 }

@@ -221,6 +221,17 @@ b {
   }
 }
 
+/* With seven or eight servers on a phone, only the balances fit. */
+@container machine (width < 2.4rem) {
+  p {
+    justify-content: center;
+  }
+
+  p span {
+    display: none;
+  }
+}
+
 .fresh {
   background: var(--x-committed);
   color: var(--on-solid);

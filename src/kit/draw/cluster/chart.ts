@@ -3,12 +3,6 @@
 import { TICKS_PER_MS } from '../../engine.ts';
 import type { Sample } from '../../worlds/database/meter.ts';
 
-/** An action of the reader, as the chart and the scrubber mark it. */
-export interface Mark {
-  readonly atTicks: number;
-  readonly name: string;
-}
-
 const SECOND_TICKS = 1_000 * TICKS_PER_MS;
 /** Throughput is a mean over this time, because a single sample holds too few commits. */
 export const WINDOW_TICKS = 450 * TICKS_PER_MS;

@@ -2,6 +2,7 @@
 // Places the panel of an incident above the cluster, or beside it on a wide screen.
 import type { Snippet } from 'svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { Incident } from './incidents.ts';
 
@@ -11,16 +12,17 @@ interface Props {
   incident: Incident | undefined;
   /** Gives the cluster the whole figure. The panel stays mounted, because it tracks the attempt. */
   isHidden: boolean;
+  act: (action: DatabaseAction) => void;
   children: Snippet;
 }
-let { run, incident, isHidden, children }: Props = $props();
+let { run, incident, isHidden, act, children }: Props = $props();
 </script>
 
 <div class:split={incident !== undefined && !isHidden}>
   {#if incident}
     {#key incident}
       <section class="incident" aria-label="Incident" hidden={isHidden}>
-        <Lazy load={() => import('./IncidentPanel.svelte')} props={{ run, incident }} />
+        <Lazy load={() => import('./IncidentPanel.svelte')} props={{ run, incident, act }} />
       </section>
     {/key}
   {/if}

@@ -4,6 +4,7 @@
 import { onMount } from 'svelte';
 import { progress } from '../../../kit/exercise/progress-store.svelte.ts';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { driverOf, type Report } from './incident-driver.ts';
 import type { Incident } from './incidents.ts';
@@ -11,7 +12,12 @@ import Servers from './Servers.svelte';
 import Targets from './Targets.svelte';
 import { type Verdict, verdictOf } from './verdict.ts';
 
-let { run, incident }: { run: LiveRun; incident: Incident } = $props();
+interface Props {
+  run: LiveRun;
+  incident: Incident;
+  act: (action: DatabaseAction) => void;
+}
+let { run, incident, act }: Props = $props();
 
 const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
@@ -82,7 +88,7 @@ function onHint({ currentTarget }: Event, count: number): void {
       <LiveButton
         data-applied={isApplied}
         isAvailable={!isApplied || isRepeatable === true}
-        onpress={() => run.act({ do: 'stage', stage })}
+        onpress={() => act({ do: 'stage', stage })}
       >
         {label}
       </LiveButton>

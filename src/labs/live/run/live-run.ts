@@ -7,7 +7,7 @@
 //
 // 1. The history lists only the reader's actions, so it does not grow with time.
 // 2. The result does not depend on how time is sliced into calls of `advance`.
-// 3. Only recent events, samples and frames are kept.
+// 3. Only recent events and samples are kept.
 // 4. Time only moves forward. To rewind, replay the history in a new run.
 
 import { databaseNodes, Random, type Recorded } from '../../../kit/engine.ts';
@@ -41,7 +41,10 @@ export interface Frame {
   readonly transfers: readonly Transfer[];
 }
 
-/** The number of samples that are kept, each with a frame. */
+/** A sample, and the frame at its end. */
+export type SampledFrame = Sample & Frame;
+
+/** The number of samples that are kept. */
 export const SAMPLES_MAX = 120;
 /** At least this many events are kept, and at most twice as many. */
 export const ENTRIES_KEPT = 4_000;
@@ -62,8 +65,7 @@ export class LiveRun {
   #transfers: readonly Transfer[] = [];
   #entries: Recorded<DatabaseWorldEvent>[] = [];
   #entryCount = 0;
-  #samples: readonly Sample[] = [];
-  #frames: readonly Frame[] = [];
+  #samples: readonly SampledFrame[] = [];
   #sampleAtTicks: number;
   #orderAtTicks: number;
 
@@ -118,13 +120,8 @@ export class LiveRun {
   }
 
   /** The most recent samples, oldest first. */
-  get samples(): readonly Sample[] {
+  get samples(): readonly SampledFrame[] {
     return this.#samples;
-  }
-
-  /** The frame at the end of each sample. */
-  get frames(): readonly Frame[] {
-    return this.#frames;
   }
 
   /** Each client's latest transfer. Empty if the setup has no workload. */
@@ -193,10 +190,9 @@ export class LiveRun {
 
   #sample(atTicks: number): void {
     this.#sampleAtTicks = atTicks + this.setup.sampleTicks;
-    const frame = { atTicks, state: this.#state, transfers: this.#transfers };
     const sample = this.setup.sample?.(this.#machine) ?? this.#meter.take(atTicks);
-    this.#samples = [...this.#samples.slice(1 - SAMPLES_MAX), sample];
-    this.#frames = [...this.#frames.slice(1 - SAMPLES_MAX), frame];
+    const frame = { ...sample, state: this.#state, transfers: this.#transfers };
+    this.#samples = [...this.#samples.slice(1 - SAMPLES_MAX), frame];
   }
 
   #record(entry: Recorded<DatabaseWorldEvent>): void {

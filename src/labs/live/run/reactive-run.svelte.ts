@@ -1,14 +1,11 @@
 // A `LiveRun` whose getters are tracked by Svelte. The run itself stays plain data, so simulating it
 // costs nothing extra; components are notified once per frame, by `publish`.
 
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { LiveRun } from './live-run.ts';
 
 export class ReactiveRun extends LiveRun {
   /** Changes whenever the run has moved. */
   revision = $state(0);
-  /** Receives the actions that components request, so that the player can fork first. */
-  onact: (action: DatabaseAction) => void = (action) => this.apply(action);
   /** The state as of the latest sample or action. It changes in the same frame as the chart. */
   sampledState: LiveRun['state'] = $state.raw(super.state);
   #samples: LiveRun['samples'] = $state.raw([]);
@@ -20,16 +17,6 @@ export class ReactiveRun extends LiveRun {
       this.sampledState = super.state;
     this.#samples = super.samples;
     this.#history = super.history;
-  }
-
-  override act(action: DatabaseAction): void {
-    this.onact(action);
-  }
-
-  /** Applies an action immediately. */
-  apply(action: DatabaseAction): void {
-    super.act(action);
-    this.publish();
   }
 
   override get machine(): LiveRun['machine'] {

@@ -8,9 +8,10 @@ import { onMount, tick, untrack } from 'svelte';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { accountName } from '../../../kit/draw/cluster/names.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
 import LinkButton from '../../../kit/ui/LinkButton.svelte';
 import { moneyIn, type TransactionView } from '../../../kit/worlds/database/state.ts';
-import type { LivePlayer } from '../run/live-player.svelte.ts';
+import type { DatabaseSource } from '../run/database-source.svelte.ts';
 import { unusedSpares } from '../view/faults.ts';
 import BytesLevel from './BytesLevel.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
@@ -23,7 +24,7 @@ import { newestStored, trailOf } from './trail.ts';
 import { isSameTransaction } from './writes.ts';
 
 interface Props {
-  player: LivePlayer;
+  player: LivePlayer<DatabaseSource>;
   /** An empty path follows the newest transfer that a storage server has applied. */
   start: ZoomPath;
   /** Set for reduced motion. */
@@ -39,7 +40,7 @@ const STACKED_PX = 736;
 
 const capture = ({ machine, state, entries }: Instant): Instant => ({ machine, state, entries });
 
-let instant = $state.raw(untrack(() => capture(player.run)));
+let instant = $state.raw(untrack(() => capture(player.source.run)));
 let path: ZoomPath = $state.raw(
   untrack(() =>
     (start.node ?? start.transaction) ? start : { transaction: newestStored(instant) },
@@ -79,7 +80,7 @@ const highlight = $derived({
   marks: (node === undefined ? step?.marks : trail && holdersOf(trail, instant.state)) ?? [],
 });
 const storage = $derived.by(() => {
-  const unused = unusedSpares(frame.state, player.run.setup);
+  const unused = unusedSpares(frame.state, player.source.run.setup);
   return frame.state.storage.map((one) => one.node).filter((id) => !unused.includes(id));
 });
 
@@ -91,10 +92,10 @@ const crumbs = $derived([
 ]);
 
 $effect(() => {
-  void player.run.revision;
+  void player.source.run.revision;
   timer ??= setTimeout(() => {
     timer = undefined;
-    instant = capture(player.run);
+    instant = capture(player.source.run);
   }, REFRESH_MS);
 });
 
@@ -111,7 +112,7 @@ function focusLevel(): void {
 /** If the pressed control disappears with its level, the focus moves to the breadcrumb. */
 async function open(to: ZoomPath): Promise<void> {
   if (!isSameTransaction(to.transaction, followed)) chosen = undefined;
-  instant = capture(player.run);
+  instant = capture(player.source.run);
   path = to;
   await tick();
   if (!root.contains(document.activeElement)) focusLevel();
@@ -165,7 +166,7 @@ function onkeydown(event: KeyboardEvent): void {
     state={frame.state}
     nowTicks={frame.atTicks}
     transfers={transfer ? [transfer, ...frame.transfers] : frame.transfers}
-    hidesFaults={player.run.setup.hidesFaults ?? false}
+    hidesFaults={player.source.run.setup.hidesFaults ?? false}
     reusesElements={player.playing}
     isCompact={widthPx < STACKED_PX}
     selected={node}

@@ -2,21 +2,19 @@
 // The reader's Raft in the live cluster view, where they can break it by hand. It shares its parts
 // and its layout with labs/live, but the run is in a worker, because the code is the reader's.
 import { onMount } from 'svelte';
-import { MediaQuery } from 'svelte/reactivity';
 import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
-import { CaptionPacer } from '../../../kit/play/caption-pacer.ts';
+import { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
-import LiveTransport from '../../../kit/ui/LiveTransport.svelte';
+import LiveFigure from '../../../kit/ui/LiveFigure.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
 import { type CodeChoice, choicesOf, SOLUTIONS } from './code-choices.ts';
 import { connect } from './run/connection.ts';
 import type { Poster } from './run/poster.ts';
-import { RaftPlayer, SLOWDOWN } from './run/raft-player.svelte.ts';
-import { type Action, SAMPLE_MS } from './run/setup.ts';
+import { RaftSource } from './run/raft-source.svelte.ts';
+import type { Action } from './run/setup.ts';
 import ConsoleOutput from './view/ConsoleOutput.svelte';
 import EndingPanel from './view/EndingPanel.svelte';
 import { narrate } from './view/narration.ts';
@@ -29,14 +27,8 @@ interface Props {
 }
 let { posters }: Props = $props();
 
-const SAMPLE_TICKS = SAMPLE_MS * TICKS_PER_MS;
 const POSTER_CHOICE = SOLUTIONS[0] as CodeChoice;
 
-const uid = $props.id();
-const pacer = new CaptionPacer();
-const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
-
-let root = $state() as HTMLElement;
 let ready = $state(false);
 let choices = $state.raw(SOLUTIONS);
 let choice = $state.raw(POSTER_CHOICE);
@@ -48,22 +40,20 @@ let shownReplay: Replay | undefined = $state.raw();
 let choicesLoaded: Promise<void> | undefined;
 
 const poster = $derived(posters[posterIndex] as Poster);
-// svelte-ignore state_referenced_locally (`reset` passes the later posters)
-const player = new RaftPlayer(poster, chosenCode, connect);
+// svelte-ignore state_referenced_locally (`open` passes the later posters)
+const source = new RaftSource(poster, chosenCode, connect);
+const player = new LivePlayer(source);
 
 const atTicks = $derived(player.frame.atTicks);
 const view = $derived(player.frame.view);
-const samples = $derived(player.timeline.frames);
-const replay = $derived(player.ending?.replay);
+const replay = $derived(source.ending?.replay);
 const isBroken = $derived(view.severed.length > 0 || view.servers.some(({ isUp }) => !isUp));
 const condition = $derived.by(() => {
-  if (player.phase !== 'poster') return narrate(view);
+  if (source.phase !== 'poster') return narrate(view);
   const next = choice === POSTER_CHOICE ? 'it' : choice.name;
   return `The map shows ${POSTER_CHOICE.name}. Press Start to run ${next} on ${view.servers.length} servers, or begin by killing the leader.`;
 });
-
-const nowMs = $derived((SLOWDOWN * atTicks) / TICKS_PER_MS);
-const caption = $derived(pacer.pace(condition, nowMs, player.playing, player.marks));
+const caption = $derived(player.pace(condition));
 
 onMount(() => {
   choicesLoaded = savedRaftCode().then((saved) => {
@@ -71,7 +61,6 @@ onMount(() => {
     if (choice === POSTER_CHOICE) choice = choices[0] ?? choice;
     ready = true;
   });
-  return player.mount(root);
 });
 
 async function chosenCode(): Promise<string> {
@@ -81,8 +70,8 @@ async function chosenCode(): Promise<string> {
 }
 
 function startOver(): void {
-  player.reset(poster);
-  if (reducedMotion.current) void player.settle();
+  player.open(poster);
+  if (player.isStill) void player.settle();
   else player.play();
 }
 
@@ -90,48 +79,46 @@ function toggleReplay(): void {
   shownReplay = replay === shownReplay ? undefined : replay;
 }
 
-const act = (action: Action): void => player.act(action);
+const act = (action: Action): void => void player.act(action);
 </script>
 
-<figure
-  class="figure not-content live"
+<LiveFigure
+  {player}
+  question="Can you break your Raft?"
+  isReady={ready}
+  onstartover={startOver}
   data-live="raft"
-  data-width="full"
-  data-state={ready ? 'ready' : 'loading'}
-  aria-labelledby="{uid}-question"
-  bind:this={root}
 >
-  <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">Can you break your Raft?</p>
+  {#snippet head()}
     <select
       class="control live-choice"
       aria-label="Code to run"
       value={choice.label}
       onchange={({ currentTarget }) => {
         choice = choices[currentTarget.selectedIndex] ?? choice;
-        player.reset(poster);
+        player.open(poster);
       }}
     >
       {#each choices as { label } (label)}<option>{label}</option>{/each}
     </select>
-  </header>
+  {/snippet}
   <div class="live-body">
     <p class="live-total">
       <span>Completed calls</span>
       <b>{view.callCount}</b>
-      {#if player.ending?.violated}<strong class="ui-bad">check failed</strong>{:else}<span>
+      {#if source.ending?.violated}<strong class="ui-bad">check failed</strong>{:else}<span>
           no violation
         </span>{/if}
     </p>
     <div class="live-actions" role="group" aria-label="Actions">
       <LiveButton
         data-primary
-        isAvailable={view.leader !== undefined && !player.ending}
+        isAvailable={view.leader !== undefined && !source.ending}
         onpress={() => act({ do: 'kill' })}
       >
         Kill the leader
       </LiveButton>
-      <LiveButton isAvailable={isBroken && !player.ending} onpress={() => act({ do: 'repair' })}>
+      <LiveButton isAvailable={isBroken && !source.ending} onpress={() => act({ do: 'repair' })}>
         Repair all
       </LiveButton>
     </div>
@@ -144,24 +131,24 @@ const act = (action: Action): void => player.act(action);
             {labelsAll}
             {act}
             isPlaying={player.playing}
-            isStill={reducedMotion.current}
+            isStill={player.isStill}
           />
         {/key}
         <p class="live-hint">Select a server or cut a cable.</p>
-        {#if player.phase === 'poster'}
+        {#if source.phase === 'poster'}
           <button class="action live-start" type="button" onclick={() => player.play()}>
             <Icon name="play" size={18} />Start
           </button>
-        {:else if player.phase !== 'ready'}
+        {:else if source.phase !== 'ready'}
           <p class="live-overlay ui-row ui-panel" role="status">
-            {player.phase === 'starting' ? 'Starting' : 'Replaying'}…
+            {source.phase === 'starting' ? 'Starting' : 'Replaying'}…
           </p>
         {/if}
       </div>
       <div class="details ui-stack">{@render details()}</div>
     </div>
     <div class="figure-caption" aria-live="polite">
-      {#if player.ending}<EndingPanel ending={player.ending} {code} />{:else}{caption}{/if}
+      {#if source.ending}<EndingPanel ending={source.ending} {code} />{:else}{caption}{/if}
       {#if replay}
         <button
           class="action replay"
@@ -174,7 +161,12 @@ const act = (action: Action): void => player.act(action);
       {/if}
     </div>
     <div class="live-chart">
-      <LiveChart {samples} index={player.index} sampleTicks={SAMPLE_TICKS} actions={player.marks} />
+      <LiveChart
+        samples={player.samples}
+        index={player.cursor}
+        sampleTicks={source.sampleTicks}
+        actions={source.actions}
+      />
     </div>
     <div class="live-tools ui-spread">
       <select
@@ -182,7 +174,7 @@ const act = (action: Action): void => player.act(action);
         aria-label="Cluster size"
         onchange={({ currentTarget }) => {
           posterIndex = currentTarget.selectedIndex;
-          player.reset(poster);
+          player.open(poster);
         }}
       >
         {#each posters as { view: { servers } } (servers.length)}<option>
@@ -192,11 +184,10 @@ const act = (action: Action): void => player.act(action);
       <label class="ui-field"><input type="checkbox" bind:checked={labelsAll} />All labels</label>
     </div>
   </div>
-  <div class="figure-controls">
-    <LiveTransport {player} sampleTicks={SAMPLE_TICKS} actions={player.marks} onreset={startOver} />
-  </div>
-  <div class="details ui-stack">{@render details()}</div>
-</figure>
+  {#snippet foot()}
+    <div class="details last ui-stack">{@render details()}</div>
+  {/snippet}
+</LiveFigure>
 {#if replay && replay === shownReplay}
   <Lazy
     load={() => import('../figure/ReplayFigure.svelte')}
@@ -235,7 +226,7 @@ const act = (action: Action): void => player.act(action);
     margin-top: var(--space-2);
   }
 
-  figure > .details {
+  .details.last {
     display: none;
   }
 }

@@ -3,7 +3,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { watchVisibility } from '../../../../src/kit/play/clock.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { keySteps } from '../../../../src/kit/play/steps.ts';
 import { ledger } from './ledger.ts';
@@ -169,8 +168,10 @@ test('a figure that was hidden and shown within one batch of observations is vis
       observe() {}
     },
   );
-  const onChange = vi.fn();
-  watchVisibility({} as Element, onChange);
+  vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {} }));
+  const player = new Player(ledger);
+  const onChange = vi.spyOn(player, 'setVisible');
+  player.mount({} as HTMLElement);
   report([{ isIntersecting: false }, { isIntersecting: true }]);
   expect(onChange.mock.calls).toEqual([[true]]);
 });

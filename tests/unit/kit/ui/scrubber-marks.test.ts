@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Mark } from '../../../../src/kit/play/player.svelte.ts';
+import type { Mark } from '../../../../src/kit/play/playback.svelte.ts';
 import { drawnMarks } from '../../../../src/kit/ui/scrubber-marks.ts';
 
 const mark = (cursor: number, kind: Mark['kind'] = 'action'): Mark => ({

@@ -1,12 +1,13 @@
 // Tests the page's side of the live Raft cluster, with the worker's session in the same thread.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { LivePlayer } from '../../../../src/kit/play/live-player.svelte.ts';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
 import { loadProgram } from '../../../../src/kit/runner/program.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { connect } from '../../../../src/workshop/raft/live/run/connection.ts';
 import { posterOf } from '../../../../src/workshop/raft/live/run/poster.ts';
-import { RaftPlayer } from '../../../../src/workshop/raft/live/run/raft-player.svelte.ts';
+import { RaftSource } from '../../../../src/workshop/raft/live/run/raft-source.svelte.ts';
 import { type Command, Session } from '../../../../src/workshop/raft/live/run/session.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 
@@ -18,10 +19,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function playerOf(code: string): RaftPlayer {
+function playerOf(code: string): LivePlayer<RaftSource> {
   const load = (text: string) =>
     loadProgram(`data:text/javascript,${encodeURIComponent(text)}`, 'start');
-  return new RaftPlayer(
+  const source = new RaftSource(
     poster,
     async () => code,
     () => {
@@ -30,60 +31,61 @@ function playerOf(code: string): RaftPlayer {
       return { send, close: () => {} };
     },
   );
+  return new LivePlayer(source);
 }
 
-const names = ({ marks }: RaftPlayer): string[] => marks.map(({ name }) => name);
+const names = ({ source }: LivePlayer): string[] => source.actions.map(({ name }) => name);
 
 test('the run opens at the moment of the poster', async () => {
   const player = playerOf(raftSolutionOf(11));
   await player.settle();
-  expect(player.phase).toBe('ready');
+  expect(player.source.phase).toBe('ready');
   expect(player.frame).toEqual({ atTicks: poster.atTicks, view: poster.view });
 });
 
 test('an action on the poster starts the run, and an action after a rewind replaces it', async () => {
   const player = playerOf(raftSolutionOf(11));
-  player.act({ do: 'kill' });
-  player.seek(3_000);
+  await player.act({ do: 'kill' });
+  player.source.moveTo(3_000_000);
   await player.settle();
   expect(names(player)).toEqual([`S${poster.view.leader} killed`]);
 
-  const { frames } = player.timeline;
-  player.scrub(20);
+  const frames = player.samples;
+  player.seek(20);
   await player.settle();
   expect(player.frame.atTicks).toBe(frames[20]?.atTicks);
   expect(player.frame.view.servers).toEqual(frames[20]?.view.servers);
-  expect(player.timeline.frames).toEqual(frames);
+  expect(player.samples).toEqual(frames);
 
-  player.scrub(15);
-  player.act({ do: 'isolate', node: 1 });
+  player.seek(15);
+  await player.act({ do: 'isolate', node: 1 });
   await player.settle();
   expect(names(player)).toEqual(['S1 isolated']);
-  expect(player.timeline.frames).toEqual(frames.slice(0, 16));
+  expect(player.samples).toEqual(frames.slice(0, 16));
 });
 
 test('a violation is explained, and a rewind reopens the run', async () => {
   const player = playerOf(raftSolutionOf(8));
-  for (const node of [1, 2, 3]) player.act({ do: 'crash', node });
-  player.act({ do: 'repair' });
-  player.seek(4_000);
+  for (const node of [1, 2, 3]) await player.act({ do: 'crash', node });
+  await player.act({ do: 'repair' });
+  player.source.moveTo(4_000_000);
   await player.settle();
   expect(player.playing).toBe(false);
   await player.settle();
-  expect(player.ending?.replay?.property).toMatch(/safety/);
+  expect(player.source.ending?.replay?.property).toMatch(/safety/);
 
-  player.scrub(30);
-  player.act({ do: 'kill' });
-  player.seek(4_000);
+  player.seek(30);
+  await player.act({ do: 'kill' });
+  player.source.moveTo(4_000_000);
   await player.settle();
-  expect(player.ending).toBeUndefined();
+  expect(player.source.ending).toBeUndefined();
   expect(player.frame.atTicks).toBe(4_000_000);
 });
 
 test('a reset discards the responses of the previous run', async () => {
   const player = playerOf(raftSolutionOf(11));
-  player.act({ do: 'kill' });
-  player.reset(poster);
+  void player.act({ do: 'kill' });
+  player.open(poster);
   await player.settle();
   expect(names(player)).toEqual([]);
   expect(player.frame.view).toEqual(poster.view);
@@ -93,7 +95,7 @@ test('a syntax error ends the run with its line', async () => {
   const player = playerOf('\nexport function start( {');
   player.play();
   await player.settle();
-  expect(player.ending).toMatchObject({ line: 2 });
+  expect(player.source.ending).toMatchObject({ line: 2 });
   expect(player.playing).toBe(false);
 });
 

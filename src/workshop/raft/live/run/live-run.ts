@@ -8,8 +8,8 @@
 // 1. The result does not depend on how time is sliced into calls of `advanceTo`.
 // 2. The run ends at the first violation, or at a limit that bounds its memory.
 
-import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import { Random, TICKS_PER_MS } from '../../../../kit/engine.ts';
+import type { ActionMark } from '../../../../kit/play/live-player.svelte.ts';
 import type { Program } from '../../../../kit/runner/harness.ts';
 import type { Sample } from '../../../../kit/worlds/database/meter.ts';
 import type { Violation } from '../../judge/replay.ts';
@@ -54,7 +54,7 @@ export class LiveRun {
   /** The explanation, once the run has reached a limit. */
   limit: string | undefined;
   /** The reader's actions that have taken effect. */
-  readonly marks: Mark[] = [];
+  readonly marks: ActionMark[] = [];
   readonly #scheduler: Scheduler;
   readonly #observer: Observer;
   readonly #safety = new Safety();

@@ -3,7 +3,7 @@
 //
 //     open ─> update      seek, act ─> update      explain ─> explanation
 
-import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
+import type { ActionMark } from '../../../../kit/play/live-player.svelte.ts';
 import type { Program } from '../../../../kit/runner/harness.ts';
 import { failureOf } from '../../judge/failure.ts';
 import type { Property, Replay } from '../../judge/replay.ts';
@@ -27,7 +27,7 @@ export interface Update {
   readonly view: ClusterView | undefined;
   /** The frames since the previous update. */
   readonly frames: readonly Frame[];
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ActionMark[];
   readonly violated: Property | undefined;
   readonly limit: string | undefined;
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Explains why a run has stopped, with the reader's line if one is to blame.
-import type { Ending } from '../run/raft-player.svelte.ts';
+import type { Ending } from '../run/raft-source.svelte.ts';
 
 let { ending, code }: { ending: Ending; code: string } = $props();
 

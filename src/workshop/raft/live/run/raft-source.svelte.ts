@@ -1,19 +1,17 @@
-// Plays the reader's Raft in real time. The run lives in a worker, and this player follows it.
+// The source of the frames of the reader's Raft. The run is in a worker, and this class follows it.
 //
-// 1. Until the reader plays or acts, the player shows the poster and runs no code.
-// 2. Commands are queued, so a press counts even while the worker is starting or rewinding.
-// 3. While the reader scrubs, the map shows a cached frame. `settle` then moves the run there.
+// 1. Until the reader plays or acts, the source shows the poster and runs no code.
+// 2. Commands are queued, and the worker receives one at a time.
 
-import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import { TICKS_PER_MS } from '../../../../kit/engine.ts';
-import { LivePlayback } from '../../../../kit/play/live-playback.svelte.ts';
+import type { ActionMark, LiveSource } from '../../../../kit/play/live-player.svelte.ts';
 import type { Property } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Connection } from './connection.ts';
 import type { Frame } from './live-run.ts';
 import type { Poster } from './poster.ts';
 import type { Command, Explanation, Response, Update } from './session.ts';
-import { type Action, SAMPLES_MAX } from './setup.ts';
+import { type Action, SAMPLE_MS, SAMPLES_MAX } from './setup.ts';
 
 /** The reason that a run has stopped. */
 export interface Ending {
@@ -26,14 +24,16 @@ export interface Ending {
 }
 
 /** Simulated time passes this many times slower than real time. */
-export const SLOWDOWN = 20;
+const SLOWDOWN = 20;
 /** The displayed time runs at most this far ahead of a busy worker. */
 const LEAD_MS_MAX = 10;
 
-export class RaftPlayer extends LivePlayback {
-  frame: { readonly atTicks: number; readonly view: ClusterView };
-  timeline: { readonly frames: readonly Frame[] };
-  marks: readonly Mark[] = $state.raw([]);
+export class RaftSource implements LiveSource {
+  readonly ticksPerMs = TICKS_PER_MS / SLOWDOWN;
+  readonly sampleTicks = SAMPLE_MS * TICKS_PER_MS;
+  frame = $state.raw() as { readonly atTicks: number; readonly view: ClusterView };
+  samples: readonly Frame[] = $state.raw([]);
+  actions: readonly ActionMark[] = $state.raw([]);
   ending: Ending | undefined = $state.raw();
   phase: 'poster' | 'starting' | 'rewinding' | 'ready' = $state('poster');
   readonly #connect: () => Connection;
@@ -42,68 +42,56 @@ export class RaftPlayer extends LivePlayback {
   #connection: Connection | undefined;
   #queue: Promise<void> = Promise.resolve();
   #pendingCount = 0;
-  /** The time and the view of the run in the worker. */
-  #run: { readonly nowMs: number; readonly view: ClusterView };
-  #isScrubbing = false;
+  /** The time of the run in the worker. */
+  #workerMs = 0;
 
   constructor(poster: Poster, codeOf: () => Promise<string>, connect: () => Connection) {
-    super();
     this.#codeOf = codeOf;
     this.#connect = connect;
-    this.frame = $state.raw(poster);
-    this.timeline = $state.raw(timelineOf(poster));
-    this.#run = { nowMs: 0, view: poster.view };
+    this.open(poster);
+  }
+
+  get hasEnded(): boolean {
+    return this.ending !== undefined;
   }
 
   /** Discards the run, and shows a poster. The next run has as many servers as the poster. */
-  reset(poster: Poster): void {
+  open({ atTicks, view, samples }: Poster): void {
     this.destroy();
-    this.frame = poster;
-    this.timeline = timelineOf(poster);
-    this.marks = [];
+    this.frame = { atTicks, view };
+    this.samples = samples.map((sample) => ({ ...sample, view }));
+    this.actions = [];
     this.ending = undefined;
     this.phase = 'poster';
-    this.#isScrubbing = false;
   }
 
-  override play(): void {
-    super.play();
-    if (this.ending) this.pause();
+  advance(ticks: number): void {
+    if (this.phase !== 'ready') return;
+    const { atTicks, view } = this.frame;
+    const atMs = Math.min((atTicks + ticks) / TICKS_PER_MS, this.#workerMs + LEAD_MS_MAX);
+    this.frame = { atTicks: atMs * TICKS_PER_MS, view };
+    if (this.#pendingCount === 0 && atMs >= this.#workerMs + 1)
+      this.#enqueue(() => ({ do: 'seek', toMs: Math.floor(atMs) }));
   }
 
-  scrub(index: number): void {
-    const frame = this.timeline.frames[index];
-    if (frame === undefined) return;
-    this.pause();
-    this.#isScrubbing = true;
-    this.frame = frame;
-  }
-
-  /** Starts the run if necessary, and resolves when it is at the displayed instant. */
-  settle(): Promise<void> {
+  moveTo(atTicks: number): void {
     if (this.phase === 'poster') this.#start();
-    if (this.#isScrubbing && this.#connection) {
-      this.#isScrubbing = false;
-      this.ending = undefined;
-      this.phase = 'rewinding';
-      this.seek(this.frame.atTicks / TICKS_PER_MS);
-    }
-    return this.#queue;
+    if (this.#connection === undefined) return;
+    this.ending = undefined;
+    this.phase = 'rewinding';
+    this.#enqueue(() => ({ do: 'seek', toMs: Math.round(atTicks / TICKS_PER_MS) }));
   }
 
-  /** Moves the run to a time, which must be an integer. */
-  seek(toMs: number): void {
-    this.#enqueue(() => ({ do: 'seek', toMs }));
-  }
-
-  /** Applies an action at the displayed instant, and plays. */
   act(action: Action): void {
-    this.play();
     this.#enqueue(() => ({ do: 'act', action }));
   }
 
+  settle(): Promise<void> {
+    if (this.phase === 'poster') this.#start();
+    return this.#queue;
+  }
+
   destroy(): void {
-    this.pause();
     this.#connection?.close();
     this.#connection = undefined;
   }
@@ -148,50 +136,31 @@ export class RaftPlayer extends LivePlayback {
   }
 
   #update(command: Command, update: Update): void {
-    const { nowMs, view = this.#run.view, marks, violated, limit } = update;
+    const { nowMs, view = this.frame.view, frames, marks, violated, limit } = update;
     const nowTicks = nowMs * TICKS_PER_MS;
-    this.#run = { nowMs, view };
-    if (command.do === 'open') this.timeline = { frames: [] };
-    this.#extendTimeline(update.frames, command.do === 'act' ? nowTicks : undefined);
-    if (command.do === 'act' || marks.length > this.marks.length) this.marks = [...marks];
-    const isFollowing = this.playing && this.phase === 'ready' && !violated && !limit;
-    const atTicks = isFollowing ? Math.max(this.frame.atTicks, nowTicks) : nowTicks;
-    // A response that precedes a rewind in the queue must not replace the rewound frame.
+    // During playback, the displayed time may be ahead of the worker's.
+    const isLeading = this.phase === 'ready' && !violated && !limit;
+    this.frame = { atTicks: isLeading ? Math.max(this.frame.atTicks, nowTicks) : nowTicks, view };
+    if (command.do === 'open') this.samples = frames;
+    else if (frames.length > 0 || nowMs < this.#workerMs) {
+      // The samples before a rewind are kept, because the worker does not send them again.
+      const endTicks = frames[0]?.atTicks ?? nowTicks;
+      const kept = this.samples.filter(({ atTicks }) => atTicks < endTicks);
+      this.samples = [...kept, ...frames].slice(-SAMPLES_MAX);
+    }
+    this.#workerMs = nowMs;
+    if (command.do === 'act' || marks.length > this.actions.length) this.actions = [...marks];
+    // A response that precedes a rewind in the queue must not end the rewound run.
     if (this.phase === 'rewinding' && this.#pendingCount > 0) return;
-    if (!this.#isScrubbing) this.frame = { atTicks, view };
     this.phase = 'ready';
     if (this.ending || !(violated || limit)) return;
-    this.pause();
     this.ending = violated ? { violated } : { message: limit as string };
     if (violated) this.#enqueue(() => ({ do: 'explain' }));
-  }
-
-  /** After a rewind, the later frames stay valid until an action at `changedTicks` replaces them. */
-  #extendTimeline(added: readonly Frame[], changedTicks: number | undefined): void {
-    if (added.length === 0 && changedTicks === undefined) return;
-    const kept = this.timeline.frames.filter(({ atTicks }) => atTicks <= (changedTicks ?? atTicks));
-    const endTicks = kept.at(-1)?.atTicks ?? -1;
-    const frames = [...kept, ...added.filter(({ atTicks }) => atTicks > endTicks)];
-    this.timeline = { frames: frames.slice(-SAMPLES_MAX) };
   }
 
   #fail(message: string, line?: number): void {
     this.destroy();
     this.phase = 'ready';
-    this.#isScrubbing = false;
     this.ending = { ...this.ending, message, line };
   }
-
-  protected advance(elapsedMs: number): void {
-    if (this.phase !== 'ready') return;
-    const { nowMs, view } = this.#run;
-    const wantedMs = this.frame.atTicks / TICKS_PER_MS + elapsedMs / SLOWDOWN;
-    const atMs = Math.min(wantedMs, nowMs + LEAD_MS_MAX);
-    this.frame = { atTicks: atMs * TICKS_PER_MS, view };
-    if (this.#pendingCount === 0 && atMs >= nowMs + 1) this.seek(Math.floor(atMs));
-  }
-}
-
-function timelineOf({ samples, view }: Poster): { readonly frames: readonly Frame[] } {
-  return { frames: samples.map((sample) => ({ ...sample, view })) };
 }

@@ -1,0 +1,150 @@
+<script lang="ts">
+// The frame of every figure that plays: the question above the contents, and below them the
+// transport, notices and the share panel. It connects the player to the page and to the keyboard.
+// Figure.svelte and LiveFigure.svelte fill it. The styles are in src/kit/styles/figure.css.
+import { onMount, type Snippet } from 'svelte';
+import type { HTMLAttributes } from 'svelte/elements';
+import { controlByKey } from '../play/keys.ts';
+import type { Playback } from '../play/playback.svelte.ts';
+import Lazy from './Lazy.svelte';
+import Transport, { type TransportParts } from './Transport.svelte';
+
+interface Props extends HTMLAttributes<HTMLElement> {
+  player: Playback;
+  question: string;
+  /** False until the figure has opened the link in the URL. */
+  isReady: boolean;
+  transport: TransportParts;
+  /** Returns the URL fragment of the displayed position. Absent if the run cannot be shared. */
+  linkHere?: (() => string) | undefined;
+  /** The reason that the run cannot continue. */
+  ending?: string | undefined;
+  /** The reason that the link in the URL was rejected. */
+  refusal?: string | undefined;
+  onstartover: () => void;
+  /** Follows the question. */
+  head: Snippet;
+  /** Comes last in the figure. */
+  foot: Snippet;
+  root?: HTMLElement | undefined;
+  heightPx?: number;
+}
+let {
+  player,
+  question,
+  isReady,
+  transport,
+  linkHere,
+  ending,
+  refusal,
+  onstartover,
+  head,
+  foot,
+  children,
+  root = $bindable(),
+  heightPx = $bindable(),
+  ...attributes
+}: Props = $props();
+
+const uid = $props.id();
+/** The outcome of the last press on Share. It has a URL unless the run does not fit in a link. */
+let shared: { readonly notice: string; readonly url?: string } | undefined = $state.raw();
+
+onMount(() => player.mount(root as HTMLElement));
+
+// A link describes one position, so its options disappear when the reader moves on.
+$effect(() => {
+  void [player.cursor, player.attempt];
+  shared = undefined;
+});
+$effect(() => {
+  if (player.playing) shared = undefined;
+});
+
+async function share(): Promise<void> {
+  shared = undefined;
+  player.pause();
+  try {
+    const url = new URL(location.pathname + linkHere?.(), location.href);
+    history.replaceState(history.state, '', url.hash);
+    shared = { url: url.href, notice: 'The link is in the address bar.' };
+    await navigator.clipboard.writeText(url.href);
+    shared &&= { url: url.href, notice: 'Link copied. It opens the figure at this exact point.' };
+  } catch (error) {
+    shared ??= { notice: (error as Error).message };
+  }
+}
+</script>
+
+{#snippet note(text: string, role: 'status' | 'alert')}
+  <p class="figure-note" {role}>
+    <span>{text}</span>
+    <button class="action" type="button" onclick={onstartover}>Start over</button>
+  </p>
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a click on the drawing gives the figure the keys) -->
+<figure
+  {...attributes}
+  class={['figure not-content', attributes.class]}
+  data-state={isReady ? 'ready' : 'loading'}
+  data-scrubbing={player.isScrubbing ? '' : undefined}
+  aria-labelledby="{uid}-question"
+  tabindex="-1"
+  bind:this={root}
+  bind:offsetHeight={heightPx}
+  onkeydown={(event) => controlByKey(player, event)}
+>
+  <header class="figure-head">
+    <p class="figure-question" id="{uid}-question">{question}</p>
+    {@render head()}
+  </header>
+  {@render children?.()}
+  <div class="figure-controls">
+    <Transport {player} parts={transport} onshare={linkHere && share} />
+  </div>
+  {#if ending}
+    {@render note(
+      `The run ends here. ${ending} Go back to do something else, or start over.`,
+      'status',
+    )}
+  {/if}
+  {#if refusal}{@render note(refusal, 'alert')}{/if}
+  <p class="figure-note" role="status" hidden={!shared}>{shared?.notice}</p>
+  {#if shared?.url && root}
+    <Lazy load={() => import('./SharePanel.svelte')} props={{ figure: root, url: shared.url }} />
+  {/if}
+  {@render foot()}
+</figure>
+
+<style>
+/* The page's scroll padding covers its bars plus 1.5rem. The controls need that 1.5rem below. */
+.figure {
+  scroll-margin-top: calc(var(--space-2) - 1.5rem);
+}
+
+.figure[data-preloading] {
+  cursor: progress;
+}
+
+.figure:focus-visible {
+  outline-offset: 4px;
+}
+
+.figure-note {
+  display: flex;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  padding: var(--space-2) var(--figure-pad);
+  background: var(--accent-wash);
+}
+
+.figure-note .action {
+  flex: none;
+  margin-inline-start: auto;
+}
+
+[hidden] {
+  display: none;
+}
+</style>
