@@ -146,11 +146,15 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
     }
   });
 
-  test('share links: every figure is there, and takes what they say', {
+  test('share links: every figure takes what they say, or its page names a replacement', {
     tags: 'extended',
   }, async () => {
     const scenarios = await scenariosIn(ROOT);
+    const replacements = globSync('content/docs/**/*.mdx', { cwd: ROOT })
+      .flatMap((page) => readFileSync(join(ROOT, page), 'utf8').match(/<Replaces [^>]*>/g) ?? [])
+      .join();
     for (const [figure, link] of Object.entries(readJson('links.json') as Record<string, string>)) {
+      if (replacements.includes(`'${figure}'`)) continue;
       const scenario = scenarios.get(figure);
       expect(scenario, `the figure ${figure}`).toBeDefined();
       const json = Buffer.from(link.slice(link.indexOf('.') + 1), 'base64url').toString();
