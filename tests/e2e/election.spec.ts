@@ -79,6 +79,22 @@ test('a message in flight is large enough to tap and does not cover the servers'
   await expect(figure.locator('.picked .node')).toHaveText('D');
 });
 
+test('a line across the ring partitions the servers on either side', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  const ring = figure.locator('.scene');
+  await ring.scrollIntoViewIfNeeded();
+  const { x = 0, y = 0, width = 0, height = 0 } = (await ring.boundingBox()) ?? {};
+  await page.mouse.move(x + 4, y + 0.66 * height);
+  await page.mouse.down();
+  await page.mouse.move(x + width - 4, y + 0.66 * height, { steps: 4 });
+  await page.mouse.up();
+  await toTheEnd(figure);
+  await expect(ring.locator('.link.cut')).toHaveCount(6);
+  await expect(ring.locator('.wall')).toHaveCount(1);
+});
+
 test('by keys alone a server is picked, crashed and restarted, and a vote is split', async ({
   page,
 }) => {

@@ -53,6 +53,14 @@ test('the leader is killed, and another takes over', { tag: '@phone' }, async ({
   expect(trouble).toEqual([]);
 });
 
+test('pressing a cable cuts it', async ({ page }) => {
+  const figure = await open(page);
+  const cable = figure.locator('[data-link="1-2"]');
+  await cable.click();
+  await advance(figure, 0);
+  await expect(figure.locator('.link.cut')).toHaveCount(1);
+});
+
 test('restarting the step 8 solution by keyboard ends in a replay', async ({ page }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);

@@ -14,7 +14,7 @@ export function clusterOfSize(servers: number): ClusterScenario {
     seed: 7,
     servers,
     script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
-    opening: ['Select a server or a message to inject a fault, or step through the run.'],
+    opening: 'Select a server or a message to inject a fault, or step through the run.',
     buttons: [
       'run',
       'put',

@@ -11,8 +11,8 @@ import {
   type SwarmScenario,
   swarmWorld,
 } from '../../kit/engine.ts';
-import type { ClusterMachine } from '../../kit/worlds/raft/machine.ts';
 import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
 import { swarmId, swarmName } from './swarm-names.ts';
 
 /** Returns the scenario for a swarm figure ID, or undefined if there is none. */
@@ -25,27 +25,26 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
   const { name, purpose, servers, spares, clients } = scenario;
   return clusterScenario({
     id: swarmId(name),
-    seed: 1,
     servers,
     spares,
     clients: clients + 1, // the extra client checks for progress at the end
     make: (options) => swarmWorld(scenario, drawSwarm(options.seed, scenario), options),
-    stages: { plan: (machine) => follow(machine, scenario) },
+    stages: { plan: (world) => follow(world, scenario) },
     script: [{ do: 'stage', stage: 'plan' }],
-    opening: [`A swarm run of ${name}: ${purpose}.`],
+    opening: `A swarm run of ${name}: ${purpose}.`,
     buttons: ['run', 'get', 'heal'],
     ticksPerMs: 400,
   });
 }
 
 /** Performs each planned action at its time, until the network heals. */
-function follow(machine: ClusterMachine, scenario: SwarmScenario): void {
-  const { world } = machine;
-  const { actions, healTicks } = planSwarm(world.seed, scenario);
+function follow(world: ClusterWorld, scenario: SwarmScenario): void {
+  const { simulator } = world;
+  const { actions, healTicks } = planSwarm(simulator.seed, scenario);
   for (const { atTicks, action } of actions) {
-    if (machine.isOver || world.violation) return;
-    if (atTicks > world.nowTicks) machine.run(atTicks - world.nowTicks);
-    machine.act(action);
+    if (world.isOver || simulator.violation) return;
+    if (atTicks > simulator.nowTicks) world.run(atTicks - simulator.nowTicks);
+    world.act(action);
   }
-  if (healTicks > world.nowTicks) machine.run(healTicks - world.nowTicks);
+  if (healTicks > simulator.nowTicks) world.run(healTicks - simulator.nowTicks);
 }

@@ -15,7 +15,7 @@ let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props
 
 const labelOf: Labeler = (message) => voteLabel(message) ?? (message.isReply ? undefined : '');
 
-const runner = $derived(
+const favorite = $derived(
   leadersOf(now)[0] ?? candidatesOf(now).toSorted((a, b) => b.votes - a.votes)[0],
 );
 
@@ -26,8 +26,10 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
 </script>
 
 <Tally
-  label={runner ? `Term ${runner.term}: votes for ${letterOf(runner.id)}` : 'No candidate yet'}
-  counted={runner ? votersOf(now, runner) : []}
+  label={favorite
+    ? `Term ${favorite.term}: votes for ${letterOf(favorite.id)}`
+    : 'No candidate yet'}
+  counted={favorite ? votersOf(now, favorite) : []}
   needed={majority(now.nodes.length)}
 />
 <div class="ring">

@@ -27,12 +27,12 @@ export const election = clusterScenario({
     { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) },
     { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) },
   ],
-  opening: ['Five servers have just started, and there is no leader yet.'],
+  opening: 'Five servers have just started, and there is no leader yet.',
   buttons: ['run', 'isolate leader', 'split vote', 'heal'],
   /** Opens when the candidate has counted its third vote and the other two are in flight. */
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
-  prompt: () => [
+  prompt: [
     `${letterOf(FIRST_LEADER)} has received three of the five votes, so it is the `,
     { concept: 'leader' },
     '. Press “Crash the leader” to see the others replace it.',
@@ -46,7 +46,7 @@ export const equalTimeouts = clusterScenario({
   clients: 0,
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
   script: [{ do: 'run', ticks: ms(700) }],
-  opening: ['All five servers time out after 150 to 151 milliseconds. Which one becomes leader?'],
+  opening: 'All five servers time out after 150 to 151 milliseconds. Which one becomes leader?',
   prompt: ({ terms }) => [
     `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
   ],
@@ -75,7 +75,7 @@ export const preVote = pairScenario({
     { name: PRE_VOTE_NAMES[1], clients: 0, raft: { preVote: true } },
   ],
   script: ABSENCE,
-  opening: ['One server is partitioned for 1.5 seconds. What happens when it rejoins?'],
+  opening: 'One server is partitioned for 1.5 seconds. What happens when it rejoins?',
   prompt: ({ sides }) => {
     const [without, withIt] = sides.map((side) => letterOf(leadersOf(side)[0]?.id ?? 0));
     return [
@@ -110,7 +110,7 @@ export const threeSplits = clusterScenario({
   clients: 0,
   raft: { preVote: false },
   script: [{ do: 'run', ticks: ms(500) }],
-  opening: ['The cluster has a leader. Make three consecutive terms end without one.'],
+  opening: 'The cluster has a leader. Make three consecutive terms end without one.',
   prompt: () => threeSplits.opening,
   buttons: [
     'run',

@@ -21,9 +21,9 @@ export function twoLeaders({ state }: ClusterResult): Verdict {
     return undecided(
       `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
     );
-  const asks = state.nodes.filter(({ role }) => role === 'candidate');
+  const candidates = state.nodes.filter(({ role }) => role === 'candidate');
   return undecided(
-    asks.length > 0
+    candidates.length > 0
       ? 'A candidate has requested votes. Deliver its messages.'
       : 'No server has requested votes yet.',
   );

@@ -7,9 +7,9 @@ import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
-import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 import { narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
+import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { currentOf, type Members, nextSteps } from './members.ts';
 import { allMoves, doMove, MANUAL_SETUP, type Move, moveLabel, moveName } from './moves.ts';
@@ -27,14 +27,14 @@ export function configure(members: Members, forTicks = SETTLE_TICKS): ClusterAct
 const LEADER_TICKS = ms(2000);
 
 /** Runs until a leader has committed an entry in its own term. */
-function untilLed(machine: ClusterMachine): void {
+function untilLed(world: ClusterWorld): void {
   const isLed = () => {
-    const [leader] = machine.leaders();
-    const log = leader === undefined ? undefined : machine.logOf(leader);
+    const [leader] = world.leaders();
+    const log = leader === undefined ? undefined : world.logOf(leader);
     return log !== undefined && log.lastIndex > 0;
   };
-  machine.run(LEADER_TICKS, isLed);
-  machine.run(ms(80));
+  world.run(LEADER_TICKS, isLed);
+  world.run(ms(80));
 }
 
 const REMOVE = 'Remove the leader';
@@ -45,17 +45,17 @@ const PARTITIONED = 'Add during a partition';
 export const addPartitioned: ClusterAction = { do: 'stage', stage: PARTITIONED, forTicks: ms(100) };
 
 /** Requests five voters, and cuts off A and B as soon as the leader has started the change. */
-function partitionDuringChange(machine: ClusterMachine): void {
-  const [leader = 0] = machine.leaders();
-  const lastIndex = () => machine.logOf(leader)?.lastIndex ?? 0;
+function partitionDuringChange(world: ClusterWorld): void {
+  const [leader = 0] = world.leaders();
+  const lastIndex = () => world.logOf(leader)?.lastIndex ?? 0;
   const before = lastIndex();
-  request(machine, { voters: FIVE });
-  machine.run(SETTLE_TICKS, () => lastIndex() > before);
-  machine.act({ do: 'partition', groups: [FIVE.slice(0, 2), FIVE.slice(2)] });
+  request(world, { voters: FIVE });
+  world.run(SETTLE_TICKS, () => lastIndex() > before);
+  world.act({ do: 'partition', groups: [FIVE.slice(0, 2), FIVE.slice(2)] });
 }
 
-function request(machine: ClusterMachine, members: Members): void {
-  machine.act({ do: 'command', node: FIRST_CLIENT, command: { call: 'configure', ...members } });
+function request(world: ClusterWorld, members: Members): void {
+  world.act({ do: 'command', node: FIRST_CLIENT, command: { call: 'configure', ...members } });
 }
 
 const LIVE: ClusterScenario = clusterScenario({
@@ -66,12 +66,11 @@ const LIVE: ClusterScenario = clusterScenario({
   stages: { 'A leader': untilLed, [REMOVE]: dropLeader, [PARTITIONED]: partitionDuringChange },
   watch: raftInvariants(),
   script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
-  opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
+  opening: 'A, B and C form a cluster. D and E are running, but are not members yet.',
   narrate: (passage) => narrateChange(passage) ?? narrateCluster(passage),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
-  prompt: () => [
+  prompt:
     'A, B and C are the voters, so any 2 of them are a majority. Press “Add D and E” to grow the cluster to five.',
-  ],
 });
 
 /** The live cluster. Its buttons depend on the current membership. */
@@ -94,14 +93,14 @@ function removeLeader(state: ClusterState): ActionButton<ClusterAction> {
 }
 
 /** Requests the removal of the current leader. */
-function dropLeader(machine: ClusterMachine): void {
-  const [leader] = machine.leaders();
+function dropLeader(world: ClusterWorld): void {
+  const [leader] = world.leaders();
   if (leader === undefined) return;
-  const { raft } = (machine.world.node(leader).program ?? {}) as Partial<ReplicaView>;
+  const { raft } = (world.simulator.node(leader).program ?? {}) as Partial<ReplicaView>;
   const now = raft?.status().configuration;
   if (now === undefined) return;
   const voters = now.voters.filter((id) => id !== leader);
-  request(machine, { voters, learners: now.learners });
+  request(world, { voters, learners: now.learners });
 }
 
 function labelOf(action: ClusterAction): string {
@@ -153,8 +152,8 @@ export const byHand: ClusterScenario = {
     stages: Object.fromEntries(
       allMoves(FIVE).map((move) => [
         moveName(move),
-        (machine: ClusterMachine) => {
-          if (!machine.isOver) doMove(machine.world, move);
+        (world: ClusterWorld) => {
+          if (!world.isOver) doMove(world.simulator, move);
         },
       ]),
     ),

@@ -10,8 +10,8 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
 import { plural } from '../../../kit/ui/format.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import Picked from '../../../kit/worlds/raft/Picked.svelte';
-import { beforeActing } from '../../../kit/worlds/raft/picked.ts';
+import SelectionPanel from '../../../kit/worlds/raft/SelectionPanel.svelte';
+import { beforeActing } from '../../../kit/worlds/raft/selection-buttons.ts';
 import type { MessagesAction } from './actions.ts';
 import { FOR_TICKS, serverButtons } from './buttons.ts';
 import type { Opinion } from './projection.ts';
@@ -73,7 +73,7 @@ function act(action: ClusterAction): void {
   />
 </div>
 
-<Picked
+<SelectionPanel
   {player}
   state={now.cluster}
   {selected}

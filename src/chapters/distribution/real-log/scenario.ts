@@ -44,20 +44,19 @@ export const realLog = clusterScenario({
   traceFiles: [A, B, C],
   watch: raftInvariants(),
   script: [hurry(A), put('1', ms(120)), crash, restart],
-  opening: ['A requests votes. What does B do before it responds?'],
+  opening: 'A requests votes. What does B do before it responds?',
   buttons: ['put', 'run', lie, crash, restart],
   narrate,
   poster: (entries) => {
-    const told = entries.findIndex(
+    const persistedAt = entries.findIndex(
       ({ node, event }) => node === B && event.type === 'raft.persisted',
     );
-    const asked = entries
-      .slice(0, told)
+    const syncAt = entries
+      .slice(0, persistedAt)
       .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
-    return asked + 1;
+    return syncAt + 1;
   },
-  prompt: () =>
-    sentence`B’s vote is ${{ concept: 'volatile', text: 'only in memory' }}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
+  prompt: sentence`B’s vote is ${{ concept: 'volatile', text: 'only in memory' }}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
 });
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
@@ -84,9 +83,8 @@ export const forgetful = pairScenario({
     { name: DISK_NAMES[1], servers: 3, watch, disk: { syncLies: true } },
   ],
   script: TWICE,
-  opening: ['B votes for A, loses power, and then receives another vote request.'],
-  prompt: () =>
-    sentence`B voted for A before it crashed. On the disk that lied, that vote is ${LOST}, so B votes for C in the same term.`,
+  opening: 'B votes for A, loses power, and then receives another vote request.',
+  prompt: sentence`B voted for A before it crashed. On the disk that lied, that vote is ${LOST}, so B votes for C in the same term.`,
   buttons: [
     { do: 'run', ticks: ms(400) },
     { do: 'restart', node: B, forTicks: ms(400) },
@@ -103,7 +101,7 @@ export const twoLeaders = clusterScenario({
   clients: 0,
   watch,
   script: [lie],
-  opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
+  opening: 'B’s disk ignores fsync. Elect two leaders in one term.',
   prompt: () => twoLeaders.opening,
   buttons: ['run', crash, restart, 'isolate leader', 'heal'],
 });

@@ -21,13 +21,13 @@ import { FIRST_CLIENT, majority, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 import {
   type ClusterPassage,
   eventSteps,
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];
@@ -38,13 +38,13 @@ const CAMPAIGN_TICKS = 50 * TICKS_PER_MS;
 const TRIES_MAX = 4;
 const WAIT_TICKS = 1000 * TICKS_PER_MS;
 
-type Stage = (machine: ClusterMachine) => void;
+type Stage = (world: ClusterWorld) => void;
 
 export const FIGURE_EIGHT = {
-  '(a) A leads': (machine) => {
-    hurry(machine, A);
-    until(machine, () => ALL.every((node) => last(machine, node) === 1));
-    machine.act({
+  '(a) A leads': (world) => {
+    hurry(world, A);
+    until(world, () => ALL.every((node) => last(world, node) === 1));
+    world.act({
       do: 'partition',
       groups: [
         [A, B],
@@ -52,38 +52,38 @@ export const FIGURE_EIGHT = {
       ],
     });
     for (const to of ALL.filter((node) => node !== A))
-      machine.act({ do: 'sever', from: FIRST_CLIENT, to });
-    machine.call(FIRST_CLIENT, 'put', 'x', 'old');
-    until(machine, () => last(machine, B) === 2);
+      world.act({ do: 'sever', from: FIRST_CLIENT, to });
+    world.call(FIRST_CLIENT, 'put', 'x', 'old');
+    until(world, () => last(world, B) === 2);
   },
-  '(b) E leads': (machine) => {
-    machine.act({ do: 'crash', node: A });
-    machine.act({ do: 'partition', groups: [[A], [B], [C, D, E]] });
-    hurry(machine, E);
-    machine.act({ do: 'partition', groups: ALL.map((node) => [node]) });
-    dropAll(machine);
-    until(machine, () => machine.world.node(E).disk.syncsPending === 0);
-    machine.act({ do: 'crash', node: E, survive: 'everything' });
+  '(b) E leads': (world) => {
+    world.act({ do: 'crash', node: A });
+    world.act({ do: 'partition', groups: [[A], [B], [C, D, E]] });
+    hurry(world, E);
+    world.act({ do: 'partition', groups: ALL.map((node) => [node]) });
+    dropAll(world);
+    until(world, () => world.simulator.node(E).disk.syncsPending === 0);
+    world.act({ do: 'crash', node: E, survive: 'everything' });
   },
-  '(c) A is back': (machine) => {
-    machine.act({ do: 'restart', node: A });
-    machine.act({ do: 'partition', groups: [[A, B, C], [D], [E]] });
-    hurry(machine, A);
-    machine.act({ do: 'partition', groups: [[A, C], [B], [D], [E]] });
-    until(machine, () => last(machine, C) === 2);
-    until(machine, () => machine.world.node(C).disk.syncsPending === 0);
+  '(c) A is back': (world) => {
+    world.act({ do: 'restart', node: A });
+    world.act({ do: 'partition', groups: [[A, B, C], [D], [E]] });
+    hurry(world, A);
+    world.act({ do: 'partition', groups: [[A, C], [B], [D], [E]] });
+    until(world, () => last(world, C) === 2);
+    until(world, () => world.simulator.node(C).disk.syncsPending === 0);
   },
-  '(d) A is gone again': (machine) => {
-    machine.act({ do: 'crash', node: A, survive: 'everything' });
-    dropAll(machine);
-    machine.act({ do: 'restart', node: E });
-    machine.act({ do: 'partition', groups: [[A], [B, C, D, E]] });
-    hurry(machine, E);
-    until(machine, () => [B, C, D].every((node) => last(machine, node) === 3));
+  '(d) A is gone again': (world) => {
+    world.act({ do: 'crash', node: A, survive: 'everything' });
+    dropAll(world);
+    world.act({ do: 'restart', node: E });
+    world.act({ do: 'partition', groups: [[A], [B, C, D, E]] });
+    hurry(world, E);
+    until(world, () => [B, C, D].every((node) => last(world, node) === 3));
   },
-  '(e) A stays': (machine) => {
-    machine.act({ do: 'heal' });
-    until(machine, () => [A, B, C].every((node) => committed(machine, node) >= 3));
+  '(e) A stays': (world) => {
+    world.act({ do: 'heal' });
+    until(world, () => [A, B, C].every((node) => committed(world, node) >= 3));
   },
 } satisfies Readonly<Record<string, Stage>>;
 
@@ -115,28 +115,28 @@ export function narrateEight(passage: ClusterPassage): StepDrafts {
 }
 
 /** Advances a server's clock until it becomes leader. Its first term may already be taken. */
-function hurry(machine: ClusterMachine, node: number): void {
-  until(machine, () => machine.logOf(node) !== undefined);
-  const leads = () => machine.leaders()[0] === node;
+function hurry(world: ClusterWorld, node: number): void {
+  until(world, () => world.logOf(node) !== undefined);
+  const leads = () => world.leaders()[0] === node;
   for (let tries = 0; tries < TRIES_MAX && !leads(); tries++) {
-    machine.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
-    machine.run(CAMPAIGN_TICKS, leads);
+    world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
+    world.run(CAMPAIGN_TICKS, leads);
   }
 }
 
-function until(machine: ClusterMachine, done: () => boolean): void {
-  machine.run(WAIT_TICKS, done);
+function until(world: ClusterWorld, done: () => boolean): void {
+  world.run(WAIT_TICKS, done);
 }
 
-function last(machine: ClusterMachine, node: number): number {
-  return machine.logOf(node)?.lastIndex ?? 0;
+function last(world: ClusterWorld, node: number): number {
+  return world.logOf(node)?.lastIndex ?? 0;
 }
 
-function committed(machine: ClusterMachine, node: number): number {
-  return machine.commitIndexOf(node) ?? 0;
+function committed(world: ClusterWorld, node: number): number {
+  return world.commitIndexOf(node) ?? 0;
 }
 
 /** Drops all messages in flight. */
-function dropAll(machine: ClusterMachine): void {
-  for (const { message } of machine.world.inFlight()) machine.act({ do: 'drop', message });
+function dropAll(world: ClusterWorld): void {
+  for (const { message } of world.simulator.inFlight()) world.act({ do: 'drop', message });
 }

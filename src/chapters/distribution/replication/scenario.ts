@@ -16,13 +16,12 @@ export const replication = clusterScenario({
   id: 'replication',
   seed: 3,
   script: [{ do: 'run', ticks: ms(330) }, slowDisk(4), slowDisk(5), put('1')],
-  opening: ['A client is about to write.'],
+  opening: 'A client is about to write.',
   buttons: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
   narrate,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
-  prompt: () => [
+  prompt:
     'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client has to wait for.',
-  ],
 });
 
 const stage = (name: FigureEightStage) => ({ do: 'stage', stage: name }) as const;
@@ -30,7 +29,6 @@ const stage = (name: FigureEightStage) => ({ do: 'stage', stage: name }) as cons
 /** Figure 8 of the Raft paper. See figure-eight.ts. */
 export const figureEight = clusterScenario({
   id: 'figure-eight',
-  seed: 1,
   raft: { appendBytesMax: 1, preVote: false, checkQuorum: false },
   clientTimeoutTicks: ms(20),
   clientGiveUpTicks: ms(150),
@@ -42,9 +40,8 @@ export const figureEight = clusterScenario({
     stage('(c) A is back'),
     stage('(d) A is gone again'),
   ],
-  opening: ['Watch the entry at index 2 in A’s log. How many servers have it?'],
-  prompt: () =>
-    sentence`${code('x=old')} was on a majority: A, B and C. E is now the leader, and B and C have had to ${{ concept: 'lost', text: 'discard' }} it.`,
+  opening: 'Watch the entry at index 2 in A’s log. How many servers have it?',
+  prompt: sentence`${code('x=old')} was on a majority: A, B and C. E is now the leader, and B and C have had to ${{ concept: 'lost', text: 'discard' }} it.`,
   buttons: [stage('(e) A stays'), 'run'],
 });
 
@@ -61,7 +58,7 @@ export const loseOne = clusterScenario({
   id: 'lose-one',
   ...quiet,
   forTicks: LOSE_STEP_TICKS,
-  opening: ['C is the leader. Make it discard an entry that is already on its disk.'],
+  opening: 'C is the leader. Make it discard an entry that is already on its disk.',
   prompt: () => loseOne.opening,
   buttons: ['put', 'run', 'isolate leader', 'heal'],
 });
@@ -69,7 +66,7 @@ export const loseOne = clusterScenario({
 export const keepOne = clusterScenario({
   id: 'keep-one',
   ...quiet,
-  opening: ['Write a value, wait for the acknowledgment, and then try to lose the write.'],
+  opening: 'Write a value, wait for the acknowledgment, and then try to lose the write.',
   prompt: () => keepOne.opening,
   buttons: ['put', 'get', 'run', 'isolate leader', 'divergent logs', 'heal'],
 });

@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // Figure: a lagging server catches up from a snapshot.
 import { prepare } from '../../../kit/play/history.ts';
-import { away, C, heal, snapshots } from './scenario.ts';
+import { C, heal, isolate, snapshots } from './scenario.ts';
 
 await prepare(snapshots);
 </script>
@@ -19,7 +19,7 @@ function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   return [
     catchUpOf(state).isCut
       ? { label: 'Reconnect C', action: heal }
-      : { action: away, kind: 'fault' },
+      : { action: isolate, kind: 'fault' },
     { action: stage('Write x eight times', 100_000) },
   ];
 }

@@ -16,7 +16,7 @@ export const CHUNK_BYTES = 64;
 
 /** Makes A the leader by expiring its timeout first. */
 const lead: ClusterAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
-export const away: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
+export const isolate: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
 export const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
 
 const cluster = {
@@ -32,11 +32,11 @@ export const snapshots = clusterScenario({
   ...cluster,
   raft: { chunkBytes: CHUNK_BYTES, keptEntriesMax: 0 },
   traceFiles: [A, B, C],
-  script: [lead, away, stage('Write x eight times', ms(100)), heal],
-  opening: ['C will be partitioned and miss some entries, which A and B will then discard.'],
+  script: [lead, isolate, stage('Write x eight times', ms(100)), heal],
+  opening: 'C will be partitioned and miss some entries, which A and B will then discard.',
   buttons: [
     stage('Write x eight times', ms(100)),
-    away,
+    isolate,
     heal,
     stage('Heal and lose a chunk', ms(500)),
     'run',
@@ -44,9 +44,8 @@ export const snapshots = clusterScenario({
   narrate,
   /** Opens just before the network heals. */
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'net.links'),
-  prompt: () => [
+  prompt:
     'C was cut off and missed 8 writes. A has since replaced entries 1 to 6 with a snapshot. Press “Reconnect C”.',
-  ],
 });
 
 /** Drops a chunk just after the network heals. */
@@ -59,10 +58,8 @@ const catching: ClusterOptions = {
   id: 'catch-up',
   ...cluster,
   raft: { chunkBytes: 256, keptEntriesMax: 0 },
-  script: [lead, away],
-  opening: [
-    'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
-  ],
+  script: [lead, isolate],
+  opening: 'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
   narrate,
   prompt: () => catchUp.opening,
   buttons: [

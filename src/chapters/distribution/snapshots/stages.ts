@@ -3,7 +3,7 @@
 
 import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
+import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
 
 const WRITES = 8;
 const WAIT_TICKS = 2000 * TICKS_PER_MS;
@@ -11,10 +11,10 @@ const WAIT_TICKS = 2000 * TICKS_PER_MS;
 const CHUNK_TICKS = 300 * TICKS_PER_MS;
 
 export const STAGES = {
-  'Write x eight times': (machine) => write(machine, () => 'x'),
-  'Write eight new keys': (machine) => write(machine, (index) => `k${index}`),
+  'Write x eight times': (world) => write(world, () => 'x'),
+  'Write eight new keys': (world) => write(world, (index) => `k${index}`),
   'Heal and lose a chunk': loseChunk,
-} satisfies Readonly<Record<string, (machine: ClusterMachine) => void>>;
+} satisfies Readonly<Record<string, (world: ClusterWorld) => void>>;
 
 export const stage = (name: keyof typeof STAGES, forTicks = 0): ClusterAction => ({
   do: 'stage',
@@ -23,26 +23,26 @@ export const stage = (name: keyof typeof STAGES, forTicks = 0): ClusterAction =>
 });
 
 /** Writes sequentially until the leader has all the entries. */
-function write(machine: ClusterMachine, keyOf: (index: number) => string): void {
+function write(world: ClusterWorld, keyOf: (index: number) => string): void {
   const lastOf = () => {
-    const [leader] = machine.leaders();
-    return leader === undefined ? 0 : (machine.logOf(leader)?.lastIndex ?? 0);
+    const [leader] = world.leaders();
+    return leader === undefined ? 0 : (world.logOf(leader)?.lastIndex ?? 0);
   };
   const first = lastOf() + 1;
   for (let index = first; index < first + WRITES; index++)
-    machine.call(FIRST_CLIENT, 'put', keyOf(index), String(index));
-  machine.run(WAIT_TICKS, () => lastOf() >= first + WRITES - 1);
+    world.call(FIRST_CLIENT, 'put', keyOf(index), String(index));
+  world.run(WAIT_TICKS, () => lastOf() >= first + WRITES - 1);
 }
 
 /** Waits for a chunk other than the first, and drops it. */
-function loseChunk(machine: ClusterMachine): void {
-  machine.act({ do: 'heal' });
+function loseChunk(world: ClusterWorld): void {
+  world.act({ do: 'heal' });
   const find = () =>
-    machine.world.inFlight().find(({ bytes }) => {
+    world.simulator.inFlight().find(({ bytes }) => {
       const message = peekMessage(bytes);
       return message?.type === 'snapshot' && message.offsetBytes > 0;
     });
-  machine.run(CHUNK_TICKS, () => find() !== undefined);
+  world.run(CHUNK_TICKS, () => find() !== undefined);
   const chunk = find();
-  if (chunk) machine.act({ do: 'drop', message: chunk.message });
+  if (chunk) world.act({ do: 'drop', message: chunk.message });
 }

@@ -6,7 +6,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Violation, WorldEvent } from '../../../kit/engine.ts';
-import type { Watch } from '../../../kit/worlds/raft/machine.ts';
+import type { Watch } from '../../../kit/worlds/raft/world.ts';
 
 /** An observation of a node, and the event that showed it. */
 interface Seen {

@@ -36,8 +36,8 @@ export function projectClients(
   switch (event.type) {
     case 'client.invoke': {
       const { request, call, key, value, expected } = event;
-      const asked = { client: node, request, call, key, value, expected };
-      const operation: OperationView = { ...asked, ...OPEN, invokedAtTicks: nowTicks };
+      const invocation = { client: node, request, call, key, value, expected };
+      const operation: OperationView = { ...invocation, ...OPEN, invokedAtTicks: nowTicks };
       return [...operations.slice(-(OPERATIONS_MAX - 1)), operation];
     }
     case 'client.send':

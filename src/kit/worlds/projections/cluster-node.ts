@@ -59,9 +59,8 @@ export interface NodeView {
   readonly log: LogView;
   readonly peers: readonly PeerView[];
   readonly configuration: ConfigurationView | undefined;
-  /** Clock drift in parts per million. `jumpedTicks` is the sum of all clock jumps. */
+  /** Clock drift in parts per million. */
   readonly ratePpm: number;
-  readonly jumpedTicks: number;
   /** Extra delay added to each step. */
   readonly slowTicks: number;
   readonly diskStuck: boolean;
@@ -95,7 +94,6 @@ export function newNode(id: number): NodeView {
     peers: [],
     configuration: undefined,
     ratePpm: 0,
-    jumpedTicks: 0,
     slowTicks: 0,
     diskStuck: false,
     diskLies: false,

@@ -49,7 +49,7 @@ export function campaign(terms: Terms, term: number, candidate: number): Terms {
 
 export function vote(terms: Terms, term: number, voter: number, candidate: number): Terms {
   return change(terms, term, (one) =>
-    one.votes.some(([who, whom]) => who === voter && whom === candidate)
+    one.votes.some(([from, to]) => from === voter && to === candidate)
       ? one
       : { ...one, votes: [...one.votes, [voter, candidate]] },
   );

@@ -140,8 +140,8 @@ function fileEvent(
   family: string,
 ): ClusterState {
   const { disks } = state;
-  const isTold = family === 'file' || family === 'directory';
-  const before = disks[entry.node] ?? (isTold ? NO_FILES : undefined);
+  const isTraced = family === 'file' || family === 'directory';
+  const before = disks[entry.node] ?? (isTraced ? NO_FILES : undefined);
   if (before === undefined) return state;
   const after = projectFiles(before, entry);
   return after === before ? state : { ...state, disks: { ...disks, [entry.node]: after } };
@@ -218,8 +218,7 @@ const FORGOTTEN = {
 /** Applies a clock change, rescaling the timer's remaining time to the new rate. */
 function clockSet(node: NodeView, ratePpm: number, jumpTicks: number, nowTicks: number): NodeView {
   const { timer } = node;
-  const jumpedTicks = node.jumpedTicks + jumpTicks;
-  const after = { ...node, ratePpm, jumpedTicks };
+  const after = { ...node, ratePpm };
   if (!timer) return after;
   const leftTicks = timer.endsAtTicks - nowTicks;
   const pace = (1_000_000 + node.ratePpm) / (1_000_000 + ratePpm);
@@ -238,8 +237,10 @@ function raftEvent(
     projectRaft(node, event, nowTicks, kindOf),
   );
   const terms = projectTerms(state, event, id, nowTicks);
-  const told = terms === state.terms ? after : { ...after, terms };
-  return event.type === 'raft.append' ? withRequestLabels(told, event, id, nowTicks) : told;
+  const withTerms = terms === state.terms ? after : { ...after, terms };
+  return event.type === 'raft.append'
+    ? withRequestLabels(withTerms, event, id, nowTicks)
+    : withTerms;
 }
 
 function projectTerms(
@@ -301,8 +302,8 @@ function withRequestLabels(
   if (received?.node !== id || received.atTicks !== nowTicks) return state;
   if (kinds.length !== 1 || kinds[0] !== 'command') return state;
   const { call } = received;
-  const asked = { isApplied: false, client: 0, request: 0, duplicate: false };
-  const command = { index: firstIndex, term: terms[0] ?? 0, call, ...asked };
+  const unapplied = { isApplied: false, client: 0, request: 0, duplicate: false };
+  const command = { index: firstIndex, term: terms[0] ?? 0, call, ...unapplied };
   return { ...state, received: undefined, commands: withCommand(state.commands, command) };
 }
 

@@ -6,9 +6,9 @@ import HistoryExercise from '../../exercise/HistoryExercise.svelte';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
 import ClusterFigure from './ClusterFigure.svelte';
-import type { ClusterMachine } from './machine.ts';
+import type { ClusterWorld } from './world.ts';
 
-type Exercise = typeof HistoryExercise<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
+type Exercise = typeof HistoryExercise<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
 type FigureProps = ComponentProps<typeof ClusterFigure>;
 
 interface Props

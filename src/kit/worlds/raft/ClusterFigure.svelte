@@ -29,8 +29,8 @@ import Lazy from '../../ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
-import { beforeActing, buttonsFor } from './picked.ts';
-import Picked from './Picked.svelte';
+import { beforeActing, buttonsFor } from './selection-buttons.ts';
+import SelectionPanel from './SelectionPanel.svelte';
 import Violation from './Violation.svelte';
 import type { ClusterScenario } from './scenario.ts';
 import { fullView } from './view.ts';
@@ -169,7 +169,7 @@ const otherTabs = $derived(
           nodes={player.state.nodes}
           shown={4}
         />{/if}
-      <Picked
+      <SelectionPanel
         {player}
         state={player.state}
         {selected}
@@ -186,7 +186,7 @@ const otherTabs = $derived(
     load={() => import('../../draw/SpaceTime.svelte')}
     props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
   />
-  <Picked {player} state={player.state} {selected} {forTicks} {act} />
+  <SelectionPanel {player} state={player.state} {selected} {forTicks} {act} />
 {/snippet}
 
 {#snippet logs(player: ClusterPlayer)}

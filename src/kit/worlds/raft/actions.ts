@@ -42,7 +42,7 @@ type FigureAction =
   | { readonly do: 'isolate'; readonly node: number }
   | ClientCall
   | { readonly do: 'tell'; readonly state: PresetState }
-  /** Runs a figure's custom action by name. See `stages` in machine.ts. */
+  /** Runs a figure's custom action by name. See `stages` in world.ts. */
   | { readonly do: 'stage'; readonly stage: string };
 
 export interface Timed {
@@ -165,7 +165,12 @@ function networkLabel({ latency }: { latency?: LatencyTable }): string {
   return `Messages take ${row[1] / 1000} to ${row[2] / 1000} ms`;
 }
 
-function clockLabel(who: string, { ratePpm, jumpTicks }: { ratePpm?: number; jumpTicks?: number }) {
-  if (jumpTicks) return `${who}’s clock jumps`;
-  return ratePpm ? `${who}’s clock ${ratePpm > 0 ? 'fast' : 'slow'}` : `${who}’s clock normal`;
+function clockLabel(
+  letter: string,
+  { ratePpm, jumpTicks }: { ratePpm?: number; jumpTicks?: number },
+) {
+  if (jumpTicks) return `${letter}’s clock jumps`;
+  return ratePpm
+    ? `${letter}’s clock ${ratePpm > 0 ? 'fast' : 'slow'}`
+    : `${letter}’s clock normal`;
 }

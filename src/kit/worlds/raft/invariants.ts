@@ -6,7 +6,7 @@
 // seek to them.
 
 import { type InvariantsOptions, RaftInvariants } from '../../engine.ts';
-import type { Watch } from './machine.ts';
+import type { Watch } from './world.ts';
 
 export function raftInvariants(options: InvariantsOptions = {}): () => Watch {
   return () => {

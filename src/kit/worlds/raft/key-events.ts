@@ -58,7 +58,7 @@ export function causeStep(entry: Entry, state: ClusterState, caption: Caption): 
 
 export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefined {
   const { event, node } = entry;
-  const who = letterOf(node);
+  const letter = letterOf(node);
   const step = (topic: string, weight: number, caption?: Caption | string): KeyEvent => ({
     topic,
     weight,
@@ -75,7 +75,7 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
       return step(
         'stranded',
         7,
-        `${who} appends entry ${event.firstIndex} to its log, but can’t send it to a majority.`,
+        `${letter} appends entry ${event.firstIndex} to its log, but can’t send it to a majority.`,
       );
     }
     case 'raft.commit': {
@@ -84,7 +84,7 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
       return step(
         'commit',
         4,
-        sentence`A majority has stored entry ${event.index}, so ${who} marks it as ${{ concept: 'committed' }}.`,
+        sentence`A majority has stored entry ${event.index}, so ${letter} marks it as ${{ concept: 'committed' }}.`,
       );
     }
     case 'raft.configuration':
@@ -96,21 +96,21 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
         'read',
         6,
         event.lease
-          ? `${who}’s clock shows that its lease is valid, so it serves the read without asking the others.`
-          : `A majority has confirmed that ${who} is still the leader, so it can serve the read.`,
+          ? `${letter}’s clock shows that its lease is valid, so it serves the read without asking the others.`
+          : `A majority has confirmed that ${letter} is still the leader, so it can serve the read.`,
       );
     case 'client.send':
       return event.attempt > 1
         ? step(
             'retry',
             1,
-            `Client ${who} has no result yet, so it sends its request to ${letterOf(event.to)}.`,
+            `Client ${letter} has no result yet, so it sends its request to ${letterOf(event.to)}.`,
           )
         : undefined;
     case 'node.start':
       return event.boot > 1 ? step('restart', 4) : undefined;
     case 'node.fail':
-      return step('failure', 8, `${who} stops because of an error.`);
+      return step('failure', 8, `${letter} stops because of an error.`);
     case 'net.links': {
       const after = timeline.stateAfter(entry);
       if (groupsIn(after).join(' ') === groupsIn(timeline.stateBefore(entry)).join(' '))
@@ -131,38 +131,38 @@ function roleEvent(
   before: ClusterState,
   step: (topic: string, weight: number, caption?: string) => KeyEvent,
 ): KeyEvent | undefined {
-  const who = letterOf(node);
+  const letter = letterOf(node);
   const previous = before.terms.at(-1);
   if (event.role === 'leader') return step(`leader ${event.term} ${node}`, 6);
   if (nodeOf(before, node)?.role === 'leader')
-    return step(`deposed ${node}`, 5, stepDownText(who, event));
+    return step(`deposed ${node}`, 5, stepDownText(letter, event));
   if (event.role !== 'candidate') return undefined;
   if (previous?.term === event.term && previous.candidates.length > 0)
     return step(
       'rival',
       2,
-      `${who} also asks for votes in term ${event.term}, but each server can vote only once.`,
+      `${letter} also asks for votes in term ${event.term}, but each server can vote only once.`,
     );
   return previous?.term === event.term - 1 && !previous.leader && previous.candidates.length > 1
     ? step(
         'split',
         5,
-        `The vote in term ${previous.term} was split among ${lettersText(previous.candidates.toSorted())}, so ${who} times out and starts term ${event.term}.`,
+        `The vote in term ${previous.term} was split among ${lettersText(previous.candidates.toSorted())}, so ${letter} times out and starts term ${event.term}.`,
       )
     : step(
         'candidate',
         3,
-        `${who}’s election timer has expired, so ${who} asks for votes in term ${event.term}.`,
+        `${letter}’s election timer has expired, so ${letter} asks for votes in term ${event.term}.`,
       );
 }
 
-function stepDownText(who: string, { reason, term }: RoleEvent) {
+function stepDownText(letter: string, { reason, term }: RoleEvent) {
   const causes: Partial<Record<typeof reason, string>> = {
     'lost quorum': 'has lost contact with a majority',
     'disk hangs': 'can’t write to its disk',
     removed: 'is no longer a voter',
   };
-  return `${who} ${causes[reason] ?? `learns of term ${term}`}, so it steps down as leader.`;
+  return `${letter} ${causes[reason] ?? `learns of term ${term}`}, so it steps down as leader.`;
 }
 
 function partitionStep(state: ClusterState): StepDraft | undefined {

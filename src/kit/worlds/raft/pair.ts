@@ -13,6 +13,7 @@ import {
   isNewSince,
   type Recorded,
   serversOf,
+  type World,
   type WorldEvent,
 } from '../../engine.ts';
 import type { CaptionSource } from '../../play/caption.ts';
@@ -27,8 +28,8 @@ import {
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
-import { ClusterMachine, type ClusterSetup } from './machine.ts';
 import { narratePair, type PairEvent, type PairState, type Side } from './narrate-pair.ts';
+import { type ClusterSetup, ClusterWorld } from './world.ts';
 
 export type { PairEvent, PairState, Side };
 
@@ -48,7 +49,7 @@ export interface PairOptions {
   readonly prompt?: PairScenario['prompt'];
 }
 
-export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairEvent>;
+export type PairScenario = Scenario<PairWorld, ClusterAction, PairState, PairEvent>;
 
 const TICKS_PER_PLAYED_MS = 80;
 
@@ -66,7 +67,7 @@ export function pairScenario(options: PairOptions): PairScenario {
       ),
     seed,
     script,
-    create: (context) => new PairMachine(context, sides),
+    create: (context) => new PairWorld(context, sides),
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ sides }) => (sides.some(({ violation }) => violation) ? VIOLATED : undefined),
@@ -95,19 +96,19 @@ export function eventsOf(
 }
 
 /** Advances both worlds in lockstep. */
-class PairMachine {
-  readonly #machines: readonly [ClusterMachine, ClusterMachine];
+class PairWorld {
+  readonly #worlds: readonly [ClusterWorld, ClusterWorld];
   #eventCount = 0;
 
   constructor({ seed, trace, stamp }: Context<PairEvent>, sides: PairOptions['sides']) {
     const make = (side: Side) => {
-      const heard = (event: WorldEvent) => {
+      const onEvent = (event: WorldEvent) => {
         this.#eventCount++;
         trace({ ...event, side });
       };
-      return new ClusterMachine({ seed, trace: heard, stamp }, sides[side]);
+      return new ClusterWorld({ seed, trace: onEvent, stamp }, sides[side]);
     };
-    this.#machines = [make(0), make(1)];
+    this.#worlds = [make(0), make(1)];
   }
 
   apply(action: ClusterAction): void {
@@ -119,12 +120,12 @@ class PairMachine {
   }
 
   #act(action: ClusterAction, eventsMax: number): void {
-    for (const machine of this.#machines) if (this.#eventCount < eventsMax) machine.apply(action);
+    for (const world of this.#worlds) if (this.#eventCount < eventsMax) world.apply(action);
   }
 
   /** Runs the pending events of both worlds one at a time, earliest first. */
   #run(ticks: number, eventsMax: number): void {
-    const [left, right] = this.#machines.map(({ world }) => world) as [World, World];
+    const [left, right] = this.#worlds.map(({ simulator }) => simulator) as [World, World];
     const endTicks = Math.max(left.nowTicks, right.nowTicks) + ticks;
     while (this.#eventCount < eventsMax) {
       const next = left.nextTicks <= right.nextTicks ? left : right;
@@ -136,5 +137,3 @@ class PairMachine {
     for (const world of [left, right]) if (!world.violation) world.run(nowTicks - world.nowTicks);
   }
 }
-
-type World = ClusterMachine['world'];

@@ -7,9 +7,23 @@
 //                      the others elect a new leader
 //     divergent logs   the same, and both leaders receive a write
 
+import type { RaftRole, WorldAction } from '../../engine.ts';
 import { TICKS_PER_MS } from '../../engine.ts';
 import type { PresetState } from './actions.ts';
-import type { ClusterControls } from './machine.ts';
+
+/** The cluster operations needed to produce a preset state. */
+export interface ClusterControls {
+  readonly servers: readonly number[];
+  readonly clients: readonly number[];
+  /** Returns the live servers that claim leadership, highest term first. */
+  leaders(): readonly number[];
+  /** Returns a server's role, or undefined while it is down. */
+  roleOf(node: number): RaftRole | undefined;
+  act(action: WorldAction): void;
+  call(client: number, call: 'put' | 'get', key: string, value?: string): void;
+  /** Runs until `done` returns true, for at most `ticks`. */
+  run(ticks: number, done?: () => boolean): void;
+}
 
 const ELECTION_TICKS = 1000 * TICKS_PER_MS;
 
@@ -59,9 +73,9 @@ function write(cluster: ClusterControls, leader: number, value: string): void {
 function splitVote(cluster: ClusterControls, leader: number): void {
   cluster.act({ do: 'crash', node: leader });
   const all = cluster.servers.filter((id) => id !== leader);
-  const asks = (id: number) => /candidate/.test(cluster.roleOf(id) ?? '');
-  cluster.run(ELECTION_TICKS, () => all.some(asks));
-  const one = all.find(asks);
+  const isCandidate = (id: number) => /candidate/.test(cluster.roleOf(id) ?? '');
+  cluster.run(ELECTION_TICKS, () => all.some(isCandidate));
+  const one = all.find(isCandidate);
   const other = all.find((id) => id !== one);
   if (one === undefined || other === undefined) return;
   cluster.act({ do: 'clock', node: other, jumpTicks: ELECTION_TICKS });
@@ -85,6 +99,6 @@ const ROUND_TICKS = 40 * TICKS_PER_MS;
 /** One-way links to cut, as a sender and the nodes that it cannot reach. */
 type Cuts = readonly (readonly [from: number, to: readonly number[]])[];
 
-function change(cluster: ClusterControls, cuts: Cuts, how: 'sever' | 'mend'): void {
-  for (const [from, all] of cuts) for (const to of all) cluster.act({ do: how, from, to });
+function change(cluster: ClusterControls, cuts: Cuts, verb: 'sever' | 'mend'): void {
+  for (const [from, all] of cuts) for (const to of all) cluster.act({ do: verb, from, to });
 }

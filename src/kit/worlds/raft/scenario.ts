@@ -6,7 +6,7 @@
 //       id: 'election',                          // in every link
 //       seed: 7,
 //       script: [{ do: 'run', ticks: 900_000 }], // microseconds of virtual time
-//       opening: ['Five servers are about to be switched on.'],
+//       opening: 'Five servers are about to be switched on.',
 //       servers: 5, clients: 0,
 //       raft: { preVote: false },                // any Raft option
 //       buttons: ['run', 'split vote', 'heal'],  // buttons below the figure; server and message
@@ -50,10 +50,10 @@ import {
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
-import { ClusterMachine, type ClusterSetup } from './machine.ts';
 import { narrateCluster } from './narrate.ts';
+import { type ClusterSetup, ClusterWorld } from './world.ts';
 
-export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
+export type ClusterScenario = Scenario<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
 
 /** The run that an exercise's check receives. */
 export type ClusterResult = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
@@ -100,7 +100,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
       ),
     seed,
     script,
-    create: (context) => new ClusterMachine(context, options),
+    create: (context) => new ClusterWorld(context, options),
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ violation }) => violation && VIOLATED,

@@ -59,15 +59,16 @@ function rivalryText(leader: NodeView, rival: NodeView): string {
 }
 
 function handicapText(state: ClusterState, leader: NodeView): string | undefined {
-  const who = letterOf(leader.id);
+  const letter = letterOf(leader.id);
   const { reached, voters, hasQuorum } = reachOf(state, leader);
-  if (leader.machine === 'paused') return `The leader, ${who}, is paused and sends no heartbeats.`;
-  if (leader.diskStuck) return `${who} is still the leader, but its disk can’t store any entry.`;
+  if (leader.machine === 'paused')
+    return `The leader, ${letter}, is paused and sends no heartbeats.`;
+  if (leader.diskStuck) return `${letter} is still the leader, but its disk can’t store any entry.`;
   if (!hasQuorum)
-    return `${who} still considers itself the leader, but ${reached} of ${voters} voters can’t form a quorum, so it can’t commit anything.`;
+    return `${letter} still considers itself the leader, but ${reached} of ${voters} voters can’t form a quorum, so it can’t commit anything.`;
   const newest = Math.max(...state.nodes.map(({ term }) => term));
   return newest > leader.term
-    ? `${who} still leads term ${leader.term}, but another server has reached term ${newest}. ${who} will step down if it learns of that term.`
+    ? `${letter} still leads term ${leader.term}, but another server has reached term ${newest}. ${letter} will step down if it learns of that term.`
     : undefined;
 }
 

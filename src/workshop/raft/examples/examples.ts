@@ -15,7 +15,7 @@ export interface Example extends NarratedRun {
 const EXAMPLES = {
   election: {
     step: 6,
-    play: election,
+    run: election,
     question: 'Which of two candidates wins?',
     opening:
       'Time runs downward in this run of the solution. The candidates’ requests to each other are lost, and are not drawn.',
@@ -23,7 +23,7 @@ const EXAMPLES = {
   },
   repair: {
     step: 8,
-    play: repair,
+    run: repair,
     question: 'How does a leader repair a log?',
     opening:
       'S1 led term 2 and was cut off with two uncommitted entries. S2 now leads term 4, and can reach S1 again.',
@@ -34,11 +34,11 @@ const EXAMPLES = {
 export type ExampleName = keyof typeof EXAMPLES;
 
 export async function exampleOf(name: ExampleName): Promise<Example> {
-  const { step, play, ...text } = EXAMPLES[name];
+  const { step, run, ...text } = EXAMPLES[name];
   const program = await programOf(raftSolutionOf(step), 'start');
   if ('message' in program) throw new Error(program.message);
   const script = new Script(program);
-  play(script);
+  run(script);
   return { id: `workshop-${name}`, ...text, ...script.finish() };
 }
 

@@ -17,8 +17,8 @@ import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
-import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
 import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import type { ClusterWorld } from '../../../../src/kit/worlds/raft/world.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -65,19 +65,19 @@ describe('the figures of the page on the real log', () => {
 
   test('the bytes in events match those on the simulated disk', () => {
     const { state } = madeBy(realLog, realLog.script);
-    let machine: ClusterMachine | undefined;
+    let world: ClusterWorld | undefined;
     run(
       {
         ...realLog,
         create: (context) => {
-          machine = realLog.create(context);
-          return machine;
+          world = realLog.create(context);
+          return world;
         },
       },
       scriptOf(realLog),
     );
     for (const server of [A, B, C]) {
-      const disk = machine?.world.node(server).disk;
+      const disk = world?.simulator.node(server).disk;
       const names = disk?.list().filter((name) => name.endsWith('.rft')) ?? [];
       const told = filesOn(state, server).filter(({ named }) => named !== 'lost');
       expect(told.map(({ name }) => name)).toEqual(names.sort());

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
@@ -10,6 +9,7 @@ import {
   parseClusterAction,
 } from '../../../../src/kit/worlds/raft/actions.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
+import { eventCaptions } from '../../chapters/sentences.ts';
 
 const put = (key: string, value: string): ClusterAction => ({
   do: 'put',
@@ -95,12 +95,8 @@ describe('a cluster in a figure', () => {
       ],
       opening: ['Servers.'],
     });
-    const { entries } = checkRewind(telling);
-    let state = telling.initial;
-    const words = entries.map((entry) => {
-      state = telling.project(state, entry);
-      return captionText(telling.caption(entry, state));
-    });
+    checkRewind(telling);
+    const words = eventCaptions(telling);
     expect(words.some((sentence) => sentence.includes('a conflict with the leader’s log'))).toBe(
       true,
     );

@@ -1,7 +1,7 @@
 // The world of a cluster figure: real servers and clients in the simulator, driven by the reader's
 // actions.
 //
-// The machine counts events so that an action can be cut short, and tracks which servers claim
+// The world counts events so that an action can be cut short, and tracks which servers claim
 // leadership so that it can produce the preset states.
 
 import {
@@ -19,36 +19,20 @@ import {
 } from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
 import type { ClusterAction } from './actions.ts';
-import { producePreset } from './presets.ts';
-
-export { clientsOf, serversOf };
+import { type ClusterControls, producePreset } from './presets.ts';
 
 export interface ClusterSetup extends WorldSetup {
   /** The nodes whose file events are traced. None by default. */
   readonly traceFiles?: NonNullable<WorldOptions['traceFiles']>;
-  /** Creates a custom world with the same servers and clients. */
+  /** Creates a custom simulator with the same servers and clients. */
   readonly make?: (options: Parameters<typeof clusterWorld>[0]) => World;
   /** Custom actions on the real servers, which the `stage` action runs by name. */
-  readonly stages?: Readonly<Record<string, (machine: ClusterMachine) => void>>;
-  /** Creates one observer per world, which sees every event. A violation stops the world. */
+  readonly stages?: Readonly<Record<string, (world: ClusterWorld) => void>>;
+  /** Creates one observer per world, which sees every event. A violation stops the run. */
   readonly watch?: () => Watch;
 }
 
 export type Watch = (event: WorldEvent, node: number, timeTicks: number) => Violation | undefined;
-
-/** The cluster operations needed to produce a preset state. */
-export interface ClusterControls {
-  readonly servers: readonly number[];
-  readonly clients: readonly number[];
-  /** Returns the live servers that claim leadership, highest term first. */
-  leaders(): readonly number[];
-  /** Returns a server's role, or undefined while it is down. */
-  roleOf(node: number): RaftRole | undefined;
-  act(action: WorldAction): void;
-  call(client: number, call: 'put' | 'get', key: string, value?: string): void;
-  /** Runs until `done` returns true, for at most `ticks`. */
-  run(ticks: number, done?: () => boolean): void;
-}
 
 /** The part of a Raft log that custom actions inspect. */
 type LogView = Pick<
@@ -56,38 +40,38 @@ type LogView = Pick<
   'lastIndex' | 'termAt'
 >;
 
-export class ClusterMachine implements ClusterControls {
-  readonly world: World;
+export class ClusterWorld implements ClusterControls {
+  readonly simulator: World;
   readonly servers: readonly number[];
   readonly clients: readonly number[];
   readonly #roles = new Map<number, { readonly role: RaftRole; readonly term: number }>();
   readonly #trace: (event: WorldEvent) => void;
   readonly #stages: NonNullable<ClusterSetup['stages']>;
   readonly #watch: Watch | undefined;
-  #found: Violation | undefined;
+  #violation: Violation | undefined;
   #eventCount = 0;
   #eventCountMax = Number.POSITIVE_INFINITY;
   #stopsAtResponse = false;
-  #speaker = 0;
-  #speakerTicks = 0;
+  #emitter = 0;
+  #emitterTicks = 0;
 
   constructor({ seed, trace, stamp }: Context<WorldEvent>, setup: ClusterSetup) {
     this.#trace = trace;
     this.servers = serversOf(setup);
     this.clients = clientsOf(setup);
-    const { watch, stages = {}, make = clusterWorld, ...world } = setup;
+    const { watch, stages = {}, make = clusterWorld, ...options } = setup;
     this.#stages = stages;
     this.#watch = watch?.();
-    this.world = make({
-      ...world,
+    this.simulator = make({
+      ...options,
       seed,
       trace: (event) => this.#onEvent(event),
       stamp: (node, timeTicks) => {
-        this.#speaker = node;
-        this.#speakerTicks = timeTicks;
+        this.#emitter = node;
+        this.#emitterTicks = timeTicks;
         stamp(node, timeTicks);
       },
-      onStep: () => this.#judge(),
+      onStep: () => this.#reportViolation(),
     });
   }
 
@@ -131,8 +115,8 @@ export class ClusterMachine implements ClusterControls {
 
   act(action: WorldAction): void {
     if (this.isOver) return;
-    this.world.act(action);
-    this.#judge();
+    this.simulator.act(action);
+    this.#reportViolation();
   }
 
   call(id: number, call: 'put' | 'get', key: string, value?: string): void {
@@ -141,10 +125,10 @@ export class ClusterMachine implements ClusterControls {
   }
 
   run(ticks: number, done: () => boolean = () => false): void {
-    const { world } = this;
-    const endTicks = world.nowTicks + ticks;
-    while (!this.isOver && !done() && world.nowTicks < endTicks && !world.violation)
-      world.run(endTicks - world.nowTicks, 1);
+    const { simulator } = this;
+    const endTicks = simulator.nowTicks + ticks;
+    while (!this.isOver && !done() && simulator.nowTicks < endTicks && !simulator.violation)
+      simulator.run(endTicks - simulator.nowTicks, 1);
   }
 
   leaders(): readonly number[] {
@@ -167,7 +151,7 @@ export class ClusterMachine implements ClusterControls {
   }
 
   #statusOf(node: number): ReturnType<NonNullable<ReplicaView['raft']>['status']> | undefined {
-    const { raft } = (this.world.node(node).program ?? {}) as Partial<ReplicaView>;
+    const { raft } = (this.simulator.node(node).program ?? {}) as Partial<ReplicaView>;
     return raft?.status();
   }
 
@@ -177,18 +161,18 @@ export class ClusterMachine implements ClusterControls {
   }
 
   /** Reports a pending violation. Called between steps, so that no step is interrupted. */
-  #judge(): void {
-    if (this.#found) this.world.violate(this.#found);
+  #reportViolation(): void {
+    if (this.#violation) this.simulator.violate(this.#violation);
   }
 
   #onEvent(event: WorldEvent): void {
     this.#eventCount++;
-    const node = this.#speaker;
+    const node = this.#emitter;
     const { type } = event;
     if (type === 'raft.role') this.#roles.set(node, { role: event.role, term: event.term });
     else if (type === 'node.crash' || type === 'node.fail') this.#roles.delete(node);
     else if (type === 'client.return' && this.#stopsAtResponse) this.#eventCountMax = 0;
     this.#trace(event);
-    this.#found ??= this.#watch?.(event, node, this.#speakerTicks);
+    this.#violation ??= this.#watch?.(event, node, this.#emitterTicks);
   }
 }

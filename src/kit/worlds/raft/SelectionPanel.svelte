@@ -6,7 +6,7 @@ import type { AnyPlayer } from '../../play/player.svelte.ts';
 import Actions from '../../ui/Actions.svelte';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
-import { buttonsFor } from './picked.ts';
+import { buttonsFor } from './selection-buttons.ts';
 
 interface Props {
   player: AnyPlayer;

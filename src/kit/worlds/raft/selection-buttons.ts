@@ -44,23 +44,31 @@ function nodeButtons({ id: node, machine, ratePpm }: NodeView, forTicks: number)
 
 function messageButtons(message: MessageView, forTicks: number): KeyedButton[] {
   const { id, fate, endedAtTicks, sentAtTicks } = message;
-  const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
-  const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
+  const wasNeverSent = fate === 'dropped' && endedAtTicks === sentAtTicks;
+  const availability = wasNeverSent
+    ? { unavailable: 'The message was dropped as soon as it was sent.' }
+    : {};
   return [
-    { key: 'd', label: 'Drop', action: { do: 'drop', message: id, forTicks }, ...FAULT, ...why },
+    {
+      key: 'd',
+      label: 'Drop',
+      action: { do: 'drop', message: id, forTicks },
+      ...FAULT,
+      ...availability,
+    },
     {
       key: 'l',
       label: 'Delay 50 ms',
       action: { do: 'delay', message: id, ticks: DELAY_TICKS, forTicks },
       ...FAULT,
-      ...why,
+      ...availability,
     },
     {
       key: 'u',
       label: 'Duplicate',
       action: { do: 'duplicate', message: id, forTicks },
       ...FAULT,
-      ...why,
+      ...availability,
     },
   ];
 }
