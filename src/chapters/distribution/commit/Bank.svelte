@@ -1,24 +1,52 @@
 <script lang="ts">
 // The live cluster's map, reduced to one client, two large balances and their total.
 import type { ComponentProps } from 'svelte';
+import Client from '../../../kit/draw/cluster/Client.svelte';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
+import { machineName } from '../../../kit/draw/cluster/names.ts';
+import Laptop from '../../../kit/draw/Laptop.svelte';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { moneyIn } from '../../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { ACCOUNTS, AMOUNT, balanceOn, EACH, PAYER, replicasOf, transferIn } from './bank.ts';
+import {
+  ACCOUNTS,
+  AMOUNT,
+  balanceOn,
+  EACH,
+  PAYER,
+  replicasOf,
+  shownTransfers,
+  transferIn,
+} from './bank.ts';
 import { hasEntry } from './recorder.ts';
 
 type Props = ComponentProps<typeof ClusterMap> & {
   /** The log index of the first transfer, to draw its entry on the coordinators that have it. */
   entry?: number;
+  /** The number of commit requests that the client has sent for its transfer. */
+  attempts?: number;
+  isClientDown?: boolean;
 };
-let { state: database, entry = 0, ...map }: Props = $props();
+let { state: database, entry = 0, attempts = 1, isClientDown = false, ...map }: Props = $props();
 
+const transfers = $derived(shownTransfers(database, attempts));
 const isCommitted = $derived(transferIn(database) !== undefined);
 </script>
 
 <div class="cluster">
-  <ClusterMap state={database} clients={[PAYER]} {...map}>
+  <ClusterMap state={database} clients={[PAYER]} {transfers} {...map}>
+    {#snippet client(node)}
+      {#if transfers[0] && !isClientDown}
+        <Client {node} state={database} transfer={transfers[0]} />
+      {:else}
+        <Laptop
+          name={machineName(node)}
+          call="Ann pays Bob ${AMOUNT}"
+          stage={isClientDown ? 'crashed' : 'not sent yet'}
+          tone={isClientDown ? 'trouble' : undefined}
+        />
+      {/if}
+    {/snippet}
     {#snippet insideCoordinator(node)}
       <div class="log">
         {#if isDown(database, node)}

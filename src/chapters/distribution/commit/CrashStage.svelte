@@ -3,12 +3,9 @@
 // Pressing a server crashes or restarts it.
 import { untrack } from 'svelte';
 import { prefersReducedMotion, Tween } from 'svelte/motion';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
-import Laptop from '../../../kit/draw/Laptop.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import Bank from './Bank.svelte';
-import { AMOUNT, PAYER, shownTransfers } from './bank.ts';
 import { drawnState, HOP_TICKS } from './crash-projection.ts';
 import type { crashTransfer } from './crash-scenario.ts';
 import { HOP_MS } from './crash-story.ts';
@@ -44,12 +41,8 @@ function toggle(node: number): void {
   state={database}
   entry={now.entry}
   nowTicks={progress.current * HOP_TICKS}
-  transfers={shownTransfers(database, now.requests)}
+  attempts={now.requests}
   carries={({ id }) => now.coins.find(({ message }) => message === id)?.label}
   onselect={toggle}
-  {...now.isClientDown ? { client: crashedClient } : {}}
+  isClientDown={now.isClientDown}
 />
-
-{#snippet crashedClient()}
-  <Laptop name={machineName(PAYER)} call="Ann pays Bob ${AMOUNT}" stage="crashed" tone="trouble" />
-{/snippet}

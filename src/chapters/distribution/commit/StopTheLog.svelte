@@ -4,7 +4,6 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Bank from './Bank.svelte';
-import { shownTransfers } from './bank.ts';
 import { STOPPED, stopsLog, stopTheLog, toggleOf } from './stop-scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -33,7 +32,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     <Bank
       state={player.state}
       nowTicks={player.nowTicks}
-      transfers={shownTransfers(player.state)}
       carries={() => undefined}
       onselect={(node) => player.act(toggleOf(player.state, node).action)}
     />

@@ -88,7 +88,7 @@ export function transferIn(state: DatabaseState): number | undefined {
 }
 
 /** Returns the latest transfer, if there is one, as the client's screen shows it. */
-export function shownTransfers(state: DatabaseState, attempts = 1): Transfer[] {
+export function shownTransfers(state: DatabaseState, attempts: number): Transfer[] {
   return transfersIn(state)
     .slice(-1)
     .map(({ id, outcome, value, beganAtTicks, endedAtTicks }) => ({

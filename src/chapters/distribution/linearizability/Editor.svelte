@@ -4,7 +4,7 @@
 
 import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { answersOf, type EditableCall, type End, moved } from './calls.ts';
+import { answersOf, type EditableCall, type End, LINE_MS, moved } from './calls.ts';
 import SingleCopy from './SingleCopy.svelte';
 import type { editor } from './scenario.ts';
 import type { EditorAction } from './world.ts';
@@ -51,7 +51,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
   </button>
 {/snippet}
 
-<SingleCopy state={now} />
+<SingleCopy state={now} lengthMs={LINE_MS} />
 
 <ul bind:this={list}>
   {#each now.calls as call, index (index)}

@@ -8,13 +8,20 @@ import { copyOf, pictureOf } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
 import type { EditorState } from './world.ts';
 
-let { state: now }: { state: EditorState } = $props();
+interface Props {
+  state: EditorState;
+  /** The time axis extends at least this far. */
+  lengthMs?: number;
+}
+let { state: now, lengthMs = 13 }: Props = $props();
 
 /** The distance between the lines of the time scale. */
 const RULE_TICKS = 2000;
 
 const { lanes, bars } = $derived(pictureOf(now));
-const endTicks = $derived(1000 * (Math.max(13, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1));
+const endTicks = $derived(
+  1000 * (Math.max(lengthMs, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1),
+);
 const { points, values } = $derived(copyOf(bars, now.operations, endTicks));
 const percent = (ticks: number) => cssPercent(ticks, endTicks);
 </script>
