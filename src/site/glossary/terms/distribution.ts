@@ -322,7 +322,7 @@ export const distribution: readonly Term[] = [
     word: 'heat map',
     text: 'A chart of load with keys on one axis, time on the other, and color for the request rate. A diagonal line indicates sequential keys.',
     page: MOVING,
-    see: { figure: 'moving', event: 'load.second', nth: 2 },
+    see: { figure: 'balance', event: 'load.second', nth: 2 },
   },
   {
     word: 'controller',
