@@ -162,6 +162,7 @@ th:first-child {
   width: var(--head-width);
   background: var(--surface);
   font-family: inherit;
+  text-align: start;
 }
 
 tbody td:not([colspan]) {
@@ -303,7 +304,7 @@ tbody th {
 .below {
   position: sticky;
   left: 0;
-  width: 100cqw;
+  width: calc(100cqw - 4px);
   padding-inline-start: 1.85rem;
   text-align: start;
 }
@@ -350,7 +351,7 @@ tbody th {
   }
 
   &.empty {
-    --head-width: 100cqw;
+    --head-width: calc(100cqw - 4px);
   }
 
   :is(th, td, .entry, .entry b) {
@@ -395,6 +396,13 @@ tbody th {
   .entry[data-kind='entry'][data-reach='appended'] {
     background: none;
     border-color: var(--line-strong);
+  }
+
+  /* The rows are too close together for an outline. */
+  tbody tr:global([data-focus]),
+  tbody tr:global([data-focus]) th {
+    outline: none;
+    background: var(--accent-wash);
   }
 
   .markers {

@@ -30,7 +30,7 @@ const RING_RADIUS = 37.5;
 const RING_BOTTOM = 87;
 /** The part of a link at each end that a message skips, so that it doesn't cover a server. */
 const MARGIN_MIN = 0.24;
-const MARGIN_MAX = 0.42;
+const MARGIN_MAX = 0.38;
 /** The distance of a message from its link, which lets two messages pass each other. */
 const LANE_PX = 6;
 /** The distance by which a wall extends beyond the links that it cuts. */
@@ -53,7 +53,7 @@ export function ringLayout(servers: readonly number[], clients: readonly number[
   const links = servers.flatMap((one, at) =>
     servers.slice(at + 1).map((other): Link => [one, other]),
   );
-  return { spots, links, clearance: 17, ring: isTall ? 'tall' : 'short' };
+  return { spots, links, clearance: 22, ring: isTall ? 'tall' : 'short' };
 }
 
 /** Returns the part of a period that has passed, from 0 to 1. */
