@@ -62,7 +62,7 @@ test('a shared lookup is the same in a fresh browser', async ({ page, browser })
   await figure.getByRole('textbox').fill('shrimp:tiger');
   await figure.getByRole('textbox').press('Enter');
   await toTheEnd(figure);
-  await figure.getByRole('button', { name: 'Share' }).click();
+  await figure.getByRole('button', { name: 'Share a link' }).click();
   await expect(page).toHaveURL(/#f=table-lookup\./);
   const other = await openElsewhere(browser, page.url());
   await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toContainText(
