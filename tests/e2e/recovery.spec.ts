@@ -88,7 +88,7 @@ test('an interrupted recovery gives the same result when retried', {
   await toTheEnd(steps);
   await expect(steps.locator('.figure-caption')).toContainText('The store opens with the first 4');
   await expect(steps.getByText('Recovery 2 replayed 2 records')).toBeVisible();
-  await seek(steps, (await moment(steps)).length - 3);
+  await seek(steps, (await moment(steps)).length - 10);
   await press(steps.getByRole('button', { name: 'Cut the power' }), hasTouch);
   await press(steps.getByRole('button', { name: 'Restart: all kept' }), hasTouch);
   await steps.getByRole('slider').focus();
