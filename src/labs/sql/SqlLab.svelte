@@ -68,9 +68,10 @@ function runDraft(): void {
 /** Makes the editor match the result of a file, unless the reader has typed in the meantime. */
 async function showLoaded(loading: Promise<void>): Promise<void> {
   const { text } = draft;
+  const { run } = player;
   const isSupplied = isExample(text) || lab.schema.some(({ preview }) => preview === text);
   await loading;
-  if (problem || draft.text !== text) return;
+  if (player.run === run || lab.notice || draft.text !== text) return;
   if (latest) draft.show(latest);
   else if (isSupplied) draft.text = '';
 }
