@@ -4,6 +4,7 @@ import type { Replica } from './distributed/coordinator/range-map.ts';
 import type { StoredReplica } from './distributed/storage/range-replicas.ts';
 import { LookupResult } from './lsm/entry.ts';
 import { DatabaseOracle } from './sim/database/database-oracle.ts';
+import { followPlan } from './sim/swarm.ts';
 
 /** @deprecated Renamed to `LookupResult`. */
 export const Found = LookupResult;
@@ -19,3 +20,6 @@ export type DatabaseTruth = DatabaseOracle;
 export type Copy = Replica;
 /** @deprecated Renamed to `StoredReplica`. */
 export type StoredCopy = StoredReplica;
+
+/** @deprecated Renamed to `followPlan`. */
+export const play = followPlan;

@@ -283,7 +283,7 @@ export type { FaultKind } from './sim/nemesis.ts';
 export type { Describe, Flight, MessageLabel } from './sim/network.ts';
 export { SWARM_SCENARIOS, type SwarmScenario } from './sim/scenarios.ts';
 export { shrinkRun, type TimedRun } from './sim/shrink.ts';
-export { drawSwarm, historyOf, play, type SwarmPlan } from './sim/swarm.ts';
+export { drawSwarm, followPlan, historyOf, type SwarmPlan } from './sim/swarm.ts';
 export { planSwarm, swarmWorld } from './sim/swarm-world.ts';
 export { type MakeWorld, Timeline, type TimelineSpan } from './sim/timeline.ts';
 export {

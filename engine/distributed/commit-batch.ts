@@ -9,15 +9,19 @@ import { putU32 } from '../base/little-endian.ts';
 import { Batch, BatchHeader, entryCountOf, walkBatch } from '../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../lsm/expiry.ts';
-import { fillIn } from '../txn/versionstamp.ts';
+import { writeVersionstamps } from '../txn/versionstamp.ts';
 import { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
 import { list, shortBytes, struct, varint } from '../wire/fields.ts';
 import type { StoredWrites, TailWrites } from './coordinator/tail.ts';
 import type { BatchId, Commit, Version } from './records.ts';
 
+/**
+ * A commit's write batch, the offsets in it at which the versionstamp belongs (`stamps`), and the
+ * indexes of its range deletes that have no upper bound (`openEnded`).
+ */
 type CommitWrites = Pick<Commit, 'writes' | 'stamps' | 'openEnded'>;
 
-const CONTENTS = list<CommitWrites>(
+const LOG_SERVER_FORMAT = list<CommitWrites>(
   struct({ stamps: list(varint, varint), openEnded: list(varint, varint), writes: shortBytes }),
 );
 const NO_VALUE = new Uint8Array(0);
@@ -30,7 +34,7 @@ export function batchName({ epoch, number }: BatchId): string {
 /** Encodes the part of a batch that log servers hold. */
 export function encodeContents(commits: readonly Commit[]): Uint8Array {
   scratch.clear();
-  CONTENTS.write(scratch, commits);
+  LOG_SERVER_FORMAT.write(scratch, commits);
   return scratch.take();
 }
 
@@ -38,19 +42,21 @@ export function encodeContents(commits: readonly Commit[]): Uint8Array {
 export function withoutValues(commit: Commit): Commit {
   const { writes } = commit;
   const keys = new Batch(64);
-  const stamps: number[] = [];
+  const stampOffsets: number[] = [];
   let entryAt = BatchHeader.size;
   walkBatch(writes, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
     const key = writes.subarray(keyAt, keyEnd);
+    // A versionstamp in a key keeps its offset within the entry, which will start at `keys.size`.
+    // A versionstamp in a value is dropped with the value.
     for (const at of commit.stamps)
-      if (at >= keyAt && at < keyEnd) stamps.push(at - entryAt + keys.size);
+      if (at >= keyAt && at < keyEnd) stampOffsets.push(at - entryAt + keys.size);
     if (kind === KIND_DELETE_RANGE) keys.deleteRange(key, writes.subarray(valueAt, valueEnd));
     else if (kind === KIND_EXPIRING)
       keys.putExpiring(key, NO_VALUE, expiresMsOf(writes.subarray(valueAt)));
     else keys.put(key, NO_VALUE);
     entryAt = valueEnd;
   });
-  return { ...commit, stamps, writes: keys.bytes };
+  return { ...commit, stamps: stampOffsets, writes: keys.bytes };
 }
 
 /** Returns the writes with their versionstamps filled in and their expiry times made absolute. */
@@ -60,14 +66,14 @@ export function resolveWrites(
   position: number,
   timeMs: number,
 ): TailWrites {
-  const expiring: number[] = [];
+  const expiryOffsets: number[] = [];
   walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
-    if (kind === KIND_EXPIRING) expiring.push(valueAt);
+    if (kind === KIND_EXPIRING) expiryOffsets.push(valueAt);
   });
-  if (stamps.length === 0 && expiring.length === 0) return { batch: writes, openEnded };
+  if (stamps.length === 0 && expiryOffsets.length === 0) return { batch: writes, openEnded };
   const batch = copyOf(writes);
-  fillIn(batch, stamps, version, position);
-  for (const at of expiring) writeExpiry(batch, at, timeMs + expiresMsOf(batch.subarray(at)));
+  writeVersionstamps(batch, stamps, version, position);
+  for (const at of expiryOffsets) writeExpiry(batch, at, timeMs + expiresMsOf(batch.subarray(at)));
   return { batch, openEnded };
 }
 
@@ -78,7 +84,7 @@ export function resolveContents(
   { timeMs, skipped }: Pick<StoredWrites, 'timeMs' | 'skipped'>,
 ): TailWrites {
   const isSkipped = new Set(skipped);
-  const resolved = CONTENTS.read(new ByteReader(contents)).map((commit, position) =>
+  const resolved = LOG_SERVER_FORMAT.read(new ByteReader(contents)).map((commit, position) =>
     resolveWrites(commit, version, position, timeMs),
   );
   return concatWrites(resolved.filter((_, position) => !isSkipped.has(position)));
@@ -92,6 +98,7 @@ export function concatWrites(parts: readonly TailWrites[]): TailWrites {
   const openEnded: number[] = [];
   let count = 0;
   for (const part of parts) {
+    // A part's entry indexes shift by the number of entries before it.
     for (const index of part.openEnded) openEnded.push(count + index);
     count += entryCountOf(part.batch);
   }

@@ -25,12 +25,12 @@ export function onElectionTimeout(core: Core): void {
     return;
   }
   if (core.settings.preVote) startPreVote(core);
-  else campaign(core, false, 'election timeout');
+  else campaign(core, 'election timeout');
 }
 
 /** Starts an election at the leader's request, without a pre-vote (thesis, 3.10). */
 export function onTimeoutNow(core: Core): void {
-  if (core.role === 'follower' && mayCampaign(core)) campaign(core, true, 'transfer');
+  if (core.role === 'follower' && mayCampaign(core)) campaign(core, 'transfer');
 }
 
 /**
@@ -50,15 +50,16 @@ function startPreVote(core: Core): void {
   const { lastIndex, lastTerm } = core.log;
   const message: PreVote = { type: 'pre-vote', term: core.term + 1, lastIndex, lastTerm };
   for (const id of otherVoters(core)) core.send(id, message);
-  countVote(core, core.id, true, true);
+  countVote(core, core.id, { granted: true, pre: true });
 }
 
 /** Increments the term, votes for this server and requests the other votes (paper, 5.2). */
-function campaign(core: Core, transfer: boolean, reason: RoleReason): void {
+function campaign(core: Core, reason: RoleReason): void {
   core.setTerm(core.term + 1, core.id);
   core.setRole('candidate', 0, reason);
   core.setElectionTimer();
   const { lastIndex, lastTerm } = core.log;
+  const transfer = reason === 'transfer';
   const message: Vote = { type: 'vote', term: core.term, lastIndex, lastTerm, transfer };
   for (const id of otherVoters(core)) core.send(id, message);
 }
@@ -72,7 +73,7 @@ function otherVoters(core: Core): NodeId[] {
 export function countOwnVote(core: Core): void {
   const { hardStateSequence, durableSequence } = core.persistence;
   if (core.role !== 'candidate' || core.ballot.has(core.id)) return;
-  if (hardStateSequence <= durableSequence) countVote(core, core.id, true, false);
+  if (hardStateSequence <= durableSequence) countVote(core, core.id, { granted: true, pre: false });
 }
 
 export function onVoteReply(core: Core, from: NodeId, message: VoteReply | PreVoteReply): void {
@@ -85,22 +86,29 @@ export function onVoteReply(core: Core, from: NodeId, message: VoteReply | PreVo
     core.drop(from, message, 'it answers another election');
     return;
   }
-  countVote(core, from, message.granted, isPre);
+  countVote(core, from, { granted: message.granted, pre: isPre });
 }
 
-function countVote(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
+/** One server's answer to a vote request or, if `pre` is set, to a pre-vote request. */
+interface CastVote {
+  readonly granted: boolean;
+  readonly pre: boolean;
+}
+
+function countVote(core: Core, from: NodeId, vote: CastVote): void {
+  const { granted, pre } = vote;
   if (core.ballot.has(from)) return; // a duplicate reply
   core.ballot.set(from, granted);
-  traceTally(core, from, granted, pre);
+  traceTally(core, from, vote);
   const result = voteResult(core.configurations.current, core.ballot);
-  if (result === 'won' && pre) campaign(core, false, 'majority');
+  if (result === 'won' && pre) campaign(core, 'majority');
   else if (result === 'won')
     becomeLeader(core); // Paper, 5.2: a majority of votes in the same term
   else if (result === 'lost' && pre) core.becomeFollower(core.term, 0, 'pre-vote refused');
   // A candidate that has lost waits for the winner or for its election timeout (paper, 5.2).
 }
 
-function traceTally(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
+function traceTally(core: Core, from: NodeId, { granted, pre }: CastVote): void {
   const { voters } = core.configurations.current;
   core.trace?.({
     type: 'raft.tally',

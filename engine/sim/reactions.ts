@@ -148,7 +148,7 @@ class Rehearsal implements Listening {
     }
   };
 
-  /** Returns all actions in order. As in `play` (swarm.ts), each follows the events of its tick. */
+  /** Returns all actions in order. As in `followPlan` (swarm.ts), each follows the events of its tick. */
   play(world: World): TimedAction[] {
     const played: TimedAction[] = [];
     for (let next = this.#pending[0]; next !== undefined; next = this.#pending[0]) {

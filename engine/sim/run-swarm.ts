@@ -19,7 +19,7 @@ import { ClientHistory } from './client-history.ts';
 import { checkLiveness } from './progress.ts';
 import type { SwarmScenario } from './scenarios.ts';
 import type { SameFailure, TimedRun } from './shrink.ts';
-import { clientsOf, play, type SwarmPlan } from './swarm.ts';
+import { clientsOf, followPlan, type SwarmPlan } from './swarm.ts';
 import { swarmWorld } from './swarm-world.ts';
 import type { World } from './world.ts';
 
@@ -71,7 +71,7 @@ export function runSwarm(
     onStep: () => listener.stopIfBroken(world),
   });
   listener.stopIfBroken(world); // a violation may occur during boot
-  const isComplete = play(world, plan, options.run);
+  const isComplete = followPlan(world, plan, options.run);
   const verdict = verdictOf(
     world,
     listener,

@@ -151,7 +151,7 @@ function heal(
 }
 
 /** Applies the plan's actions, or those of `run`. Returns true if the run lasts to `healTicks`. */
-export function play(
+export function followPlan(
   world: World,
   { actions, healTicks }: Pick<SwarmPlan, 'actions' | 'healTicks'>,
   run: TimedRun = { actions, endTicks: healTicks },

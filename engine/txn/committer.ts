@@ -17,7 +17,7 @@ import type { Snapshot } from '../lsm/snapshots.ts';
 import type { Store } from '../lsm/store.ts';
 import type { Trace } from '../trace/events.ts';
 import { someRead } from './read-set.ts';
-import { fillIn } from './versionstamp.ts';
+import { writeVersionstamps } from './versionstamp.ts';
 
 /** A transaction's request to commit. */
 export interface Commit {
@@ -70,7 +70,7 @@ export class Committer {
       this.#trace?.({ type: 'transaction.conflict', since, key: conflict });
       return { conflict, version };
     }
-    if (commit.stamps !== undefined) fillIn(commit.writes, commit.stamps, version);
+    if (commit.stamps !== undefined) writeVersionstamps(commit.writes, commit.stamps, version);
     if (commit.touched !== undefined) this.#touch(commit.touched, version);
     this.#trace?.({ type: 'transaction.commit', since, version });
     return { conflict, version };

@@ -44,12 +44,12 @@ export class Stamped {
 /** Returns the versionstamp of the commit with this version. */
 export function versionstampOf(version: number, position = 0): Uint8Array<ArrayBuffer> {
   const stamp = new Uint8Array(VERSIONSTAMP_BYTES);
-  fillIn(stamp, [0], version, position);
+  writeVersionstamps(stamp, [0], version, position);
   return stamp;
 }
 
 /** Writes the versionstamp of `version` into `bytes` at each offset. */
-export function fillIn(
+export function writeVersionstamps(
   bytes: Uint8Array,
   offsets: readonly number[],
   version: number,

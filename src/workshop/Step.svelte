@@ -29,7 +29,7 @@ const workshop: Workshop = {
 {#snippet extras(code: string, select: (line: number) => void)}
   <details class="hint">
     <summary>Try your store</summary>
-    <TryStore {code} online={select} />
+    <TryStore {code} onselectline={select} />
   </details>
 {/snippet}
 

@@ -6,7 +6,7 @@ import { drawDatabase, planReactiveDatabase } from '../../engine/sim/database/da
 import type { Listening } from '../../engine/sim/kernel.ts';
 import { withReactions } from '../../engine/sim/reactions.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
-import { drawSwarm, play, serversOf } from '../../engine/sim/swarm.ts';
+import { drawSwarm, followPlan, serversOf } from '../../engine/sim/swarm.ts';
 import { planSwarm, swarmWorld } from '../../engine/sim/swarm-world.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
@@ -43,7 +43,7 @@ const REHEARSALS = SEEDS.map(rehearse);
 test('playing the plan repeats the rehearsal event for event', () => {
   for (const { plan, recorder } of REHEARSALS) {
     const replayed = new Recorder<WorldEvent>();
-    play(swarmWorld(SCENARIO, plan, recording(replayed)), plan);
+    followPlan(swarmWorld(SCENARIO, plan, recording(replayed)), plan);
     expect(replayed.hash, `seed ${plan.seed}`).toBe(recorder.hash);
   }
 });

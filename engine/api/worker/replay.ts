@@ -14,7 +14,7 @@ import { Batch, checkBatch, stampBatch } from '../../lsm/batch.ts';
 import { RECORDS_AT, WAL_FORMAT } from '../../lsm/wal/format.ts';
 import { LogReader } from '../../lsm/wal/reader.ts';
 import type { LogReport } from '../../lsm/wal/recovery-report.ts';
-import { fillIn } from '../../txn/versionstamp.ts';
+import { writeVersionstamps } from '../../txn/versionstamp.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
 import type { SavedWrite, SavedWrites } from './last-writes.ts';
 
@@ -98,7 +98,7 @@ function indexOf(
 function batchAt({ batch, stamps = [] }: SavedWrite, sequence: number): Uint8Array {
   const bytes = fromHex(batch);
   stampBatch(bytes, sequence);
-  fillIn(bytes, stamps, sequence);
+  writeVersionstamps(bytes, stamps, sequence);
   return bytes;
 }
 

@@ -22,7 +22,7 @@ import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import type { TimedAction } from '../nemesis.ts';
 import type { RunSwarmOptions, SwarmOutcome, SwarmVerdict } from '../run-swarm.ts';
-import { play } from '../swarm.ts';
+import { followPlan } from '../swarm.ts';
 import type { BackupCall } from '../workload/backup-client.ts';
 import type { ProgramCall } from '../workload/programs.ts';
 import type { World } from '../world.ts';
@@ -67,7 +67,7 @@ export function runDatabase(
       listener.stopIfBroken(world);
     },
   });
-  const isComplete = play(world, plan, options.run);
+  const isComplete = followPlan(world, plan, options.run);
   const failure = isComplete && world.violation === undefined ? check?.() : undefined;
   listener.failure ??= failure;
   listener.stopIfBroken(world);

@@ -14,7 +14,7 @@ export interface HistoryResult<A extends AnyAction, S, E extends AnyEvent> {
 }
 
 /** Runs the actions and returns the input for a check. Used to test checks and solutions. */
-export function madeBy<W, A extends AnyAction, S, E extends AnyEvent>(
+export function resultOfRun<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   actions: readonly A[],
 ): HistoryResult<A, S, E> {

@@ -28,14 +28,14 @@ export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   history: History<A> = scriptOf(scenario),
 ): Run<A, E> {
-  const played = run(scenario, history);
-  if (played.error) fail(scenario, `action ${played.error.action}: ${played.error.message}`);
-  if (run(scenario, history).hash !== played.hash) fail(scenario, 'two runs differ');
-  checkFold(scenario, played);
-  checkCaptions(scenario, played);
-  checkSteps(scenario, played);
+  const result = run(scenario, history);
+  if (result.error) fail(scenario, `action ${result.error.action}: ${result.error.message}`);
+  if (run(scenario, history).hash !== result.hash) fail(scenario, 'two runs differ');
+  checkFold(scenario, result);
+  checkCaptions(scenario, result);
+  checkSteps(scenario, result);
   checkLink(scenario, history);
-  return played;
+  return result;
 }
 
 /**
@@ -58,16 +58,16 @@ export function checkCuts<W, A extends AnyAction, S, E extends AnyEvent>(
 /** Checks that each action has at most five steps, in order, and that each has a short sentence. */
 export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
-  played: Run<A, E>,
+  result: Run<A, E>,
 ): void {
-  const fold = new Fold(scenario.initial, scenario.project, played.entries);
-  const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
-  for (let action = -1; action < played.spans.length; action++) {
+  const fold = new Fold(scenario.initial, scenario.project, result.entries);
+  const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
+  for (let action = -1; action < result.spans.length; action++) {
     const drafts = narration.draftsOf(action);
-    const where = `action ${action} ${JSON.stringify(played.history.actions[action])}`;
+    const where = `action ${action} ${JSON.stringify(result.history.actions[action])}`;
     if (drafts.length > STEPS_MAX) fail(scenario, `${where} has ${drafts.length} steps`);
-    const isLast = action === played.spans.length - 1;
-    const { first = 0, end = 0 } = played.spans[action] ?? {};
+    const isLast = action === result.spans.length - 1;
+    const { first = 0, end = 0 } = result.spans[action] ?? {};
     if (isLast && first < end && drafts.length === 0) fail(scenario, `${where} has no step`);
     const ends = drafts.flatMap((draft) => endOfDraft(draft) ?? []);
     if (ends.some((end, index) => end < (ends[index - 1] ?? 0)))
@@ -117,11 +117,11 @@ function checkFold<W, A extends AnyAction, S, E extends AnyEvent>(
 
 function checkCaptions<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
-  played: Run<A, E>,
+  result: Run<A, E>,
 ): void {
-  const fold = new Fold(scenario.initial, scenario.project, played.entries);
-  const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
-  for (const { event, index } of played.entries) {
+  const fold = new Fold(scenario.initial, scenario.project, result.entries);
+  const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
+  for (const { event, index } of result.entries) {
     const text = captionText(narration.captionAt(index + 1));
     if (INCOMPLETE.test(text)) fail(scenario, `${event.type} at ${index} is described as: ${text}`);
   }

@@ -89,7 +89,6 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
 
   #describe(entry: Recorded<E>): Caption {
     const stateAfter = () => this.#stateAt(entry.index + 1);
-    if (this.#scenario.caption) return this.#scenario.caption(entry, stateAfter()); // MIGRATION
     return describeEvent(entry, this.#run.entries, this.#scenario, stateAfter);
   }
 

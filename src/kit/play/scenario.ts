@@ -20,7 +20,7 @@ import type { EngineEvent, Projection, Recorded, WorldEvent } from '../engine.ts
 import type { Descriptions } from '../events/description.ts';
 import type { AnyAction, AnyEvent, Cut } from './action.ts';
 import { type ActionSet, type ActionTable, actionSetOf } from './action-schema.ts';
-import type { Caption, CaptionSource } from './caption.ts';
+import type { CaptionSource } from './caption.ts';
 import { narrateEvents, type Passage, type StepDrafts } from './steps.ts';
 
 export type { AnyAction, AnyEvent, Cut };
@@ -32,12 +32,6 @@ export interface Context<E> {
   readonly trace: (event: E) => void;
   /** Sets the node and virtual time of subsequent events, in a multi-node simulation. */
   readonly stamp: (node: number, timeTicks: number) => void;
-}
-
-/** MIGRATION: delete with the last `mark` member. */
-export interface Mark {
-  readonly kind: 'write' | 'sync' | 'crash' | 'fork' | 'error';
-  readonly label: string;
 }
 
 /** A button that applies an action. */
@@ -121,10 +115,6 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   readonly events?: Descriptions<Exclude<E, WorldEvent>, State>;
   /** Names the system that emitted an event, if the figure compares several. */
   systemOf?(entry: Recorded<E>): string | undefined;
-  /** MIGRATION: delete. */
-  caption?(entry: Recorded<E>, state: State): Caption;
-  /** MIGRATION: delete. It is ignored. */
-  mark?(entry: Recorded<E>): Mark | undefined;
 
   /** Returns all buttons, always in the same order. Default: one for each action without fields. */
   buttons(state: State): readonly ActionButton<A>[];
@@ -142,7 +132,7 @@ type Defaulted = 'version' | 'seed' | 'script' | 'opening' | 'narrate' | 'button
 /** The argument of `defineScenario`. */
 export type ScenarioDefinition<W, A extends AnyAction, S, E extends AnyEvent = EngineEvent> = Omit<
   Scenario<W, A, S, E>,
-  Defaulted | 'apply' | 'caption' | 'mark' | keyof ActionSet<A>
+  Defaulted | 'apply' | keyof ActionSet<A>
 > &
   Partial<Pick<Scenario<W, A, S, E>, Defaulted | 'apply'>> & {
     /** A table (action-schema.ts), or else `parse` and `label` if a table cannot express them. */

@@ -18,9 +18,9 @@ interface Props {
   /** Selects a line of the reader's code. */
   onselect: (line: number) => void;
   /** Called with the current line while the reader steps through a recorded run. */
-  online: (line: number | undefined) => void;
+  onselectline: (line: number | undefined) => void;
 }
-let { results, last, code, replayFigure, opensReplay, onselect, online }: Props = $props();
+let { results, last, code, replayFigure, opensReplay, onselect, onselectline }: Props = $props();
 
 const firstReplay = $derived(results.find(({ replay }) => replay));
 /** The case whose figure is open. */
@@ -67,12 +67,12 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
       <div class="run">
         <Lazy
           load={() => import('./run/RunFigure.svelte')}
-          props={{ run: result.run, code, online }}
+          props={{ run: result.run, code, onselectline }}
         />
       </div>
     {:else if result === opened && replayFigure}
       <div class="run">
-        <Lazy load={replayFigure} props={{ replay: result.replay, code, online }} />
+        <Lazy load={replayFigure} props={{ replay: result.replay, code, onselectline }} />
       </div>
     {/if}
   </li>

@@ -259,7 +259,7 @@ async function take(text: string): Promise<void> {
     {replayFigure}
     opensReplay={!notice}
     {onselect}
-    online={(at) => (line = at)}
+    onselectline={(at) => (line = at)}
   />
   {#if report?.comparison}
     <div bind:this={comparisonElement}><ComparisonTable comparison={report.comparison} /></div>

@@ -9,7 +9,7 @@ interface ReplayProps {
   /** The code that was run. */
   code: string;
   /** Called with the line that caused the current event. */
-  online: (line: number | undefined) => void;
+  onselectline: (line: number | undefined) => void;
 }
 
 export type ReplayLoader = () => Promise<{ readonly default: Component<ReplayProps> }>;

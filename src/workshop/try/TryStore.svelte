@@ -11,9 +11,9 @@ interface Props {
   /** The code in the editor. */
   code: string;
   /** Selects a line in the editor. */
-  online: (line: number) => void;
+  onselectline: (line: number) => void;
 }
-let { code, online }: Props = $props();
+let { code, onselectline }: Props = $props();
 
 const LINES_MAX = 300;
 const FILES_MAX = 30;
@@ -98,7 +98,7 @@ function onkeydown(event: KeyboardEvent): void {
     {#each lines as one (one)}
       <p class={one.kind}>
         <span class="text">{one.text}</span>
-        <LineButton line={one.line} onselect={online} />
+        <LineButton line={one.line} onselect={onselectline} />
       </p>
     {/each}
     {#if pendingCount > 0}<p class="note" aria-hidden="true">Running…</p>{/if}

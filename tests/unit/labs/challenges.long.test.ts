@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
-import { madeBy } from '../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
@@ -68,13 +68,13 @@ describe.each(CHALLENGES)('$id', (challenge) => {
       const played = run(scenario, { ...scriptOf(scenario), actions });
       expect(played.error, `seed ${seed}`).toBeUndefined();
       checkSteps(scenario, played);
-      const win = winOf(challenge, madeBy(scenario, actions).state);
+      const win = winOf(challenge, resultOfRun(scenario, actions).state);
       if (win === undefined) continue;
       wins++;
       const replay = replayOf(challenge, win.moves);
       const where = `seed ${seed}: ${JSON.stringify(win.moves)}`;
       expect
-        .soft(madeBy(replay.scenario, replay.scenario.script).state.findings, where)
+        .soft(resultOfRun(replay.scenario, replay.scenario.script).state.findings, where)
         .toEqual([]);
       const isRuined = NODES.storage.every((node) =>
         win.moves.some((move) => move.do === 'flip' && move.node === node),

@@ -1,11 +1,11 @@
 // Points in the transfer that the page links to, found by running it.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { crashTransfer } from './crash-scenario.ts';
 import type { CrashAction } from './crash-world.ts';
 import type { TransferStep } from './recorder.ts';
 
-const { entries } = madeBy(crashTransfer, crashTransfer.script);
+const { entries } = resultOfRun(crashTransfer, crashTransfer.script);
 
 function momentAfter(type: TransferStep['type']): {
   actions: readonly CrashAction[];

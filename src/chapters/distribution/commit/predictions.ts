@@ -1,12 +1,12 @@
 // The prediction of the commit page. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { transferIn } from './bank.ts';
 import { crashTransfer } from './crash-scenario.ts';
 
-const { history, state } = madeBy(crashTransfer, [{ do: 'abandon' }]);
+const { history, state } = resultOfRun(crashTransfer, [{ do: 'abandon' }]);
 
 export const clientGone: PredictionDeclaration = {
   id: 'commit/client-gone',

@@ -1,13 +1,13 @@
 // Numbers quoted on the page, computed by running its figures.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { isSplit } from '../../../kit/worlds/projections/cluster-terms.ts';
 import { equalTimeouts, preVote } from './scenario.ts';
 
 /** Counts the split votes and leaders in the script with equal timeouts. */
 function splitsOf(): { splits: number; leaders: number } {
-  const { terms } = madeBy(equalTimeouts, equalTimeouts.script).state;
+  const { terms } = resultOfRun(equalTimeouts, equalTimeouts.script).state;
   return {
     splits: terms.filter((term, index) => isSplit(term, index === terms.length - 1)).length,
     leaders: terms.filter(({ leader }) => leader > 0).length,
@@ -22,6 +22,6 @@ function outcomeOf({ nodes, terms }: ClusterState) {
   };
 }
 
-const { sides } = madeBy(preVote, preVote.script).state;
+const { sides } = resultOfRun(preVote, preVote.script).state;
 
 export const FACTS = { ...splitsOf(), without: outcomeOf(sides[0]), withIt: outcomeOf(sides[1]) };

@@ -1,11 +1,11 @@
 // Is the history in the opening figure linearizable? The checker supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { editor } from './scenario.ts';
 
 /** The history as loaded and checked, before any edits. */
-const { state, entries } = madeBy(editor, editor.script.slice(0, 2));
+const { state, entries } = resultOfRun(editor, editor.script.slice(0, 2));
 
 export const newThenOld: PredictionDeclaration = {
   id: 'linearizability/new-then-old',

@@ -1,6 +1,6 @@
 // Numbers quoted on the page, each from a run that its figures can show.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { BALANCED } from './check.ts';
 import { LOADS, type LoadName } from './load.ts';
@@ -16,7 +16,7 @@ export const SPLIT_AND_MOVE: readonly MovingAction[] = [
 ];
 
 const sentBy = (type: 'range.split' | 'range.move'): Sent => {
-  const { entries } = madeBy(moving, SPLIT_AND_MOVE);
+  const { entries } = resultOfRun(moving, SPLIT_AND_MOVE);
   const found = entries.find(({ event }) => event.type === type)?.event as Sent;
   return { bytes: found.bytes, versions: found.versions };
 };
@@ -31,7 +31,7 @@ export const switchedTo = (load: LoadName): readonly MovingAction[] => [
 ];
 
 const BUSIEST = recorded('moving/busiest', () =>
-  LOADS.map((load) => Math.max(...requestRates(madeBy(moving, switchedTo(load)).state))),
+  LOADS.map((load) => Math.max(...requestRates(resultOfRun(moving, switchedTo(load)).state))),
 );
 
 /** Returns the busiest server's requests per second under that workload. */

@@ -2,7 +2,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { crc32, utf8 } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { ranges } from './scenario.ts';
@@ -13,7 +13,7 @@ export const CORRECTED: readonly RangesAction[] = [...ranges.script, { do: 'read
 
 /** Returns the number of requests that the last read needs. */
 function requestCount(actions: readonly RangesAction[]): number {
-  return madeBy(ranges, actions).state.requests.length;
+  return resultOfRun(ranges, actions).state.requests.length;
 }
 
 export const REQUESTS = {
@@ -21,7 +21,7 @@ export const REQUESTS = {
   again: requestCount([...CORRECTED, { do: 'read' }]),
 };
 
-const initialRanges = madeBy(ranges, []).state.ranges;
+const initialRanges = resultOfRun(ranges, []).state.ranges;
 const hashed = (key: string, servers: number) => crc32(utf8(key)) % servers;
 
 /** The location of each key under range partitioning and under hashing modulo the server count. */

@@ -1,12 +1,12 @@
 // The prediction of the ranges page. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { CORRECTED } from './facts.ts';
 import { ranges } from './scenario.ts';
 
-const { history, state } = madeBy(ranges, CORRECTED);
+const { history, state } = resultOfRun(ranges, CORRECTED);
 
 function answer(): string {
   if (state.read === undefined) return 'error';

@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed by running its figures.
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { B, forgetful, realLog } from './scenario.ts';
 
 type Entries = readonly Recorded<WorldEvent>[];
@@ -30,8 +30,8 @@ function recordsOfB(entries: Entries): number {
   return appends.length;
 }
 
-const { entries } = madeBy(realLog, realLog.script);
-const { sides } = madeBy(forgetful, forgetful.script).state;
+const { entries } = resultOfRun(realLog, realLog.script);
+const { sides } = resultOfRun(forgetful, forgetful.script).state;
 
 /** The leader of each term and any invariant violation, for both clusters. */
 const outcomes = sides.map(({ nodes, terms, violation }) => ({

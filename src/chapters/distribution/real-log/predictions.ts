@@ -1,13 +1,13 @@
 // What is on a server's disk when it sends its vote? A run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { FACTS } from './facts.ts';
 import { B, realLog } from './scenario.ts';
 
-const stored = madeBy(realLog, realLog.script).entries.findIndex(
+const stored = resultOfRun(realLog, realLog.script).entries.findIndex(
   ({ node, event }) => node === B && event.type === 'raft.persisted',
 );
 

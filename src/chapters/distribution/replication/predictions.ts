@@ -1,14 +1,14 @@
 // Is the entry committed in stage (c) of Figure 8, where three of five servers have it? The
 // leader's commit index supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { figureEight } from './scenario.ts';
 
 const actions = figureEight.script.slice(0, 3);
-const [leader] = madeBy(figureEight, actions).state.nodes;
+const [leader] = resultOfRun(figureEight, actions).state.nodes;
 
 export const onAMajority: PredictionDeclaration = {
   id: 'replication/on-a-majority',

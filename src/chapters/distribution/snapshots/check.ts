@@ -3,7 +3,7 @@
 // its log.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
@@ -43,7 +43,7 @@ function savingOf(entries: ClusterResult['entries']): string {
 /** Returns the bytes sent with snapshots and with log replication alone. */
 export function costs(entries: ClusterResult['entries'], actions: readonly ClusterAction[]) {
   const { bytes } = costFor(entries, C);
-  return { bytes, log: costFor(madeBy(byLog, actions).entries, C).bytes };
+  return { bytes, log: costFor(resultOfRun(byLog, actions).entries, C).bytes };
 }
 
 /** Reports whether all servers have committed the same log and have the same state hash. */

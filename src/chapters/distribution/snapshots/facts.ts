@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed by running its figures.
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { costs } from './check.ts';
 import { C, catchUp, LOSE_A_CHUNK, snapshots } from './scenario.ts';
@@ -16,7 +16,7 @@ const chunksIn = (entries: Entries) =>
       : [],
   );
 
-const { entries } = madeBy(snapshots, snapshots.script);
+const { entries } = resultOfRun(snapshots, snapshots.script);
 const chunks = chunksIn(entries);
 const afterwards = entries.find(
   ({ event, index }) =>
@@ -50,6 +50,6 @@ export const FACTS = {
   totalBytes: chunks[0]?.totalBytes ?? 0,
   chunks: chunks.length,
   afterwards: afterwards?.event.type === 'net.send' ? afterwards.event.note : '',
-  ...lostAndNext(madeBy(snapshots, LOSE_A_CHUNK).entries),
-  once: costs(madeBy(catchUp, ONCE).entries, ONCE),
+  ...lostAndNext(resultOfRun(snapshots, LOSE_A_CHUNK).entries),
+  once: costs(resultOfRun(catchUp, ONCE).entries, ONCE),
 };

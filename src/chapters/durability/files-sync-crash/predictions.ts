@@ -1,12 +1,12 @@
 // The prediction of the files chapter. Its answer comes from running the engine.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { disk } from '../../../kit/worlds/disk/scenario.ts';
 import { RECORD_BYTES } from '../../../kit/worlds/disk/world.ts';
 
-const { history, state } = madeBy(disk, [
+const { history, state } = resultOfRun(disk, [
   ...disk.script,
   { do: 'cut' },
   { do: 'restart', luck: 'any' },

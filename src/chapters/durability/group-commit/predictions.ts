@@ -1,11 +1,11 @@
 // The prediction of the group commit chapter. Its answer comes from running the engine.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
 
-const { history, state } = madeBy(groupCommit, loadUnder({ groupMax: 1 }, {}));
+const { history, state } = resultOfRun(groupCommit, loadUnder({ groupMax: 1 }, {}));
 const { answeredTicks = 0, arrivedTicks = 0 } = state.clients.at(-1) ?? {};
 /** The last client's latency, as a multiple of the sync time. */
 const syncs = (answeredTicks - arrivedTicks) / RULES.syncTicks;

@@ -10,11 +10,11 @@ import {
   WAL_FORMAT,
   writeVarint,
 } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { WrittenRecord } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';
 
-const log = madeBy(logBytes, SCRIPT).state.log;
+const log = resultOfRun(logBytes, SCRIPT).state.log;
 const first = log.records[0] as WrittenRecord;
 const last = log.records.at(-1) as WrittenRecord;
 

@@ -1,6 +1,6 @@
 // The predictions of the log chapter. The engine computes the answers, and the figure shows them.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { keptWrites } from './outcome.ts';
@@ -10,8 +10,8 @@ import { DEFAULT_MODE } from './world.ts';
 
 /** Flips a bit of one record. The answer is `refuses`, or `opens-N` for N recovered writes. */
 function outcomeOfFlip(write: number): Pick<PredictionDeclaration, 'answer' | 'see'> {
-  const flip = flipOf(madeBy(logBytes, SCRIPT).state, write);
-  const { history, state } = madeBy(logBytes, [...SCRIPT, flip]);
+  const flip = flipOf(resultOfRun(logBytes, SCRIPT).state, write);
+  const { history, state } = resultOfRun(logBytes, [...SCRIPT, flip]);
   const recovery = recoveryOf(state, DEFAULT_MODE);
   return {
     answer: recovery.phase === 'refused' ? 'refuses' : `opens-${keptWrites(recovery, state.log)}`,

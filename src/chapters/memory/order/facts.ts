@@ -1,14 +1,14 @@
 // Numbers and link targets for the order page, computed by running both structures.
 
 import { HashTable, KIND_PUT, Memtable, pathOf, SEQUENCE_MAX, utf8 } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { RANGE } from './keys.ts';
 import { order } from './scenario.ts';
 import type { OrderAction } from './world.ts';
 
-const whole = madeBy(order, order.script);
+const whole = resultOfRun(order, order.script);
 const { hash, sorted } = whole.state.efforts;
 const events = whole.entries.map(({ event }) => event);
 /** The events of the script's last call, which is the range scan. */

@@ -1,6 +1,6 @@
 // Numbers for the load page, each computed from a run that the page's figures can open.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { burst } from './burst-scenario.ts';
 import { type LoadSetup, RUN_MS } from './requests.ts';
@@ -22,7 +22,7 @@ export interface Curves {
 const WINDOW_MS = 100;
 export const OVERLOAD: LoadSetup = { perSecond: 500, connections: 8, queueMax: null };
 
-const stateOf = (setup: LoadSetup): LoadState => madeBy(load, [{ do: 'run', ...setup }]).state;
+const stateOf = (setup: LoadSetup): LoadState => resultOfRun(load, [{ do: 'run', ...setup }]).state;
 
 function curveOf(queueMax: number | null): readonly CurvePoint[] {
   return LOADS.map((perSecond) => {
@@ -42,7 +42,7 @@ function measureCurves(): Curves {
  * that could be reported in its place.
  */
 export const BURST_LATENCY = (() => {
-  const { answers } = madeBy(burst, burst.script).state;
+  const { answers } = resultOfRun(burst, burst.script).state;
   const ms = answers.map((answer) => answer.ms);
   const windows = Array.from({ length: RUN_MS / WINDOW_MS }, (_, i) =>
     answers.filter(({ atMs }) => Math.floor(atMs / WINDOW_MS) === i).map((answer) => answer.ms),

@@ -1,11 +1,11 @@
 // Numbers quoted on the page, from its own run.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import type { Phase } from './phases.ts';
 import { onePut } from './scenario.ts';
 
-const { state } = madeBy(onePut, onePut.script);
+const { state } = resultOfRun(onePut, onePut.script);
 
 export const TIMES = Object.fromEntries(
   Object.entries(state.began).map(([phase, ticks]) => [phase, msText(ticks)]),

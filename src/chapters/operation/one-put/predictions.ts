@@ -1,11 +1,11 @@
 // The prediction of the one-put page. The answer comes from searching all disks.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { EVENTS_MAX } from '../../../kit/play/history.ts';
 import { onePut } from './scenario.ts';
 
-const { entries } = madeBy(onePut, onePut.script);
+const { entries } = resultOfRun(onePut, onePut.script);
 const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
 
 export const copies: PredictionDeclaration = {

@@ -7,8 +7,8 @@
 import {
   drawSwarm,
   type FaultKind,
+  followPlan,
   historyOf,
-  play,
   SWARM_SCENARIOS,
   type SwarmScenario,
   shrinkRun,
@@ -60,7 +60,7 @@ export function runSeed(make: MakeSwarm, faults: Faults, seed: number, run?: Tim
     },
     onStep: () => found && world.violate(found),
   });
-  play(world, plan, run);
+  followPlan(world, plan, run);
   return { violation: world.violation, ticks: world.nowTicks, events: world.events };
 }
 

@@ -1,12 +1,12 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { ownOrders, race } from './scenario.ts';
 
-const forAnn = madeBy(ownOrders, [race('inserts for Ann', 'customer_id')]);
-const forBob = madeBy(ownOrders, [race('inserts', 'customer_id')]);
+const forAnn = resultOfRun(ownOrders, [race('inserts for Ann', 'customer_id')]);
+const forBob = resultOfRun(ownOrders, [race('inserts', 'customer_id')]);
 const abortCount = [forAnn, forBob].filter(({ state }) => state.Ann.outcome === 'aborted').length;
 
 export const concurrentInsert: PredictionDeclaration = {

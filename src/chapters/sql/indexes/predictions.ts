@@ -1,6 +1,6 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
@@ -8,7 +8,7 @@ import { indexes } from './scenario.ts';
 import { CONDITIONS, type QueryAction } from './world.ts';
 
 function queryWith(index: QueryAction['index']) {
-  const { state, history } = madeBy(indexes, [{ do: 'query', where: 'both', index }]);
+  const { state, history } = resultOfRun(indexes, [{ do: 'query', where: 'both', index }]);
   return { keys: keysRead(state.reads), history };
 }
 

@@ -1,6 +1,6 @@
 // The numbers that the chapter quotes, taken from a run of its figure.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { METHOD_NAMES, METHODS } from './methods.ts';
 import { elapsedMs, listOrders, roundTrips } from './scenario.ts';
@@ -15,7 +15,7 @@ export interface Cost {
 
 /** Returns what it costs each method to list this many orders. */
 function costsOf(orders: number): Cost[] {
-  const { state, error } = madeBy(roundTrips, [listOrders(orders)]);
+  const { state, error } = resultOfRun(roundTrips, [listOrders(orders)]);
   if (error !== undefined) throw new Error(error.message);
   return METHOD_NAMES.map((name) => {
     const { trips, keyCount } = state.traffic[name];

@@ -1,6 +1,6 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
@@ -9,8 +9,8 @@ import { listOrders, roundTrips } from './scenario.ts';
 
 const [FEW, MANY] = [10, 100];
 const { before, after, loop } = recorded('joins/longer-list', () => {
-  const few = madeBy(roundTrips, [listOrders(FEW)]).state.traffic;
-  const many = madeBy(roundTrips, [listOrders(MANY)]).state.traffic;
+  const few = resultOfRun(roundTrips, [listOrders(FEW)]).state.traffic;
+  const many = resultOfRun(roundTrips, [listOrders(MANY)]).state.traffic;
   return {
     before: few.join.trips.length,
     after: many.join.trips.length,

@@ -1,11 +1,11 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { deadlock, step } from './scenario.ts';
 
-const { entries, history } = madeBy(deadlock, [
+const { entries, history } = resultOfRun(deadlock, [
   { do: 'begin', order: 'same' },
   ...[0, 1, 0, 1, 0, 1, 1].map(step),
 ]);

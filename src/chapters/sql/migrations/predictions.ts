@@ -1,11 +1,11 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { indexBuild, SLOW_WRITER } from './build-scenario.ts';
 
-const { entries, history } = madeBy(indexBuild, SLOW_WRITER);
+const { entries, history } = resultOfRun(indexBuild, SLOW_WRITER);
 
 export const slowWriter: PredictionDeclaration = {
   id: 'migrations/slow-writer',

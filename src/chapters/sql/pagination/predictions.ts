@@ -1,13 +1,13 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import { pagination, repeatedIds } from './scenario.ts';
 import { METHODS } from './world.ts';
 
-const { state, history } = madeBy(pagination, [{ do: 'next' }, { do: 'shift' }]);
+const { state, history } = resultOfRun(pagination, [{ do: 'next' }, { do: 'shift' }]);
 const [newId = ''] = state.inserted;
 const [first, second] = state.pages.offset.map(({ ids }) => listText(ids));
 const repeated = listText(repeatedIds(state.pages.offset));

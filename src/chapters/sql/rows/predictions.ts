@@ -1,11 +1,11 @@
 // The chapter's prediction. A run of its figure supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { rows } from './scenario.ts';
 
-const { state, history } = madeBy(rows, [
+const { state, history } = resultOfRun(rows, [
   { do: 'create', indexCount: 2 },
   { do: 'interrupt' },
   { do: 'restart' },

@@ -2,7 +2,7 @@
 // isolation level.
 
 import type { Isolation } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { EXAMPLE_NAMES, EXAMPLES, type ExampleName } from './examples.ts';
 import { isolation, LEVELS } from './scenario.ts';
@@ -30,7 +30,7 @@ function allBroken(): BrokenOrders[] {
 }
 
 function isBroken(story: ExampleName, level: Isolation, order: string): boolean {
-  const { state } = madeBy(isolation, [{ do: 'run', story, isolation: level, order }]);
+  const { state } = resultOfRun(isolation, [{ do: 'run', story, isolation: level, order }]);
   return state.finding?.holds === false;
 }
 

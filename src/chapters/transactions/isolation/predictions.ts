@@ -1,11 +1,11 @@
 // The chapter's prediction. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { BOTH_LEAVE, isolation } from './scenario.ts';
 
-const { state, history } = madeBy(isolation, [BOTH_LEAVE]);
+const { state, history } = resultOfRun(isolation, [BOTH_LEAVE]);
 const hasAbort = Object.values(state.ends).includes('refused');
 
 export const bothLookFirst: PredictionDeclaration = {

@@ -1,9 +1,9 @@
 // Numbers quoted on the page, computed by running its figures.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { bloat } from './bloat-scenario.ts';
 
-const { rounds } = madeBy(bloat, bloat.script).state;
+const { rounds } = resultOfRun(bloat, bloat.script).state;
 const held = rounds.filter(({ isHeld }) => isHeld);
 const first = held[0];
 const last = held.at(-1);

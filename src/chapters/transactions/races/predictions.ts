@@ -1,11 +1,11 @@
 // The chapter's prediction. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { duplicateRace, overlap } from './scenario.ts';
 
-const { state, history } = madeBy(duplicateRace, overlap('Row lock'));
+const { state, history } = resultOfRun(duplicateRace, overlap('Row lock'));
 const hasRollback = state.clients.some(({ status }) => status === 'rolled back');
 
 export const lockMissingRow: PredictionDeclaration = {

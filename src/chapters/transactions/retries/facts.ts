@@ -1,6 +1,6 @@
 // Numbers quoted on the page, each from a run that the figure can open.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { type CrowdSetup, type Program, REQUEST_MS } from './crowd.ts';
 import { busyPercent, type CrowdAction, crowd } from './scenario.ts';
 
@@ -14,7 +14,7 @@ export interface Second {
 
 function secondOf(setup: CrowdSetup): Second {
   const actions: readonly CrowdAction[] = [{ do: 'run', ...setup }];
-  const { state } = madeBy(crowd, actions);
+  const { state } = resultOfRun(crowd, actions);
   return { actions, committed: state.committed, aborted: state.aborted, busy: busyPercent(state) };
 }
 
@@ -30,7 +30,7 @@ const LONG = { thinkMs: 1, longMs: 50, program: 'pauses' } as const;
 /** Measures one client's long transactions among the other clients' short ones. */
 export function longAmongShort(): Second & typeof LONG & { tries: number; made: number } {
   const whole = secondOf(LONG);
-  const tries = madeBy(crowd, whole.actions).entries.flatMap(({ event }) =>
+  const tries = resultOfRun(crowd, whole.actions).entries.flatMap(({ event }) =>
     event.type === 'client.try' && event.client === 0 ? [event.isCommitted] : [],
   );
   return { ...whole, ...LONG, tries: tries.length, made: tries.filter(Boolean).length };

@@ -1,6 +1,6 @@
 // The chapter's prediction. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { CLIENTS, REST_MS, RUN_MS } from './crowd.ts';
@@ -10,7 +10,9 @@ const THINK_MS = 20;
 const oneByOne = RUN_MS / THINK_MS;
 const allAtOnce = Math.round((CLIENTS * RUN_MS) / (REST_MS + THINK_MS));
 
-const { state, history } = madeBy(crowd, [{ do: 'run', thinkMs: THINK_MS, program: 'pauses' }]);
+const { state, history } = resultOfRun(crowd, [
+  { do: 'run', thinkMs: THINK_MS, program: 'pauses' },
+]);
 const { committed } = state;
 
 export const thinking: PredictionDeclaration = {

@@ -1,6 +1,6 @@
 // Finds which concurrent writes conflict with each kind of read, by running every combination.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { HOURS, READ_NAMES, type ReadName } from './reads.ts';
 import { validation } from './scenario.ts';
@@ -15,7 +15,7 @@ const conflicts = (): Conflicts[] =>
   READ_NAMES.map((read) => ({
     read,
     hours: HOURS.filter((hour) => {
-      const { state } = madeBy(validation, [{ do: 'run', read, others: [hour] }]);
+      const { state } = resultOfRun(validation, [{ do: 'run', read, others: [hour] }]);
       return state.result === 'aborted';
     }),
   }));

@@ -1,11 +1,11 @@
 // The chapter's prediction. An engine run supplies the answer.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { validation } from './scenario.ts';
 
-const { state, history } = madeBy(validation, validation.script);
+const { state, history } = resultOfRun(validation, validation.script);
 
 export const insertIntoGap: PredictionDeclaration = {
   id: 'serializable/a-key-that-was-not-there',

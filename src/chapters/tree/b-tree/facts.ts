@@ -1,6 +1,6 @@
 // Numbers and link targets for the B-tree page, computed by running the engine.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
@@ -16,7 +16,7 @@ export const KNOWN_SHARE: readonly Values[] = recorded('b-tree/share', () => mea
 
 const whole = run(both, scriptOf(both));
 
-const inserted = madeBy(both, both.script.slice(0, 2)).state;
+const inserted = resultOfRun(both, both.script.slice(0, 2)).state;
 const last = inserted.points.at(-1);
 
 /** Measurements taken after the script's inserts. */
@@ -67,7 +67,7 @@ export const IN_ORDER = writtenBy([loadOf('in order', INSERTED.operations)]);
 export const AT_RANDOM = writtenBy([loadOf('inserts', INSERTED.operations)]);
 
 function writtenBy(loads: readonly BothAction[]): { lsm: number; btree: number } {
-  const end = madeBy(both, [{ do: 'open', ...SIZES }, ...loads]).state.points.at(-1);
+  const end = resultOfRun(both, [{ do: 'open', ...SIZES }, ...loads]).state.points.at(-1);
   return { lsm: end?.lsm.writtenBytes ?? 0, btree: end?.btree.writtenBytes ?? 0 };
 }
 

@@ -1,6 +1,6 @@
 // Numbers and link targets for the compaction page, computed by running the engine.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt, type Values } from '../../../kit/sweep/sweep.ts';
@@ -16,7 +16,7 @@ const { script } = compaction;
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const HURRIED: TreesAction = { ...BURST, hurried: true };
 
-const outcome = (actions: readonly TreesAction[]) => madeBy(compaction, actions);
+const outcome = (actions: readonly TreesAction[]) => resultOfRun(compaction, actions);
 
 /** Formats a policy's final write amplification: `4.2`. */
 const writeOf = ({ points }: TreesState, policy: 'leveled' | 'tiered') =>

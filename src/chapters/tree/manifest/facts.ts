@@ -1,6 +1,6 @@
 // Numbers and link targets for the manifest page, computed by running the figure's scenario.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { type History, run, scriptOf } from '../../../kit/play/history.ts';
 import { manifest, THREE_TABLES } from './scenario.ts';
 import type { ManifestAction, Survival } from './world.ts';
@@ -31,7 +31,7 @@ export function historyOfCut(survive: Survival): History<ManifestAction> {
 
 /** Returns the tables that recovery finds after a power cut there, and the count of wrong keys. */
 export function afterCut(survive: Survival): { tables: readonly number[]; wrong: number } {
-  const { version, check } = madeBy(manifest, historyOfCut(survive).actions).state;
+  const { version, check } = resultOfRun(manifest, historyOfCut(survive).actions).state;
   return { tables: version, wrong: check?.wrong ?? 0 };
 }
 

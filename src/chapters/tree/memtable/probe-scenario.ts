@@ -2,7 +2,7 @@
 // compared with the engine's trace of each get.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -54,14 +54,14 @@ export const actionsToGet = (key: string): MemtableAction[] => [...SETUP, { do: 
 
 /** Lists all memtables and tables, sorted by name so that the order gives no hint. */
 export function allPlaces(): string[] {
-  const { memtable: active, frozen, tables } = madeBy(probeOrder, SETUP).state;
+  const { memtable: active, frozen, tables } = resultOfRun(probeOrder, SETUP).state;
   const memtables = [active, ...(frozen ? [frozen] : [])].map(({ number }) => `memtable ${number}`);
   return [...memtables, ...tables.map(({ number }) => `table ${number}`)].sort();
 }
 
 /** Returns the memtables and tables that the engine checks for `key`, in order. */
 export function askedFor(key: string): readonly Probe[] {
-  return madeBy(probeOrder, actionsToGet(key)).state.lookup?.asked ?? [];
+  return resultOfRun(probeOrder, actionsToGet(key)).state.lookup?.asked ?? [];
 }
 
 /** Returns the first key whose probe order differs from the engine's, if any. */

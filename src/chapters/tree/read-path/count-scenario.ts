@@ -2,7 +2,7 @@
 // the engine.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { costOf } from '../../../kit/worlds/reads/projection.ts';
 import { orderKey, type ReadAction } from '../../../kit/worlds/reads/world.ts';
@@ -95,7 +95,7 @@ export function countsIn(typed: Readonly<Record<string, string>>): Counts {
 
 /** Returns the number of blocks that a question's last action reads from files. */
 export function readsOf({ actions }: Question): number {
-  return costOf(madeBy(countReads, actions).state.reading).reads;
+  return costOf(resultOfRun(countReads, actions).state.reading).reads;
 }
 
 export function firstWrong(counts: Counts): Question | undefined {

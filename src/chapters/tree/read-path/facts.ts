@@ -1,6 +1,6 @@
 // Numbers and link targets for the read path page, computed by running the engine.
 
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { OPEN } from '../../../kit/worlds/reads/members.ts';
 import { costOf, type ReadState } from '../../../kit/worlds/reads/projection.ts';
@@ -11,7 +11,7 @@ import { get, KEYS, readPath } from './scenario.ts';
 
 export { KEYS };
 
-const after = (actions: readonly ReadAction[]): ReadState => madeBy(readPath, actions).state;
+const after = (actions: readonly ReadAction[]): ReadState => resultOfRun(readPath, actions).state;
 
 const blocksOf = ({ layout }: ReadState) =>
   layout.tables.reduce((sum, { blocks }) => sum + blocks.length, 0);
@@ -51,7 +51,7 @@ export const MISSING_READS = recorded('read-path/missing', () => {
   return { 2: readsWith(2), 10: readsWith(10) };
 });
 
-const scanned = madeBy(mergeScan, mergeScan.script).state;
+const scanned = resultOfRun(mergeScan, mergeScan.script).state;
 /** Statistics of the merge figure's scan. */
 export const MERGED = {
   keys: scanned.shown.length,
@@ -75,6 +75,6 @@ export const TURN: readonly MergeAction[] = [
 
 /** Returns the number of seeks that the last step of `TURN` needs. */
 export function turnSeeks(): number {
-  const before = madeBy(mergeScan, TURN.slice(0, -1)).state;
-  return madeBy(mergeScan, TURN).state.seeks - before.seeks;
+  const before = resultOfRun(mergeScan, TURN.slice(0, -1)).state;
+  return resultOfRun(mergeScan, TURN).state.seeks - before.seeks;
 }

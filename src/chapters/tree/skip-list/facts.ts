@@ -1,7 +1,7 @@
 // Numbers and link targets for the skip list page, computed by running the engine.
 
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { comparisons } from './projection.ts';
 import { HEIGHTS, SEARCH, skipList } from './scenario.ts';
 import { KEYS, LEVELS, type ListAction } from './world.ts';
@@ -11,7 +11,8 @@ export const allOf = (height: number): readonly ListAction[] => [
   SEARCH,
 ];
 
-const comparedIn = (actions: readonly ListAction[]) => comparisons(madeBy(skipList, actions).state);
+const comparedIn = (actions: readonly ListAction[]) =>
+  comparisons(resultOfRun(skipList, actions).state);
 
 /** An adversary who knows the coin flips gives the tallest nodes the largest keys. */
 export const ATTACKED: readonly ListAction[] = [

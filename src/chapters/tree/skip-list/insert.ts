@@ -2,7 +2,7 @@
 // insert changes in a real list.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Tower } from './projection.ts';
 import { skipList } from './scenario.ts';
@@ -31,7 +31,7 @@ export const NO_ANSWERS: Answers = Array.from({ length: LEVELS }, () => ({}));
 
 /** Performs the insert with the engine and returns the change on each level. */
 export function realAnswers(): Answer[] {
-  const { entries } = madeBy(skipList, [
+  const { entries } = resultOfRun(skipList, [
     { do: 'build', heights: HEIGHTS },
     { do: 'insert', key: NEW_NODE.name, height: NEW_NODE.height },
   ]);

@@ -20,9 +20,9 @@ interface Props {
   /** The code that was run. */
   code: string;
   /** Called with the line that caused the current event. */
-  online: (line: number | undefined) => void;
+  onselectline: (line: number | undefined) => void;
 }
-let { run, code, online }: Props = $props();
+let { run, code, onselectline }: Props = $props();
 
 /** With more files than this, the files are drawn smaller. */
 const LARGE_FILES_MAX = 2;
@@ -40,10 +40,10 @@ const entryOf = (player: RunPlayer) => player.entry as Recorded<EngineEvent> | u
 
 let place: HTMLElement;
 
-$effect(() => online(player.state.line));
+$effect(() => onselectline(player.state.line));
 onMount(() => {
   place.scrollIntoView({ block: 'nearest' });
-  return () => online(undefined);
+  return () => onselectline(undefined);
 });
 </script>
 

@@ -22,13 +22,13 @@ const player = new Player({
 });
 const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
 
-function play(): void {
+function playExample(): void {
   player.seek(0);
   player.play();
 }
 </script>
 
-<Figure {player} {question} actions={() => [{ action: play, label: button }]} source={false}>
+<Figure {player} {question} actions={() => [{ action: playExample, label: button }]} source={false}>
   {#snippet stage()}
     <Stage rowGap="0.5rem">
       {#snippet diagram()}

@@ -16,9 +16,9 @@ interface Props {
   /** The code that was run. */
   code: string;
   /** Called with the line that caused the current event. */
-  online: (line: number | undefined) => void;
+  onselectline: (line: number | undefined) => void;
 }
-let { replay, code, online }: Props = $props();
+let { replay, code, onselectline }: Props = $props();
 
 // svelte-ignore state_referenced_locally (another replay is another figure)
 const player = new Player(scenarioOf(replay));
@@ -47,10 +47,10 @@ $effect(() => {
   if (Math.abs(restPx - otherPartsPx) > 1) otherPartsPx = restPx;
 });
 
-$effect(() => online(replay.events[focus]?.line));
+$effect(() => onselectline(replay.events[focus]?.line));
 onMount(() => {
   void tick().then(() => place?.scrollIntoView({ block: 'nearest' }));
-  return () => online(undefined);
+  return () => onselectline(undefined);
 });
 </script>
 

@@ -1,27 +1,27 @@
 // The cases of the eleven steps. Every run checks every safety property, so a title names the
-// property that its scenarios put most at risk. Short directed runs come before random ones,
+// property that its plans put most at risk. Short directed runs come before random ones,
 // because their counterexamples are easier to read.
 
 import { combined, withCrashForks } from './combinations.ts';
-import type { Directed, Scenario, Setting } from './scenario.ts';
-import * as backups from './scenarios/backups.ts';
-import * as clients from './scenarios/clients.ts';
-import * as elections from './scenarios/elections.ts';
-import * as log from './scenarios/log.ts';
-import * as long from './scenarios/long.ts';
-import * as random from './scenarios/random.ts';
-import * as reads from './scenarios/reads.ts';
-import { repeatedPast } from './scenarios/repeated-past.ts';
-import { secondTerm } from './scenarios/second-term.ts';
+import * as backups from './plans/backups.ts';
+import * as clients from './plans/clients.ts';
+import * as elections from './plans/elections.ts';
+import * as log from './plans/log.ts';
+import * as long from './plans/long.ts';
+import * as random from './plans/random.ts';
+import * as reads from './plans/reads.ts';
+import { repeatedPast } from './plans/repeated-past.ts';
+import { secondTerm } from './plans/second-term.ts';
+import type { Directed, Setting, TestPlan } from './test-plan.ts';
 
 export interface Check {
   readonly title: string;
   /** The first and last steps that run the case. */
   readonly since: number;
   readonly until?: number;
-  /** The number of runs, which the scenarios share equally. */
+  /** The number of runs, which the plans share equally. */
   readonly seeds: number;
-  readonly scenarios: readonly Scenario[];
+  readonly plans: readonly TestPlan[];
 }
 
 const MESSAGE_SIZE_MAX = 4000;
@@ -41,14 +41,14 @@ export function settingOf({ since }: Check, step: number): Setting {
   };
 }
 
-type Row = readonly [title: string, seeds: number, ...scenarios: Scenario[]];
+type Row = readonly [title: string, seeds: number, ...plans: TestPlan[]];
 
 function step(since: number, rows: readonly Row[], until?: number): Check[] {
-  return rows.map(([title, seeds, ...scenarios]) => ({
+  return rows.map(([title, seeds, ...plans]) => ({
     title,
     since,
     seeds,
-    scenarios,
+    plans,
     ...(until !== undefined && { until }),
   }));
 }
@@ -228,12 +228,12 @@ const LOG_SCRIPTS = [
   reads.readFromNewLeader,
 ];
 
-/** Each script is played with `seeds` combinations of variations. */
+/** Each script is run with `seeds` combinations of variations. */
 function combinations(title: string, seeds: number, scripts: readonly Directed[]): Row {
   return [title, seeds * scripts.length, ...scripts.map(combined)];
 }
 
-/** Each script is played with `seeds` seeds, and each of those runs is forked. */
+/** Each script is run with `seeds` seeds, and each of those runs is forked. */
 function forks(title: string, seeds: number, scripts: readonly Directed[]): Row {
   return [title, seeds * scripts.length, ...scripts.map(withCrashForks)];
 }

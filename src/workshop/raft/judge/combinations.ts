@@ -1,4 +1,4 @@
-// Generates scenarios from a script. A script tests one rule, but many bugs need two things to go
+// Generates plans from a script. A script tests one rule, but many bugs need two things to go
 // wrong together, such as a message from before a restart that reaches a reelected leader.
 
 import { Random } from '../../../kit/engine.ts';
@@ -6,8 +6,8 @@ import { Director } from './director.ts';
 import { savedBeforeApplied } from './durability.ts';
 import { stop } from './faults.ts';
 import { expectStableLeader } from './progress.ts';
-import type { Directed, Scenario } from './scenario.ts';
 import { overthrow } from './tactics.ts';
+import type { Directed, TestPlan } from './test-plan.ts';
 import type { TestRun } from './test-run.ts';
 import {
   duplicates,
@@ -25,8 +25,8 @@ const VARIATIONS = [oldMessages, reelection, restarts, duplicates];
 /** These often divert a script from its aim, so most runs do without them. */
 const OCCASIONAL = [earlyTakeover, losses, rivals];
 
-/** Plays a script with the variations that the seed selects. */
-export function combined(script: Directed, index: number): Scenario {
+/** Runs a script with the variations that the seed selects. */
+export function combined(script: Directed, index: number): TestPlan {
   return {
     ...script,
     options: ownSeeds(index),
@@ -50,8 +50,8 @@ export function combined(script: Directed, index: number): Scenario {
   };
 }
 
-/** Plays a script once, and then again for each of its crash points. */
-export function withCrashForks(script: Directed, index: number): Scenario {
+/** Runs a script once, and then again for each of its crash points. */
+export function withCrashForks(script: Directed, index: number): TestPlan {
   // The cost grows with the square of a run's length, so only the smallest cluster is used.
   const base = {
     ...script,
@@ -75,7 +75,7 @@ export function withCrashForks(script: Directed, index: number): Scenario {
 }
 
 /** With the same seeds, all the scripts of a case would make the same random choices. */
-function ownSeeds(scriptIndex: number): NonNullable<Scenario['options']> {
+function ownSeeds(scriptIndex: number): NonNullable<TestPlan['options']> {
   return (seed) => ({ seed: seed + scriptIndex * 2 ** 20 });
 }
 

@@ -1,9 +1,9 @@
-// Turns the outcome of a scenario into a failure.
+// Turns the outcome of a plan into a failure.
 
 import type { Failure, Program } from '../../../kit/runner/harness.ts';
 import { failureOf, stalledFailure } from './failure.ts';
-import type { Outcome } from './scenario.ts';
 import { shrinkStall } from './shrink/stall.ts';
+import type { Outcome } from './test-plan.ts';
 
 /** Shrinks and explains the violation of an outcome. */
 export function failureIn(program: Program, outcome: Outcome): Failure | undefined {

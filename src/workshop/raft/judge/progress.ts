@@ -1,4 +1,4 @@
-// The goals that a program must reach on a healthy network, from which scenarios build their endings.
+// The goals that a program must reach on a healthy network, from which plans build their endings.
 
 import { FIRST_CLIENT } from '../sim/events.ts';
 import type { Call } from '../solutions/api.ts';

@@ -2,7 +2,7 @@
 
 import type { Program } from '../../../kit/runner/harness.ts';
 import { type Check, checksOf, settingOf } from './cases.ts';
-import { type Outcome, play, type Scenario } from './scenario.ts';
+import { type Outcome, runPlan, type TestPlan } from './test-plan.ts';
 
 /** Bounds the forks of one run, for a program that sends far more messages than it needs. */
 const FORKS_MAX = 200;
@@ -17,7 +17,7 @@ export interface SeedRange {
   readonly firstSeed?: number;
 }
 
-/** Plays a case's runs one at a time, and reports the fraction that is done after each seed. */
+/** Performs a case's runs one at a time, and reports the fraction that is done after each seed. */
 function* outcomesOf(
   program: Program,
   check: Check,
@@ -25,17 +25,17 @@ function* outcomesOf(
   { seeds = check.seeds, firstSeed = 0 }: SeedRange,
   onprogress?: (fraction: number) => void,
 ): Generator<Outcome> {
-  const { scenarios } = check;
+  const { plans } = check;
   const setting = settingOf(check, step);
   for (let index = 0; index < seeds; index++) {
-    // The scenarios take turns, and each one sees consecutive seeds.
+    // The plans take turns, and each one sees consecutive seeds.
     const turn = firstSeed + index;
-    const scenario = scenarios[turn % scenarios.length] as Scenario;
-    const seed = Math.floor(turn / scenarios.length);
-    const outcome = play(program, scenario, setting, seed);
+    const plan = plans[turn % plans.length] as TestPlan;
+    const seed = Math.floor(turn / plans.length);
+    const outcome = runPlan(program, plan, setting, seed);
     yield outcome;
-    for (let point = 1; scenario.fork && point <= Math.min(outcome.crashPoints, FORKS_MAX); point++)
-      yield play(program, scenario.fork(point), setting, seed);
+    for (let point = 1; plan.fork && point <= Math.min(outcome.crashPoints, FORKS_MAX); point++)
+      yield runPlan(program, plan.fork(point), setting, seed);
     onprogress?.((index + 1) / seeds);
   }
 }
@@ -70,12 +70,12 @@ export function findDamage(
   let movesLeft = DAMAGE_MOVES_MAX;
   for (const check of checks.slice(checks.indexOf(first))) {
     // A monitor would stop a run before the damage, and a stall takes ten virtual seconds.
-    const scenarios = check.scenarios.map(({ monitor: _, ...scenario }) => ({
-      ...scenario,
+    const plans = check.plans.map(({ monitor: _, ...plan }) => ({
+      ...plan,
       skipsEnding: () => true,
     }));
     const seeds = Math.min(check.seeds, DAMAGE_SEEDS_MAX);
-    for (const outcome of outcomesOf(program, { ...check, scenarios }, step, { seeds })) {
+    for (const outcome of outcomesOf(program, { ...check, plans }, step, { seeds })) {
       if (isDamage(outcome)) return { check, outcome };
       movesLeft -= outcome.run.moves.length;
       if (movesLeft <= 0) return undefined;

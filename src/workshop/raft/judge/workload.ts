@@ -20,7 +20,7 @@ const AWKWARD_PAIRS = [
   ['a:b,c|d=e f', 'a'],
   ['"\\\n', 'é€\u{1d11e}'],
 ] as const;
-/** The first runs of a scenario use plain data, so that most counterexamples are easy to read. */
+/** The first runs of a plan use plain data, so that most counterexamples are easy to read. */
 const PLAIN_SEEDS = 4;
 
 interface Data {

@@ -191,7 +191,7 @@ const act = (action: Action): void => void player.act(action);
 {#if replay && replay === shownReplay}
   <Lazy
     load={() => import('../figure/ReplayFigure.svelte')}
-    props={{ replay, code, online: () => {} }}
+    props={{ replay, code, onselectline: () => {} }}
   />
 {/if}
 

@@ -19,7 +19,10 @@ export const oldValue = answers<readonly RangesAction[]>({
   },
   wrong: {
     'nothing is read': [[move(12), write], 'has to read'],
-    'the client has no map yet': [[move(12), write, read], 'read from the server that owns the range'],
+    'the client has no map yet': [
+      [move(12), write, read],
+      'read from the server that owns the range',
+    ],
     'nothing is written after the move': [
       [read, write, move(12), read],
       'What would that server miss?',

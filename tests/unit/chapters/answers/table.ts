@@ -2,7 +2,7 @@
 // differ from the author's, and plausible mistakes. Each answer is one table entry.
 
 import type { Check, Verdict } from '../../../../src/kit/exercise/check.ts';
-import { type HistoryResult, madeBy } from '../../../../src/kit/exercise/history.ts';
+import { type HistoryResult, resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { captionOf } from '../../../../src/kit/play/caption.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/kit/play/scenario.ts';
 import { codeVerdict } from '../../../../src/kit/runner/code-verdict.ts';
@@ -43,7 +43,7 @@ export function byRun<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   check: Check<HistoryResult<A, S, E>>,
 ): (actions: readonly A[]) => Judged {
-  return (actions) => judged(check(madeBy(scenario, actions)));
+  return (actions) => judged(check(resultOfRun(scenario, actions)));
 }
 
 /** Judges the code of a reader as the worker does. */

@@ -15,8 +15,7 @@ import {
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import { committed } from '../../../../src/chapters/distribution/commit/facts.ts';
 import { stopTheLog } from '../../../../src/chapters/distribution/commit/stop-scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { DatabaseState } from '../../../../src/kit/worlds/database/state.ts';
 import { ms } from '../../../../src/kit/worlds/time.ts';
 
@@ -25,8 +24,8 @@ const balancesIn = (state: DatabaseState) =>
 
 /** Returns the transfer's simulation steps that send messages, and the events up to each. */
 function sendingSteps(): { node: number; events: number }[] {
-  const { entries } = madeBy(stopTheLog, [...SETUP, PAY]);
-  const first = madeBy(stopTheLog, SETUP).entries.length;
+  const { entries } = resultOfRun(stopTheLog, [...SETUP, PAY]);
+  const first = resultOfRun(stopTheLog, SETUP).entries.length;
   const last = entries.findLastIndex(({ event }) => event.type === 'storage.apply');
   const steps = new Map<string, { node: number; events: number }>();
   for (const { event, index, node, timeTicks } of entries.slice(first, last + 1))
@@ -34,10 +33,6 @@ function sendingSteps(): { node: number; events: number }[] {
       steps.set(`${node} ${timeTicks}`, { node, events: index + 1 - first });
   return [...steps.values()];
 }
-
-test('the exercise rewinds', { tags: 'extended' }, () => {
-  checkRewind(stopTheLog);
-});
 
 test.each([PAYER, ...SERVERS])(
   'killing node %i after any message preserves the total balance',
@@ -49,7 +44,12 @@ test.each([PAYER, ...SERVERS])(
     // The other servers need time to detect the loss of a coordinator.
     const crash = { do: 'crash', node, forTicks: ms(node <= 3 ? 1_200 : 300) } as const;
     for (const [index, { events }] of steps.entries()) {
-      const { state, error } = madeBy(stopTheLog, [...SETUP, { ...PAY, events }, crash, COUNT]);
+      const { state, error } = resultOfRun(stopTheLog, [
+        ...SETUP,
+        { ...PAY, events },
+        crash,
+        COUNT,
+      ]);
       const where = `after message ${index + 1}`;
       expect(error, where).toBeUndefined();
       expect(countedIn(state), where).toBe(`${SUM}`);
@@ -60,7 +60,7 @@ test.each([PAYER, ...SERVERS])(
 );
 
 test('a transaction commits before any storage server learns of it', () => {
-  const { database } = madeBy(crashTransfer, committed.actions)
+  const { database } = resultOfRun(crashTransfer, committed.actions)
     .entries.slice(0, committed.cursor)
     .reduce(crashTransfer.project, crashTransfer.initial);
   expect(transferIn(database)).toBeDefined();
@@ -69,7 +69,7 @@ test('a transaction commits before any storage server learns of it', () => {
 
 test('one storage server applies the transfer before the others', () => {
   let state = stopTheLog.initial;
-  const changed = madeBy(stopTheLog, [...SETUP, PAY]).entries.map((entry) => {
+  const changed = resultOfRun(stopTheLog, [...SETUP, PAY]).entries.map((entry) => {
     state = stopTheLog.project(state, entry);
     return balancesIn(state).filter((balance) => balance === 70 || balance === 130).length;
   });

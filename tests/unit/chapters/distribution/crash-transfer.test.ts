@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { countedIn, SUM, transferIn } from '../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
 const LEADER_CRASHES: readonly CrashAction[] = [{ do: 'interrupt' }];
 
 const stepsOf = (actions: readonly CrashAction[]) =>
-  madeBy(crashTransfer, actions)
+  resultOfRun(crashTransfer, actions)
     .entries.map(({ event }) => event.type.replace('transfer.', ''))
     .join(' ');
 

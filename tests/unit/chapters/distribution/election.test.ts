@@ -6,26 +6,17 @@ import {
   equalTimeouts,
   FIRST_LEADER,
   preVote,
-  threeSplits,
 } from '../../../../src/chapters/distribution/election/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on elections', () => {
-  test('rewind', { tags: 'extended' }, () => {
-    checkRewind(election);
-    checkRewind(equalTimeouts);
-    checkRewind(threeSplits);
-    checkRewind(preVote);
-  });
-
   test('the first leader is the one that the script switches off', () => {
-    const { state } = madeBy(election, election.script.slice(0, 1));
+    const { state } = resultOfRun(election, election.script.slice(0, 1));
     expect(leadersOf(state).map(({ id }) => id)).toEqual([FIRST_LEADER]);
-    const after = madeBy(election, election.script).state;
+    const after = resultOfRun(election, election.script).state;
     expect(leadersOf(after)).toHaveLength(1);
     expect(leadersOf(after)[0]?.id).not.toBe(FIRST_LEADER);
   });

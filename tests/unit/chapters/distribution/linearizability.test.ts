@@ -26,7 +26,7 @@ import {
 import { editor } from '../../../../src/chapters/distribution/linearizability/scenario.ts';
 import { inMs } from '../../../../src/chapters/distribution/linearizability/verdict.ts';
 import type { EditorAction } from '../../../../src/chapters/distribution/linearizability/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
@@ -36,11 +36,11 @@ import { sentencesOf } from './cluster-sentences.ts';
 const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
   judge(eventsOfSide(actions, which)).verdict.verdict;
 
-const verdictAfter = (...actions: EditorAction[]) => madeBy(editor, actions).state.verdict?.verdict;
+const verdictAfter = (...actions: EditorAction[]) =>
+  resultOfRun(editor, actions).state.verdict?.verdict;
 
 describe('the history editor', () => {
   test('rewinds, with every history and every kind of change', () => {
-    checkRewind(editor);
     const picked = NAMES.map((name): EditorAction => ({ do: 'pick', name }));
     checkRewind(editor, {
       ...scriptOf(editor),
@@ -128,8 +128,6 @@ describe('the history editor', () => {
 });
 
 describe('leases compared with ReadIndex', () => {
-  test('rewinds', { tags: 'extended' }, () => checkRewind(leases));
-
   test('a slow clock causes a stale read with a lease, but not with ReadIndex', () => {
     expect(verdictOf(leases.script, 0)).toBe('not linearizable');
     expect(verdictOf(leases.script, 1)).toBe('linearizable');
@@ -153,12 +151,11 @@ describe('leases compared with ReadIndex', () => {
 
 describe('the exercise "break a lease"', () => {
   test('rewinds, the solution too', { tags: 'extended' }, () => {
-    checkRewind(breakLease);
     checkRewind(breakLease, { ...scriptOf(breakLease), actions: SOLUTION });
   });
 
   test('the slowed server is the leader', () => {
-    const { state } = madeBy(breakLease, breakLease.script);
+    const { state } = resultOfRun(breakLease, breakLease.script);
     expect(state.nodes.find(({ role }) => role === 'leader')?.id).toBe(EXERCISE_LEADER);
   });
 });

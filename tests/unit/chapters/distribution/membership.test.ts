@@ -13,7 +13,7 @@ import {
   membership,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
 import type { Founders } from '../../../../src/kit/engine.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
@@ -21,12 +21,11 @@ import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 const grown = (...actions: ClusterAction[]) =>
-  madeBy(membership, [...membership.script, ...actions]);
+  resultOfRun(membership, [...membership.script, ...actions]);
 const remove: ClusterAction = { do: 'stage', stage: 'Remove the leader', forTicks: 1_500_000 };
 
 describe('the live cluster', () => {
   test('rewinds, with a change of every kind', { tags: 'extended' }, () => {
-    checkRewind(membership);
     const actions = [
       ...membership.script,
       configure({ voters: [1, 2, 3, 4], learners: [5] }),
@@ -130,9 +129,9 @@ describe('the direct membership change', () => {
   });
 
   test('every button does something', () => {
-    const { state, entries } = madeBy(byHand, SOLUTION.slice(0, 4));
+    const { state, entries } = resultOfRun(byHand, SOLUTION.slice(0, 4));
     for (const { action } of byHand.buttons(state))
-      expect(madeBy(byHand, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
+      expect(resultOfRun(byHand, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
         entries.length,
       );
   });

@@ -18,14 +18,10 @@ import {
   describeHeartbeat,
   encodeHeartbeat,
 } from '../../../../src/chapters/distribution/messages/heartbeat.ts';
-import {
-  falseSuspicion,
-  messages,
-  twoOpinions,
-} from '../../../../src/chapters/distribution/messages/scenario.ts';
+import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
 import { falseSuspicions } from '../../../../src/chapters/distribution/messages/sweeps.ts';
 import { letterOf } from '../../../../src/kit/draw/nodes.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';
@@ -67,8 +63,6 @@ describe('the bytes of a heartbeat', () => {
 });
 
 describe('the figure of three servers', () => {
-  test('rewinds', () => checkRewind(messages));
-
   test('rewinds after any action', { tags: 'extended' }, () => {
     checkRewind(messages, history(SLOW));
     checkRewind(messages, history(JUMP));
@@ -91,7 +85,7 @@ describe('the figure of three servers', () => {
   });
 
   test('a crash is noticed by both others, within the timeout of the last heartbeat', () => {
-    const { state } = madeBy(messages, [quiet, { do: 'crash', node: 3, forTicks: 300 * MS }]);
+    const { state } = resultOfRun(messages, [quiet, { do: 'crash', node: 3, forTicks: 300 * MS }]);
     expect(state.suspicions.map(({ by, of, isFalse }) => [by, of, isFalse])).toEqual(
       expect.arrayContaining([
         [1, 3, false],
@@ -169,11 +163,6 @@ describe('the sweeps', () => {
     expect(at(120)).toBeGreaterThan(at(300));
     expect(lossless(120)['false']).toBe(0);
   });
-});
-
-test('the figures of the exercises rewind', () => {
-  checkRewind(falseSuspicion);
-  checkRewind(twoOpinions);
 });
 
 describe('the narration', () => {

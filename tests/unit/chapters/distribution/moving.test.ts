@@ -10,7 +10,7 @@ import {
 import { PER_SECOND, VALUE } from '../../../../src/chapters/distribution/moving/load.ts';
 import { requestRates } from '../../../../src/chapters/distribution/moving/projection.ts';
 import { balance, moving } from '../../../../src/chapters/distribution/moving/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions } from '../sentences.ts';
@@ -32,7 +32,7 @@ test('a split transfers no data, and a move transfers the moved half', () => {
 describe('the load that servers report', () => {
   test('adds up to the client requests, before and after', () => {
     const total = (actions: typeof BALANCED) =>
-      requestRates(madeBy(balance, actions).state).reduce((sum, one) => sum + one, 0);
+      requestRates(resultOfRun(balance, actions).state).reduce((sum, one) => sum + one, 0);
     for (const actions of [balance.script, BALANCED])
       expect(Math.abs(total(actions) - PER_SECOND)).toBeLessThanOrEqual(2);
   });
@@ -42,7 +42,7 @@ describe('the load that servers report', () => {
     expect(busiestWith('hashed orders')).toBeLessThan(0.6 * PER_SECOND);
     for (const load of ['orders', 'one key'] as const)
       expect(busiestWith(load)).toBeGreaterThan(0.9 * PER_SECOND);
-    expect(madeBy(moving, switchedTo('one key')).error).toBeUndefined();
+    expect(resultOfRun(moving, switchedTo('one key')).error).toBeUndefined();
   });
 });
 

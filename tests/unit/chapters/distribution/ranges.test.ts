@@ -8,7 +8,7 @@ import {
 } from '../../../../src/chapters/distribution/ranges/facts.ts';
 import { holderIn } from '../../../../src/chapters/distribution/ranges/projection.ts';
 import { ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions } from '../sentences.ts';
@@ -20,7 +20,7 @@ test('rewinds', () => {
 
 describe('a client with a stale range map', () => {
   test('is redirected and caches the new location', () => {
-    const { state } = madeBy(ranges, CORRECTED);
+    const { state } = resultOfRun(ranges, CORRECTED);
     expect(state.requests).toEqual([
       { node: 11, response: 'moved' },
       { node: undefined, response: 'map' },
@@ -35,13 +35,16 @@ describe('a client with a stale range map', () => {
   });
 
   test('does not show its earlier read once the range has moved', () => {
-    expect(madeBy(ranges, ranges.script).state).toMatchObject({ requests: [], read: undefined });
+    expect(resultOfRun(ranges, ranges.script).state).toMatchObject({
+      requests: [],
+      read: undefined,
+    });
   });
 
   test('reads a stale value if servers don’t check range ownership', () => {
-    const { state } = madeBy(unchecked, SOLUTION);
+    const { state } = resultOfRun(unchecked, SOLUTION);
     expect(state.read).toEqual({ value: 11, isOld: true });
-    expect(madeBy(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
+    expect(resultOfRun(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
   });
 });
 

@@ -6,13 +6,10 @@ import {
   B,
   C,
   finishSync,
-  forgetful,
   realLog,
-  twoLeaders,
 } from '../../../../src/chapters/distribution/real-log/scenario.ts';
 import { withLetters } from '../../../../src/kit/events/violation-text.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
@@ -33,12 +30,6 @@ const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
 const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
 
 describe('the figures of the page on the real log', () => {
-  test('rewind', { tags: 'extended' }, () => {
-    checkRewind(realLog);
-    checkRewind(twoLeaders);
-    checkRewind(forgetful);
-  });
-
   test('the poster shows B persisting its vote before it responds', () => {
     const { entries } = run(realLog, scriptOf(realLog));
     const cursor = realLog.poster?.(entries) ?? 0;
@@ -64,7 +55,7 @@ describe('the figures of the page on the real log', () => {
   });
 
   test('the bytes in events match those on the simulated disk', () => {
-    const { state } = madeBy(realLog, realLog.script);
+    const { state } = resultOfRun(realLog, realLog.script);
     let world: ClusterWorld | undefined;
     run(
       {
@@ -100,15 +91,15 @@ describe('the figures of the page on the real log', () => {
 
   test('a lying disk is detected when its server restarts, and the run stops', () => {
     const lied = [lie, ...realLog.script];
-    const { state, entries } = madeBy(realLog, lied);
+    const { state, entries } = resultOfRun(realLog, lied);
     expect(state.violation?.invariant).toBe('what was persisted stays');
     const [first = -1, last = -1] = state.violation?.entries ?? [];
     expect(entries[first]).toMatchObject({ node: B });
     expect(entries[last]).toMatchObject({ node: B, event: { type: 'raft.start' } });
     expect(entries.at(-1)?.event.type).toBe('sim.violation');
-    const more = madeBy(realLog, [...lied, { do: 'run', ticks: 400_000 }]);
+    const more = resultOfRun(realLog, [...lied, { do: 'run', ticks: 400_000 }]);
     expect(more.entries).toHaveLength(entries.length);
-    expect(madeBy(realLog, realLog.script).state.violation).toBeUndefined();
+    expect(resultOfRun(realLog, realLog.script).state.violation).toBeUndefined();
   });
 
   test('a disk that lies at the initial position loses the vote', () => {
@@ -120,17 +111,17 @@ describe('the figures of the page on the real log', () => {
       crash('nothing'),
       restart,
     ] as const;
-    const { violation } = madeBy(realLog, actions).state;
+    const { violation } = resultOfRun(realLog, actions).state;
     expect(violation?.invariant).toBe('what was persisted stays');
     expect(violation?.entries).toHaveLength(2);
   });
 
   test('a disk that starts to lie is reported', () => {
-    const events = madeBy(realLog, [lie]).entries.map(({ event }) => event as EngineEvent);
+    const events = resultOfRun(realLog, [lie]).entries.map(({ event }) => event as EngineEvent);
     expect(events).toContainEqual({ type: 'node.disk', syncTicks: 0, stuck: false, lies: true });
-    expect(madeBy(realLog, [lie]).state.nodes[1]?.diskLies).toBe(true);
+    expect(resultOfRun(realLog, [lie]).state.nodes[1]?.diskLies).toBe(true);
     const well: ClusterAction = { do: 'disk', node: B, fault: 'well' };
-    expect(madeBy(realLog, [lie, well]).state.nodes[1]?.diskLies).toBe(false);
+    expect(resultOfRun(realLog, [lie, well]).state.nodes[1]?.diskLies).toBe(false);
   });
 
   test('the same actions elect one leader per term on honest disks and two on lying disks', () => {

@@ -4,16 +4,16 @@ import { requestRates } from '../../../../src/chapters/distribution/moving/proje
 import { choicesIn, keyRates } from '../../../../src/chapters/distribution/moving/rebalance.ts';
 import { moving } from '../../../../src/chapters/distribution/moving/scenario.ts';
 import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 
 test('alternating between the two buttons evens out the load', { tags: 'extended' }, () => {
   const actions = [...moving.script];
   for (let press = 0; press < 6; press++) {
-    const choice = choicesIn(madeBy(moving, actions).state)[press % 2];
+    const choice = choicesIn(resultOfRun(moving, actions).state)[press % 2];
     expect(choice?.unavailable).toBeUndefined();
     actions.push(choice?.action as MovingAction);
   }
-  expect(Math.max(...requestRates(madeBy(moving, actions).state))).toBeLessThanOrEqual(LIMIT);
+  expect(Math.max(...requestRates(resultOfRun(moving, actions).state))).toBeLessThanOrEqual(LIMIT);
 });
 
 test('the bars follow the workload', () => {

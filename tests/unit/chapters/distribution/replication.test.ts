@@ -4,18 +4,16 @@ import { lostCommand } from '../../../../src/chapters/distribution/replication/l
 import {
   figureEight,
   keepOne,
-  loseOne,
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import { put } from '../../../../src/chapters/distribution/replication/story.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
 function logsAfter(actions: readonly ClusterAction[]) {
-  const { state, error } = madeBy(figureEight, actions);
+  const { state, error } = resultOfRun(figureEight, actions);
   expect(error).toBeUndefined();
   return state.nodes.map(({ log }) => ({
     terms: log.entries.map(({ term }) => term).join(' '),
@@ -26,13 +24,6 @@ const termsAfter = (stages: number) =>
   logsAfter(figureEight.script.slice(0, stages)).map(({ terms }) => terms);
 
 describe('the figures of the page on replication', () => {
-  test('rewind', { tags: 'extended' }, () => {
-    checkRewind(replication);
-    checkRewind(figureEight);
-    checkRewind(loseOne);
-    checkRewind(keepOne);
-  });
-
   test('figure 8 of the paper, stage by stage', () => {
     expect(termsAfter(1)).toEqual(['1 1', '1 1', '1', '1', '1']);
     expect(termsAfter(2)).toEqual(['1 1', '1 1', '1', '1', '1 2']);
@@ -59,7 +50,7 @@ describe('the figures of the page on replication', () => {
 
   test('an unknown stage does nothing', () => {
     const actions: ClusterAction[] = [{ do: 'stage', stage: 'no such' }];
-    expect(madeBy(figureEight, actions).error).toBeUndefined();
+    expect(resultOfRun(figureEight, actions).error).toBeUndefined();
   });
 
   test('the numbers in the prose are correct', () => {
@@ -69,7 +60,7 @@ describe('the figures of the page on replication', () => {
   });
 
   test('figure 8 loses a command', () => {
-    expect(lostCommand(madeBy(figureEight, figureEight.script).entries)).toBeDefined();
+    expect(lostCommand(resultOfRun(figureEight, figureEight.script).entries)).toBeDefined();
   });
 });
 

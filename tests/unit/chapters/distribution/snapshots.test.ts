@@ -4,28 +4,21 @@ import { FACTS } from '../../../../src/chapters/distribution/snapshots/facts.ts'
 import {
   C,
   CHUNK_BYTES,
-  catchUp,
   heal,
   LOSE_A_CHUNK,
   snapshots,
 } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on snapshots', () => {
-  test('rewind', () => {
-    checkRewind(snapshots);
-    checkRewind(catchUp);
-  });
-
   test('the poster precedes the heal, with the entries that C needs already discarded', () => {
     const { entries } = run(snapshots, scriptOf(snapshots));
     const cursor = snapshots.poster?.(entries) ?? 0;
     const healing = snapshots.script.slice(0, -1);
-    const { state } = madeBy(snapshots, [...healing, { do: 'heal' }]);
+    const { state } = resultOfRun(snapshots, [...healing, { do: 'heal' }]);
     expect(entries[cursor]?.event).toEqual({ type: 'net.links', severed: [] });
     const [a, b, c] = state.nodes;
     const lastOfC = c?.log.entries.at(-1)?.index ?? 0;
@@ -35,7 +28,7 @@ describe('the figures of the page on snapshots', () => {
   });
 
   test('C catches up in several chunks and then receives entries', () => {
-    const { state, entries } = madeBy(snapshots, snapshots.script);
+    const { state, entries } = resultOfRun(snapshots, snapshots.script);
     expect(isCaughtUp(state)).toBe(true);
     expect(state.violation).toBeUndefined();
     expect(FACTS.chunks).toBe(Math.ceil(FACTS.totalBytes / CHUNK_BYTES));
@@ -47,7 +40,7 @@ describe('the figures of the page on snapshots', () => {
   });
 
   test('the transfer resumes from a lost chunk', () => {
-    const { state } = madeBy(snapshots, LOSE_A_CHUNK);
+    const { state } = resultOfRun(snapshots, LOSE_A_CHUNK);
     expect(FACTS.lost).toBe(CHUNK_BYTES);
     expect(FACTS.next).toBe(FACTS.lost);
     expect(isCaughtUp(state)).toBe(true);

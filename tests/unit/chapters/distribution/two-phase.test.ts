@@ -15,7 +15,7 @@ import {
   COORDINATORS,
   type TwoPhaseAction,
 } from '../../../../src/chapters/distribution/commit/two-phase/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
@@ -28,13 +28,12 @@ const wait: TwoPhaseAction = { do: 'run', ticks: 400 * TICKS_PER_MS };
 
 describe('the figure of two-phase commit', () => {
   test('rewinds, including after the coordinator restarts', () => {
-    checkRewind(twoPhase);
     const back = [...BLOCKED, switchOf(coordinator, true).action, wait];
     checkRewind(twoPhase, { ...scriptOf(twoPhase), actions: back });
   });
 
   test('without its coordinator two participants stay in doubt, and another transfer is refused', () => {
-    const { state } = madeBy(twoPhase, [...BLOCKED, others]);
+    const { state } = resultOfRun(twoPhase, [...BLOCKED, others]);
     const doubts = state.doubts.filter(({ toTicks }) => toTicks === undefined);
     expect(doubts.map(({ node }) => node)).toEqual([1, 2]);
     expect(state.accounts.filter(({ isLocked }) => isLocked).map(({ id }) => id)).toEqual([
@@ -44,7 +43,7 @@ describe('the figure of two-phase commit', () => {
   });
 
   test('without a crash the transfer completes, and the money is briefly in flight', () => {
-    const { entries, state } = madeBy(twoPhase, [start, ours, others]);
+    const { entries, state } = resultOfRun(twoPhase, [start, ours, others]);
     expect(state.accounts.map(({ balance }) => balance)).toEqual([60, 100, 130, 110]);
     const ways = new Set<number>();
     entries.reduce((before, entry) => {
@@ -56,15 +55,15 @@ describe('the figure of two-phase commit', () => {
   });
 
   test('a crash of any server after any message preserves the total and leaves no participant in doubt', () => {
-    const { entries } = madeBy(twoPhase, [start, ours]);
+    const { entries } = resultOfRun(twoPhase, [start, ours]);
     const sent = entries.filter(({ event }) => event.type === 'net.send');
     expect(sent.length).toBeGreaterThan(8);
     for (const { index } of sent)
       for (const node of [1, 2, coordinator]) {
-        const events = index + 1 - madeBy(twoPhase, [start]).entries.length;
+        const events = index + 1 - resultOfRun(twoPhase, [start]).entries.length;
         const crash = switchOf(node, false).action;
         const actions = [start, { ...ours, events }, crash, switchOf(node, true).action, wait];
-        const whole = madeBy(twoPhase, actions);
+        const whole = resultOfRun(twoPhase, actions);
         whole.entries.reduce((before, entry) => {
           const after = twoPhase.project(before, entry);
           expect(moneyOf(after).sum, `${node} after event ${index}, at ${entry.index}`).toBe(SUM);
@@ -90,7 +89,7 @@ describe('the figure of two-phase commit', () => {
 });
 
 test('after a message the coordinator can be crashed, unless it was down by then', () => {
-  const { cluster } = madeBy(twoPhase, BLOCKED).state;
+  const { cluster } = resultOfRun(twoPhase, BLOCKED).state;
   const node = nodeOf(cluster, coordinator);
   if (node === undefined) throw new Error('the coordinator has a lane');
   const isOffered = cluster.network.messages.map(

@@ -24,7 +24,7 @@ import {
 } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import type { OrdersAction } from '../../../../src/chapters/durability/acknowledged-writes/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
@@ -38,14 +38,12 @@ const restart = (survive: 'everything' | 'nothing' | 'torn' | 'chance'): OrdersA
   survive,
 });
 
-const stateOf = (...actions: OrdersAction[]) => madeBy(acknowledgedWrites, actions).state;
+const stateOf = (...actions: OrdersAction[]) => resultOfRun(acknowledgedWrites, actions).state;
 const told = ({ store }: OrdersState) => clientWrites(store).map(acknowledgmentOf);
 const verdicts = ({ store }: OrdersState) =>
   clientWrites(store).map((write) => verdictOf(write, store));
 
 describe('the figure of durability guarantees', () => {
-  test('rewinds', () => checkRewind(acknowledgedWrites));
-
   test('survives a power cut anywhere', { tags: 'extended' }, () =>
     checkCuts({ ...acknowledgedWrites, script: [none, full] }),
   );
@@ -140,9 +138,9 @@ describe('the figure of durability guarantees', () => {
 
 describe('the exercises', () => {
   const unsynced = (...actions: OrdersAction[]) =>
-    losesUnsynced(madeBy(acknowledgedWrites, actions)).verdict;
+    losesUnsynced(resultOfRun(acknowledgedWrites, actions)).verdict;
   const promised = (...actions: OrdersAction[]) =>
-    losesPromised(madeBy(acknowledgedWrites, actions)).verdict;
+    losesPromised(resultOfRun(acknowledgedWrites, actions)).verdict;
 
   test('first fault: the solution is right, other runs are not', () => {
     expect(unsynced(...UNSYNCED)).toBe('right');

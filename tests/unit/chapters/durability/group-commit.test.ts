@@ -17,7 +17,7 @@ import {
 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
 import { latencyAgainstGroup } from '../../../../src/chapters/durability/group-commit/sweeps.ts';
 import type { GroupAction } from '../../../../src/chapters/durability/group-commit/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../../src/kit/play/link.ts';
@@ -29,11 +29,9 @@ import {
 } from '../../../../src/kit/sweep/sweep.ts';
 
 const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
-const stateOf = (actions: readonly GroupAction[]) => madeBy(groupCommit, actions).state;
+const stateOf = (actions: readonly GroupAction[]) => resultOfRun(groupCommit, actions).state;
 
 describe('the figure of group commit', () => {
-  test('rewinds', () => checkRewind(groupCommit));
-
   test('rewinds bursts, waiting, and rotations', () => {
     const burst: GroupAction = { do: 'serve', clients: 10, everyTicks: 0, even: true };
     checkRewind(groupCommit, history([...groupCommit.script, burst]));

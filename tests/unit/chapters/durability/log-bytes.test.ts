@@ -19,16 +19,16 @@ import {
 import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { spansOf } from '../../../../src/chapters/durability/log-bytes/spans.ts';
 import { type LogAction, WRITES } from '../../../../src/chapters/durability/log-bytes/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { applyStoreAction, createStoreWorld } from '../../../../src/kit/worlds/store/world.ts';
 import { eventCaptions } from '../sentences.ts';
 
 const USUAL = 'tolerate-torn-tail';
-const script = madeBy(logBytes, SCRIPT).state;
+const script = resultOfRun(logBytes, SCRIPT).state;
 const log = script.log;
-const withChanges = (...changes: LogAction[]) => madeBy(logBytes, [...SCRIPT, ...changes]);
+const withChanges = (...changes: LogAction[]) => resultOfRun(logBytes, [...SCRIPT, ...changes]);
 const flipped = (offset: number): LogAction => ({
   do: 'set',
   offset,
@@ -48,10 +48,6 @@ const lastPlace = { do: 'truncate', size: 240 } as const;
 const copyOfSecond = { do: 'copy', offset: 102, size: 35 } as const;
 
 describe('the figure of the log’s bytes', () => {
-  test('rewinds', () => {
-    checkRewind(logBytes);
-  });
-
   test('rewinds after every kind of change', () => {
     const actions = [...SCRIPT, flipped(120), flipped(10), copyOfSecond, lastPlace, { do: 'mend' }];
     checkRewind(logBytes, { ...scriptOf(logBytes), actions: actions as LogAction[] });
@@ -190,7 +186,7 @@ describe('the exercises', () => {
 
   for (const [name, check] of Object.entries(checks)) {
     test(`${name}: the solution is accepted, and the script does not count as an attempt`, () => {
-      expect(check(madeBy(logBytes, SCRIPT)).verdict).toBe('open');
+      expect(check(resultOfRun(logBytes, SCRIPT)).verdict).toBe('open');
       expect(check(withChanges(...SOLUTIONS[name as keyof typeof SOLUTIONS])).verdict).toBe(
         'right',
       );

@@ -8,9 +8,9 @@ import {
   fieldsOf,
 } from '../../../../src/chapters/durability/log-bytes/record-view.ts';
 import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 
-const log = madeBy(logBytes, SCRIPT).state.log;
+const log = resultOfRun(logBytes, SCRIPT).state.log;
 
 test('the keys and values are read from the bytes of the log', () => {
   const texts = log.records.map((record) =>
@@ -26,7 +26,7 @@ test.each([1, 4])('a flip in any byte of record index %i fails only its checksum
   const { offset: start, size } = log.records[index]!;
   for (let offset = start; offset < start + size; offset++) {
     const flip = { do: 'set', offset, value: log.bytes[offset]! ^ 1 } as const;
-    const { state } = madeBy(logBytes, [...SCRIPT, flip]);
+    const { state } = resultOfRun(logBytes, [...SCRIPT, flip]);
     const failing = log.records.filter((record) => {
       const checksums = checksumsOf(state.log, record);
       return checksums?.stored !== checksums?.computed;

@@ -53,8 +53,6 @@ const cursorAfter = (count: number, type: string) =>
   (whole.entries.filter(({ event }) => event.type === type)[count - 1]?.index ?? -1) + 1;
 
 describe('crash anywhere', () => {
-  test('rewinds', () => checkRewind(crashAnywhere));
-
   test('rewinds after further client actions', () => {
     for (const { action } of crashAnywhere.buttons(states.at(-1) as CrashState))
       checkRewind(crashAnywhere, {
@@ -193,8 +191,6 @@ describe('crash anywhere', () => {
 
 describe('recovery, step by step', () => {
   const script = scriptOf(recoverySteps);
-
-  test('rewinds', () => checkRewind(recoverySteps));
 
   test('rewinds after a power cut anywhere and a restart', { tags: 'extended' }, () => {
     const whole = run(recoverySteps, script);

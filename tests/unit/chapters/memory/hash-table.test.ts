@@ -3,7 +3,7 @@ import { text } from '../../../../engine/index.ts';
 import type { HashFigureState } from '../../../../src/chapters/memory/key-value-store/projection.ts';
 import { hashTable, KEYS_MAX } from '../../../../src/chapters/memory/key-value-store/scenario.ts';
 import type { HashAction } from '../../../../src/chapters/memory/key-value-store/world.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { hashCount } from '../../../../src/kit/worlds/projections/hash.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
@@ -27,9 +27,6 @@ const keysOf = ({ table }: HashFigureState) =>
   table.buckets.flatMap((chain) => chain.map(({ key }) => key));
 
 describe('the figure of a hash table', () => {
-  test('rewinds', () => checkRewind(hashTable));
-  test('continues after a reload at any event', { tags: 'extended' }, () => checkCuts(hashTable));
-
   test('a full table rewinds and lists its keys in iteration order', () => {
     const names = Array.from({ length: KEYS_MAX }, (_, i) => `key-${i}`);
     const actions: HashAction[] = [...names.map((name) => put(name)), { do: 'list' }];

@@ -16,8 +16,6 @@ function stateAfter(...actions: readonly OrderAction[]): OrderState {
 }
 
 describe('a hash table compared with a sorted list', () => {
-  test('rewinds', () => checkRewind(order));
-
   test('rewinds after any further action', () => {
     const actions: OrderAction[] = [
       { do: 'put', key: 'fay' },

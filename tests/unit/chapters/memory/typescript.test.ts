@@ -11,7 +11,7 @@ import {
 } from '../../../../src/chapters/memory/typescript/scenario.ts';
 import { codeOf } from '../../../../src/chapters/memory/typescript/trap-source.ts';
 import { outputOf, type TrapName } from '../../../../src/chapters/memory/typescript/traps.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { sentencesAfter } from '../sentences.ts';
@@ -52,7 +52,7 @@ describe('compareBytes in five languages', () => {
   });
 
   test.each(PAIRS)('all five agree about %s', (pair) => {
-    const { state } = madeBy(comparingKeys, [{ do: 'compare', pair }]);
+    const { state } = resultOfRun(comparingKeys, [{ do: 'compare', pair }]);
     for (const port of PORTS) expect(port.printed[pair], RECORD).toBe(String(state.result));
     expect(linesOf(state).map((line) => COMPARE.lines[line])).toEqual([
       expect.stringContaining('return'),

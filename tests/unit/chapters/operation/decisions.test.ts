@@ -7,13 +7,10 @@ import {
 } from '../../../../src/chapters/operation/where-next/products.ts';
 import { decisions } from '../../../../src/chapters/operation/where-next/scenario.ts';
 import { tryOut } from '../../../../src/chapters/operation/where-next/trials.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 describe('seven decisions', () => {
-  test('rewinds', () => checkRewind(decisions));
-
   test('every product has a choice and a source for each decision', () => {
     for (const { name, choices, docs } of PRODUCTS) {
       for (const { id, options } of DECISIONS) expect(options, name).toHaveProperty(choices[id]);
@@ -26,7 +23,7 @@ describe('seven decisions', () => {
     expect(names()[0]).toBe('FerrisDB');
     expect(names({ ...FERRIS.choices, tree: 'btree', files: 'server' })[0]).toBe('FoundationDB');
     expect(names({ ...FERRIS.choices, language: 'sql', files: 'server' })[0]).toBe('CockroachDB');
-    const { state } = madeBy(decisions, decisions.script);
+    const { state } = resultOfRun(decisions, decisions.script);
     expect(state.choices).toEqual(FERRIS.choices);
   });
 

@@ -6,16 +6,13 @@ import {
   OVERLOAD,
 } from '../../../../src/chapters/operation/load/facts.ts';
 import { type LoadAction, load, p99Of } from '../../../../src/chapters/operation/load/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { eventCaptions } from '../sentences.ts';
 
 const stateOf = (part: Partial<LoadAction>) =>
-  madeBy(load, [{ ...(load.script[0] as LoadAction), ...part }]).state;
+  resultOfRun(load, [{ ...(load.script[0] as LoadAction), ...part }]).state;
 
 describe('two seconds of load', () => {
-  test('rewinds', () => void checkRewind(load));
-
   test('each request is completed, rejected, or still pending', () => {
     const free = stateOf({ ...OVERLOAD });
     const short = stateOf({ ...OVERLOAD, queueMax: 10 });

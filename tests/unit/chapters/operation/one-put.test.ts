@@ -1,16 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { PHASES } from '../../../../src/chapters/operation/one-put/phases.ts';
 import { onePut } from '../../../../src/chapters/operation/one-put/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 
 describe('one put', () => {
-  test('rewinds', () => checkRewind(onePut));
-
   test.each(['crab', 'a', 'other', '00000000'])(
     '%s passes through all components in order',
     (key) => {
-      const { entries, state } = madeBy(onePut, [{ do: 'put', key }]);
+      const { entries, state } = resultOfRun(onePut, [{ do: 'put', key }]);
       const began = PHASES.map((phase) => state.began[phase] ?? -1);
       expect(began).toEqual(began.toSorted((a, b) => a - b));
       expect(began[0]).toBe(0);

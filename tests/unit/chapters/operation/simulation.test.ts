@@ -15,16 +15,13 @@ import {
   wholeRun,
 } from '../../../../src/chapters/operation/simulation/search.ts';
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the same seed twice', () => {
-  test('rewinds', () => void checkRewind(twins));
-
   test('every event is the same', () => {
-    const { state, entries } = madeBy(twins, twins.script);
+    const { state, entries } = resultOfRun(twins, twins.script);
     expect(state.divergedAt).toBeUndefined();
     expect(state.count, 'the caption and the player count alike').toBe(entries.length);
     const last = entries.at(-1)!.event as Row;
@@ -35,7 +32,7 @@ describe('the same seed twice', () => {
     const actions: TwinsAction[] = [
       { do: 'run', number: 3, clocks: [1_767_000_000_000, 1_767_000_000_033] },
     ];
-    const { state } = madeBy(twins, actions);
+    const { state } = resultOfRun(twins, actions);
     expect(state.divergedAt).toBe(DIVERGED_AT);
     const said = eventCaptions(twins, actions)[state.divergedAt! - 1];
     expect(said).toMatch(
@@ -45,7 +42,7 @@ describe('the same seed twice', () => {
   });
 
   test('equal clocks give equal runs', () => {
-    const { state } = madeBy(twins, [{ do: 'run', number: 3, clocks: [5, 5] }]);
+    const { state } = resultOfRun(twins, [{ do: 'run', number: 3, clocks: [5, 5] }]);
     expect(state.divergedAt).toBeUndefined();
   });
 

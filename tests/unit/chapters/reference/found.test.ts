@@ -6,7 +6,7 @@ import {
   PREFIXES,
   SEALS,
 } from '../../../../src/chapters/reference/bugs/traces.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 
 describe('bugs that were found', () => {
@@ -15,7 +15,7 @@ describe('bugs that were found', () => {
     { tags: 'extended' },
     (scenario) => {
       checkRewind(scenario);
-      const { state } = madeBy(scenario, scenario.script);
+      const { state } = resultOfRun(scenario, scenario.script);
       expect(state.operations.map(({ outcome }) => outcome)).toContain('unknown');
     },
   );

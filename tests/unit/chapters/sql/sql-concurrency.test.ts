@@ -23,7 +23,7 @@ import {
   SOLUTION,
   steps,
 } from '../../../../src/chapters/sql/migrations/rename-scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
@@ -88,7 +88,7 @@ describe('joins', () => {
       [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
     );
     expect([loop?.trips, batch?.trips, join?.trips]).toEqual([303, 6, 5]);
-    const { trips } = madeBy(roundTrips, [listOrders(1)]).state.traffic.loop;
+    const { trips } = resultOfRun(roundTrips, [listOrders(1)]).state.traffic.loop;
     const second = trips.filter(({ query }) => query === 2);
     expect(second.map(({ reads }) => reads)).toEqual(['version', 'schema', 'rows']);
   });
@@ -123,7 +123,7 @@ describe('conflicts', () => {
     ['inserts', ['customer_id'], 'committed', 6],
     ['inserts for Ann', ['customer_id'], 'aborted', 6],
   ])('Bob %s with the index %j: Ann is %s', (bob, columns, outcome, keyCount) => {
-    const { state } = madeBy(ownOrders, [race(bob, ...columns)]);
+    const { state } = resultOfRun(ownOrders, [race(bob, ...columns)]);
     expect([state.Ann.outcome, state.Bob.outcome]).toEqual([outcome, 'committed']);
     expect(keysRead(state.Ann.reads)).toBe(keyCount);
     expect(state.Ann.writes).toHaveLength(3);
@@ -132,7 +132,8 @@ describe('conflicts', () => {
 });
 
 describe('migrations', () => {
-  const lastEvent = (actions: BuildAction[]) => madeBy(indexBuild, actions).entries.at(-1)?.event;
+  const lastEvent = (actions: BuildAction[]) =>
+    resultOfRun(indexBuild, actions).entries.at(-1)?.event;
 
   test('the suggested press makes a batch abort, which keeps the index correct', () => {
     expect(sentencesOf(indexBuild, 'act', { do: 'race', id: 5 })).toEqual([
@@ -150,7 +151,7 @@ describe('migrations', () => {
   });
 
   test('the script has a conflict and a crash, and completes the index', () => {
-    const { entries } = madeBy(indexBuild, indexBuild.script);
+    const { entries } = resultOfRun(indexBuild, indexBuild.script);
     const types = entries.map(({ event }) => event.type);
     expect(types).toEqual(expect.arrayContaining(['batch.abort', 'build.crash', 'build.resume']));
     expect(types.at(-1)).toBe('build.publish');
@@ -160,9 +161,9 @@ describe('migrations', () => {
     expect(lastEvent(MIDWAY)).toMatchObject({ type: 'batch.read', ids: [4, 5, 6] });
     expect(lastEvent([...MIDWAY, update(7), STEP])?.type).toBe('batch.commit');
     expect(lastEvent([...MIDWAY, update(5), STEP])?.type).toBe('batch.abort');
-    expect(madeBy(indexBuild, [...MIDWAY, update(5), STEP, STEP]).state.batch.length).toBeLessThan(
-      3,
-    );
+    expect(
+      resultOfRun(indexBuild, [...MIDWAY, update(5), STEP, STEP]).state.batch.length,
+    ).toBeLessThan(3);
   });
 
   test('after a crash, the build continues at the saved position', () => {
@@ -170,7 +171,7 @@ describe('migrations', () => {
       state: 'write-only',
       position: 3,
     });
-    expect(madeBy(indexBuild, [...MIDWAY, CRASH, STEP, STEP]).state.batch).toEqual([4, 5, 6]);
+    expect(resultOfRun(indexBuild, [...MIDWAY, CRASH, STEP, STEP]).state.batch).toEqual([4, 5, 6]);
   });
 
   test('a writer with the old schema aborts', () => {
@@ -189,7 +190,7 @@ describe('migrations', () => {
         update(4),
         { do: 'race', id: 2 },
       ]);
-    const { state, error } = madeBy(indexBuild, [
+    const { state, error } = resultOfRun(indexBuild, [
       ...Array.from({ length: 25 }, press),
       ...stepped(25),
     ]);

@@ -11,8 +11,8 @@ import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination
 import { writeCounts } from '../../../../src/chapters/sql/rows/facts.ts';
 import { recordParts } from '../../../../src/chapters/sql/rows/record.ts';
 import { firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
 import { stretchesOf } from '../../../../src/kit/worlds/sql/key-strip.ts';
@@ -36,18 +36,15 @@ describe('rows', () => {
 
   test('an interrupted INSERT loses its own keys and no others, and can be retried', () => {
     const crashed = [...rows.script, { do: 'interrupt' }, { do: 'restart' }] as const;
-    const { state } = madeBy(rows, crashed);
+    const { state } = resultOfRun(rows, crashed);
     expect([state.fate, state.added.length, state.keys.length]).toEqual(['lost', 3, 12]);
     const actions = [...crashed, { do: 'insert' }] as const;
     checkRewind(rows, { ...scriptOf(rows), actions });
-    expect(madeBy(rows, actions).state.fate).toBe('durable');
+    expect(resultOfRun(rows, actions).state.fate).toBe('durable');
   });
 
-  test('rewinds', () => void checkRewind(rows));
-  test('survives a power cut anywhere', () => checkCuts(rows));
-
   test.each([0, 1, 2])('with %i indexes, a power cut keeps all keys or none', (indexCount) => {
-    const { entries, state: whole } = madeBy(rows, firstInsert(indexCount));
+    const { entries, state: whole } = resultOfRun(rows, firstInsert(indexCount));
     expect(entries.filter(({ event }) => event.type === 'file.append')).toHaveLength(1);
     expect(whole.added).toHaveLength(1 + indexCount);
     const syncedAfter = beforeFirstSync(entries);
@@ -57,29 +54,29 @@ describe('rows', () => {
         { do: 'cut', after },
         { do: 'restart' },
       ] as const;
-      const { event } = madeBy(rows, actions).entries.at(-1)!;
+      const { event } = resultOfRun(rows, actions).entries.at(-1)!;
       const rowCount = after >= syncedAfter ? 4 : 3;
       expect(event).toHaveProperty('keys.length', rowCount * (1 + indexCount));
     }
   });
 
   test('a cut before the sync tears the record after the row’s own bytes', () => {
-    const after = beforeFirstSync(madeBy(rows, rows.script).entries) - 1;
-    const { state } = madeBy(rows, [...rows.script, { do: 'cut', after }, { do: 'restart' }]);
+    const after = beforeFirstSync(resultOfRun(rows, rows.script).entries) - 1;
+    const { state } = resultOfRun(rows, [...rows.script, { do: 'cut', after }, { do: 'restart' }]);
     const [header, row] = recordParts(state);
     expect(state.tornAtBytes).toBeGreaterThan(header!.sizeBytes + row!.sizeBytes);
     expect(state.fate).toBe('lost');
   });
 
   test('after a restart, the lost order can be inserted again, and torn again', () => {
-    const after = beforeFirstSync(madeBy(rows, rows.script).entries) - 1;
+    const after = beforeFirstSync(resultOfRun(rows, rows.script).entries) - 1;
     const crash = [{ do: 'cut', after }, { do: 'restart' }] as const;
     const retried = [...rows.script, ...crash, { do: 'insert' }] as const;
-    const { state, entries } = madeBy(rows, retried);
+    const { state, entries } = resultOfRun(rows, retried);
     expect(entries.filter(({ event }) => event.type === 'file.append')).toHaveLength(2);
     expect(recordParts(state).map(({ name }) => name)).toEqual(['header', 'row', 'index', 'index']);
     expect(state.fate).toBe('durable');
-    const again = madeBy(rows, [...retried, ...crash]).state;
+    const again = resultOfRun(rows, [...retried, ...crash]).state;
     expect(again).toMatchObject({ fate: 'lost', tornAtBytes: expect.any(Number) });
   });
 
@@ -93,7 +90,7 @@ describe('rows', () => {
 describe('indexes', () => {
   const wheres = Object.keys(CONDITIONS) as QueryAction['where'][];
   const stateOf = (where: QueryAction['where'], index: QueryAction['index']) =>
-    madeBy(indexes, [{ do: 'query', where, index }]).state;
+    resultOfRun(indexes, [{ do: 'query', where, index }]).state;
 
   test('the suggested press adds an index, whose advantage grows with the table', () => {
     const action = { do: 'query', where: 'day', index: 'day, status' };
@@ -151,7 +148,7 @@ describe('indexes', () => {
 
 describe('pagination', () => {
   const after = (...verbs: ('next' | 'insert')[]) =>
-    madeBy(
+    resultOfRun(
       pagination,
       verbs.map((verb) => ({ do: verb })),
     ).state;
@@ -176,7 +173,7 @@ describe('pagination', () => {
   });
 
   test('for the same last page, OFFSET reads the whole of a large table', () => {
-    expect(madeBy(pagination, [{ do: 'last', orders: 3000 }]).state.pages).toMatchObject({
+    expect(resultOfRun(pagination, [{ do: 'last', orders: 3000 }]).state.pages).toMatchObject({
       offset: [{ number: 1000, keyCount: 3000, ids: ['3', '2', '1'] }],
       cursor: [{ number: 1000, keyCount: 3, ids: ['3', '2', '1'] }],
     });

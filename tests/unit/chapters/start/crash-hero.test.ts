@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { type CrashState, confirmed } from '../../../../src/chapters/start/home/projection.ts';
 import { crashHero } from '../../../../src/chapters/start/home/scenario.ts';
 import { type CrashAction, ORDERS } from '../../../../src/chapters/start/home/world.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
 const script = scriptOf(crashHero);
@@ -16,9 +15,6 @@ function stateAfter(actions: readonly CrashAction[], seed = script.seed) {
 const sold = (state: CrashState) => state.orders.filter(({ inMemory }) => inMemory).length;
 
 describe('the figure of surviving a crash', () => {
-  test('rewinds', () => checkRewind(crashHero));
-  test('survives a power cut anywhere', { tags: 'extended' }, () => checkCuts(crashHero));
-
   test('the poster shows three acknowledged orders and a fourth in the log', () => {
     const { entries } = run(crashHero, script);
     const shown = entries.slice(0, crashHero.poster?.(entries));

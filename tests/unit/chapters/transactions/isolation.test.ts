@@ -18,14 +18,14 @@ import {
   moved,
   placed,
 } from '../../../../src/chapters/transactions/isolation/schedule.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 const stateOf = (story: ExampleName, level: (typeof LEVELS)[number], order: string) =>
-  madeBy(anomalies, [{ do: 'run', story, isolation: level, order }]).state;
+  resultOfRun(anomalies, [{ do: 'run', story, isolation: level, order }]).state;
 
 test('rewinds, with every story at every level', () => {
   const orders = ['aaabbb', 'bbbaaa', 'abbbaa', 'ababab'];
@@ -43,11 +43,11 @@ test('rewinds, with every story at every level', () => {
 });
 
 test('the doctors: the script preserves the invariant, and one move breaks it', () => {
-  const { state } = madeBy(isolation, isolation.script);
+  const { state } = resultOfRun(isolation, isolation.script);
   expect(state.finding?.holds).toBe(true);
   const order = moved(state.plan.order, 3, 2);
   expect(stateOf('Write skew', 'snapshot', order).finding?.holds).toBe(false);
-  expect(madeBy(isolation, [BOTH_LEAVE]).state.verdict?.anomaly?.name).toBe('write skew');
+  expect(resultOfRun(isolation, [BOTH_LEAVE]).state.verdict?.anomaly?.name).toBe('write skew');
 });
 
 describe('each story, in every order at every level', () => {

@@ -15,7 +15,7 @@ import {
 import { SOLUTION } from '../../../../src/chapters/transactions/mvcc/readers-check.ts';
 import { readers } from '../../../../src/chapters/transactions/mvcc/readers-scenario.ts';
 import { endOf, VERSIONS_MAX } from '../../../../src/chapters/transactions/mvcc/versions.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
@@ -26,7 +26,7 @@ test.each([asOf, readers, bloat])('$id rewinds', (scenario) => {
 
 describe('readers of every version', () => {
   test('each reader sees the one bar of a key that its column crosses', () => {
-    const { versions, found } = madeBy(asOf, asOf.script).state;
+    const { versions, found } = resultOfRun(asOf, asOf.script).state;
     expect(found).toHaveLength(versions.length);
     for (const [index, its] of found.entries()) {
       const at = index + 1;
@@ -46,13 +46,13 @@ describe('readers of every version', () => {
       { do: 'delete', key: 'eel' },
       { do: 'put', key: 'eel' },
     ];
-    const before = madeBy(asOf, asOf.script).state.found;
-    const after = madeBy(asOf, [...asOf.script, ...more]).state.found;
+    const before = resultOfRun(asOf, asOf.script).state.found;
+    const after = resultOfRun(asOf, [...asOf.script, ...more]).state.found;
     expect(after.slice(0, before.length)).toEqual(before);
   });
 
   test('no writes are offered when the grid is full, and a key can be deleted only once', () => {
-    const { state } = madeBy(asOf, [...asOf.script, { do: 'delete', key: 'eel' }]);
+    const { state } = resultOfRun(asOf, [...asOf.script, { do: 'delete', key: 'eel' }]);
     expect(asOf.buttons(state).map(({ unavailable }) => unavailable)).toEqual([
       undefined,
       'There is no eel to delete.',
@@ -61,7 +61,7 @@ describe('readers of every version', () => {
       { length: VERSIONS_MAX },
       (): AsOfAction => ({ do: 'put', key: 'eel' }),
     );
-    for (const { unavailable } of asOf.buttons(madeBy(asOf, full).state))
+    for (const { unavailable } of asOf.buttons(resultOfRun(asOf, full).state))
       expect(unavailable).toContain('no room');
   });
 });
@@ -72,7 +72,7 @@ describe('readers and compaction', () => {
   });
 
   test('a compaction reports what it dropped', () => {
-    const { state } = madeBy(readers, SOLUTION);
+    const { state } = resultOfRun(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
     const said = eventCaptions(readers, SOLUTION);
     expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8, which no reader can see.');
@@ -88,7 +88,7 @@ describe('readers and compaction', () => {
 });
 
 describe('a forgotten reader', () => {
-  const { rounds } = madeBy(bloat, bloat.script).state;
+  const { rounds } = resultOfRun(bloat, bloat.script).state;
 
   test('retains one version per key, or every version newer than the reader', () => {
     const held = rounds.filter(({ isHeld }) => isHeld);

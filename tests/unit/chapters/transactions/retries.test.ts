@@ -11,8 +11,7 @@ import {
   crowd,
   THINK_MS,
 } from '../../../../src/chapters/transactions/retries/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { Agenda } from '../../../../src/kit/worlds/agenda.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
@@ -33,18 +32,16 @@ test('the agenda is ordered by time and preserves insertion order on ties', () =
 });
 
 describe('twenty clients for one second', () => {
-  test('rewinds', () => void checkRewind(crowd));
-
   test.each(PROGRAMS)('each commit is counted once: %s', (program) => {
     const actions: CrowdAction[] = [{ do: 'run', thinkMs: 10, program }];
-    const { state } = madeBy(crowd, actions);
+    const { state } = resultOfRun(crowd, actions);
     expect(state.committed).toBeGreaterThan(0);
     expect(state.counter).toBe(state.committed);
   });
 
   test('commits on one key are one think time apart', () => {
     const actions: CrowdAction[] = [{ do: 'run', thinkMs: 20, program: 'at-once' }];
-    const committedMs = madeBy(crowd, actions).entries.flatMap(({ event }) =>
+    const committedMs = resultOfRun(crowd, actions).entries.flatMap(({ event }) =>
       event.type === 'client.try' && event.isCommitted ? [event.endedMs] : [],
     );
     for (const [index, ms] of committedMs.entries())
@@ -52,7 +49,7 @@ describe('twenty clients for one second', () => {
   });
 
   test('captions describe an attempt and the total', () => {
-    const { state } = madeBy(crowd, [CONTENDED]);
+    const { state } = resultOfRun(crowd, [CONTENDED]);
     const said = eventCaptions(crowd, [CONTENDED]);
     expect(said.at(0)).toContain('thinks for 10 ms');
     expect(said.at(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);

@@ -7,23 +7,22 @@ import {
 } from '../../../../src/chapters/transactions/serializable/reads.ts';
 import { commitWith } from '../../../../src/chapters/transactions/serializable/replan.ts';
 import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;
 const stateOf = (read: ReadName, ...others: number[]) =>
-  madeBy(validation, [run(read, others)]).state;
+  resultOfRun(validation, [run(read, others)]).state;
 
 test('rewinds, with every way to read', () => {
-  checkRewind(validation);
   const actions = READ_NAMES.flatMap((read) => [run(read, []), run(read, [...HOURS])]);
   checkRewind(validation, { ...scriptOf(validation), actions });
 });
 
 test('the poster poses the question, and the script answers it', () => {
-  const { entries, state } = madeBy(validation, validation.script);
+  const { entries, state } = resultOfRun(validation, validation.script);
   const poster = validation.poster?.(entries) ?? 0;
   expect(entries[poster - 1]?.event.type).toBe('client.ask');
   expect(state).toMatchObject({ result: 'aborted', conflictHour: 11 });

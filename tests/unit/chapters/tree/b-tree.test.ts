@@ -27,14 +27,14 @@ import { readShare } from '../../../../src/chapters/tree/b-tree/sweep.ts';
 import { KINDS, Workload } from '../../../../src/chapters/tree/b-tree/workload.ts';
 import type { BothAction } from '../../../../src/chapters/tree/b-tree/world.ts';
 import { writtenBy } from '../../../../src/chapters/tree/b-tree/written.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 const OPEN: BothAction = { do: 'open', ...SIZES };
-const after = (...actions: BothAction[]) => madeBy(both, [OPEN, ...actions]).state;
+const after = (...actions: BothAction[]) => resultOfRun(both, [OPEN, ...actions]).state;
 
 describe('the figure of both trees', () => {
   test('rewinds', () => {
@@ -54,7 +54,7 @@ describe('the figure of both trees', () => {
 
   test('the difference for one batch grows with the scale', () => {
     const [small, medium, large] = SCALES.map((scale) => {
-      const { state } = madeBy(both, atScale(scale));
+      const { state } = resultOfRun(both, atScale(scale));
       return writtenBy(state, 'btree').batchBytes / writtenBy(state, 'lsm').batchBytes;
     });
     expect(small).toBeLessThan(8);
@@ -63,7 +63,7 @@ describe('the figure of both trees', () => {
   });
 
   test('the drawing matches the statistics of the tree', () => {
-    const { state, entries, error } = madeBy(both, [
+    const { state, entries, error } = resultOfRun(both, [
       OPEN,
       loadOf('inserts', 320),
       loadOf('overwrites', 160),
@@ -122,7 +122,7 @@ describe('the figure of both trees', () => {
     // "Pages twice as large make it write more than one and a half times as much."
     const written = [512, 1024].map((pageBytes) => {
       const actions: BothAction[] = [{ ...OPEN, pageBytes } as BothAction, loadOf('inserts', 320)];
-      return madeBy(both, actions).state.points.at(-1)?.btree.writtenBytes ?? 0;
+      return resultOfRun(both, actions).state.points.at(-1)?.btree.writtenBytes ?? 0;
     });
     expect((written[1] ?? 0) / (written[0] ?? 1)).toBeGreaterThan(1.5);
     // A scan of 20 keys reads less of the B-tree, over the same keys.

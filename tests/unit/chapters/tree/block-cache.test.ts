@@ -2,15 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { KNOWN_CACHE, keptByScan } from '../../../../src/chapters/tree/block-cache/facts.ts';
 import { blockCache } from '../../../../src/chapters/tree/block-cache/scenario.ts';
 import { readsByCache } from '../../../../src/chapters/tree/block-cache/sweep.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { hotBlocks } from '../../../../src/kit/worlds/reads/projection.ts';
 import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 describe('the figure of the block cache', () => {
-  test('rewinds', () => checkRewind(blockCache));
-
   test('every event has its own caption', () => void eventCaptions(blockCache));
 
   test('the suggested press compares what each cache keeps', () => {
@@ -32,7 +29,7 @@ describe('the figure of the block cache', () => {
   });
 
   test('the latest gets agree with the hit counts of both caches', () => {
-    const { state } = madeBy(blockCache, blockCache.script);
+    const { state } = resultOfRun(blockCache, blockCache.script);
     const { hot, hitsAfter, lruHitsAfter } = keptByScan();
     expect(hotBlocks(state).size).toBe(hot);
     expect(state.latest.filter(({ isHit }) => isHit)).toHaveLength(hitsAfter);

@@ -20,18 +20,16 @@ import {
   falsePositives,
 } from '../../../../src/chapters/tree/bloom-and-compression/sweep.ts';
 import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const history = (actions: readonly FilterAction[]) => ({ ...scriptOf(bloom), actions });
-const stateOf = (actions: readonly FilterAction[]) => madeBy(bloom, actions).state;
+const stateOf = (actions: readonly FilterAction[]) => resultOfRun(bloom, actions).state;
 
 describe('the figure of a filter', () => {
-  test('rewinds', () => checkRewind(bloom));
-
   test('the suggested press shows why a missing key is ruled out', () => {
     expect(sentencesOf(bloom)).toEqual([
       'The key ghost 1 hashes to 6 bits. If the key was added, all of them must be 1.',
@@ -166,10 +164,10 @@ describe('the sweep of false positives', () => {
 
 describe('the exercise "reach 1%"', () => {
   const judged = (bits: number, keys = 1000, asked = 10_000) =>
-    reachesOnePercent(madeBy(bloom, filterAsked(keys, bits, asked))).verdict;
+    reachesOnePercent(resultOfRun(bloom, filterAsked(keys, bits, asked))).verdict;
 
   test('only ten bits per key is accepted', () => {
-    expect(reachesOnePercent(madeBy(bloom, SOLUTION)).verdict).toBe('right');
+    expect(reachesOnePercent(resultOfRun(bloom, SOLUTION)).verdict).toBe('right');
     for (const bits of [1, 2, 4, 6, 7, 8, 9]) expect(judged(bits), `${bits} bits`).toBe('wrong');
     for (const bits of [11, 12, 16, 20]) expect(judged(bits), `${bits} bits`).toBe('wrong');
   });

@@ -31,7 +31,7 @@ import {
 } from '../../../../src/chapters/tree/compaction/scenario.ts';
 import { againstRuns, measureTrees } from '../../../../src/chapters/tree/compaction/sweep.ts';
 import { POLICIES, type TreesAction } from '../../../../src/chapters/tree/compaction/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../../src/kit/play/link.ts';
@@ -44,10 +44,8 @@ const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction),
 const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
 
 describe('the figure of one tree', () => {
-  test('rewinds', () => checkRewind(oneTree));
-
   test('shows one store, whose level 0 is full and not being merged', () => {
-    const { entries, state } = madeBy(oneTree, oneTree.script);
+    const { entries, state } = resultOfRun(oneTree, oneTree.script);
     expect(new Set(entries.map(({ node }) => node))).toEqual(new Set([0, 1]));
     expect(state.leveled.tree.levels[0]).toHaveLength(4);
     expect(state.leveled.tree.compaction).toBeUndefined();
@@ -87,7 +85,7 @@ describe('the figure of two trees', () => {
   });
 
   test('both stores receive the same writes at different costs', () => {
-    const { state } = madeBy(compaction, compaction.script);
+    const { state } = resultOfRun(compaction, compaction.script);
     expect(state.points).toHaveLength(3 * BURST_BATCHES);
     for (const policy of POLICIES) {
       expect(entriesIn(state[policy])).toBeGreaterThanOrEqual(state.liveKeys - 100);
@@ -125,9 +123,9 @@ describe('the figure of two trees', () => {
 
   test('a snapshot retains entries until it is released', { tags: 'extended' }, () => {
     const more = [BURST, BURST, BURST] as const;
-    const free = madeBy(compaction, [...small, ...more, ...more]).state;
-    const held = madeBy(compaction, [...small, { do: 'snapshot' }, ...more, ...more]).state;
-    const gone = madeBy(compaction, [
+    const free = resultOfRun(compaction, [...small, ...more, ...more]).state;
+    const held = resultOfRun(compaction, [...small, { do: 'snapshot' }, ...more, ...more]).state;
+    const gone = resultOfRun(compaction, [
       ...small,
       { do: 'snapshot' },
       ...more,
@@ -142,7 +140,7 @@ describe('the figure of two trees', () => {
 
   test('sequential keys are moved by leveled compaction and rewritten by tiered compaction', () => {
     const ordered = treesAfter({ workload: 'sequential' }, 3 * BURST_BATCHES);
-    const { state, entries } = madeBy(compaction, ordered);
+    const { state, entries } = resultOfRun(compaction, ordered);
     const values = measureTrees(entries);
     expect(state.leveled.tree.moves).toBeGreaterThan(10);
     expect(values['tiered.write']).toBeGreaterThan(2 * (values['leveled.write'] ?? 0));
@@ -186,8 +184,6 @@ describe('the sweep', () => {
 });
 
 describe('the retention figure', () => {
-  test('rewinds', () => void checkRewind(retention));
-
   test('a tombstone is kept only if an older run may hold its key', () => {
     const { entries } = run(retention, scriptOf(retention));
     const judged = entries.flatMap(({ event }) =>
@@ -204,7 +200,7 @@ describe('the retention figure', () => {
     tags: 'extended',
   }, () => {
     for (let seed = 1; seed <= 60; seed++) {
-      const { error } = madeBy(retention, anything(new Random(seed)));
+      const { error } = resultOfRun(retention, anything(new Random(seed)));
       expect(error, `seed ${seed}`).toBeUndefined();
     }
   });
@@ -239,7 +235,7 @@ function anything(random: Random): RetentionAction[] {
 
 describe('beat the picker', () => {
   const verdictOf = (actions: readonly PickerAction[]) =>
-    beatsThePicker(madeBy(beatThePicker, actions));
+    beatsThePicker(resultOfRun(beatThePicker, actions));
   const NEXT: PickerAction = { do: 'next' };
   const NEXTS = WRITES.map(() => NEXT);
 
@@ -248,7 +244,7 @@ describe('beat the picker', () => {
     const actions: PickerAction[] = [];
     for (const next of NEXTS) {
       actions.push(next);
-      const tables = move(madeBy(beatThePicker, actions).state);
+      const tables = move(resultOfRun(beatThePicker, actions).state);
       if (tables.length > 0) actions.push({ do: 'compact', tables, level: 1 });
     }
     return actions;
@@ -259,7 +255,7 @@ describe('beat the picker', () => {
     void checkRewind(beatThePicker, { ...scriptOf(beatThePicker), actions: SOLUTION }));
 
   test('the solution is right', () => {
-    const made = madeBy(beatThePicker, SOLUTION);
+    const made = resultOfRun(beatThePicker, SOLUTION);
     expect(made.entries.filter(({ event }) => event.type === 'picker.refused')).toEqual([]);
     expect(beatsThePicker(made)).toMatchObject({ verdict: 'right' });
     expect(made.state.tree.compactedBytes * 3).toBeLessThan(PICKER.bytes);
@@ -294,9 +290,9 @@ describe('beat the picker', () => {
 
   test('an illegal choice is refused with an explanation and changes nothing', () => {
     const three = NEXTS.slice(0, 3);
-    const { tree } = madeBy(beatThePicker, [...three, NEXT]).state;
+    const { tree } = resultOfRun(beatThePicker, [...three, NEXT]).state;
     const newestHot = tree.levels[0]?.[0]?.number as number;
-    const made = madeBy(beatThePicker, [
+    const made = resultOfRun(beatThePicker, [
       ...three,
       NEXT,
       { do: 'compact', tables: [newestHot], level: 1 },
@@ -311,10 +307,10 @@ describe('beat the picker', () => {
 
   test('the output of a partial merge keeps its position in level 0', () => {
     const all = [...NEXTS.slice(0, 4)];
-    const { tree } = madeBy(beatThePicker, all).state;
+    const { tree } = resultOfRun(beatThePicker, all).state;
     const [newest, , third, oldest] = tree.levels[0] ?? [];
     const tables = [third?.number, oldest?.number] as number[];
-    const after = madeBy(beatThePicker, [...all, { do: 'compact', tables, level: 0 }]).state;
+    const after = resultOfRun(beatThePicker, [...all, { do: 'compact', tables, level: 0 }]).state;
     const level0 = after.tree.levels[0] ?? [];
     expect(level0[0]).toEqual(newest);
     expect(level0).toHaveLength(3);

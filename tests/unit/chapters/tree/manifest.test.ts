@@ -16,20 +16,14 @@ import {
   tablesOf,
 } from '../../../../src/chapters/tree/manifest/view.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { checkCuts, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
-const stateAfter = (actions: readonly ManifestAction[]) => madeBy(manifest, actions).state;
+const stateAfter = (actions: readonly ManifestAction[]) => resultOfRun(manifest, actions).state;
 
 describe('the figure of the manifest', () => {
-  test('rewinds', () => {
-    checkRewind(manifest);
-    checkRewind(betweenSteps);
-    checkRewind(damage);
-  });
-
   test('the suggested press crashes a compaction after its edit, and recovers the output', () => {
     expect(
       sentencesAfter(manifest, (player) => player.act({ do: 'crash', when: 'after' })),
@@ -80,7 +74,7 @@ describe('the figure of the manifest', () => {
           ...actionsAt(whole, cursor, { do: 'cut' }),
           { do: 'restart', survive } as const,
         ];
-        const { state, error } = madeBy(manifest, actions);
+        const { state, error } = resultOfRun(manifest, actions);
         expect(error, `cut at ${cursor}`).toBeUndefined();
         expect(state.check?.wrong, `cut at ${cursor}, ${survive} survived`).toBe(0);
         const garbage = [
@@ -156,7 +150,7 @@ describe('the figure of the manifest', () => {
 
 describe('the exercise: a crash between two steps', () => {
   const judged = (actions: readonly ManifestAction[]) =>
-    leavesThree(madeBy(betweenSteps, actions)).verdict;
+    leavesThree(resultOfRun(betweenSteps, actions)).verdict;
   const cutAt = (after: number): ManifestAction => ({ do: 'cut', after });
   const LOST: ManifestAction = { do: 'restart', survive: 'nothing' };
   const KEPT: ManifestAction = { do: 'restart', survive: 'everything' };
@@ -194,7 +188,7 @@ describe('the exercise: a crash between two steps', () => {
 
 describe('the figure of damage', () => {
   const damaged = (...actions: DamageAction[]) =>
-    madeBy(damage, [{ do: 'begin' }, ...actions]).state;
+    resultOfRun(damage, [{ do: 'begin' }, ...actions]).state;
 
   test('verify names exactly the required files that are deleted or corrupt', () => {
     const names = damaged().here.map(({ name }) => name);
@@ -235,7 +229,7 @@ describe('the figure of damage', () => {
   });
 
   test('a second checkpoint copies only new files, and a restore matches the checkpoint', () => {
-    const { entries } = madeBy(damage, [
+    const { entries } = resultOfRun(damage, [
       { do: 'begin' },
       { do: 'checkpoint' },
       { do: 'checkpoint' },

@@ -11,32 +11,30 @@ import {
   allPlaces,
   askedFor,
   checkOrders,
-  probeOrder,
   SOUGHT,
 } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import { isHidden } from '../../../../src/chapters/tree/memtable/projection.ts';
 import { DELETED_KEY, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { cardsOf, linksOf } from '../../../../src/chapters/tree/memtable/shelves.ts';
 import { KEYS, type MemtableAction } from '../../../../src/chapters/tree/memtable/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 /** Returns the rows of the last table that these actions write. */
 function lastTable(actions: readonly MemtableAction[]) {
-  const events = madeBy(memtable, actions).entries.map(({ event }) => event);
+  const events = resultOfRun(memtable, actions).entries.map(({ event }) => event);
   return events.findLast((event) => event.type === 'client.contents')?.rows ?? [];
 }
 
-const stateAfter = (actions: readonly MemtableAction[]) => madeBy(memtable, actions).state;
+const stateAfter = (actions: readonly MemtableAction[]) => resultOfRun(memtable, actions).state;
 const history = (actions: readonly MemtableAction[]) => ({ ...scriptOf(memtable), actions });
 const versions = (rows: readonly { key: string; sequence: number }[], key: string) =>
   rows.filter((row) => row.key === key).map(({ sequence }) => sequence);
 
 describe('the memtable figure', () => {
   test('rewinds', () => {
-    checkRewind(memtable);
     for (const actions of [WITH_SNAPSHOT, RANGE_DELETED, ONLY_DELETE])
       checkRewind(memtable, history(actions));
   });
@@ -69,14 +67,12 @@ describe('the memtable figure', () => {
 
   test('every card has its own ID, even during a flush', () => {
     let state = memtable.initial;
-    for (const entry of madeBy(memtable, memtable.script).entries) {
+    for (const entry of resultOfRun(memtable, memtable.script).entries) {
       state = memtable.project(state, entry);
       const ids = cardsOf(state).map(({ id }) => id);
       expect(new Set(ids).size).toBe(ids.length);
     }
   });
-
-  test('survives a power cut anywhere', { tags: 'extended' }, () => checkCuts(memtable));
 
   test('every event has a description', () => {
     const cut: MemtableAction[] = [...RANGE_DELETED, { do: 'put', key: 'tuna' }];
@@ -102,10 +98,10 @@ describe('the memtable figure', () => {
       else if (kind === 3) actions.push({ do: 'delete', key });
       else if (kind === 4) actions.push({ do: 'work' });
       else actions.push({ do: 'get', key });
-      const { state, error } = madeBy(memtable, [...actions, ...KEYS.map(ask)]);
+      const { state, error } = resultOfRun(memtable, [...actions, ...KEYS.map(ask)]);
       expect(error).toBeUndefined();
       for (const sought of KEYS) {
-        const { state: asked } = madeBy(memtable, [...actions, ask(sought)]);
+        const { state: asked } = resultOfRun(memtable, [...actions, ask(sought)]);
         expect(asked.lookup?.value, sought).toBe(valueIn(state, sought));
       }
     }
@@ -176,8 +172,6 @@ describe('the exercise: name the probe order', () => {
   const right = Object.fromEntries(
     SOUGHT.map((key) => [key, askedFor(key).map(({ place }) => place)]),
   );
-
-  test('rewinds', () => checkRewind(probeOrder));
 
   test('the keys end in a value, a range delete, and a tombstone', () => {
     const ends = SOUGHT.map((key) => askedFor(key).at(-1)?.answer);

@@ -26,7 +26,7 @@ import {
   RUNS,
 } from '../../../../src/chapters/tree/read-path/merge-world.ts';
 import { KEYS, readPath } from '../../../../src/chapters/tree/read-path/scenario.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
@@ -42,11 +42,10 @@ import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
-const read = (...actions: ReadAction[]) => madeBy(readPath, [OPEN, ...actions]);
+const read = (...actions: ReadAction[]) => resultOfRun(readPath, [OPEN, ...actions]);
 
 describe('the figure of the read path of a get', () => {
   test('rewinds', { tags: 'extended' }, () => {
-    checkRewind(readPath);
     checkRewind(readPath, {
       ...scriptOf(readPath),
       actions: [
@@ -157,7 +156,6 @@ describe('the figure of a merge', () => {
   });
 
   test('rewinds', () => {
-    checkRewind(mergeScan);
     checkRewind(mergeScan, { ...scriptOf(mergeScan), actions: [...TURN, scanOf(9, true)] });
   });
 
@@ -170,8 +168,10 @@ describe('the figure of a merge', () => {
         .filter((version) => verdictOn(version, snapshot) === 'shown')
         .map(({ key, value }) => ({ key, value }))
         .sort((a, b) => (a.key < b.key ? -1 : 1));
-      expect(madeBy(mergeScan, [scanOf(snapshot)]).state.shown).toEqual(expected);
-      expect(madeBy(mergeScan, [scanOf(snapshot, true)]).state.shown).toEqual(expected.reverse());
+      expect(resultOfRun(mergeScan, [scanOf(snapshot)]).state.shown).toEqual(expected);
+      expect(resultOfRun(mergeScan, [scanOf(snapshot, true)]).state.shown).toEqual(
+        expected.reverse(),
+      );
     }
   });
 
@@ -192,16 +192,16 @@ describe('the figure of a merge', () => {
 
   test('manual stepping: changing direction costs a seek in every other run', () => {
     expect(turnSeeks()).toBe(RUNS.length - 1);
-    const { state } = madeBy(mergeScan, TURN);
+    const { state } = resultOfRun(mergeScan, TURN);
     expect(state.current?.key).toBe('lobster');
-    expect(madeBy(mergeScan, [{ do: 'prev' }]).state.current?.key).toBe(MERGE_KEYS.at(-1));
-    const off = madeBy(mergeScan, [{ do: 'prev' }, { do: 'next' }, { do: 'next' }]);
+    expect(resultOfRun(mergeScan, [{ do: 'prev' }]).state.current?.key).toBe(MERGE_KEYS.at(-1));
+    const off = resultOfRun(mergeScan, [{ do: 'prev' }, { do: 'next' }, { do: 'next' }]);
     expect(off.error).toBeUndefined();
     expect(off.state.current).toBeNull();
   });
 
   test('an earlier snapshot shows different entries', () => {
-    const { shown } = madeBy(mergeScan, AS_OF_EARLIER).state;
+    const { shown } = resultOfRun(mergeScan, AS_OF_EARLIER).state;
     expect(shown.find(({ key }) => key === 'crab')?.value).not.toBe('9');
     expect(shown.some(({ key }) => key === 'lobster')).toBe(true);
   });
@@ -217,20 +217,18 @@ describe('what the page says', () => {
 
   test('smaller filters cost more reads', () => {
     expect(Number(MISSING_READS[2])).toBeGreaterThan(5 * Number(MISSING_READS[10]));
-    expect(madeBy(readPath, WEAK_FILTERS).state.totals.filterMistakes).toBeGreaterThan(0);
+    expect(resultOfRun(readPath, WEAK_FILTERS).state.totals.filterMistakes).toBeGreaterThan(0);
   });
 });
 
 describe('the exercise: count block reads', () => {
   const right = Object.fromEntries(QUESTIONS.map((question) => [question.id, readsOf(question)]));
 
-  test('rewinds', () => checkRewind(countReads));
-
   test('the engine’s counts are accepted, and no filter had a false positive', () => {
     expect(checkCounts(right).verdict).toBe('right');
     expect(Object.values(right)).toEqual([0, 1, 0, 1, 0, 3, expect.any(Number)]);
     expect(right['scan']).toBeGreaterThan(1);
     const last = QUESTIONS.at(-1);
-    expect(madeBy(countReads, last?.actions ?? []).state.totals.filterMistakes).toBe(0);
+    expect(resultOfRun(countReads, last?.actions ?? []).state.totals.filterMistakes).toBe(0);
   });
 });

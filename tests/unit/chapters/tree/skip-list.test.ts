@@ -16,7 +16,7 @@ import {
   type ThreadsAction,
 } from '../../../../src/chapters/tree/skip-list/threads-world.ts';
 import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/skip-list/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { sentencesOf } from './suggested-press.ts';
@@ -25,8 +25,6 @@ const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });
 
 describe('the figure of a skip list', () => {
-  test('rewinds', () => checkRewind(skipList));
-
   test('the suggested press follows the shortcuts, and compares the cost with a linked list', () => {
     expect(sentencesOf(skipList)).toEqual([
       'The search starts on the top level. The link to r overshoots p, so the search drops a level.',
@@ -38,8 +36,8 @@ describe('the figure of a skip list', () => {
   test('the cost stated for a linked list is that of a real list without shortcuts', () => {
     for (const key of 'abmpxz') {
       const search = { do: 'search', key } as const;
-      const flat = madeBy(skipList, [{ do: 'build', heights: KEYS.map(() => 1) }, search]);
-      expect(listComparisons(madeBy(skipList, [build, search]).state)).toBe(
+      const flat = resultOfRun(skipList, [{ do: 'build', heights: KEYS.map(() => 1) }, search]);
+      expect(listComparisons(resultOfRun(skipList, [build, search]).state)).toBe(
         comparisons(flat.state),
       );
     }
@@ -76,7 +74,7 @@ describe('the figure of a skip list', () => {
   test('every key is found, and no absent key, for any coin flips', () => {
     for (const heights of [HEIGHTS, flipCoins(3), KEYS.map(() => 1), KEYS.map(() => LEVELS)]) {
       for (const key of 'abcdefghijklmnopqrstuvwxyz') {
-        const { state } = madeBy(skipList, [
+        const { state } = resultOfRun(skipList, [
           { do: 'build', heights },
           { do: 'search', key },
         ]);
@@ -98,7 +96,7 @@ describe('the figure of a skip list', () => {
       allOf(LEVELS),
       [build, { do: 'insert', key: 'm', height: 2 } as const],
     ]) {
-      const { state } = madeBy(skipList, actions);
+      const { state } = resultOfRun(skipList, actions);
       const addressOf = new Map(
         state.nodes.map(({ key, height, offsetBytes }) => [key, offsetBytes / 4 + height]),
       );
@@ -117,7 +115,10 @@ describe('the figure of a skip list', () => {
   });
 
   test('an insert links from level 0 up and touches no level above its height', () => {
-    const { entries, state } = madeBy(skipList, [build, { do: 'insert', key: 'm', height: 3 }]);
+    const { entries, state } = resultOfRun(skipList, [
+      build,
+      { do: 'insert', key: 'm', height: 3 },
+    ]);
     const linked = entries.flatMap(({ event }) => (event.type === 'list.link' ? [event] : []));
     expect(linked.map(({ level, from, to }) => [level, from, to])).toEqual([
       [0, 'l', 'n'],
@@ -151,7 +152,6 @@ describe('the exercise "insert by hand"', () => {
 describe('the figure of two threads', () => {
   const begin = (swap: 'compare' | 'store'): ThreadsAction => ({ do: 'begin', swap });
 
-  test('rewinds', () => checkRewind(threads));
   test('rewinds the broken variant', () =>
     checkRewind(threads, { ...scriptOf(threads), actions: BROKEN }));
 
@@ -162,8 +162,8 @@ describe('the figure of two threads', () => {
   });
 
   test('the same interleaving loses nothing with compare-and-swap, and a key with plain stores', () => {
-    expect(madeBy(threads, threads.script).state).toMatchObject({ lost: [], retries: 1 });
-    expect(madeBy(threads, BROKEN).state).toMatchObject({ lost: ['d'], retries: 0 });
+    expect(resultOfRun(threads, threads.script).state).toMatchObject({ lost: [], retries: 1 });
+    expect(resultOfRun(threads, BROKEN).state).toMatchObject({ lost: ['d'], retries: 0 });
   });
 
   test('no interleaving loses a key, but many do in the broken variant', () => {
@@ -176,7 +176,7 @@ describe('the figure of two threads', () => {
         const rest = THREADS.flatMap((thread) =>
           Array.from({ length: 20 }, (): ThreadsAction => ({ do: 'step', thread })),
         );
-        const { state } = madeBy(threads, [begin(swap), ...chosen, ...rest]);
+        const { state } = resultOfRun(threads, [begin(swap), ...chosen, ...rest]);
         expect(state.lost).toBeDefined();
         if (state.lost?.length) outcomes[swap]++;
       }

@@ -19,7 +19,7 @@ import {
   searchRestarts,
 } from '../../../../src/chapters/tree/table/search.ts';
 import { STOCK, STOCK_SHAPE, type TableAction } from '../../../../src/chapters/tree/table/world.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions } from '../sentences.ts';
@@ -38,8 +38,6 @@ const readsIn = (entries: readonly { event: { type: string } }[]): number =>
   entries.filter(({ event }) => event.type === 'table.block.read').length;
 
 describe('the figure of a table', () => {
-  test('rewinds', () => checkRewind(tableLookup));
-
   test('the suggested press goes from the filter to the index to one block', () => {
     expect(sentencesOf(tableLookup)).toEqual([
       'The filter, which is in memory, says that lobster:spiny may be in this table.',
@@ -156,8 +154,6 @@ describe('the exercise: a restart point decoded', () => {
 });
 
 describe('the figure of compressed blocks', () => {
-  test('rewinds', () => checkRewind(compression));
-
   test('the suggested press compresses the text and leaves the random bytes', () => {
     expect(sentencesOf(compression)).toEqual([
       'The engine compresses each block separately, so that a get can decompress just one.',
@@ -167,8 +163,8 @@ describe('the figure of compressed blocks', () => {
   });
 
   test('compressing later, even twice, gives the same tables as writing both at once', () => {
-    const atOnce = madeBy(compression, [{ do: 'write', values: 'mixed', blockBytes: 1024 }]);
-    expect(madeBy(compression, [...compression.script, { do: 'compress' }]).state).toEqual(
+    const atOnce = resultOfRun(compression, [{ do: 'write', values: 'mixed', blockBytes: 1024 }]);
+    expect(resultOfRun(compression, [...compression.script, { do: 'compress' }]).state).toEqual(
       atOnce.state,
     );
   });
@@ -176,7 +172,7 @@ describe('the figure of compressed blocks', () => {
   test('both tables have the same blocks; text shrinks, noise is stored as it is', () => {
     for (const blockBytes of BLOCK_BYTES) {
       for (const values of VALUES) {
-        const { state, error } = madeBy(compression, [{ do: 'write', values, blockBytes }]);
+        const { state, error } = resultOfRun(compression, [{ do: 'write', values, blockBytes }]);
         expect(error).toBeUndefined();
         const [plain, packed] = state.tables.map((table) => table.blocks);
         expect(packed?.length).toBe(plain?.length);
@@ -191,13 +187,13 @@ describe('the figure of compressed blocks', () => {
 
   test('a lookup reads one block of each table, and a missing key none', () => {
     const write = { do: 'write', values: 'orders', blockBytes: 1024 } as const;
-    const found = madeBy(compression, [write, { do: 'get', key: 'order 0030' }]).state;
+    const found = resultOfRun(compression, [write, { do: 'get', key: 'order 0030' }]).state;
     const [plain, packed] = found.tables;
     expect(found.read).toHaveLength(2);
     expect(found.read[0]).toBe(found.read[1]);
     const block = found.read[0] ?? -1;
     expect(packed?.blocks[block]?.size).toBeLessThan(plain?.blocks[block]?.size ?? 0);
-    const missing = madeBy(compression, [write, { do: 'get', key: 'ghost 1' }]).state;
+    const missing = resultOfRun(compression, [write, { do: 'get', key: 'ghost 1' }]).state;
     expect(missing.read).toEqual([]);
   });
 });

@@ -164,9 +164,10 @@ describe('checks that every figure passes', () => {
     expect(() => checkRewind(broken)).toThrow('two runs differ');
   });
 
-  test('a missing caption is detected', () => {
-    expect(() => checkRewind({ ...ledger, caption: () => [] })).toThrow(
-      'no caption for begin at 0',
-    );
+  test('a missing or incomplete description is detected', () => {
+    const { events, ...undescribed } = ledger;
+    expect(() => checkRewind(undescribed)).toThrow('begin has no description');
+    const incomplete = { ...ledger, events: { ...events!, begin: () => `${undefined} rows` } };
+    expect(() => checkRewind(incomplete)).toThrow('begin at 0 is described as: undefined rows');
   });
 });

@@ -86,7 +86,7 @@ export const ledger: Scenario<Ledger, LedgerAction, LedgerState, LedgerEvent> = 
   },
   opening: ['An empty ledger.'],
   narrate: ({ action }) => [{ caption: `The action is ${action.do}.` }],
-  caption: ({ event }) => [event.type],
+  events: { begin: () => 'begin', written: () => 'written', end: () => 'end' },
   label: (action) => (action.do === 'write' ? `write ${action.count}` : action.do),
   buttons: (state) => [
     { action: { do: 'write', count: 2 }, ...(state.on ? {} : { unavailable: 'no power' }) },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Mark, Scenario } from '../../../../src/kit/play/scenario.ts';
+import type { Scenario } from '../../../../src/kit/play/scenario.ts';
 import { scaleOf } from '../../../../src/kit/sweep/scale.ts';
 import { type Measured, measureEach } from '../../../../src/kit/sweep/serve.ts';
 import {
@@ -27,8 +27,6 @@ const counter: Scenario<(event: Counted) => void, Count, number, Counted> = {
   project: (_, { event }) => event.value,
   opening: ['Nothing is counted.'],
   narrate: () => [],
-  caption: ({ event }): [string] => [String(event.value)],
-  mark: (): Mark | undefined => undefined,
   label: ({ to }) => `to ${to}`,
   buttons: () => [],
   parse: () => undefined,

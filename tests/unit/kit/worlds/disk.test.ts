@@ -1,16 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { afterTheCut } from '../../../../src/chapters/durability/files-sync-crash/predictions.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
 import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
 import { eventCaptions } from '../../chapters/sentences.ts';
 
 describe('the figure of one file on one disk', () => {
-  test('rewinds', () => checkRewind(disk));
-  test('survives a power cut anywhere', () => checkCuts(disk));
-
   test('the script ends with two durable orders and two volatile ones', () => {
     const { entries } = run(disk, scriptOf(disk));
     const state = entries.reduce(disk.project, disk.initial);
@@ -23,7 +20,7 @@ describe('the figure of one file on one disk', () => {
   });
 
   test('a synced file vanishes if its directory was not synced', () => {
-    const { state, entries } = madeBy(disk, SOLUTION);
+    const { state, entries } = resultOfRun(disk, SOLUTION);
     expect(state.files.map(({ size }) => size)).toEqual([0]);
     checkRewind(disk, { ...scriptOf(disk), actions: SOLUTION });
     const vanished = entries.find(({ event }) => event.type === 'power.file');

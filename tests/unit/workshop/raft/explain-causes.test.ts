@@ -9,7 +9,7 @@ import { contains } from '../../../../src/workshop/raft/judge/explain/story.ts';
 import { failureIn } from '../../../../src/workshop/raft/judge/outcome-failure.ts';
 import { expectCall, expectService } from '../../../../src/workshop/raft/judge/progress.ts';
 import type { Replay } from '../../../../src/workshop/raft/judge/replay.ts';
-import { play, type Scenario } from '../../../../src/workshop/raft/judge/scenario.ts';
+import { runPlan, type TestPlan } from '../../../../src/workshop/raft/judge/test-plan.ts';
 import type { TestRun } from '../../../../src/workshop/raft/judge/test-run.ts';
 import { FIRST_CLIENT } from '../../../../src/workshop/raft/sim/events.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
@@ -21,15 +21,15 @@ function edited(step: number, find: string | RegExp, replace: string): string {
   return raftSolutionOf(step).replace(find, replace);
 }
 
-async function replayOf(code: string, given: Partial<Scenario>): Promise<Replay | undefined> {
+async function replayOf(code: string, given: Partial<TestPlan>): Promise<Replay | undefined> {
   const program = (await programOf(code, 'start')) as Program;
-  const scenario = { sizes: [3], ending: expectService, ...given };
-  const outcome = play(program, scenario, { leadersMax: 9, restarts: false }, 0);
+  const plan = { sizes: [3], ending: expectService, ...given };
+  const outcome = runPlan(program, plan, { leadersMax: 9, restarts: false }, 0);
   return failureIn(program, outcome)?.replay as Replay | undefined;
 }
 
-async function explained(code: string, scenario: Partial<Scenario> = {}): Promise<string> {
-  const replay = (await replayOf(code, scenario)) as Replay;
+async function explained(code: string, plan: Partial<TestPlan> = {}): Promise<string> {
+  const replay = (await replayOf(code, plan)) as Replay;
   expect(replay.message.length).toBeLessThanOrEqual(300);
   return describeReplay(replay, code);
 }

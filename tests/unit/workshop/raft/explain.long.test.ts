@@ -9,8 +9,12 @@ import { firstBrokenRule } from '../../../../src/workshop/raft/judge/explain/cal
 import { firstBreach } from '../../../../src/workshop/raft/judge/explain/rules.ts';
 import { Story } from '../../../../src/workshop/raft/judge/explain/story.ts';
 import { stalledFailure } from '../../../../src/workshop/raft/judge/failure.ts';
-import { type Outcome, play, playAgain } from '../../../../src/workshop/raft/judge/scenario.ts';
 import { shrinkStall } from '../../../../src/workshop/raft/judge/shrink/stall.ts';
+import {
+  type Outcome,
+  rerunEnding,
+  runPlan,
+} from '../../../../src/workshop/raft/judge/test-plan.ts';
 import type { Bug } from './implementations/bugs.ts';
 import { EARLY_RESPONSES, LABEL } from './implementations/early-responses.ts';
 import { IMPLEMENTATIONS, mutantOf } from './implementations/mutants.ts';
@@ -31,8 +35,7 @@ const load = async (code: string): Promise<Program> => (await programOf(code, 's
 function* outcomesOf(program: Program, seeds: number): Generator<Outcome> {
   for (let seed = 0; seed < seeds; seed++)
     for (const check of checksOf(11))
-      for (const scenario of check.scenarios)
-        yield play(program, scenario, settingOf(check, 11), seed);
+      for (const plan of check.plans) yield runPlan(program, plan, settingOf(check, 11), seed);
 }
 
 describe.each(IMPLEMENTATIONS)('$name', (implementation) => {
@@ -66,7 +69,7 @@ describe.each(IMPLEMENTATIONS)('$name', (implementation) => {
       );
       expect(short.kind, message).toMatch(kind);
       expect(line).toBeDefined();
-      expect(playAgain(correct, short, short.faults).violation).toBeUndefined();
+      expect(rerunEnding(correct, short, short.faults).violation).toBeUndefined();
       if (++count === STALLS_PER_BUG) break;
     }
     expect(count).toBeGreaterThan(0);

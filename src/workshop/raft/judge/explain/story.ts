@@ -31,7 +31,7 @@ export interface Explanation {
   readonly message: string;
   readonly notes: readonly Note[];
   readonly divergence: ClusterEvent | undefined;
-  /** Returns the line to mark, if it is not that of the divergence. It may play the run again. */
+  /** Returns the line to mark, if it is not that of the divergence. It may repeat the run. */
   readonly findLine?: (() => number | undefined) | undefined;
   /** Events without a note that the replay must show. */
   readonly context?: readonly ClusterEvent[];
@@ -80,7 +80,7 @@ export class Story {
   readonly #sends = new Map<number, EventOf<'send'>>();
   readonly #receipts = new Map<number, EventOf<'receive'>>();
 
-  /** Plays a run. Its events have no lines until `findLines` is called. */
+  /** Repeats a run. Its events have no lines until `findLines` is called. */
   constructor(program: Program, run: Run) {
     const recorder = new Recorder(program, run.options);
     this.#run = run;
@@ -135,12 +135,12 @@ export class Story {
     );
   }
 
-  /** Steps through the handler of an event. This plays the run again. */
+  /** Steps through the handler of an event. This repeats the run. */
   stepsOf(event: ClusterEvent): (Step & { readonly state: State })[] {
     const [recording] = this.#trace([event], 'steps').values();
     return (recording?.steps ?? []).map((step) => ({
       ...step,
-      state: step.snapshot ? this.states.read(step.snapshot) : {},
+      state: step.capture ? this.states.read(step.capture) : {},
     }));
   }
 

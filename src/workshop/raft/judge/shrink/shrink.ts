@@ -36,7 +36,7 @@ const PAIRED_STEPS_MAX = 60;
 /** Limits the recursion depth of reordering. */
 const ORDERED_STEPS_MAX = 500;
 
-/** The cost of one call of `stillFails`, which plays several virtual seconds. */
+/** The cost of one call of `stillFails`, which simulates several virtual seconds. */
 const ENDING_COST = 1_500;
 
 /** Returns a shorter run that violates the same safety property, or undefined if `run` doesn't. */

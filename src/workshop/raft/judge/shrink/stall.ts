@@ -1,4 +1,4 @@
-// Shrinks the faults before a stall or an excessive cost, by playing the ending after each candidate.
+// Shrinks the faults before a stall or an excessive cost, by running the ending after each candidate.
 //
 // Any program stalls under the wrong faults, so failing again is not enough. A candidate must miss
 // the same goal, with a majority up if the original had one, and for the same kind of cause.
@@ -7,12 +7,12 @@ import type { Program } from '../../../../kit/runner/harness.ts';
 import { causeOfStall } from '../explain/stall.ts';
 import { Story } from '../explain/story.ts';
 import type { Violation } from '../replay.ts';
-import { type Outcome, playAgain } from '../scenario.ts';
+import { type Outcome, rerunEnding } from '../test-plan.ts';
 import { shrinkFaults } from './shrink.ts';
 
 /** About a CPU second. A single ending with a message flood takes a tenth of this. */
 const RETRY_MOVES_MAX = 150_000;
-/** The cost of finding the cause of a stall, as a multiple of playing its run. */
+/** The cost of finding the cause of a stall, as a multiple of its run. */
 const DIAGNOSIS_COST = 4;
 
 type Failed = Outcome & { readonly violation: Violation };
@@ -39,7 +39,7 @@ function search(program: Program, original: Failed, kind?: string): Failed {
   if (original.faults.moves.length === 0) return best;
   shrinkFaults(program, original.faults, (faults) => {
     if (movesLeft <= 0) return false;
-    const { violation, ...again } = playAgain(program, original, faults);
+    const { violation, ...again } = rerunEnding(program, original, faults);
     movesLeft -= again.run.moves.length;
     if (!violation || symptomOf(violation) !== symptomOf(original.violation)) return false;
     if (kind !== undefined) {

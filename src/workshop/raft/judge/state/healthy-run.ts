@@ -13,7 +13,7 @@ const HEALTHY_EVENTS_MAX = 3000;
 /** Enough for a heartbeat and its response. */
 const HEARTBEAT_MS_MAX = 120;
 
-/** Plays an election, a put and a get if there are clients, and a heartbeat. */
+/** Runs an election, a put and a get if there are clients, and a heartbeat. */
 export function healthyRun(
   program: Program,
   given: ClusterOptions,

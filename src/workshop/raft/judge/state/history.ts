@@ -3,9 +3,9 @@
 import type { ClusterEvent } from '../../sim/events.ts';
 import { isSameRequest } from '../explain/text.ts';
 import type { Replay } from '../replay.ts';
+import type { Capture } from './capture.ts';
 import { type LogEntry, type State, stateReader } from './layout.ts';
 import type { Recording } from './recorder.ts';
-import type { Snapshot } from './snapshot.ts';
 
 /** The effect of one handler on the state of its server. */
 export interface Change {
@@ -17,7 +17,7 @@ export interface Change {
 
 export class StateHistory {
   readonly changes: Change[] = [];
-  readonly read: (snapshot: Snapshot) => State;
+  readonly read: (capture: Capture) => State;
   /** The state of every server when an event has happened. */
   readonly #states = new Map<ClusterEvent, readonly State[]>();
 
@@ -25,9 +25,9 @@ export class StateHistory {
   constructor(servers: number, recordings: readonly Recording[], healthy: readonly Recording[]) {
     this.read = stateReader([...healthy, ...recordings]);
     let states = new Array<State>(servers).fill({});
-    for (const { events, snapshot } of recordings) {
+    for (const { events, capture } of recordings) {
       const [cause] = events;
-      const after = snapshot && this.read(snapshot);
+      const after = capture && this.read(capture);
       if (cause && after) {
         this.changes.push({ cause, before: states[cause.node - 1] ?? {}, after });
         states = states.with(cause.node - 1, after);

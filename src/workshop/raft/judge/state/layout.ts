@@ -6,8 +6,8 @@
 
 import { isSameRequest } from '../explain/text.ts';
 import type { ServerState } from '../replay.ts';
+import type { Capture, Parts } from './capture.ts';
 import type { Recording } from './recorder.ts';
-import type { Parts, Snapshot } from './snapshot.ts';
 
 /** The names in the Raft paper, which are trusted even if the variable never changes. */
 const STANDARD_NAME = /\.(?:role|currentTerm|votedFor|commitIndex|log|matchIndex)$/;
@@ -15,16 +15,16 @@ const STANDARD_NAME = /\.(?:role|currentTerm|votedFor|commitIndex|log|matchIndex
 export type LogEntry = NonNullable<ServerState['log']>[number];
 export type State = ServerState & Partial<Pick<Parts, 'matchIndex'>>;
 
-/** Returns a function that interprets the snapshots of the program that made the recordings. */
-export function stateReader(recordings: readonly Recording[]): (snapshot: Snapshot) => State {
-  const initial = recordings.find(({ snapshot }) => snapshot)?.snapshot;
+/** Returns a function that interprets the captures of the program that made the recordings. */
+export function stateReader(recordings: readonly Recording[]): (capture: Capture) => State {
+  const initial = recordings.find(({ capture }) => capture)?.capture;
   const paths = (Object.keys(initial ?? {}) as (keyof Parts)[]).map(
     (part) => [part, pathOf(part, recordings)] as const,
   );
-  const partsOf = (snapshot: Snapshot | undefined): Partial<Parts> =>
+  const partsOf = (capture: Capture | undefined): Partial<Parts> =>
     Object.fromEntries(
       paths
-        .map(([part, path]) => [part, snapshot?.[part].get(path ?? '')])
+        .map(([part, path]) => [part, capture?.[part].get(path ?? '')])
         .filter(([, value]) => value !== undefined),
     );
   const { log: initialLog, commitIndex: initialCommit } = partsOf(initial);
@@ -33,8 +33,8 @@ export function stateReader(recordings: readonly Recording[]): (snapshot: Snapsh
   // With indexes from 0, a commit index that starts at 0 is a count.
   const countsEntries = offset + sentinels === 0 && initialCommit === 0;
   const hidesRequests = hasHiddenRequests(recordings, partsOf);
-  return (snapshot) => {
-    const { log, commitIndex, matchIndex, ...rest } = partsOf(snapshot);
+  return (capture) => {
+    const { log, commitIndex, matchIndex, ...rest } = partsOf(capture);
     const entries = log?.map((entry, position) => ({ index: position + offset, ...entry }));
     return {
       ...rest,
@@ -58,8 +58,8 @@ function pathOf(part: keyof Parts, recordings: readonly Recording[]): string | u
 function changeCounts(part: keyof Parts, recordings: readonly Recording[]): Map<string, number> {
   const counts = new Map<string, number>();
   const latest = new Map<string, unknown>();
-  for (const { events, snapshot } of recordings)
-    for (const [path, value] of snapshot?.[part] ?? []) {
+  for (const { events, capture } of recordings)
+    for (const [path, value] of capture?.[part] ?? []) {
       const key = `${events[0]?.node} ${path}`;
       const summary = Array.isArray(value) ? value.length : JSON.stringify(value);
       const isChange = events[0]?.type !== 'start' && latest.get(key) !== summary;
@@ -69,19 +69,19 @@ function changeCounts(part: keyof Parts, recordings: readonly Recording[]): Map<
   return counts;
 }
 
-function agreesWithElection({ events, snapshot }: Recording, part: string, path: string): boolean {
+function agreesWithElection({ events, capture }: Recording, part: string, path: string): boolean {
   const leads = events.findLast((event) => event.type === 'leads');
-  return !leads || !snapshot || part !== 'term' || snapshot.term.get(path) === leads.term;
+  return !leads || !capture || part !== 'term' || capture.term.get(path) === leads.term;
 }
 
-type PartsOf = (snapshot: Snapshot | undefined) => Partial<Parts>;
+type PartsOf = (capture: Capture | undefined) => Partial<Parts>;
 
 /** Returns the difference between an entry's index and its position in the array. */
 function offsetOf(recordings: readonly Recording[], partsOf: PartsOf): number | undefined {
-  for (const { events, snapshot } of recordings)
+  for (const { events, capture } of recordings)
     for (const event of events) {
       if (event.type !== 'applied') continue;
-      const { log = [] } = partsOf(snapshot);
+      const { log = [] } = partsOf(capture);
       const offsets = [0, 1].filter((offset) =>
         isSameRequest(log[event.index - offset]?.request, event.request),
       );
@@ -92,7 +92,7 @@ function offsetOf(recordings: readonly Recording[], partsOf: PartsOf): number | 
 
 /** Detects a log with requests in an unknown format, all of whose entries would look empty. */
 function hasHiddenRequests(recordings: readonly Recording[], partsOf: PartsOf): boolean {
-  if (recordings.some(({ snapshot }) => partsOf(snapshot).log?.some(({ request }) => request)))
+  if (recordings.some(({ capture }) => partsOf(capture).log?.some(({ request }) => request)))
     return false;
   return recordings.some(({ events }) => events.some(({ type }) => type === 'return'));
 }

@@ -1,11 +1,11 @@
-// Plays a run again, and takes a snapshot of a server's variables after each of its moves. The judge
+// Repeats a run, and takes a capture of a server's variables after each of its moves. The judge
 // has its verdict by then, so nothing here can change it.
 
 import type { Program, StepKind } from '../../../../kit/runner/harness.ts';
 import { Cluster } from '../../sim/cluster.ts';
 import { type ClusterEvent, isClient } from '../../sim/events.ts';
 import type { ClusterOptions, Move } from '../../sim/moves.ts';
-import { type Snapshot, snapshotOf } from './snapshot.ts';
+import { type Capture, captureOf } from './capture.ts';
 import { Variables } from './variables.ts';
 
 /** A handler with more events or steps than this is in a loop. */
@@ -20,7 +20,7 @@ export type Detail = 'events' | 'state' | 'lines' | 'steps';
 /** A point in a handler at which a probe ran, or a timer was set. */
 export interface Step {
   readonly stack: readonly number[];
-  readonly snapshot: Snapshot | undefined;
+  readonly capture: Capture | undefined;
   readonly kind: StepKind | 'timer';
 }
 
@@ -30,7 +30,7 @@ export interface Recording {
   readonly steps: Step[];
   setsTimer?: boolean;
   /** Missing unless a server ran a handler. */
-  snapshot?: Snapshot | undefined;
+  capture?: Capture | undefined;
 }
 
 export class Recorder {
@@ -54,8 +54,7 @@ export class Recorder {
       probe.onscope = probe.onstep = undefined;
     }
     if (this.#current) this.#current.isStarting = false;
-    if (detail !== 'events' && !this.#isIdleTick(move))
-      this.#recording.snapshot ??= this.#snapshot();
+    if (detail !== 'events' && !this.#isIdleTick(move)) this.#recording.capture ??= this.#capture();
     return this.#recording;
   }
 
@@ -70,7 +69,7 @@ export class Recorder {
     if (isFull) this.cluster.recordsLines = false;
     if (event.type === 'start') this.#variables.set(event.node, new Variables());
     // After a crash in a handler, the reader's code continues to change its variables.
-    if (event.type === 'crash' && event.unsaved) this.#recording.snapshot = this.#snapshot();
+    if (event.type === 'crash' && event.unsaved) this.#recording.capture = this.#capture();
     if (event.type === 'timer') this.#recording.setsTimer = true;
     if (event.type === 'timer' && this.cluster.program.probe.onstep) this.#step('timer');
     const isRoutine = event.type === 'send' || event.type === 'save' || event.type === 'log';
@@ -80,7 +79,7 @@ export class Recorder {
   #step(kind: Step['kind']): void {
     const { steps } = this.#recording;
     if (steps.length < HANDLER_STEPS_MAX)
-      steps.push({ stack: this.cluster.program.stack(), snapshot: this.#snapshot(), kind });
+      steps.push({ stack: this.cluster.program.stack(), capture: this.#capture(), kind });
   }
 
   #isIdleTick(move: Move): boolean {
@@ -89,12 +88,12 @@ export class Recorder {
     return (this.cluster.host(move.node).delays.get(move.name) ?? 0) <= TICK_MS_MAX;
   }
 
-  #snapshot(): Snapshot | undefined {
+  #capture(): Capture | undefined {
     const [cause] = this.#recording.events;
     if (!cause || cause.type === 'lose' || isClient(cause.node)) return undefined;
     const server = this.cluster.server(cause.node);
     try {
-      return server.isUp ? snapshotOf(this.#current?.list(server) ?? []) : undefined;
+      return server.isUp ? captureOf(this.#current?.list(server) ?? []) : undefined;
     } catch {
       return undefined; // The stack is nearly full, or a proxy has thrown.
     }

@@ -1,4 +1,4 @@
-// Plays a run again to look up the reader's lines. Capturing a stack is slow, so this is done only
+// Repeats a run to look up the reader's lines. Capturing a stack is slow, so this is done only
 // for the moves that a replay shows or an explanation marks.
 
 import type { Program } from '../../../../kit/runner/harness.ts';

@@ -1,9 +1,9 @@
-// Scenarios for leader election, which have no clients: step 6, and the votes of step 9.
+// Test plans for leader election, which have no clients: step 6, and the votes of step 9.
 
 import { Director } from '../director.ts';
 import { injectFaults } from '../faults.ts';
 import { expectElections, expectNewLeader, expectStableLeader } from '../progress.ts';
-import type { Directed, Scenario } from '../scenario.ts';
+import type { Directed, TestPlan } from '../test-plan.ts';
 import { TestRun } from '../test-run.ts';
 
 const SIZES = [3, 5];
@@ -43,7 +43,7 @@ function winsInOneRoundTrip({ scheduler, rules }: TestRun): boolean {
   return probe.leader !== undefined;
 }
 
-export const stableLeader: Scenario = {
+export const stableLeader: TestPlan = {
   sizes: SIZES,
   ending(run) {
     expectNewLeader(run);
@@ -69,13 +69,13 @@ const contest = directed((director, campaign) => {
   expectStableLeader(run, 0);
 });
 
-/** The contest is played as the ending, because shrinking it could justify another election. */
-export const contestedLeader: Scenario = {
+/** The contest is run as the ending, because shrinking it could justify another election. */
+export const contestedLeader: TestPlan = {
   sizes: SIZES,
   ending: (run) => contest.direct(new Director(run)),
 };
 
-export const lostLeader: Scenario = {
+export const lostLeader: TestPlan = {
   sizes: SIZES,
   ending(run) {
     expectNewLeader(run);
@@ -190,7 +190,7 @@ export const randomElections = directed((director, campaign) => {
     director.release(director.provoke([message]));
 });
 
-export const electionsUnderFaults: Scenario = {
+export const electionsUnderFaults: TestPlan = {
   sizes: SIZES,
   allowsAnyLeaders: true,
   options: (seed) => ({ tiesTimers: seed % 3 === 0 }),

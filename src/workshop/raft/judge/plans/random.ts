@@ -1,4 +1,4 @@
-// Random scenarios for the replicated log, which look for the bugs that no script anticipates.
+// Random plans for the replicated log, which look for the bugs that no script anticipates.
 
 import {
   cutOneWay,
@@ -11,8 +11,8 @@ import {
   stop,
 } from '../faults.ts';
 import { expectNewLeader, expectService, expectStableLeader } from '../progress.ts';
-import type { Scenario } from '../scenario.ts';
 import { improvise, overthrow } from '../tactics.ts';
+import type { TestPlan } from '../test-plan.ts';
 import { Workload } from '../workload.ts';
 import { callInSequence } from './clients.ts';
 import { directed } from './log.ts';
@@ -21,7 +21,7 @@ const SIZES = [3, 5];
 /** Keeps the log short, because every save writes all of it. */
 const BUSY_PAUSE_MS = 10;
 
-export const healthyCluster: Scenario = {
+export const healthyCluster: TestPlan = {
   sizes: SIZES,
   allowsAnyLeaders: true,
   ending(run) {
@@ -32,7 +32,7 @@ export const healthyCluster: Scenario = {
 };
 
 /** Requests must not crowd out the heartbeats, even if some followers are down. */
-export const busyLeader: Scenario = {
+export const busyLeader: TestPlan = {
   sizes: SIZES,
   allowsAnyLeaders: true,
   ending(run) {
@@ -45,7 +45,7 @@ export const busyLeader: Scenario = {
 };
 
 /** The followers' clocks stand still, so that faults don't cause a second election. */
-export const unreliableFollowers: Scenario = {
+export const unreliableFollowers: TestPlan = {
   sizes: SIZES,
   faults(run) {
     const { scheduler, random } = run;
@@ -61,7 +61,7 @@ export const unreliableFollowers: Scenario = {
   ending: expectService,
 };
 
-export const randomFaults: Scenario = {
+export const randomFaults: TestPlan = {
   sizes: SIZES,
   options: (seed) => ({ tiesTimers: seed % 5 === 0 }),
   faults(run) {

@@ -1,9 +1,9 @@
-// Scenarios for one server and its clients: steps 1 to 3.
+// Test plans for one server and its clients: steps 1 to 3.
 
 import { HEALTHY } from '../../sim/links.ts';
 import { degradeNetwork, repeatedly } from '../faults.ts';
 import { expectCall, expectCallsToFinish, expectReads } from '../progress.ts';
-import type { Scenario } from '../scenario.ts';
+import type { TestPlan } from '../test-plan.ts';
 import type { Listener, TestRun } from '../test-run.ts';
 import { ALL_KINDS, dataOf, Workload } from '../workload.ts';
 
@@ -28,7 +28,7 @@ export function callInSequence(run: TestRun, kinds = ALL_KINDS): void {
 }
 
 /** One client calls server 1 over a perfect network. */
-export function sequentialCalls(kinds = ALL_KINDS, sizes = [1]): Scenario {
+export function sequentialCalls(kinds = ALL_KINDS, sizes = [1]): TestPlan {
   return {
     sizes,
     ending(run) {
@@ -61,7 +61,7 @@ function retryBudget(run: TestRun): Listener {
 }
 
 /** The reader's client runs alone while `lose` makes the network lose messages. */
-function lossy(lose: (run: TestRun) => void): Scenario {
+function lossy(lose: (run: TestRun) => void): TestPlan {
   return {
     sizes: [1],
     options: readerClient,
@@ -93,7 +93,7 @@ export const outage = lossy(({ scheduler, random }) => {
 });
 
 /** The reader's clients run while messages are lost, duplicated and delayed. */
-export function repeatedRequests(clients: number): Scenario {
+export function repeatedRequests(clients: number): TestPlan {
   return {
     sizes: [1],
     options: readerClient,

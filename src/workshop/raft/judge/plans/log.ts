@@ -1,4 +1,4 @@
-// Directed scenarios for the replicated log: steps 7 to 10.
+// Directed plans for the replicated log: steps 7 to 10.
 //
 // Most of them bring a leader to commit an entry with as little support as possible, and then elect
 // the server that is least likely to have it. If that was possible, the two apply different entries.
@@ -6,8 +6,8 @@
 import { Director } from '../director.ts';
 import { stop } from '../faults.ts';
 import { expectService } from '../progress.ts';
-import type { Directed } from '../scenario.ts';
 import { depose, overthrow, warmUp } from '../tactics.ts';
+import type { Directed } from '../test-plan.ts';
 
 /** The first leader, a second server that a script needs, and the remaining servers. */
 type Script = (director: Director, a: number, b: number, others: number[]) => void;

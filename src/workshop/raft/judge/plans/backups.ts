@@ -1,4 +1,4 @@
-// Scenarios for a fixed primary and its backups: steps 4 and 5.
+// Test plans for a fixed primary and its backups: steps 4 and 5.
 
 import type { ClusterEvent } from '../../sim/events.ts';
 import {
@@ -12,7 +12,7 @@ import {
   stop,
 } from '../faults.ts';
 import { expectCall, expectCallsToFinish, expectReads } from '../progress.ts';
-import type { Scenario } from '../scenario.ts';
+import type { TestPlan } from '../test-plan.ts';
 import type { Listener, TestRun } from '../test-run.ts';
 import { Workload } from '../workload.ts';
 
@@ -40,7 +40,7 @@ function expectWrites(run: TestRun): void {
 }
 
 /** The primary is destroyed just after it sends a response, or just after a client receives one. */
-export const lostPrimary: Scenario = {
+export const lostPrimary: TestPlan = {
   sizes: [2],
   faults(run) {
     const { scheduler, random } = run;
@@ -79,7 +79,7 @@ function majorityBeforeResponse(run: TestRun): Listener {
   };
 }
 
-function withBackups(sizes: readonly number[], faults: (run: TestRun) => void): Scenario {
+function withBackups(sizes: readonly number[], faults: (run: TestRun) => void): TestPlan {
   return {
     sizes,
     monitor: majorityBeforeResponse,
@@ -112,7 +112,7 @@ export const primaryInMinority = withBackups([3, 5], (run) => {
 });
 
 /** With two servers, a majority is both, so this also tests a primary with one backup. */
-export function unreliableBackups(sizes: readonly number[]): Scenario {
+export function unreliableBackups(sizes: readonly number[]): TestPlan {
   return withBackups(sizes, (run) => {
     degradeNetwork(run);
     if (run.random.chance(1, 2)) replayOldMessages(run);

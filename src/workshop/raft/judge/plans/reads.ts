@@ -1,15 +1,15 @@
-// Scenarios for gets that bypass the log: step 11.
+// Test plans for gets that bypass the log: step 11.
 
 import { nodeName } from '../explain/text.ts';
 import { expectCall, expectNewLeader, expectStableLeader } from '../progress.ts';
-import type { Scenario } from '../scenario.ts';
 import { warmUp } from '../tactics.ts';
+import type { TestPlan } from '../test-plan.ts';
 import { directed } from './log.ts';
 
 const GET = { kind: 'get', key: 'x' } as const;
 
 /** Gets on a stable leader must not change any server's saved state. */
-export const readsWithoutSaves: Scenario = {
+export const readsWithoutSaves: TestPlan = {
   sizes: [3, 5],
   ending(run) {
     const { scheduler, elections } = run;

@@ -1,8 +1,8 @@
-// Scenarios with long logs, which exceed the batch sizes, caches and windows that a program may have.
+// Test plans with long logs, which exceed the batch sizes, caches and windows that a program may have.
 
 import { expectIdleCatchUp, expectService } from '../progress.ts';
-import type { Scenario } from '../scenario.ts';
 import { overthrow, warmUp } from '../tactics.ts';
+import type { TestPlan } from '../test-plan.ts';
 import { directed } from './log.ts';
 
 /** More than the usual round limits, 100 and 128. */
@@ -11,7 +11,7 @@ const LONG_LOG_ENTRIES = 130;
 const MISSED_ENTRIES_MAX = 25;
 
 /** A leader, or its successor, must update a follower that has missed many entries. */
-export const distantFollower: Scenario = {
+export const distantFollower: TestPlan = {
   ...directed((director, a, b, others) => {
     const { random, rules } = director.run;
     const followers = director.quorum(others);

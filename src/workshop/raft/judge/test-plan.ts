@@ -1,10 +1,10 @@
-// A scenario is a family of runs, one for each seed. A run has two parts:
+// A test plan is a family of runs, one for each seed. A run has two parts:
 //
 //     faults    any moves that the step allows; only safety is required
 //     ending    a healthy network, on which the program must also make progress
 //
 // The ending depends only on the seed and on the moves before it. A progress failure therefore
-// shrinks by removing moves from the faults and playing the ending again.
+// shrinks by removing moves from the faults and running the ending again.
 
 import { Random } from '../../../kit/engine.ts';
 import type { Program } from '../../../kit/runner/harness.ts';
@@ -14,10 +14,10 @@ import type { Director } from './director.ts';
 import type { Violation } from './replay.ts';
 import { type Listener, type Rules, TestRun } from './test-run.ts';
 
-export interface Scenario {
+export interface TestPlan {
   /** The cluster sizes, which the seeds take in turn. */
   readonly sizes: readonly number[];
-  /** Lifts the step's limit on leaders, in a scenario in which no entries can conflict. */
+  /** Lifts the step's limit on leaders, in a plan in which no entries can conflict. */
   readonly allowsAnyLeaders?: boolean;
   options?(seed: number): Partial<ClusterOptions>;
   faults?(run: TestRun): void;
@@ -26,23 +26,23 @@ export interface Scenario {
   skipsEnding?(run: TestRun): boolean;
   /** Returns a listener that checks an additional property throughout the run. */
   monitor?(run: TestRun): Listener;
-  /** Returns the same scenario with a crash at one of its crash points, counting from 1. */
-  fork?(crashPoint: number): Scenario;
+  /** Returns the same plan with a crash at one of its crash points, counting from 1. */
+  fork?(crashPoint: number): TestPlan;
 }
 
-/** A scenario whose faults are a script, which can also be played with variations. */
-export interface Directed extends Scenario {
+/** A plan whose faults are a script, which can also be run with variations. */
+export interface Directed extends TestPlan {
   readonly hasClients: boolean;
   direct(director: Director): void;
 }
 
-/** The rules and cluster options under which a step runs a scenario. */
+/** The rules and cluster options under which a step runs a plan. */
 export interface Setting extends Rules {
   readonly options?: Partial<ClusterOptions>;
 }
 
 export interface Outcome {
-  readonly scenario: Scenario;
+  readonly plan: TestPlan;
   readonly rules: Rules;
   readonly run: Run;
   /** The part of the run before the ending. */
@@ -55,47 +55,42 @@ export interface Outcome {
 /** Slow enough that retries can't fill the log faster than a simple leader replicates it. */
 const ENDING_CLIENT_TIMEOUT_MS = 500;
 
-export function play(
-  program: Program,
-  scenario: Scenario,
-  setting: Setting,
-  seed: number,
-): Outcome {
-  const servers = scenario.sizes[seed % scenario.sizes.length] as number;
-  const options = { seed, servers, ...setting.options, ...scenario.options?.(seed) };
-  const rules = scenario.allowsAnyLeaders
+export function runPlan(program: Program, plan: TestPlan, setting: Setting, seed: number): Outcome {
+  const servers = plan.sizes[seed % plan.sizes.length] as number;
+  const options = { seed, servers, ...setting.options, ...plan.options?.(seed) };
+  const rules = plan.allowsAnyLeaders
     ? { ...setting, leadersMax: Number.POSITIVE_INFINITY }
     : setting;
-  return playWith(new TestRun(program, options, rules), scenario, (run) => {
-    if (scenario.faults === undefined) return;
+  return runWith(new TestRun(program, options, rules), plan, (run) => {
+    if (plan.faults === undefined) return;
     run.scheduler.startAll();
-    scenario.faults(run);
+    plan.faults(run);
   });
 }
 
-/** Plays the ending of an outcome's scenario after other faults. */
-export function playAgain(program: Program, { scenario, rules }: Outcome, faults: Run): Outcome {
-  return playWith(new TestRun(program, faults.options, rules), scenario, (run) => {
+/** Runs the ending of an outcome's plan after other faults. */
+export function rerunEnding(program: Program, { plan, rules }: Outcome, faults: Run): Outcome {
+  return runWith(new TestRun(program, faults.options, rules), plan, (run) => {
     run.scheduler.suspend();
     for (const move of faults.moves) run.scheduler.apply(move);
   });
 }
 
-function playWith(run: TestRun, scenario: Scenario, playFaults: (run: TestRun) => void): Outcome {
+function runWith(run: TestRun, plan: TestPlan, runFaults: (run: TestRun) => void): Outcome {
   const { scheduler, moves, rules } = run;
   const { options } = scheduler.cluster;
-  const monitors = scenario.monitor ? [scenario.monitor(run)] : [];
+  const monitors = plan.monitor ? [plan.monitor(run)] : [];
   run.listeners = [...monitors];
-  playFaults(run);
+  runFaults(run);
   const faults = { options, moves: [...moves] };
   const { crashPoints } = run;
-  if (!scenario.skipsEnding?.(run)) {
+  if (!plan.skipsEnding?.(run)) {
     run.listeners = monitors;
     endFaults(run);
-    scenario.ending(run);
+    plan.ending(run);
   }
   return {
-    scenario,
+    plan,
     rules,
     run: { options, moves },
     faults,

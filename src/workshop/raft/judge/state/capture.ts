@@ -4,7 +4,7 @@
 import type { Request } from '../../solutions/api.ts';
 import { fieldOf, fieldsOf, type Variable } from './variables.ts';
 
-/** A longer log comes from a loop that appends, and would make every snapshot slow. */
+/** A longer log comes from a loop that appends, and would make every capture slow. */
 const ENTRIES_MAX = 1000;
 const ROLE = /^(?:follower|(?:pre[-_ ]?)?candidate|leader|primary|backup)$/i;
 
@@ -24,9 +24,9 @@ export interface Parts {
 }
 
 /** For each part, the value of every variable that may hold it, by path. */
-export type Snapshot = { readonly [Part in keyof Parts]: ReadonlyMap<string, Parts[Part]> };
+export type Capture = { readonly [Part in keyof Parts]: ReadonlyMap<string, Parts[Part]> };
 
-export function snapshotOf(variables: readonly Variable[]): Snapshot {
+export function captureOf(variables: readonly Variable[]): Capture {
   function find<T>(names: RegExp, read: (value: unknown) => T | undefined): Map<string, T> {
     const found = new Map<string, T>();
     for (const { path, name, value } of variables) {
@@ -76,7 +76,7 @@ function logOf(value: unknown): EntryContent[] | undefined {
 
 const copies = new WeakMap<object, { readonly fields: unknown[]; readonly entry: EntryContent }>();
 
-/** Every snapshot has the whole log, so an entry is copied again only if its fields change. */
+/** Every capture has the whole log, so an entry is copied again only if its fields change. */
 function cachedEntryOf(item: unknown): EntryContent {
   if (typeof item !== 'object' || item === null) return {};
   const fields = Object.keys(item).map((name) => fieldOf(item, name));
