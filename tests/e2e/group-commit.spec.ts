@@ -117,7 +117,7 @@ test('the points of a plot are one tab stop, navigated with the arrow keys', asy
   await expect(plot.locator('a[data-place="1"]')).toBeFocused();
   await expect(plot.locator('.where')).toHaveText('max group size: 2');
   await page.keyboard.press('Tab');
-  await expect(plot.getByRole('link', { name: 'Open this run in' })).toBeFocused();
+  await expect(plot.getByText('Show as a table')).toBeFocused();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#f=group-commit\./);
