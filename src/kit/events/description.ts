@@ -1,7 +1,7 @@
 // A description is the sentence for one type of event. The reader sees it in the event list and
 // when stepping through single events, and a narration can use it as the sentence of a step.
 //
-//     'wal.sync': ({ log, size }) => sentence`Log ${log} is ${DURABLE} up to byte ${size}.`,
+//     'store.obsolete': ({ file }) => sentence`${code(file)} is no longer needed, so it is deleted.`,
 
 import type { WorldEvent } from '../engine.ts';
 import type { CaptionSource } from '../play/caption.ts';

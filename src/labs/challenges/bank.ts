@@ -10,10 +10,10 @@
 import { DATABASE_CODEC, type Safeguard, SafeguardSwitch, type World } from '../../kit/engine.ts';
 import type { Context } from '../../kit/play/scenario.ts';
 import {
-  DatabaseMachine,
   type DatabaseOptions,
+  DatabaseWorld,
   type DatabaseWorldEvent,
-} from '../../kit/worlds/database/machine.ts';
+} from '../../kit/worlds/database/world.ts';
 import { ms } from '../../kit/worlds/time.ts';
 import { type Commit, commitIn, type HoldingsEvent, Inspector } from './holdings.ts';
 import {
@@ -72,7 +72,7 @@ const OPTIONS: DatabaseOptions = {
 
 export class Bank {
   readonly #context: Context<BankEvent>;
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #inspector: Inspector;
   /** The events since the last call of `#observe`. */
   #unseen: { readonly event: DatabaseWorldEvent; readonly node: number }[] = [];
@@ -99,17 +99,17 @@ export class Bank {
       context.trace(event);
     };
     const options = { ...OPTIONS, wrap: safeguards.wrap };
-    this.#machine = new DatabaseMachine({ seed: SEED, trace, stamp }, options);
+    this.#world = new DatabaseWorld({ seed: SEED, trace, stamp }, options);
     this.#openAccounts();
     this.#unseen = [];
     safeguards.off = off;
-    this.#inspector = new Inspector(this.world, (server, event) => this.#emit(server, event));
+    this.#inspector = new Inspector(this.simulator, (server, event) => this.#emit(server, event));
     for (const server of SERVERS) this.#inspector.inspect(server);
     this.#emit(0, { type: 'bank.open' });
   }
 
-  get world(): World {
-    return this.#machine.world;
+  get simulator(): World {
+    return this.#world.simulator;
   }
 
   get isBusy(): boolean {
@@ -132,33 +132,33 @@ export class Bank {
 
   /** Every laptop also commits once, so that it knows the leader and has a session. */
   #openAccounts(): void {
-    const machine = this.#machine;
+    const world = this.#world;
     const open = { run: 'open', accounts: OWNERS.length, amount: OPENING_BALANCE };
-    machine.run(ms(1_200));
-    machine.act({ do: 'command', node: laptopOf(BOB), command: open });
-    machine.run(ms(500));
+    world.run(ms(1_200));
+    world.act({ do: 'command', node: laptopOf(BOB), command: open });
+    world.run(ms(500));
     for (const node of NODES.clients)
       for (const command of [
         { run: 'put', key: `customer/${node}`, value: 'new' },
         { run: 'sum', accounts: OWNERS.length },
       ])
-        machine.act({ do: 'command', node, command });
-    machine.run(ms(1_200));
+        world.act({ do: 'command', node, command });
+    world.run(ms(1_200));
   }
 
   #request(account: number, command: object): void {
     const node = laptopOf(account);
     if (this.#busy.has(node)) return;
     this.#busy.add(node);
-    this.#machine.act({ do: 'command', node, command });
+    this.#world.act({ do: 'command', node, command });
     this.#run([node]);
   }
 
   #inject(move: Exclude<Move, { do: 'wait' | 'check' | 'pay' }>): void {
-    const machine = this.#machine;
+    const world = this.#world;
     if (move.do === 'kill') this.#kill(move.node);
     else if (move.do === 'unplug') this.#unplug(move.node);
-    else if (move.do === 'start') machine.act({ do: 'restart', node: move.node });
+    else if (move.do === 'start') world.act({ do: 'restart', node: move.node });
     else if (move.do === 'blackout') for (const node of SERVERS) this.#unplug(node);
     else if (move.do === 'cable') this.#link(move.from, move.to, move.isCut);
     else if (move.do === 'isolate')
@@ -170,52 +170,52 @@ export class Bank {
 
   /** The simulator would deliver a message if its link were restored before its arrival. */
   #link(a: number, b: number, isCut: boolean): void {
-    this.#machine.apply({ do: 'link', between: [a, b], isCut });
-    for (const { message, from, to } of isCut ? this.world.inFlight() : [])
+    this.#world.apply({ do: 'link', between: [a, b], isCut });
+    for (const { message, from, to } of isCut ? this.simulator.inFlight() : [])
       if ((from === a && to === b) || (from === b && to === a))
-        this.#machine.act({ do: 'drop', message });
+        this.#world.act({ do: 'drop', message });
   }
 
   #repair(): void {
-    this.#machine.act({ do: 'heal' });
+    this.#world.act({ do: 'heal' });
     for (const node of SERVERS) {
       this.#setClock(node, false);
-      this.#machine.act({ do: 'restart', node });
+      this.#world.act({ do: 'restart', node });
     }
   }
 
   #kill(node: number): void {
-    this.#machine.act({ do: 'crash', node, survive: 'everything' });
-    this.#machine.hangUp(node);
+    this.#world.act({ do: 'crash', node, survive: 'everything' });
+    this.#world.hangUp(node);
   }
 
   #unplug(node: number): void {
-    if (this.world.node(node).state === 'down') return;
-    this.#machine.act({ do: 'crash', node, survive: 'nothing' });
+    if (this.simulator.node(node).state === 'down') return;
+    this.#world.act({ do: 'crash', node, survive: 'nothing' });
     this.#inspector.losePower(node);
   }
 
   #setClock(node: number, isStopped: boolean): void {
     const ratePpm = isStopped ? STOPPED_PPM : 0;
-    if (this.world.node(node).clock.ratePpm !== ratePpm)
-      this.#machine.act({ do: 'clock', node, ratePpm });
+    if (this.simulator.node(node).clock.ratePpm !== ratePpm)
+      this.#world.act({ do: 'clock', node, ratePpm });
   }
 
   /** Runs the clock until the request of one of these laptops reaches a new stage. */
   #run(laptops: readonly number[]): void {
-    const { world } = this;
-    const endTicks = world.nowTicks + (this.isBusy ? TURN_TICKS : IDLE_TICKS);
+    const { simulator } = this;
+    const endTicks = simulator.nowTicks + (this.isBusy ? TURN_TICKS : IDLE_TICKS);
     const reached = (): number | undefined => laptops.find((laptop) => this.#advanced.has(laptop));
     this.#advanced.clear();
     this.#runUntil(endTicks, () => reached() !== undefined);
-    if (reached() !== undefined) this.#runUntil(world.nowTicks + HEAD_START_TICKS);
+    if (reached() !== undefined) this.#runUntil(simulator.nowTicks + HEAD_START_TICKS);
     this.#emit(0, { type: 'bank.pause', isAtStage: reached() !== undefined });
   }
 
   #runUntil(endTicks: number, isDone = (): boolean => false): void {
-    const { world } = this;
-    while (!isDone() && world.nowTicks < endTicks) {
-      world.run(endTicks - world.nowTicks, 1);
+    const { simulator } = this;
+    while (!isDone() && simulator.nowTicks < endTicks) {
+      simulator.run(endTicks - simulator.nowTicks, 1);
       this.#observe();
     }
   }
@@ -239,7 +239,7 @@ export class Bank {
   }
 
   #observeMessage(id: number): void {
-    const flight = this.world.inFlight().find(({ message }) => message === id);
+    const flight = this.simulator.inFlight().find(({ message }) => message === id);
     if (flight === undefined) return;
     const { from, to, bytes } = flight;
     const message = DATABASE_CODEC.decode(bytes, from, to);
@@ -264,7 +264,7 @@ export class Bank {
   }
 
   #emit(node: number, event: BankEvent): void {
-    this.#context.stamp(node, this.world.nowTicks);
+    this.#context.stamp(node, this.simulator.nowTicks);
     this.#context.trace(event);
   }
 }

@@ -18,7 +18,7 @@ const ANN_PAYS: Move = { do: 'pay', account: 0 };
 function durationsMs(safeguard: Safeguard, ...moves: Move[]): [on: number, off: number] {
   const measure = (off: Safeguard | undefined): number => {
     const rehearsal = new Rehearsal(off);
-    const startTicks = rehearsal.world.nowTicks;
+    const startTicks = rehearsal.simulator.nowTicks;
     rehearsal.run(...moves);
     rehearsal.finish();
     const ends = rehearsal.state.database.transactions.map(({ endedAtTicks = 0 }) => endedAtTicks);
@@ -42,8 +42,8 @@ const COSTS: Readonly<Record<Safeguard, () => string>> = {
   },
   deduplication() {
     const [on, off] = durationsMs('deduplication', ANN_PAYS);
-    const { world } = new Rehearsal(undefined);
-    const sessions = programOf<CoordinatorView>(world, 1)?.machine?.state.sessions.size;
+    const { simulator } = new Rehearsal(undefined);
+    const sessions = programOf<CoordinatorView>(simulator, 1)?.machine?.state.sessions.size;
     return `It adds ${on - off} ms to a transfer. The cost is memory: each coordinator remembers its last decision for each client session, of which this cluster has ${sessions}.`;
   },
   'leadership check'() {
@@ -52,7 +52,7 @@ const COSTS: Readonly<Record<Safeguard, () => string>> = {
   },
   checksums() {
     const rehearsal = new Rehearsal(undefined);
-    const { disk } = rehearsal.world.node(NODES.storage[0] as number);
+    const { disk } = rehearsal.simulator.node(NODES.storage[0] as number);
     const logBytes = (): number =>
       disk.namesNow.reduce(
         (sum, name) => sum + (name.endsWith('.wal') ? disk.bytesOf(name).length : 0),

@@ -24,8 +24,8 @@ export class Rehearsal {
     this.#bank = new Bank({ seed: SEED, trace, stamp }, off);
   }
 
-  get world(): World {
-    return this.#bank.world;
+  get simulator(): World {
+    return this.#bank.simulator;
   }
 
   get isBusy(): boolean {

@@ -1,8 +1,8 @@
 // The state of a challenge, folded from its events.
 
 import type { Recorded, Step } from '../../kit/engine.ts';
-import type { DatabaseWorldEvent } from '../../kit/worlds/database/machine.ts';
 import { type DatabaseState, databaseProjection } from '../../kit/worlds/database/state.ts';
+import type { DatabaseWorldEvent } from '../../kit/worlds/database/world.ts';
 import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 import { type Anomaly, audit, type Request } from './audit.ts';

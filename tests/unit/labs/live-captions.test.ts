@@ -34,8 +34,8 @@ function check(caption: string, run: LiveRun, newCommits: number): void {
   const leader = /(?:[Tt]he (?:new |reelected )?leader, )([ABC])/.exec(caption)?.[1];
   if (leader) expect(machineName(leadersOf(cluster)[0]?.id ?? 0), caption).toBe(leader);
   const off = /(\w+) (?:is off,|has crashed)/.exec(caption)?.[1];
-  const machine = cluster.nodes.find(({ id }) => machineName(id) === off)?.machine;
-  if (off) expect(machine, caption).toBe('down');
+  const world = cluster.nodes.find(({ id }) => machineName(id) === off)?.machine;
+  if (off) expect(world, caption).toBe('down');
   if (/commit again|Each coin/.test(caption)) expect(rateOf(run), caption).toBeGreaterThan(0);
   // The count can lead the chart by one sample, in which up to three clients commit.
   if (/throughput falls (until|to zero)|resume once/.test(caption))

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { isExerciseId } from '../../../src/kit/exercise/progress.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
-import { DatabaseMachine } from '../../../src/kit/worlds/database/machine.ts';
+import { DatabaseWorld } from '../../../src/kit/worlds/database/world.ts';
 import { MIDDLE, type Remedy } from '../../../src/labs/live/incidents/cluster.ts';
 import { driverOf, type Report } from '../../../src/labs/live/incidents/incident-driver.ts';
 import { INCIDENTS, type Incident } from '../../../src/labs/live/incidents/incidents.ts';
@@ -43,38 +43,39 @@ const SOLUTIONS: Readonly<Record<string, { fix: string[]; workarounds: string[];
   };
 
 const named = (name: string) => INCIDENTS.find((one) => one.name === name) as Incident;
-const reportOf = (machine: DatabaseMachine) => driverOf(machine).report as Report;
+const reportOf = (world: DatabaseWorld) => driverOf(world).report as Report;
 const stage = (id: string): DatabaseAction => (id === KILL ? kill(1) : { do: 'stage', stage: id });
 
 /** Runs an incident without the view's projection, which would take most of the time. */
-function start({ setup }: Incident, ticks = setup.warmTicks): DatabaseMachine {
+function start({ setup }: Incident, ticks = setup.warmTicks): DatabaseWorld {
   const context = { seed: setup.seed, trace() {}, stamp() {} };
-  const machine = new DatabaseMachine(context as never, setup.options);
-  for (const node of setup.spares ?? []) machine.apply({ do: 'crash', node });
-  for (const action of setup.opening) machine.apply(action);
-  machine.run(ticks);
-  return machine;
+  const world = new DatabaseWorld(context as never, setup.options);
+  for (const node of setup.spares ?? []) world.apply({ do: 'crash', node });
+  for (const action of setup.opening) world.apply(action);
+  world.run(ticks);
+  return world;
 }
 
 /** Opens an incident. `attempt` applies actions, and returns the first verdict that is not pending. */
 function shift(incident: Incident) {
-  const machine = start(incident);
-  const { world } = machine;
+  const world = start(incident);
+  const { simulator } = world;
   const history: TimedAction[] = [];
-  const verdict = (): Verdict => verdictOf(reportOf(machine), history, incident.remedies);
+  const verdict = (): Verdict => verdictOf(reportOf(world), history, incident.remedies);
   function attempt(...actions: DatabaseAction[]): Verdict {
     for (const action of actions) {
-      history.push({ atTicks: world.nowTicks, action });
-      machine.apply(action);
+      history.push({ atTicks: simulator.nowTicks, action });
+      world.apply(action);
       if (action.do === 'crash' && action.survive === 'everything')
-        for (const node of world.nodes) machine.act({ do: 'disconnect', node, peer: action.node });
+        for (const node of simulator.nodes)
+          world.act({ do: 'disconnect', node, peer: action.node });
     }
     expect(verdict().outcome).toBe('pending');
-    for (let i = 0; i < 100 && verdict().outcome === 'pending'; i++) machine.run(SECOND / 10);
-    expect(world.violation).toBeUndefined();
+    for (let i = 0; i < 100 && verdict().outcome === 'pending'; i++) world.run(SECOND / 10);
+    expect(simulator.violation).toBeUndefined();
     return verdict();
   }
-  return { machine, attempt, verdict };
+  return { world, attempt, verdict };
 }
 
 describe.each(INCIDENTS)('$name', (incident) => {
@@ -90,23 +91,23 @@ describe.each(INCIDENTS)('$name', (incident) => {
   test('is not restored by waiting, or by the healthy period before the fault', {
     tags: 'extended',
   }, () => {
-    const machine = start(incident, 1.15 * SECOND);
-    expect(reportOf(machine).checks).toMatchObject({ latency: true, balance: true });
-    machine.run(incident.setup.warmTicks + 4 * SECOND);
-    expect(reportOf(machine).restored).toBeUndefined();
-    expect(verdictOf(reportOf(machine), [], incident.remedies).outcome).toBe('open');
+    const world = start(incident, 1.15 * SECOND);
+    expect(reportOf(world).checks).toMatchObject({ latency: true, balance: true });
+    world.run(incident.setup.warmTicks + 4 * SECOND);
+    expect(reportOf(world).restored).toBeUndefined();
+    expect(verdictOf(reportOf(world), [], incident.remedies).outcome).toBe('open');
     expect(isExerciseId(`database/incident-${incident.name}`)).toBe(true);
   });
 
   test.each(wrong)('explains why "%s" fails', { tags: 'extended' }, (id) => {
-    const { machine, attempt } = shift(incident);
+    const { world, attempt } = shift(incident);
     const { outcome, text } = attempt(stage(id));
     expect(outcome).toBe('failed');
     expect(text).toContain(nameOf(id));
     expect(text).toContain(remedyOf(id).whyNot);
     expect(text.includes('A is off')).toBe(id === KILL);
-    machine.run(1.5 * SECOND);
-    expect(reportOf(machine).restored).toBeUndefined();
+    world.run(1.5 * SECOND);
+    expect(reportOf(world).restored).toBeUndefined();
   });
 
   test.each(workarounds)(
@@ -127,9 +128,9 @@ describe.each(INCIDENTS)('$name', (incident) => {
   );
 
   test('is resolved by its fix, with no other verdict in the meantime', () => {
-    const { machine, attempt } = shift(incident);
+    const { world, attempt } = shift(incident);
     const { outcome, text } = attempt(...fix.map(stage));
-    const { alert, service } = reportOf(machine);
+    const { alert, service } = reportOf(world);
     expect(outcome).toBe('resolved');
     for (const id of fix) expect(text).toContain(nameOf(id));
     expect(text).toContain(`from ${alert?.throughput} to ${service.throughput} per second`);
@@ -183,19 +184,19 @@ test('a mitigation fails when a second coordinator is lost', () => {
 });
 
 test('the move in the one-way partition cannot finish, as its explanation says', () => {
-  const { machine, attempt } = shift(named('one-way'));
+  const { world, attempt } = shift(named('one-way'));
   attempt(stage('move'));
-  const copying = machine.rangeOf(MIDDLE)?.copies.filter(({ serves }) => !serves);
+  const copying = world.rangeOf(MIDDLE)?.copies.filter(({ serves }) => !serves);
   expect(copying?.map(({ node }) => node)).toEqual([11, 12, 13]);
 });
 
 test('a fast cluster with the wrong total balance is not resolved', () => {
-  const { machine, attempt } = shift(named('slow-disk'));
+  const { world, attempt } = shift(named('slow-disk'));
   const command = { run: 'put', key: 'account/0000', value: '500' } as const;
   const { outcome, text } = attempt({ do: 'command', node: 100, command }, stage('new A disk'));
   expect(outcome).toBe('failed');
   expect(text).toContain('wrong total balance');
-  expect(reportOf(machine).checks).toEqual({ throughput: true, latency: true, balance: false });
+  expect(reportOf(world).checks).toEqual({ throughput: true, latency: true, balance: false });
 });
 
 test('a share link reproduces the verdict, however playback was sliced', {
@@ -210,7 +211,7 @@ test('a share link reproduces the verdict, however playback was sliced', {
   const { history, atTicks } = openLiveLink(link, setup) as LiveMoment;
   const replayed = new LiveRun(setup, history);
   replayed.advanceTo(atTicks);
-  expect(reportOf(run.machine).restored).toBeDefined();
-  expect(reportOf(replayed.machine)).toEqual(reportOf(run.machine));
+  expect(reportOf(run.world).restored).toBeDefined();
+  expect(reportOf(replayed.world)).toEqual(reportOf(run.world));
   expect(replayed.samples).toEqual(run.samples);
 });

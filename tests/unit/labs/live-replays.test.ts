@@ -92,7 +92,7 @@ describe('a swarm run of the database', () => {
 
   test('a violation stops it, and becomes the caption', () => {
     const run = open(linkOf({ scenario: 'database', seed: 5 }));
-    run.machine.world.violate({ invariant: 'answers are right', message: 'wrong', entries: [] });
+    run.world.simulator.violate({ invariant: 'answers are right', message: 'wrong', entries: [] });
     const caption = narrate({ state: run.state, atTicks: run.nowTicks }, run.setup, [], []);
     expect(run.isHalted).toBe(true);
     expect(caption).toBe('The simulator has stopped: wrong.');

@@ -53,7 +53,7 @@ describe('a run', () => {
       { do: 'restart', node: 1 } as const,
     ].entries()) {
       for (let frame = 0; frame < 300; frame++) run.advance(1 + ((frame * 7919 + i) % 2_000));
-      run.advanceTo(run.machine.world.nextTicks); // acts at the time of an event
+      run.advanceTo(run.world.simulator.nextTicks); // acts at the time of an event
       run.act(action);
     }
     const moment = openLiveLink(liveLink({ history: run.history, atTicks: run.nowTicks }), SANDBOX);

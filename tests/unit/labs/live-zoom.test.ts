@@ -35,7 +35,7 @@ function stepsOf(run: LiveRun, transaction: TransactionName) {
 function highlightAt(run: LiveRun, node: number, place: FilePlace) {
   const write = filePartOf(run, node, place)?.writes.find(({ offset }) => offset === place.offset);
   if (write === undefined) throw new Error(`no value starts at ${place.offset} of ${place.file}`);
-  const bytes = run.machine.world.node(node).disk.bytesOf(place.file);
+  const bytes = run.world.simulator.node(node).disk.bytesOf(place.file);
   const textOf = (from: number, size: number) =>
     String.fromCharCode(...bytes.subarray(from, from + size));
   return {
@@ -46,11 +46,11 @@ function highlightAt(run: LiveRun, node: number, place: FilePlace) {
 }
 
 function zoomEverywhere(run: LiveRun): void {
-  const { coordinators, storage } = run.machine.nodes;
+  const { coordinators, storage } = run.world.nodes;
   for (const node of coordinators) raftLogOf(run, node);
   for (const node of storage) storeOf(run, node);
   for (const node of [...coordinators, ...storage])
-    for (const file of run.machine.world.node(node).disk.namesNow) {
+    for (const file of run.world.simulator.node(node).disk.namesNow) {
       filePartOf(run, node, { file, offset: 100 });
       valuePlace(run, node, { file, offset: 0 });
     }
@@ -82,9 +82,9 @@ test('zooming changes no event, disk call or byte of the run, even during faults
         seen = run.entries.at(-1)?.index ?? seen;
       }
     }
-    const { world } = run.machine;
-    const disks = world.nodes.map((node) => {
-      const { disk } = world.node(node);
+    const { simulator } = run.world;
+    const disks = simulator.nodes.map((node) => {
+      const { disk } = simulator.node(node);
       return [disk.calls, disk.namesNow.map((name) => disk.bytesOf(name).join())];
     });
     return { hash: recorder.hash, disks, accounts: run.state.accounts };
@@ -137,7 +137,7 @@ test('a transfer completes its steps in order, and marks the machines that take 
   const trail = trailNow(run, transfer);
   const [, read, append, replicate, , store] = stepsOf(run, transfer).map(({ marks }) => marks);
   const keys = trail.writes.map(({ key }) => key);
-  const replicas = [...new Set(keys.flatMap((key) => run.machine.serversOf(key)))].sort();
+  const replicas = [...new Set(keys.flatMap((key) => run.world.serversOf(key)))].sort();
   expect(read?.flatMap((mark) => mark.keys).sort()).toEqual(keys.toSorted());
   expect(append).toEqual([{ node: 1, label: `entry ${trail.version}` }]);
   expect(replicate).toEqual([1, 2, 3].map((node) => ({ node, label: 'on disk' })));
@@ -196,7 +196,7 @@ test('without a followed transfer, records and SSTables open on a balance', () =
 test('an aborted transfer names the write that it conflicts with, and reaches no store', () => {
   const run = opened();
   const command = { run: 'transfer', from: 0, to: 1, amount: 1 } as const;
-  for (const node of run.machine.nodes.clients) run.act({ do: 'command', node, command });
+  for (const node of run.world.nodes.clients) run.act({ do: 'command', node, command });
   run.advance(ms(400));
   const aborted = run.state.transactions.findLast(({ outcome }) => outcome === 'conflict');
   expect(stepsOf(run, aborted as TransactionView).at(-1)).toMatchObject({
@@ -208,7 +208,7 @@ test('an aborted transfer names the write that it conflicts with, and reaches no
 
 test('concurrent transactions of one client are not shown with each other’s reads', () => {
   const run = opened();
-  const [node = 0] = run.machine.nodes.clients;
+  const [node = 0] = run.world.nodes.clients;
   const transfers = [0, 2].map((from) => {
     run.act({ do: 'command', node, command: { run: 'transfer', from, to: from + 1, amount: 1 } });
     return run.state.transactions.at(-1) as TransactionView;

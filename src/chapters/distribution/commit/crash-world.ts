@@ -2,7 +2,7 @@
 // Every action runs until a second client has added up the balances, or until the cluster is blocked.
 
 import type { Context } from '../../../kit/play/scenario.ts';
-import { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { CLUSTER, COUNT, PAY, PAYER, SETUP } from './bank.ts';
 import { StepRecorder, type TransferStep } from './recorder.ts';
@@ -28,7 +28,7 @@ const CRASHES = {
 };
 
 export class CrashWorld {
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #recorder: StepRecorder;
   #stepsLeft = 0;
 
@@ -38,7 +38,7 @@ export class CrashWorld {
       trace(step);
     });
     let [node, nowTicks] = [0, 0];
-    this.#machine = new DatabaseMachine(
+    this.#world = new DatabaseWorld(
       {
         seed,
         trace: (event) => this.#recorder.record(event, node, nowTicks),
@@ -48,9 +48,9 @@ export class CrashWorld {
       },
       CLUSTER,
     );
-    for (const action of SETUP) this.#machine.apply(action);
+    for (const action of SETUP) this.#world.apply(action);
     this.#recorder.emit('ready');
-    this.#machine.apply({ ...PAY, forTicks: 0 });
+    this.#world.apply({ ...PAY, forTicks: 0 });
   }
 
   *apply({ steps = Number.POSITIVE_INFINITY, ...action }: CrashAction): Generator<void> {
@@ -63,7 +63,7 @@ export class CrashWorld {
     const recorder = this.#recorder;
     this.#stepsLeft = steps;
     if (action.do !== 'transfer') {
-      this.#machine.apply(action);
+      this.#world.apply(action);
       recorder.emit(action.do, action.node);
     }
     const isCounted = (yield* this.#runUntil(() => recorder.isSettled)) && (yield* this.#count());
@@ -72,18 +72,22 @@ export class CrashWorld {
 
   /** Sums the balances from a second client, and reports whether that succeeded. */
   *#count(): Generator<void, boolean> {
-    this.#machine.apply({ ...COUNT, forTicks: 0 });
+    this.#world.apply({ ...COUNT, forTicks: 0 });
     const latest = () => this.#recorder.state.transactions.findLast(({ call }) => call === 'sum');
     return yield* this.#runUntil(() => latest()?.outcome === 'committed');
   }
 
   /** Returns false if the timeout or the action's last step comes first. */
   *#runUntil(isDone: () => boolean): Generator<void, boolean> {
-    const { world } = this.#machine;
-    const endTicks = world.nowTicks + TIMEOUT_TICKS;
-    while (this.#stepsLeft > 0 && world.nowTicks < endTicks && world.violation === undefined) {
+    const { simulator } = this.#world;
+    const endTicks = simulator.nowTicks + TIMEOUT_TICKS;
+    while (
+      this.#stepsLeft > 0 &&
+      simulator.nowTicks < endTicks &&
+      simulator.violation === undefined
+    ) {
       if (isDone()) return true;
-      world.run(endTicks - world.nowTicks, 1);
+      simulator.run(endTicks - simulator.nowTicks, 1);
       if (this.#stepsLeft > 0) this.#recorder.flush();
       yield;
     }

@@ -7,11 +7,11 @@ import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { databaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { DatabaseState, TransactionView } from '../../../kit/worlds/database/state.ts';
 import { type DatabasePassage, narrateDatabase } from '../../../kit/worlds/database/story.ts';
+import type { DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { AMOUNT, ANN, blockedBy, CLUSTER, PAY, SEED, SERVERS, SETUP, transfersIn } from './bank.ts';
 import { areDown } from './two-phase/check.ts';

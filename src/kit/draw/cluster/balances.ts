@@ -1,7 +1,7 @@
 // The accounts in each range, and their balances as each storage server has them.
 
-import type { RangeView } from '../../worlds/database/machine.ts';
 import type { DatabaseState, VersionView } from '../../worlds/database/state.ts';
+import type { RangeView } from '../../worlds/database/world.ts';
 import { accountName } from './names.ts';
 
 export interface AccountRange extends RangeView {

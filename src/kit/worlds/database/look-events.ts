@@ -1,9 +1,9 @@
-// Descriptions of the `look.*` events, which the database's world emits (machine.ts).
+// Descriptions of the `look.*` events, which the database's world emits (world.ts).
 
 import { letterOf } from '../../draw/nodes.ts';
 import type { Descriptions } from '../../events/description.ts';
 import { keysText } from './key-range.ts';
-import type { LookEvent } from './machine.ts';
+import type { LookEvent } from './world.ts';
 
 export const LOOK_EVENTS: Descriptions<LookEvent> = {
   'look.map'({ version, ranges }) {

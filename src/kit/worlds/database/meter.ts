@@ -1,7 +1,7 @@
 // Measures throughput and latency from transaction events, one sample at a time.
 
 import type { Recorded } from '../../engine.ts';
-import type { DatabaseWorldEvent } from './machine.ts';
+import type { DatabaseWorldEvent } from './world.ts';
 
 export interface Sample {
   /** The end of the sampled interval. */

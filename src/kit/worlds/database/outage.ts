@@ -3,8 +3,8 @@
 import { isClient, letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
 import { nodeOf } from '../projections/cluster.ts';
-import type { RangeView } from './machine.ts';
 import { coordinatorsIn, type DatabaseState } from './state.ts';
+import type { RangeView } from './world.ts';
 
 export function isDown({ cluster }: DatabaseState, node: number): boolean {
   return nodeOf(cluster, node)?.machine === 'down';

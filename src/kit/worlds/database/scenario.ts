@@ -21,12 +21,12 @@ import { shortenCluster, VIOLATED } from '../raft/actions.ts';
 import { ms } from '../time.ts';
 import { type DatabaseAction, databaseLabel, parseDatabaseAction } from './actions.ts';
 import { LOOK_EVENTS } from './look-events.ts';
-import { DatabaseMachine, type DatabaseOptions, type DatabaseWorldEvent } from './machine.ts';
 import { type DatabaseState, databaseProjection } from './state.ts';
 import { narrateDatabase } from './story.ts';
+import { type DatabaseOptions, DatabaseWorld, type DatabaseWorldEvent } from './world.ts';
 
 export type DatabaseScenario = Scenario<
-  DatabaseMachine,
+  DatabaseWorld,
   DatabaseAction,
   DatabaseState,
   DatabaseWorldEvent
@@ -71,7 +71,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
     version: DATABASE_BEHAVIOR_VERSION,
     seed,
     script,
-    create: (context) => new DatabaseMachine(context, options),
+    create: (context) => new DatabaseWorld(context, options),
     actions: { parse: parseDatabaseAction, label: options.label ?? databaseLabel },
     shorten: shortenCluster,
     atOnce: ({ do: verb }) => verb !== 'run' && verb !== 'stage',

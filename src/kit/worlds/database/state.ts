@@ -20,7 +20,7 @@ import {
 } from '../../engine.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
-import type { DatabaseWorldEvent, LookEvent, RangeView } from './machine.ts';
+import type { DatabaseWorldEvent, LookEvent, RangeView } from './world.ts';
 
 /** One version: a log entry and its outcome. */
 export interface VersionView {

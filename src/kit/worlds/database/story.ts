@@ -11,9 +11,9 @@ import { VIOLATED } from '../raft/actions.ts';
 import { msText } from '../time.ts';
 import type { DatabaseAction } from './actions.ts';
 import { keysText } from './key-range.ts';
-import type { DatabaseWorldEvent, RangeView } from './machine.ts';
 import { crashCaption, hasMajority, isServed } from './outage.ts';
 import { type DatabaseState, moneyIn } from './state.ts';
+import type { DatabaseWorldEvent, RangeView } from './world.ts';
 
 export type DatabasePassage = Passage<DatabaseAction, DatabaseState, DatabaseWorldEvent>;
 type Entry = Recorded<DatabaseWorldEvent>;

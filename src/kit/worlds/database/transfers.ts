@@ -2,7 +2,7 @@
 // but not the accounts and the amount that the workload chose.
 
 import type { Recorded } from '../../engine.ts';
-import type { DatabaseWorldEvent } from './machine.ts';
+import type { DatabaseWorldEvent } from './world.ts';
 
 export interface TransferOrder {
   readonly client: number;

@@ -34,7 +34,7 @@ const mistakes = $derived(
 
 /** False until the reader acts, so that opening someone else's solution earns no credit. */
 let hasActed = $state(false);
-let seen: Pick<LiveRun, 'machine' | 'history'> | undefined;
+let seen: Pick<LiveRun, 'world' | 'history'> | undefined;
 /** Identifies the situation that the displayed verdict describes. */
 let judged = '';
 
@@ -42,8 +42,8 @@ onMount(() => progress.load());
 
 // These are copied instead of derived, so that Svelte does not check the whole panel in each frame.
 $effect.pre(() => {
-  const { machine, history, nowTicks } = run;
-  ({ report, applied } = driverOf(machine));
+  const { world, history, nowTicks } = run;
+  ({ report, applied } = driverOf(world));
   actionCount = history.actions.findLastIndex(({ atTicks }) => atTicks <= nowTicks) + 1;
 });
 
@@ -58,10 +58,10 @@ $effect.pre(() => {
 });
 
 $effect(() => {
-  const { machine, history } = run;
-  const isNewAction = seen?.machine === machine && seen.history !== history;
+  const { world, history } = run;
+  const isNewAction = seen?.world === world && seen.history !== history;
   if (isNewAction && report && (report.cause || report.damage.length > 0)) hasActed = true;
-  seen = { machine, history };
+  seen = { world, history };
 });
 
 $effect(() => {

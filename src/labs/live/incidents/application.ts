@@ -16,7 +16,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 
 export const ACCOUNTS = 8;
 
@@ -81,7 +81,7 @@ const LOG_KEYS = 32;
 export class Application {
   traffic: Traffic;
   policy: Policy;
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #random: Random;
   readonly #outcomes: Outcomes;
   readonly #attempts = new Set<Attempt>();
@@ -93,12 +93,12 @@ export class Application {
   #starting: Attempt | undefined;
 
   constructor(
-    machine: DatabaseMachine,
+    world: DatabaseWorld,
     random: Random,
     outcomes: Outcomes,
     { traffic, policy }: Pick<Application, 'traffic' | 'policy'>,
   ) {
-    this.#machine = machine;
+    this.#world = world;
     this.#random = random;
     this.#outcomes = outcomes;
     this.traffic = traffic;
@@ -140,7 +140,7 @@ export class Application {
       return;
     }
     this.#attempts.delete(attempt);
-    const { nowTicks } = this.#machine.world;
+    const { nowTicks } = this.#world.simulator;
     for (const request of attempt.requests)
       if (event.outcome === 'committed')
         this.#outcomes.succeeded(nowTicks - request.arrivedAtTicks);
@@ -163,18 +163,18 @@ export class Application {
       return;
     }
     this.#outcomes.attempted();
-    const { world, nodes } = this.#machine;
-    const running = nodes.clients.filter((id) => world.node(id).state === 'up');
+    const { simulator, nodes } = this.#world;
+    const running = nodes.clients.filter((id) => simulator.node(id).state === 'up');
     const client = running[this.#counts.transactions++ % running.length];
     if (client === undefined || this.#attempts.size >= connections) {
       for (const request of requests) this.#fail(request, nowTicks);
       return;
     }
-    const { boots } = world.node(client);
+    const { boots } = simulator.node(client);
     const timeoutAtTicks = nowTicks + timeoutTicks;
     this.#starting = { requests, client, boots, timeoutAtTicks, id: undefined };
     this.#attempts.add(this.#starting);
-    this.#machine.act({ do: 'command', node: client, command: this.#callFor(requests) });
+    this.#world.act({ do: 'command', node: client, command: this.#callFor(requests) });
   }
 
   #callFor(requests: readonly Request[]): ProgramCall {
@@ -194,7 +194,7 @@ export class Application {
 
   /** Fails an attempt that has timed out, or whose client has crashed. */
   #expire(attempt: Attempt, nowTicks: number): void {
-    const { state, boots } = this.#machine.world.node(attempt.client);
+    const { state, boots } = this.#world.simulator.node(attempt.client);
     const isLost = state === 'down' || boots !== attempt.boots || attempt.id === undefined;
     if (isLost) this.#attempts.delete(attempt);
     else if (nowTicks < attempt.timeoutAtTicks) return;

@@ -6,8 +6,8 @@
 // that a phone can simulate.
 
 import { accountKey, FIRST_CLIENT } from '../../../kit/engine.ts';
-import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';
+import type { DatabaseOptions, DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { ACCOUNTS, type Policy } from './application.ts';
@@ -96,10 +96,9 @@ const OPTIONS: DatabaseOptions = {
 };
 
 export function setupOf(id: string, scene: Scene): LiveSetup {
-  const stages: Record<string, (machine: DatabaseMachine) => void> = {};
-  for (const remedy of scene.remedies)
-    stages[remedy.id] = (machine) => applyRemedy(machine, remedy);
-  stages['prepare'] = (machine) => prepare(machine, scene);
+  const stages: Record<string, (world: DatabaseWorld) => void> = {};
+  for (const remedy of scene.remedies) stages[remedy.id] = (world) => applyRemedy(world, remedy);
+  stages['prepare'] = (world) => prepare(world, scene);
   const timeoutTicks = scene.libraryTimeoutTicks ?? POLICY.timeoutTicks;
   return {
     id,
@@ -108,7 +107,7 @@ export function setupOf(id: string, scene: Scene): LiveSetup {
       ...OPTIONS,
       client: { timeoutTicks, totalTimeoutTicks: timeoutTicks + ms(200) },
       stages,
-      driver: (machine, random) => new IncidentDriver(machine, random, scene),
+      driver: (world, random) => new IncidentDriver(world, random, scene),
     },
     spares: scene.hasOneRack ? RACK_2 : [],
     opening: [{ do: 'stage', stage: 'prepare' }],
@@ -120,42 +119,42 @@ export function setupOf(id: string, scene: Scene): LiveSetup {
   };
 }
 
-function applyRemedy(machine: DatabaseMachine, { id, isRepeatable, apply }: Remedy): void {
-  const driver = driverOf(machine);
+function applyRemedy(world: DatabaseWorld, { id, isRepeatable, apply }: Remedy): void {
+  const driver = driverOf(world);
   if (!driver.applied.includes(id)) driver.applied = [...driver.applied, id];
   else if (!isRepeatable) return;
   apply(driver);
 }
 
 /** Opens the accounts, places their ranges, and starts the traffic. */
-function prepare(machine: DatabaseMachine, { stepTicks, hasOneRack }: Scene): void {
-  const driver = driverOf(machine);
+function prepare(world: DatabaseWorld, { stepTicks, hasOneRack }: Scene): void {
+  const driver = driverOf(world);
   const runWhile = (isPending: () => boolean): void => {
-    for (let i = 0; i < 200 && isPending(); i++) machine.run(ms(50));
+    for (let i = 0; i < 200 && isPending(); i++) world.run(ms(50));
   };
-  const isCopying = (key: string) => machine.rangeOf(key)?.copies.some(({ serves }) => !serves);
+  const isCopying = (key: string) => world.rangeOf(key)?.copies.some(({ serves }) => !serves);
   driver.start();
-  runWhile(() => machine.rangeOf('') === undefined);
+  runWhile(() => world.rangeOf('') === undefined);
   const command = { run: 'open', accounts: ACCOUNTS, amount: OPENING_BALANCE };
-  machine.act({ do: 'command', node: FIRST_CLIENT, command });
+  world.act({ do: 'command', node: FIRST_CLIENT, command });
   driver.mover.add({ move: '', to: RACK_1 });
   driver.mover.add({ split: MIDDLE });
   if (!hasOneRack) driver.mover.add({ move: MIDDLE, to: RACK_2 });
   runWhile(() => !driver.mover.isIdle || ['', MIDDLE].some(isCopying));
-  machine.run(ms(200));
+  world.run(ms(200));
   for (const node of COORDINATORS)
-    machine.act({ do: 'slow', node, stepTicks: stepTicks.coordinator });
-  for (const node of machine.nodes.storage)
-    machine.act({ do: 'slow', node, stepTicks: stepTicks.storage });
+    world.act({ do: 'slow', node, stepTicks: stepTicks.coordinator });
+  for (const node of world.nodes.storage)
+    world.act({ do: 'slow', node, stepTicks: stepTicks.storage });
   driver.startTraffic();
 }
 
 /** Charts the application's requests. A commit that arrives after its timeout helps no user. */
-function sample(machine: DatabaseMachine): Sample {
-  const { latencies = [], failures = 0 } = driverOf(machine).monitor.latest ?? {};
+function sample(world: DatabaseWorld): Sample {
+  const { latencies = [], failures = 0 } = driverOf(world).monitor.latest ?? {};
   const sumTicks = latencies.reduce((sum, ticks) => sum + ticks, 0);
   return {
-    atTicks: machine.world.nowTicks,
+    atTicks: world.simulator.nowTicks,
     committed: latencies.length,
     aborted: failures,
     latencyTicks: latencies.length === 0 ? undefined : sumTicks / latencies.length,

@@ -3,7 +3,7 @@
 import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { accountKey } from '../../../kit/engine.ts';
 import { listText } from '../../../kit/ui/format.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import { ACCOUNTS } from './application.ts';
 import type { Monitor } from './monitor.ts';
 
@@ -13,19 +13,19 @@ export const slowDiskRisk = (node: number): string =>
   `${machineName(node)}’s disk is still slow, so commits will wait for it whenever ${machineName(node)} leads or another coordinator fails.`;
 
 /** Returns a sentence for each fault, which says what it risks. */
-export function damageOf(machine: DatabaseMachine, monitor: Monitor): string[] {
-  const { world, nodes } = machine;
-  const isDown = (node: number): boolean => world.node(node).state === 'down';
+export function damageOf(world: DatabaseWorld, monitor: Monitor): string[] {
+  const { simulator, nodes } = world;
+  const isDown = (node: number): boolean => simulator.node(node).state === 'down';
   const off = (down: readonly number[]): string =>
     `${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} off until you start ${down.length === 1 ? 'it' : 'them'} on the map`;
   const keys = Array.from({ length: ACCOUNTS }, (_, account) => accountKey(account));
   const coordinators = nodes.coordinators.filter(isDown);
   const storage = nodes.storage.filter(
-    (node) => isDown(node) && keys.some((key) => machine.serversOf(key).includes(node)),
+    (node) => isDown(node) && keys.some((key) => world.serversOf(key).includes(node)),
   );
   // The reader's cuts affect both directions. A link that fails in one direction is an incident.
-  const cables = world.severed
-    .filter(([a, b]) => a < b && world.severed.some(([from, to]) => from === b && to === a))
+  const cables = simulator.severed
+    .filter(([a, b]) => a < b && simulator.severed.some(([from, to]) => from === b && to === a))
     .map((link) => link.map(machineName).join('–'));
 
   const damage = nodes.coordinators.filter((node) => monitor.hasSlowDisk(node)).map(slowDiskRisk);

@@ -35,13 +35,15 @@ export const HOT_RANGE: IncidentDefinition = {
   fault({ application }) {
     application.traffic = { ...application.traffic, perSecond: 100, accounts: HOT_ACCOUNTS };
   },
-  cause({ machine }) {
-    const holders = HOT_ACCOUNTS.flatMap((account) => machine.serversOf(accountKey(account)));
+  cause({ world }) {
+    const holders = HOT_ACCOUNTS.flatMap((account) => world.serversOf(accountKey(account)));
     const hot = STORAGE.filter(
       (node) => holders.filter((one) => one === node).length > HOT_ACCOUNTS.length / 2,
     );
     if (hot.length === 0) return undefined;
-    const areFaster = hot.every((node) => machine.world.node(node).stepTicks < STORAGE_STEP_TICKS);
+    const areFaster = hot.every(
+      (node) => world.simulator.node(node).stepTicks < STORAGE_STEP_TICKS,
+    );
     return {
       risk: `The hot accounts are still concentrated on ${namesOf(hot)}, so the overload will return when the promotion grows.`,
       workaround: areFaster ? 'The faster CPUs keep up with today’s traffic.' : undefined,
@@ -64,8 +66,8 @@ export const HOT_RANGE: IncidentDefinition = {
       id: 'move',
       label: 'Move Cy’s range to the other three servers',
       isRepeatable: true,
-      apply({ machine, mover }) {
-        const isInRack1 = machine.serversOf(CY).every((node) => RACK_1.includes(node));
+      apply({ world, mover }) {
+        const isInRack1 = world.serversOf(CY).every((node) => RACK_1.includes(node));
         mover.add({ move: CY, to: isInRack1 ? RACK_2 : RACK_1 });
       },
       canHelp: true,

@@ -4,7 +4,7 @@
 //     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> restored
 
 import type { Random, WorldEvent } from '../../../kit/engine.ts';
-import type { DatabaseMachine, Driver } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld, Driver } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
 import { damageOf } from './damage.ts';
@@ -64,7 +64,7 @@ export class IncidentDriver implements Driver {
   report: Report | undefined;
   /** The IDs of the remedies that have been applied. */
   applied: readonly string[] = [];
-  readonly machine: DatabaseMachine;
+  readonly world: DatabaseWorld;
   readonly application: Application;
   readonly monitor: Monitor;
   readonly mover: Mover;
@@ -73,17 +73,17 @@ export class IncidentDriver implements Driver {
   #trafficSinceTicks: number | undefined;
   #heldIntervals = 0;
 
-  constructor(machine: DatabaseMachine, random: Random, plan: Plan) {
-    this.machine = machine;
+  constructor(world: DatabaseWorld, random: Random, plan: Plan) {
+    this.world = world;
     this.#plan = plan;
-    this.monitor = new Monitor(machine);
-    this.application = new Application(machine, random, this.monitor, plan);
-    this.mover = new Mover(machine);
+    this.monitor = new Monitor(world);
+    this.application = new Application(world, random, this.monitor, plan);
+    this.mover = new Mover(world);
   }
 
   /** Starts the periodic work, but not the traffic. */
   start(): void {
-    this.wakeAtTicks = this.machine.world.nowTicks;
+    this.wakeAtTicks = this.world.simulator.nowTicks;
   }
 
   startTraffic(): void {
@@ -93,7 +93,7 @@ export class IncidentDriver implements Driver {
   }
 
   after(ticks: number, run: () => void): void {
-    this.#timers.push({ atTicks: this.machine.world.nowTicks + ticks, run });
+    this.#timers.push({ atTicks: this.world.simulator.nowTicks + ticks, run });
   }
 
   wake(): void {
@@ -119,10 +119,10 @@ export class IncidentDriver implements Driver {
 
   /** Reads all balances in one transaction. */
   #audit(): void {
-    const { world, nodes } = this.machine;
-    const node = nodes.clients.findLast((id) => world.node(id).state === 'up');
+    const { simulator, nodes } = this.world;
+    const node = nodes.clients.findLast((id) => simulator.node(id).state === 'up');
     if (node === undefined) return;
-    this.machine.act({ do: 'command', node, command: { run: 'sum', accounts: ACCOUNTS } });
+    this.world.act({ do: 'command', node, command: { run: 'sum', accounts: ACCOUNTS } });
   }
 
   #measure(hasAlerted: boolean): void {
@@ -133,9 +133,9 @@ export class IncidentDriver implements Driver {
     const isHealthy = hasAlerted && checks.throughput && checks.latency && checks.balance;
     this.#heldIntervals = isHealthy ? this.#heldIntervals + 1 : 0;
     const hasHeld = this.#heldIntervals >= HELD_INTERVALS;
-    const { world, nodes } = this.machine;
-    const atTicks = world.nowTicks;
-    const up = nodes.coordinators.filter((node) => world.node(node).state !== 'down');
+    const { simulator, nodes } = this.world;
+    const atTicks = simulator.nowTicks;
+    const up = nodes.coordinators.filter((node) => simulator.node(node).state !== 'down');
     this.report = {
       atTicks,
       service,
@@ -148,13 +148,13 @@ export class IncidentDriver implements Driver {
       restored: hasHeld ? { atTicks, service } : this.report?.restored,
       movedAtTicks: this.mover.isIdle ? (this.report?.movedAtTicks ?? 0) : atTicks,
       cause: this.#plan.cause(this),
-      damage: damageOf(this.machine, this.monitor),
+      damage: damageOf(this.world, this.monitor),
       hasMajority: 2 * up.length > nodes.coordinators.length,
     };
   }
 }
 
-/** Returns the driver of a machine that was created from an incident's setup. */
-export function driverOf({ driver }: DatabaseMachine): IncidentDriver {
+/** Returns the driver of a world that was created from an incident's setup. */
+export function driverOf({ driver }: DatabaseWorld): IncidentDriver {
   return driver as IncidentDriver;
 }

@@ -9,7 +9,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import type { Outcomes } from './application.ts';
 
 export const INTERVAL_TICKS = 100 * TICKS_PER_MS;
@@ -64,7 +64,7 @@ const INTERVALS = WINDOW_TICKS / INTERVAL_TICKS;
 const SECONDS = WINDOW_TICKS / (1_000 * TICKS_PER_MS);
 
 export class Monitor implements Outcomes {
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #messages = new Map<number, { requests: number; received: number; lost: number }>();
   /** The servers that have been up at the end of an interval. */
   readonly #seen = new Set<number>();
@@ -73,8 +73,8 @@ export class Monitor implements Outcomes {
   #window: readonly Interval[] = [];
   #current: Interval = { attempts: 0, failures: 0, latencies: [], totals: [], servers: new Map() };
 
-  constructor(machine: DatabaseMachine) {
-    this.#machine = machine;
+  constructor(world: DatabaseWorld) {
+    this.#world = world;
   }
 
   attempted(): void {
@@ -113,11 +113,14 @@ export class Monitor implements Outcomes {
 
   /** Ends the current interval and starts the next one. */
   advance(): void {
-    const { world, nodes } = this.#machine;
-    const countersOf = (node: number) => ({ ...world.node(node).usage, ...this.#messagesTo(node) });
+    const { simulator, nodes } = this.#world;
+    const countersOf = (node: number) => ({
+      ...simulator.node(node).usage,
+      ...this.#messagesTo(node),
+    });
     const ids = [...nodes.coordinators, ...nodes.storage];
     const servers = new Map(ids.map((node) => [node, countersOf(node)]));
-    for (const node of ids) if (world.node(node).state !== 'down') this.#seen.add(node);
+    for (const node of ids) if (simulator.node(node).state !== 'down') this.#seen.add(node);
     this.#window = [...this.#window.slice(1 - INTERVALS), this.#current];
     this.#current = { attempts: 0, failures: 0, latencies: [], totals: [], servers };
   }
@@ -134,8 +137,8 @@ export class Monitor implements Outcomes {
   }
 
   servers(): ServerHealth[] {
-    const { world } = this.#machine;
-    const leader = leaderOf(this.#machine);
+    const { simulator } = this.#world;
+    const leader = leaderOf(this.#world);
     // A spare server counts only after it has been switched on.
     const ends = [...this.#current.servers].filter(([node]) => this.#seen.has(node));
     const newest = Math.max(...ends.map(([node]) => this.#versionOf(node)));
@@ -145,7 +148,7 @@ export class Monitor implements Outcomes {
       const flushes = count('flushes');
       return {
         node,
-        isDown: world.node(node).state === 'down',
+        isDown: simulator.node(node).state === 'down',
         isLeader: node === leader,
         cpu: Math.min(1, count('cpuTicks') / WINDOW_TICKS),
         fsyncMs: flushes === 0 ? undefined : count('flushTicks') / flushes / TICKS_PER_MS,
@@ -157,7 +160,7 @@ export class Monitor implements Outcomes {
   }
 
   #versionOf(node: number): number {
-    const program = this.#machine.world.node(node).program;
+    const program = this.#world.simulator.node(node).program;
     const { applied, machine } = (program ?? {}) as Partial<StorageView & CoordinatorView>;
     return applied ?? machine?.state.version ?? 0;
   }
@@ -170,8 +173,9 @@ export class Monitor implements Outcomes {
 }
 
 /** Returns the coordinator that leads the highest term, if any. */
-export function leaderOf({ world, nodes }: DatabaseMachine): number | undefined {
-  const raftOf = (node: number) => (world.node(node).program as CoordinatorView | undefined)?.raft;
+export function leaderOf({ simulator, nodes }: DatabaseWorld): number | undefined {
+  const raftOf = (node: number) =>
+    (simulator.node(node).program as CoordinatorView | undefined)?.raft;
   return nodes.coordinators
     .filter((node) => raftOf(node)?.role === 'leader')
     .sort((a, b) => (raftOf(b)?.term ?? 0) - (raftOf(a)?.term ?? 0))[0];

@@ -1,7 +1,7 @@
 // Carries out changes to the range map that take several steps, as an operator's script would.
 
 import { FIRST_CLIENT, TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 
 type Change =
   | { readonly split: string }
@@ -12,12 +12,12 @@ type Change =
 const TIMEOUT_TICKS = 1_000 * TICKS_PER_MS;
 
 export class Mover {
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #changes: Change[] = [];
   #busyUntilTicks = 0;
 
-  constructor(machine: DatabaseMachine) {
-    this.#machine = machine;
+  constructor(world: DatabaseWorld) {
+    this.#world = world;
   }
 
   get isIdle(): boolean {
@@ -41,12 +41,12 @@ export class Mover {
     if (command === 'done') this.#changes.shift();
     if (typeof command === 'string') return;
     this.#busyUntilTicks = nowTicks + TIMEOUT_TICKS;
-    this.#machine.act({ do: 'command', node: FIRST_CLIENT, command });
+    this.#world.act({ do: 'command', node: FIRST_CLIENT, command });
   }
 
   #commandFor(change: Change): object | 'done' | 'wait' {
     const key = 'split' in change ? change.split : change.move;
-    const range = this.#machine.rangeOf(key);
+    const range = this.#world.rangeOf(key);
     if (range === undefined) return 'wait';
     if ('split' in change) return range.start === key ? 'done' : { admin: 'split', at: key };
     const { copies } = range;
@@ -55,7 +55,7 @@ export class Mover {
     const to = change.to.find((node) => !copies.some((copy) => copy.node === node));
     if (from === undefined || to === undefined) return 'done';
     // A server that is down would hold up every later change.
-    if (this.#machine.world.node(to).state === 'down') return 'done';
+    if (this.#world.simulator.node(to).state === 'down') return 'done';
     return { admin: 'move', key, from, to };
   }
 }

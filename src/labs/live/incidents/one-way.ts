@@ -32,16 +32,16 @@ export const ONE_WAY: IncidentDefinition = {
   traffic: { perSecond: 40, usual: 'balance', transferEvery: 4 },
   policy: POLICY,
   targets: { throughput: 36, latencyMs: 200 },
-  fault({ machine }) {
-    for (const to of RACK_2) machine.act({ do: 'sever', from: FIRST_LEADER, to });
+  fault({ world }) {
+    for (const to of RACK_2) world.act({ do: 'sever', from: FIRST_LEADER, to });
   },
-  cause({ machine }) {
-    const { severed } = machine.world;
+  cause({ world }) {
+    const { severed } = world.simulator;
     const cutOff = RACK_2.filter((node) =>
       severed.some(([from, to]) => from === FIRST_LEADER && to === node),
     );
     if (cutOff.length === 0) return undefined;
-    const isAvoided = leaderOf(machine) !== FIRST_LEADER;
+    const isAvoided = leaderOf(world) !== FIRST_LEADER;
     return {
       risk: `Messages from A to ${namesOf(cutOff)} are still dropped, so those servers will stop receiving the log whenever A leads.`,
       workaround: isAvoided ? 'The log now comes from another leader.' : undefined,
@@ -59,8 +59,8 @@ export const ONE_WAY: IncidentDefinition = {
     {
       id: 'open to A',
       label: 'Open the firewall from S4–S6 to A',
-      apply({ machine }) {
-        for (const from of RACK_2) machine.act({ do: 'mend', from, to: FIRST_LEADER });
+      apply({ world }) {
+        for (const from of RACK_2) world.act({ do: 'mend', from, to: FIRST_LEADER });
       },
       whyNot:
         'That direction was already open: the leader was receiving these servers’ heartbeats all along.',
@@ -69,8 +69,8 @@ export const ONE_WAY: IncidentDefinition = {
     {
       id: 'open from A',
       label: 'Open the firewall from A to S4–S6',
-      apply({ machine }) {
-        for (const to of RACK_2) machine.act({ do: 'mend', from: FIRST_LEADER, to });
+      apply({ world }) {
+        for (const to of RACK_2) world.act({ do: 'mend', from: FIRST_LEADER, to });
       },
     },
     {

@@ -15,9 +15,9 @@ export const TRANSFER: Remedy = {
   id: 'new leader',
   label: 'Transfer leadership to a follower',
   isRepeatable: true,
-  apply({ machine }) {
-    const node = leaderOf(machine);
-    if (node !== undefined) machine.act({ do: 'command', node, command: TRANSFER_LEADERSHIP });
+  apply({ world }) {
+    const node = leaderOf(world);
+    if (node !== undefined) world.act({ do: 'command', node, command: TRANSFER_LEADERSHIP });
   },
 };
 
@@ -45,22 +45,22 @@ export function setPolicy({ application }: IncidentDriver, change: Partial<Polic
 }
 
 /** Halves the CPU time of each step on these servers. */
-export function doubleCpu({ machine }: IncidentDriver, nodes: readonly number[]): void {
+export function doubleCpu({ world }: IncidentDriver, nodes: readonly number[]): void {
   for (const node of nodes)
-    machine.act({
+    world.act({
       do: 'slow',
       node,
-      stepTicks: Math.round(machine.world.node(node).stepTicks / 2),
+      stepTicks: Math.round(world.simulator.node(node).stepTicks / 2),
     });
 }
 
-export function setFsync({ machine }: IncidentDriver, nodes: readonly number[], syncTicks: number) {
-  for (const node of nodes) machine.act({ do: 'disk', node, fault: 'slow', syncTicks });
+export function setFsync({ world }: IncidentDriver, nodes: readonly number[], syncTicks: number) {
+  for (const node of nodes) world.act({ do: 'disk', node, fault: 'slow', syncTicks });
 }
 
 export function reboot(driver: IncidentDriver, nodes: readonly number[]): void {
   for (const node of nodes) {
-    driver.machine.act({ do: 'crash', node });
-    driver.after(REBOOT_TICKS, () => driver.machine.act({ do: 'restart', node }));
+    driver.world.act({ do: 'crash', node });
+    driver.after(REBOOT_TICKS, () => driver.world.act({ do: 'restart', node }));
   }
 }

@@ -32,8 +32,8 @@ export const RETRY_STORM: IncidentDefinition = {
   hasOneRack: true,
   fault(driver) {
     for (const node of RACK_1) {
-      driver.machine.act({ do: 'pause', node });
-      driver.after(ms(800), () => driver.machine.act({ do: 'resume', node }));
+      driver.world.act({ do: 'pause', node });
+      driver.after(ms(800), () => driver.world.act({ do: 'resume', node }));
     }
   },
   cause({ application: { policy } }) {
@@ -77,7 +77,7 @@ export const RETRY_STORM: IncidentDefinition = {
       label: 'Reject all requests for one second',
       isRepeatable: true,
       apply: (driver) =>
-        setPolicy(driver, { rejectsUntilTicks: driver.machine.world.nowTicks + ms(1_000) }),
+        setPolicy(driver, { rejectsUntilTicks: driver.world.simulator.nowTicks + ms(1_000) }),
       canHelp: true,
       whyNot:
         'The pause relieved the servers, but retries are still on, and they have filled the queues again.',

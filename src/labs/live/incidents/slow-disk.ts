@@ -32,9 +32,9 @@ export const SLOW_DISK: IncidentDefinition = {
     setFsync(driver, [FIRST_LEADER], ms(110));
     setFsync(driver, [S2], ms(240));
   },
-  cause({ machine, monitor }) {
+  cause({ world, monitor }) {
     if (!monitor.hasSlowDisk(FIRST_LEADER)) return undefined;
-    const isAvoided = leaderOf(machine) !== FIRST_LEADER;
+    const isAvoided = leaderOf(world) !== FIRST_LEADER;
     return {
       risk: slowDiskRisk(FIRST_LEADER),
       workaround: isAvoided ? 'Latency is normal only because A no longer leads.' : undefined,
@@ -44,7 +44,7 @@ export const SLOW_DISK: IncidentDefinition = {
     {
       id: 'new S2 disk',
       label: 'Replace S2’s disk',
-      apply: ({ machine }) => machine.act({ do: 'disk', node: S2, fault: 'well' }),
+      apply: ({ world }) => world.act({ do: 'disk', node: S2, fault: 'well' }),
       whyNot:
         'S2’s disk was slow, but no request waited for it: storage servers sync in the background.',
     },
@@ -68,7 +68,7 @@ export const SLOW_DISK: IncidentDefinition = {
     {
       id: 'new A disk',
       label: 'Replace A’s disk',
-      apply: ({ machine }) => machine.act({ do: 'disk', node: FIRST_LEADER, fault: 'well' }),
+      apply: ({ world }) => world.act({ do: 'disk', node: FIRST_LEADER, fault: 'well' }),
     },
     {
       id: 'reboot',

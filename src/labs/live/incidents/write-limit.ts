@@ -31,11 +31,11 @@ export const WRITE_LIMIT: IncidentDefinition = {
   fault({ application }) {
     application.traffic = { ...application.traffic, perSecond: 70 };
   },
-  cause({ application, machine }) {
+  cause({ application, world }) {
     if (application.policy.batch > 1) return undefined;
     const risk =
       'Every page view still costs a commit, so more traffic will reach the ceiling again.';
-    const coordinators = COORDINATORS.map((node) => machine.world.node(node));
+    const coordinators = COORDINATORS.map((node) => world.simulator.node(node));
     if (coordinators.some(({ stepTicks }) => stepTicks < COORDINATOR_STEP_TICKS))
       return { risk, workaround: 'The faster leader keeps up with today’s traffic.' };
     if (coordinators.some(({ state }) => state === 'down'))
@@ -46,8 +46,8 @@ export const WRITE_LIMIT: IncidentDefinition = {
     {
       id: 'more servers',
       label: 'Add S4 to S6 and give them half the writes',
-      apply({ machine, mover }) {
-        for (const node of RACK_2) machine.act({ do: 'restart', node });
+      apply({ world, mover }) {
+        for (const node of RACK_2) world.act({ do: 'restart', node });
         mover.add({ move: MIDDLE, to: RACK_2 });
       },
       whyNot:
@@ -57,8 +57,8 @@ export const WRITE_LIMIT: IncidentDefinition = {
     {
       id: 'proxies',
       label: 'Send commits through commit proxies',
-      apply: ({ machine }) =>
-        machine.act({
+      apply: ({ world }) =>
+        world.act({
           do: 'command',
           node: FIRST_CLIENT,
           command: { admin: 'path', path: 'proxies' },
@@ -87,7 +87,7 @@ export const WRITE_LIMIT: IncidentDefinition = {
     {
       id: 'faster storage',
       label: 'Double the storage servers’ CPU speed',
-      apply: (driver) => doubleCpu(driver, driver.machine.nodes.storage),
+      apply: (driver) => doubleCpu(driver, driver.world.nodes.storage),
       whyNot: 'The storage servers were almost idle, so they were not the limit.',
       reading: cpuOf([...RACK_1, ...RACK_2]),
     },

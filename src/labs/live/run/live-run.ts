@@ -12,7 +12,6 @@
 
 import { databaseNodes, Random, type Recorded } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import { DatabaseMachine, type DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { Meter, type Sample } from '../../../kit/worlds/database/meter.ts';
 import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
 import {
@@ -20,6 +19,7 @@ import {
   type Transfer,
   withOrder,
 } from '../../../kit/worlds/database/transfers.ts';
+import { DatabaseWorld, type DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
 import type { LiveSetup } from './setup.ts';
 
 export interface TimedAction {
@@ -55,7 +55,7 @@ export class LiveRun {
   readonly setup: LiveSetup;
   /** The end of the opening, and the earliest time to which the run can be rewound. */
   readonly startTicks: number;
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #project: ReturnType<typeof databaseProjection>['project'];
   readonly #random: Random;
   readonly #meter = new Meter();
@@ -87,10 +87,10 @@ export class LiveRun {
     const trace = (event: DatabaseWorldEvent): void =>
       this.#record({ index: this.#entryCount++, node, timeTicks, event });
     const options = { checkedVersions: CHECKED_VERSIONS, ...setup.options };
-    this.#machine = new DatabaseMachine({ seed, trace, stamp }, options);
-    for (const spare of setup.spares ?? []) this.#machine.apply({ do: 'crash', node: spare });
-    for (const action of setup.opening) this.#machine.apply(action);
-    this.startTicks = this.#machine.world.nowTicks;
+    this.#world = new DatabaseWorld({ seed, trace, stamp }, options);
+    for (const spare of setup.spares ?? []) this.#world.apply({ do: 'crash', node: spare });
+    for (const action of setup.opening) this.#world.apply(action);
+    this.startTicks = this.#world.simulator.nowTicks;
     this.#meter.take(this.startTicks);
     this.#sampleAtTicks = this.startTicks + setup.sampleTicks;
     this.#orderAtTicks = setup.workload ? this.startTicks : Number.POSITIVE_INFINITY;
@@ -102,8 +102,8 @@ export class LiveRun {
   }
 
   /** For reading only. Use `act` to change the run. */
-  get machine(): DatabaseMachine {
-    return this.#machine;
+  get world(): DatabaseWorld {
+    return this.#world;
   }
 
   get state(): DatabaseState {
@@ -111,7 +111,7 @@ export class LiveRun {
   }
 
   get nowTicks(): number {
-    return this.#machine.world.nowTicks;
+    return this.#world.simulator.nowTicks;
   }
 
   /** The most recent events, oldest first. The array is reused. */
@@ -135,28 +135,28 @@ export class LiveRun {
 
   /** True if an invariant violation has halted the simulator. */
   get isHalted(): boolean {
-    return this.#machine.world.violation !== undefined;
+    return this.#world.simulator.violation !== undefined;
   }
 
   advance(ticks: number): void {
-    this.advanceTo(this.#machine.world.nowTicks + Math.round(ticks));
+    this.advanceTo(this.#world.simulator.nowTicks + Math.round(ticks));
   }
 
   /** Runs until `endTicks`, including the history's actions at that time. */
   advanceTo(endTicks: number): void {
-    const { world } = this.#machine;
+    const { simulator } = this.#world;
     while (!this.isHalted) {
-      this.#doDue(world.nowTicks);
-      if (world.nowTicks >= endTicks) return;
+      this.#doDue(simulator.nowTicks);
+      if (simulator.nowTicks >= endTicks) return;
       const actionAtTicks = this.#history.actions[this.#appliedCount]?.atTicks ?? endTicks;
       const untilTicks = Math.min(endTicks, actionAtTicks, this.#sampleAtTicks, this.#orderAtTicks);
-      this.#machine.run(untilTicks - world.nowTicks);
+      this.#world.run(untilTicks - simulator.nowTicks);
     }
   }
 
   /** Applies an action now, and drops any later actions from the history. */
   act(action: DatabaseAction): void {
-    const atTicks = this.#machine.world.nowTicks;
+    const atTicks = this.#world.simulator.nowTicks;
     this.#doDue(atTicks);
     const past = this.#history.actions.slice(0, this.#appliedCount);
     this.#history = { ...this.#history, actions: [...past, { atTicks, action }] };
@@ -170,10 +170,10 @@ export class LiveRun {
     for (const { atTicks, action } of this.#history.actions.slice(this.#appliedCount)) {
       if (atTicks > nowTicks) return;
       this.#appliedCount++;
-      this.#machine.apply(action);
+      this.#world.apply(action);
       // The console and the swarm tests leave the connections of a killed process open.
       if (action.do === 'crash' && action.survive === 'everything' && !this.setup.replay)
-        this.#machine.hangUp(action.node);
+        this.#world.hangUp(action.node);
     }
   }
 
@@ -185,12 +185,12 @@ export class LiveRun {
     if (order === undefined) return;
     const { client, ...transfer } = order;
     this.#transfers = withOrder(this.#transfers, order, nowTicks);
-    this.#machine.act({ do: 'command', node: client, command: { run: 'transfer', ...transfer } });
+    this.#world.act({ do: 'command', node: client, command: { run: 'transfer', ...transfer } });
   }
 
   #sample(atTicks: number): void {
     this.#sampleAtTicks = atTicks + this.setup.sampleTicks;
-    const sample = this.setup.sample?.(this.#machine) ?? this.#meter.take(atTicks);
+    const sample = this.setup.sample?.(this.#world) ?? this.#meter.take(atTicks);
     const frame = { ...sample, state: this.#state, transfers: this.#transfers };
     this.#samples = [...this.#samples.slice(1 - SAMPLES_MAX), frame];
   }

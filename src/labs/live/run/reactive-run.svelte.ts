@@ -19,9 +19,9 @@ export class ReactiveRun extends LiveRun {
     this.#history = super.history;
   }
 
-  override get machine(): LiveRun['machine'] {
+  override get world(): LiveRun['world'] {
     void this.revision;
-    return super.machine;
+    return super.world;
   }
 
   override get state(): LiveRun['state'] {

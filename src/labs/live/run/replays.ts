@@ -2,7 +2,7 @@
 // `ferrisdb.distributed()` in the console, or by `npm run sim -- --scenario database`.
 
 import { DATABASE_CONSOLE_SETUP, drawDatabase } from '../../../kit/engine.ts';
-import type { DatabaseMachine, Driver } from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseWorld, Driver } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { SWARM_ID } from './live-link.ts';
 import type { LiveSetup } from './setup.ts';
@@ -41,7 +41,7 @@ function swarmSetup(seed: number): LiveSetup {
     seed,
     options: {
       ...plan.setup,
-      driver: (machine) => new PlanDriver(machine, plan),
+      driver: (world) => new PlanDriver(world, plan),
       stages: { plan: ({ driver }) => (driver as PlanDriver).start() },
     },
     replay: {
@@ -55,18 +55,18 @@ function swarmSetup(seed: number): LiveSetup {
 
 /** Once started, performs each action of the plan at its time. */
 class PlanDriver implements Driver {
-  readonly #machine: DatabaseMachine;
+  readonly #world: DatabaseWorld;
   readonly #plan: Plan;
   #next: number | undefined;
 
-  constructor(machine: DatabaseMachine, plan: Plan) {
-    this.#machine = machine;
+  constructor(world: DatabaseWorld, plan: Plan) {
+    this.#world = world;
     this.#plan = plan;
   }
 
   get wakeAtTicks(): number {
     const atTicks = this.#plan.actions[this.#next ?? -1]?.atTicks ?? Number.POSITIVE_INFINITY;
-    return Math.max(atTicks, this.#machine.world.nowTicks);
+    return Math.max(atTicks, this.#world.simulator.nowTicks);
   }
 
   start(): void {
@@ -77,7 +77,7 @@ class PlanDriver implements Driver {
     const index = this.#next ?? 0;
     const planned = this.#plan.actions[index];
     this.#next = index + 1;
-    if (planned) this.#machine.act(planned.action);
+    if (planned) this.#world.act(planned.action);
   }
 
   observe(): void {}

@@ -5,8 +5,8 @@
 // election timeout, so one playback speed shows both a single message and a whole failover.
 
 import { FIRST_CLIENT, FIRST_STORAGE, type Random } from '../../../kit/engine.ts';
-import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
+import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import type { LiveSetup } from './setup.ts';
 
@@ -63,21 +63,21 @@ export const SANDBOX: LiveSetup = {
 };
 
 /** Splits the accounts into ranges, and leaves each server without a different one of them. */
-function spread(machine: DatabaseMachine): void {
-  const servers = machine.nodes.storage.slice(0, SERVERS);
+function spread(world: DatabaseWorld): void {
+  const servers = world.nodes.storage.slice(0, SERVERS);
   const keyOf = (range: number): string => `account/000${(range * ACCOUNTS) / RANGES}`;
   const administer = (command: object): void => {
-    machine.act({ do: 'command', node: FIRST_CLIENT, command });
-    machine.run(ms(200));
+    world.act({ do: 'command', node: FIRST_CLIENT, command });
+    world.run(ms(200));
   };
   for (let range = 1; range < RANGES; range++) administer({ admin: 'split', at: keyOf(range) });
   for (let range = 0; range < RANGES; range++) {
     const key = keyOf(range);
     const from = servers[SERVERS - 1 - range];
-    const to = servers.find((node) => !machine.serversOf(key).includes(node));
+    const to = servers.find((node) => !world.serversOf(key).includes(node));
     if (to !== from) administer({ admin: 'move', key, from, to });
   }
-  machine.run(ms(400));
+  world.run(ms(400));
 }
 
 /** Each client runs one transfer at a time, so an outage cannot build an unbounded backlog. */

@@ -2,9 +2,9 @@
 
 import type { Random } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
+import type { DatabaseOptions, DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 
 export interface LiveSetup {
   /** Names the setup in share links: lowercase letters, digits and hyphens. */
@@ -15,7 +15,7 @@ export interface LiveSetup {
   readonly spares?: readonly number[];
   /** Prepares the cluster. Unlike the reader's actions, these may advance time. */
   readonly opening: readonly DatabaseAction[];
-  /** Starts after the opening. Without it, use the machine's `load` action. */
+  /** Starts after the opening. Without it, use the world's `load` action. */
   readonly workload?: Workload;
   /** How long the cluster runs after the opening before it is shown, which fills the chart. */
   readonly warmTicks: number;
@@ -24,7 +24,7 @@ export interface LiveSetup {
   /** The length of one throughput and latency sample. */
   readonly sampleTicks: number;
   /** Supplies the samples, instead of the default count of committed transactions. */
-  readonly sample?: (machine: DatabaseMachine) => Sample;
+  readonly sample?: (world: DatabaseWorld) => Sample;
   /** Shows a slow disk or a cut cable only while its machine is selected. */
   readonly hidesFaults?: boolean;
   /** Set for a run that was made outside this page (replays.ts). */

@@ -38,7 +38,7 @@ const REFRESH_MS = 200;
 /** Below this width, the map is above the open level instead of beside it. */
 const STACKED_PX = 736;
 
-const capture = ({ machine, state, entries }: Instant): Instant => ({ machine, state, entries });
+const capture = ({ world, state, entries }: Instant): Instant => ({ world, state, entries });
 
 let instant = $state.raw(untrack(() => capture(player.source.run)));
 let path: ZoomPath = $state.raw(
@@ -197,7 +197,7 @@ function onkeydown(event: KeyboardEvent): void {
             {followed}
             onmove={(to) => open({ ...path, place: to })}
           />
-        {:else if instant.machine.nodes.coordinators.includes(node)}
+        {:else if instant.world.nodes.coordinators.includes(node)}
           <RaftLevel {instant} {node} {followed} onopen={open} />
         {:else}
           <StoreLevel {instant} {node} {followed} onopen={open} />

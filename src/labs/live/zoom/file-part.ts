@@ -33,11 +33,11 @@ const BYTES_AS_TEXT = new TextDecoder('latin1');
 
 /** Returns undefined if the file does not exist at this instant, or is empty. */
 export function filePartOf(
-  { machine }: Instant,
+  { world }: Instant,
   node: number,
   { file, offset }: FilePlace,
 ): FilePart | undefined {
-  const { disk } = machine.world.node(node);
+  const { disk } = world.simulator.node(node);
   if (!disk.namesNow.includes(file)) return undefined;
   const bytes = disk.bytesOf(file);
   const from = Math.max(0, Math.min(offset, bytes.length - 1));
@@ -74,7 +74,7 @@ export function valuePlace(
   transaction?: TransactionName,
 ): FilePlace | undefined {
   const { file } = start;
-  const contents = BYTES_AS_TEXT.decode(instant.machine.world.node(node).disk.bytesOf(file));
+  const contents = BYTES_AS_TEXT.decode(instant.world.simulator.node(node).disk.bytesOf(file));
   const tag = transaction ? ` #${transaction.client}\\.${transaction.id}` : ' #\\d+\\.\\d';
   // Searching is much cheaper than parsing, so only the parts that contain the tag are parsed.
   for (const { index } of contents.slice(start.offset).matchAll(new RegExp(tag, 'g'))) {

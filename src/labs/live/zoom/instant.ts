@@ -5,12 +5,12 @@
 // file, because that would fill caches, count calls and trigger injected faults.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { DatabaseMachine, DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
+import type { DatabaseWorld, DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
 
-/** A run whose machine is stopped at the displayed instant. */
+/** A run whose world is stopped at the displayed instant. */
 export interface Instant {
-  readonly machine: DatabaseMachine;
+  readonly world: DatabaseWorld;
   readonly state: DatabaseState;
   /** The most recent events. */
   readonly entries: readonly Recorded<DatabaseWorldEvent>[];

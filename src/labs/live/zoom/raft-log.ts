@@ -46,8 +46,8 @@ const DECODED = new WeakMap<Uint8Array, Contents>();
 const TRUNCATES = 2;
 const HAS_SNAPSHOT = 4;
 
-export function raftLogOf({ machine }: Instant, node: number): RaftLogView {
-  const { disk, program } = machine.world.node(node);
+export function raftLogOf({ world }: Instant, node: number): RaftLogView {
+  const { disk, program } = world.simulator.node(node);
   const onDisk = entriesOnDisk(disk);
   const status = (program as CoordinatorView | undefined)?.raft?.status();
   if (status === undefined) return { status, entries: onDisk.slice(-ENTRIES_MAX).map(decoded) };

@@ -56,8 +56,8 @@ export interface Whereabouts {
 const FIRST_KEY = 'the start';
 const LAST_KEY = 'the end';
 
-export function storeOf({ machine }: Instant, node: number): StoreView {
-  const { disk, program } = machine.world.node(node);
+export function storeOf({ world }: Instant, node: number): StoreView {
+  const { disk, program } = world.simulator.node(node);
   const prefix = generationPrefix(disk.namesNow);
   const names = disk.namesNow.filter((name) => name.startsWith(prefix));
   const logs = names.filter((name) => name.endsWith('.wal'));

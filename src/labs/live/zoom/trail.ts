@@ -50,8 +50,8 @@ export function newestStored({ state }: Instant): TransactionName {
 }
 
 export function trailOf(instant: Instant, transaction: TransactionView): Trail {
-  const { state, machine } = instant;
-  const logs = machine.nodes.coordinators.map((node) => ({ node, ...raftLogOf(instant, node) }));
+  const { state, world } = instant;
+  const logs = world.nodes.coordinators.map((node) => ({ node, ...raftLogOf(instant, node) }));
   const own = logs.flatMap(({ status, entries }) =>
     entries
       .filter(({ writes }) => isWrittenBy(writes, transaction))
@@ -128,14 +128,14 @@ function storesOf(
   writes: readonly Write[],
   version: number,
 ): StoredTrail[] {
-  const { machine, state } = instant;
-  const holders = new Set(writes.flatMap(({ key }) => machine.serversOf(key)));
+  const { world, state } = instant;
+  const holders = new Set(writes.flatMap(({ key }) => world.serversOf(key)));
   return state.storage
     .filter(({ node }) => holders.has(node))
     .map(({ node, applied }) => ({
       ...whereaboutsOf(instant, node, storeOf(instant, node), transaction),
       node,
       hasApplied: applied >= version,
-      isDown: machine.world.node(node).program === undefined,
+      isDown: world.simulator.node(node).program === undefined,
     }));
 }

@@ -1,7 +1,7 @@
 // The world of a distributed database figure: the whole database in the simulator, a workload, and
 // probes for state that the servers do not trace.
 //
-// 1. After each step, the machine inspects the node that ran and emits any changes as `look.*`
+// 1. After each step, the world inspects the node that ran and emits any changes as `look.*`
 //    events, so the figure's state derives from events alone.
 // 2. Every read served by a storage server is checked against a replay of the log. The first wrong
 //    result stops the world.
@@ -52,7 +52,7 @@ export interface StoredReplicaView extends KeysView {
   readonly until: number | undefined;
 }
 
-/** State changes that the machine finds by inspecting nodes. */
+/** State changes that the world finds by inspecting nodes. */
 export type LookEvent =
   | { readonly type: 'look.map'; readonly version: number; readonly ranges: readonly RangeView[] }
   /** The oldest version at which transactions can read. */
@@ -72,9 +72,9 @@ export interface DatabaseOptions extends NodesSetup {
   /** Creates a custom world with the same nodes. */
   readonly make?: (options: Parameters<typeof databaseWorld>[0]) => World;
   /** Custom actions, which the `stage` action runs by name. */
-  readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
-  /** Creates a custom workload. It must not use the machine until it is first called. */
-  readonly driver?: (machine: DatabaseMachine, random: Random) => Driver;
+  readonly stages?: Readonly<Record<string, (world: DatabaseWorld) => void>>;
+  /** Creates a custom workload. It must not use the world until it is first called. */
+  readonly driver?: (world: DatabaseWorld, random: Random) => Driver;
   /** Checks only reads of about this many of the newest versions. By default all are checked. */
   readonly checkedVersions?: number;
   /** Keeps the world running after a wrong result, for a database that is expected to fail. */
@@ -102,8 +102,8 @@ interface Stored {
   replicas: readonly StoredReplica[];
 }
 
-export class DatabaseMachine {
-  readonly world: World;
+export class DatabaseWorld {
+  readonly simulator: World;
   readonly nodes: ReturnType<typeof databaseNodes>;
   readonly driver: Driver | undefined;
   readonly #stages: NonNullable<DatabaseOptions['stages']>;
@@ -143,7 +143,7 @@ export class DatabaseMachine {
     this.nodes = databaseNodes(setup);
     this.driver = driver?.(this, new Random(seed).fork('driver'));
     let speaker = 0;
-    this.world = make({
+    this.simulator = make({
       ...setup,
       seed,
       trace: (event) => this.#onEvent(event, speaker),
@@ -168,23 +168,23 @@ export class DatabaseMachine {
   }
 
   get isOver(): boolean {
-    return this.#eventCount >= this.#eventCountMax || this.world.violation !== undefined;
+    return this.#eventCount >= this.#eventCountMax || this.simulator.violation !== undefined;
   }
 
   act(action: WorldAction): void {
     if (this.isOver) return;
     const { accounts } = action.do === 'command' ? (action.command as { accounts?: number }) : {};
     this.#accounts = accounts ?? this.#accounts;
-    this.world.act(action);
+    this.simulator.act(action);
   }
 
   run(ticks: number): void {
-    const { world } = this;
-    const endTicks = world.nowTicks + ticks;
-    while (!this.isOver && world.nowTicks < endTicks) {
+    const { simulator } = this;
+    const endTicks = simulator.nowTicks + ticks;
+    while (!this.isOver && simulator.nowTicks < endTicks) {
       const wakeAtTicks = this.driver?.wakeAtTicks ?? endTicks;
       const untilTicks = Math.min(endTicks, this.#loadAtTicks, wakeAtTicks);
-      if (world.nowTicks < untilTicks) world.run(untilTicks - world.nowTicks, 1);
+      if (simulator.nowTicks < untilTicks) simulator.run(untilTicks - simulator.nowTicks, 1);
       else if (untilTicks === wakeAtTicks) this.driver?.wake();
       else this.#startTransaction();
     }
@@ -192,7 +192,7 @@ export class DatabaseMachine {
 
   /** If only a process dies, its operating system closes the connections, and the peers notice. */
   hangUp(peer: number): void {
-    const { nodes, severed } = this.world;
+    const { nodes, severed } = this.simulator;
     const reachable = nodes.filter(
       (node) => !severed.some(([from, to]) => from === peer && to === node),
     );
@@ -225,14 +225,14 @@ export class DatabaseMachine {
 
   #load(perSecond: number): void {
     this.#perSecond = perSecond;
-    this.#stamp(0, this.world.nowTicks);
+    this.#stamp(0, this.simulator.nowTicks);
     this.#trace({ type: 'look.load', perSecond });
     this.#plan();
   }
 
   #plan(): void {
     const pauseTicks = Math.round(SECOND_TICKS / this.#perSecond);
-    this.#loadAtTicks = this.world.nowTicks + pauseTicks;
+    this.#loadAtTicks = this.simulator.nowTicks + pauseTicks;
   }
 
   /** Starts one transaction, using the clients in round-robin order. */
@@ -249,7 +249,7 @@ export class DatabaseMachine {
       this.#transactionCount % SUM_EVERY === 0
         ? { run: 'sum', accounts }
         : { run: 'transfer', from, to, amount: random.between(1, 20) };
-    this.world.act({ do: 'command', node, command });
+    this.simulator.act({ do: 'command', node, command });
   }
 
   // Observation.
@@ -274,13 +274,13 @@ export class DatabaseMachine {
     const { coordinators, storage } = this.nodes;
     const isCoordinator = coordinators.includes(node);
     if (isCoordinator || storage.includes(node)) {
-      const program = programOf(this.world, node);
-      this.#stamp(node, this.world.nowTicks);
+      const program = programOf(this.simulator, node);
+      this.#stamp(node, this.simulator.nowTicks);
       if (program !== undefined && isCoordinator) this.#lookAtMap(program as CoordinatorView);
       else if (program !== undefined) this.#lookAtReplicas(node, program as StorageView);
     }
     if (this.#wrong !== undefined && !this.#toleratesErrors)
-      this.world.violate({ invariant: 'answers are right', message: this.#wrong, entries: [] });
+      this.simulator.violate({ invariant: 'answers are right', message: this.#wrong, entries: [] });
   }
 
   /** Reports map changes. Coordinators that lag behind the newest applied version are skipped. */
