@@ -270,7 +270,9 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 }
 
 .volatile {
-  text-decoration: underline dashed var(--c-volatile);
+  text-decoration: underline;
+  text-decoration-style: dashed;
+  text-decoration-color: var(--c-volatile);
 }
 
 .message,

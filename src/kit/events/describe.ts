@@ -14,7 +14,7 @@ import { B_TREE_EVENTS, HASH_EVENTS } from './structures.ts';
 import { TWO_PHASE_EVENTS } from './two-phase.ts';
 
 /** The type annotation makes a new engine event without a description a compile error. */
-export const ENGINE_EVENTS: Descriptions<WorldEvent> = {
+const ENGINE_EVENTS: Descriptions<WorldEvent> = {
   ...FILE_EVENTS,
   ...HASH_EVENTS,
   ...B_TREE_EVENTS,

@@ -1,7 +1,5 @@
-// Conformance checks that every scenario must pass. A figure's test needs only two lines:
-//
-//     test('rewinds', () => checkRewind(scenario));
-//     test('survives a power cut anywhere', () => checkCuts(scenario));
+// Conformance checks that every scenario must pass. tests/unit/site/scenarios.test.ts runs them on
+// each scenario's script, and a figure's own test can run them on other histories.
 //
 // On failure, each function throws an Error that names the violated property and its position.
 

@@ -5,7 +5,7 @@
 // The record of rank r is chosen with probability proportional to 1 / r^0.99. A hash scatters the
 // ranks over the keys, so that popular records are not adjacent.
 
-import type { Random } from '../../../engine/base/random.ts';
+import type { Random } from '../../kit/engine.ts';
 
 const THETA = 0.99; // YCSB's constant
 

@@ -13,7 +13,7 @@ import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
 export const ANN = 'account/0000';
-export const BOB = 'account/0001';
+const BOB = 'account/0001';
 export const ACCOUNTS = [
   { name: 'Ann', key: ANN },
   { name: 'Bob', key: BOB },

@@ -10,7 +10,7 @@ import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { catchUpEvents, costFor } from './cost.ts';
-import { byLog, C, catchUp } from './scenario.ts';
+import { C, catchUp, withoutCompaction } from './scenario.ts';
 import { stage } from './stages.ts';
 
 const COST_MAX_PERCENT = 50;
@@ -43,7 +43,7 @@ function savingOf(entries: ClusterResult['entries']): string {
 /** Returns the bytes sent with snapshots and with log replication alone. */
 export function costs(entries: ClusterResult['entries'], actions: readonly ClusterAction[]) {
   const { bytes } = costFor(entries, C);
-  return { bytes, log: costFor(resultOfRun(byLog, actions).entries, C).bytes };
+  return { bytes, log: costFor(resultOfRun(withoutCompaction(), actions).entries, C).bytes };
 }
 
 /** Reports whether all servers have committed the same log and have the same state hash. */

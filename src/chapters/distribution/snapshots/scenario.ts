@@ -72,5 +72,7 @@ const catching: ClusterOptions = {
 
 export const catchUp = clusterScenario(catching);
 
-/** The baseline: the same cluster without log compaction. */
-export const byLog = clusterScenario({ ...catching, replica: { snapshotEntries: 0 } });
+/** Returns the exercise's baseline: the same cluster without log compaction. */
+export function withoutCompaction(): typeof catchUp {
+  return clusterScenario({ ...catching, replica: { snapshotEntries: 0 } });
+}

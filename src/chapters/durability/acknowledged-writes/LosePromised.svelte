@@ -2,9 +2,8 @@
 // Exercise: lose a write that was acknowledged as durable.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import { LIED_TO, losesPromised } from './checks.ts';
+import { LIED_TO, losesPromised, noOrders } from './checks.ts';
 import OrdersFigure from './OrdersFigure.svelte';
-import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>

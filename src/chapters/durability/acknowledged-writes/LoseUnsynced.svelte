@@ -2,9 +2,8 @@
 // Exercise: lose a write that was acknowledged as written but not synced.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import { losesUnsynced, UNSYNCED } from './checks.ts';
+import { losesUnsynced, noOrders, UNSYNCED } from './checks.ts';
 import OrdersFigure from './OrdersFigure.svelte';
-import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>

@@ -6,10 +6,9 @@ import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import { grouped } from '../../../kit/ui/format.ts';
-import { losesNothing, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
+import { losesNothing, noOrders, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
 import OrdersFigure from './OrdersFigure.svelte';
 import { type Proof, prove } from './prove.ts';
-import { noOrders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 

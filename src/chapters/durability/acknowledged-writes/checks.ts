@@ -15,7 +15,15 @@ import {
   writesWithVerdict,
 } from './projection.ts';
 import type { Proof } from './prove.ts';
+import { acknowledgedWrites } from './scenario.ts';
 import type { OrdersAction, OrdersEvent } from './world.ts';
+
+/** The chapter's scenario with an empty script, as the starting point for exercises. */
+export const noOrders: typeof acknowledgedWrites = {
+  ...acknowledgedWrites,
+  script: [],
+  prompt: acknowledgedWrites.opening,
+};
 
 type Submission = HistoryResult<OrdersAction, OrdersState, OrdersEvent>;
 

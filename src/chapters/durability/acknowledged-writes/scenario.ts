@@ -71,13 +71,6 @@ export const acknowledgedWrites = defineScenario<
   buttons,
 });
 
-/** The same scenario with an empty script, as the starting point for exercises. */
-export const noOrders: typeof acknowledgedWrites = {
-  ...acknowledgedWrites,
-  script: [],
-  prompt: acknowledgedWrites.opening,
-};
-
 function stateAfterSetup(): OrdersState {
   const recorder = new Recorder<OrdersEvent>();
   const ignore = () => {};

@@ -5,7 +5,7 @@
 //       id: 'read-as-of',                       // in every link
 //       coordinators: 3, storage: 3, clients: 2,
 //       network: { latency: [[1, 4_000, 9_000]] },     // microseconds: slow enough to be watched
-//       script: [...opened(4), { do: 'load', perSecond: 5, forTicks: 500_000 }],
+//       script: [{ do: 'run', ticks: 500_000 }],          // until a leader is elected
 //       opening: 'Every storage server follows the log.',
 //     });
 //
@@ -13,9 +13,8 @@
 //     player.act({ do: 'crash', node: 11 })     any action in actions.ts
 //
 // Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, m).
-// Test the scenario with `checkRewind(readAsOf)`.
 
-import { DATABASE_BEHAVIOR_VERSION, databaseNodes, FIRST_CLIENT } from '../../engine.ts';
+import { DATABASE_BEHAVIOR_VERSION, databaseNodes } from '../../engine.ts';
 import { defineScenario, type Scenario } from '../../play/scenario.ts';
 import { shortenCluster, VIOLATED } from '../raft/actions.ts';
 import { ms } from '../time.ts';
@@ -51,17 +50,6 @@ export interface DatabaseScenarioOptions
 
 const TICKS_PER_PLAYED_MS = 30;
 const WAIT: DatabaseAction = { do: 'run', ticks: ms(300) };
-
-/**
- * Returns the actions that elect a leader, create the first map, and open accounts with 100 each.
- */
-export function opened(accounts: number): readonly DatabaseAction[] {
-  const command = { run: 'open', accounts, amount: 100 } as const;
-  return [
-    { do: 'run', ticks: ms(500) },
-    { do: 'command', node: FIRST_CLIENT, command, forTicks: ms(100) },
-  ];
-}
 
 /** By default, the only button runs more time, and `narrateDatabase` narrates every action. */
 export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScenario {

@@ -38,7 +38,7 @@ export const EMPTY_CACHE: CacheState = {
 };
 
 /** The engine's limit on a block's hit counter. */
-export const HITS_MAX = 3;
+const HITS_MAX = 3;
 
 /** Applies one event. Unrelated events leave the state unchanged. */
 export function projectCache(state: CacheState, event: EngineEvent): CacheState {

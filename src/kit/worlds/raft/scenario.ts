@@ -15,9 +15,6 @@
 //     // Election.svelte
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
 //
-//     // tests/unit/chapters/distribution/election.test.ts
-//     test('rewinds', () => checkRewind(election));
-//
 // Facts and exercises run a scenario without rendering it. `run(election, { ...scriptOf(election),
 // actions })` returns the events, and `entries.reduce(election.project, election.initial)` returns
 // the final state.

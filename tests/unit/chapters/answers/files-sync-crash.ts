@@ -1,6 +1,5 @@
 import * as checks from '../../../../src/chapters/durability/acknowledged-writes/checks.ts';
 import { prove } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
-import { noOrders } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import type { OrdersAction } from '../../../../src/chapters/durability/acknowledged-writes/world.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { answers, byRun, judged } from './table.ts';
@@ -16,7 +15,7 @@ const torn: OrdersAction = { do: 'restart', survive: 'torn' };
 
 export const losesUnsynced = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/lose-unsynced',
-  judge: byRun(noOrders, checks.losesUnsynced),
+  judge: byRun(checks.noOrders, checks.losesUnsynced),
   right: {
     'the solution': checks.UNSYNCED,
     'sync normal': [normal, cut, lost],
@@ -41,7 +40,7 @@ export const losesUnsynced = answers<readonly OrdersAction[]>({
 
 export const losesPromised = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/lose-promised',
-  judge: byRun(noOrders, checks.losesPromised),
+  judge: byRun(checks.noOrders, checks.losesPromised),
   right: {
     'the solution': checks.LIED_TO,
     'after an honest one': [full, lie, full, cut, lost],
@@ -63,7 +62,7 @@ const SEEDS = 3;
 export const losesNothing = answers<readonly OrdersAction[]>({
   id: 'files-sync-crash/prove-safe',
   judge(actions) {
-    const runs = prove({ ...scriptOf(noOrders), actions }, SEEDS);
+    const runs = prove({ ...scriptOf(checks.noOrders), actions }, SEEDS);
     let step = runs.next();
     while (!step.done) step = runs.next();
     return judged(checks.losesNothing(step.value));

@@ -11,7 +11,8 @@ import { onePut, whenToAnswer } from '../../../../src/chapters/operation/one-put
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
-import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
+import { databaseScenario } from '../../../../src/kit/worlds/database/scenario.ts';
+import { opened } from '../../kit/worlds/opened.ts';
 
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);

@@ -45,7 +45,7 @@ test('the read range ends where the scan ended', () => {
 });
 
 test('the reason names the hour that was written', () => {
-  expect(eventCaptions(validation).at(-2)).toContain('"room 11:00" has been written since');
+  expect(eventCaptions(validation).at(-2)).toContain('room 11:00 has been written since');
 });
 
 test('invalid actions in a link are rejected', () => {

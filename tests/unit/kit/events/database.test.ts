@@ -4,8 +4,9 @@ import { describeEvent } from '../../../../src/kit/events/describe.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
-import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
+import { databaseScenario } from '../../../../src/kit/worlds/database/scenario.ts';
 import { eventCaptions } from '../../chapters/sentences.ts';
+import { opened } from '../worlds/opened.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 const COORDINATOR = 1;

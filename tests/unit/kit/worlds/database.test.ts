@@ -7,12 +7,13 @@ import {
   parseDatabaseAction,
 } from '../../../../src/kit/worlds/database/actions.ts';
 import { crashCaption, isDown } from '../../../../src/kit/worlds/database/outage.ts';
-import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
+import { databaseScenario } from '../../../../src/kit/worlds/database/scenario.ts';
 import {
   coordinatorsIn,
   type DatabaseState,
   moneyIn,
 } from '../../../../src/kit/worlds/database/state.ts';
+import { opened } from './opened.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 
