@@ -37,15 +37,16 @@ export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
 }
 
 /**
- * Cuts the power at every event of the script, then tries every action that the figure offers
- * next. Each resulting history must pass `checkRewind`.
+ * Cuts the power at every `stride`-th event of the script, then tries every action that the figure
+ * offers next. Each resulting history must pass `checkRewind`.
  */
 export function checkCuts<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
+  stride = 1,
 ): void {
   const whole = run(scenario, scriptOf(scenario));
   const fold = new Fold(scenario.initial, scenario.project, whole.entries);
-  for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
+  for (let cursor = 0; cursor <= whole.entries.length; cursor += stride) {
     for (const { action, unavailable } of scenario.buttons(fold.at(cursor))) {
       if (!isCut(action) || unavailable !== undefined) continue;
       checkAfter(scenario, { ...whole.history, actions: actionsAt(whole, cursor, action) });

@@ -12,7 +12,7 @@ import { codeBlocks } from '../../code-blocks.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const readme = read('README.md');
-const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples}/README.md']).sort();
+const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples,src}/README.md']).sort();
 const { scripts } = JSON.parse(read('package.json'));
 
 test('the embedded figures match the recorded benchmark', () => {

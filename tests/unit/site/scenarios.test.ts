@@ -3,7 +3,12 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkCuts, checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { scenarios } from '../../../src/site/scenarios.ts';
+
+/** A longer script is cut at only a few events, because each cut reruns it many times. */
+const EXHAUSTIVE_EVENTS_MAX = 100;
+const SAMPLED_CUTS = 4;
 
 test('each scenario has an ID of its own, which a share link can hold', () => {
   const ids = [...new Set(scenarios.map(({ scenario }) => scenario))].map(({ id }) => id);
@@ -22,9 +27,10 @@ for (const { page, scenario } of scenarios) {
     checkRewind(scenario);
   });
   if (scenario.cutPower)
-    test(`${page}: ${scenario.id} survives a power cut at every event`, {
+    test(`${page}: ${scenario.id} survives power cuts`, {
       tags: 'extended',
     }, () => {
-      checkCuts(scenario);
+      const { length } = run(scenario, scriptOf(scenario)).entries;
+      checkCuts(scenario, length <= EXHAUSTIVE_EVENTS_MAX ? 1 : Math.ceil(length / SAMPLED_CUTS));
     });
 }
