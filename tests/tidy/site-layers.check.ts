@@ -33,14 +33,6 @@ test('the site imports only recorded data from bench/, and nothing from scripts/
   expectNone(problems, 'Move the module to src/, or pass it to the site in astro.config.mjs.');
 });
 
-test('every scenario of a chapter is in a file that src/site/scenarios.ts finds', () => {
-  const problems = sources('src/chapters/**/*.{ts,svelte}')
-    .filter(({ text }) => /\b(define|cluster|pair|database)Scenario[<(]/.test(text))
-    .map(({ path }) => path)
-    .filter((path) => !/[/-]scenario\.ts$/.test(path));
-  expectNone(problems, 'Name the file scenario.ts or NAME-scenario.ts.');
-});
-
 test('each directory of unit tests mirrors a source directory', () => {
   const directories = globSync('tests/unit/**/*.test.ts').map((path) =>
     path.replaceAll('\\', '/').replace(/^tests\/unit\/|[^/]+$/g, ''),

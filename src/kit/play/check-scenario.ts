@@ -30,10 +30,18 @@ export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
   if (result.error) fail(scenario, `action ${result.error.action}: ${result.error.message}`);
   if (run(scenario, history).hash !== result.hash) fail(scenario, 'two runs differ');
   checkFold(scenario, result);
+  checkRun(scenario, result);
+  return result;
+}
+
+/** The checks of `checkRewind` that need no second run: descriptions, steps and the share link. */
+export function checkRun<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  result: Run<A, E>,
+): void {
   checkCaptions(scenario, result);
   checkSteps(scenario, result);
-  checkLink(scenario, history);
-  return result;
+  checkLink(scenario, result.history);
 }
 
 /**
@@ -130,6 +138,12 @@ function checkLink<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   history: History<A>,
 ): void {
+  const rejected = history.actions.find((action) => scenario.parse(action) === undefined);
+  if (rejected)
+    fail(
+      scenario,
+      `“actions” lacks ${JSON.stringify(rejected)}, or a guard rejects one of its fields`,
+    );
   const opened = decodeLink(encodeLink(scenario.id, { history, cursor: 0 }), scenario);
   if (!opened.ok) fail(scenario, `its own link is refused: ${opened.refusal.kind}`);
   else if (stateHash(opened.shared.history) !== stateHash(history))

@@ -106,7 +106,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   readonly opening: CaptionSource;
   /**
    * Divides one action into at most five steps, of which the last states the result (steps.ts).
-   * Default: a step for each of the action's last events.
+   * Default: the descriptions of up to five of its events.
    */
   narrate(passage: Passage<A, State, E>): StepDrafts;
   /** Narrates the events that `create` emits. If absent, they have no steps. */

@@ -137,7 +137,19 @@ export function keySteps<S, E extends AnyEvent>(
     .sort((a, b) => a.at.index - b.at.index);
 }
 
-/** The default narration: the action's last events, each highlighting the part named after its type. */
+/**
+ * The default narration: the action's last event, after up to four others. Rare types come first,
+ * because repeated events are usually housekeeping. A step highlights the part named after its type.
+ */
 export function narrateEvents<S, E extends AnyEvent>(passage: Passage<unknown, S, E>): StepDrafts {
-  return passage.entries.slice(-STEPS_MAX).map((entry) => passage.stepAt(entry, entry.event.type));
+  const last = passage.entries.at(-1);
+  const counts = new Map<string, number>();
+  for (const { event } of passage.entries)
+    counts.set(event.type, (counts.get(event.type) ?? 0) + 1);
+  const others = passage.entries
+    .slice(0, -1)
+    .sort((a, b) => counts.get(a.event.type)! - counts.get(b.event.type)!)
+    .slice(0, STEPS_MAX - 1)
+    .sort((a, b) => a.index - b.index);
+  return [...others, last].map((entry) => passage.stepAt(entry, entry?.event.type));
 }

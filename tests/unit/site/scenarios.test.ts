@@ -1,6 +1,6 @@
 // The checks that every scenario of a chapter must pass, without a test of its own.
 
-import { existsSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkCuts, checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
@@ -10,11 +10,22 @@ import { scenarios } from '../../../src/site/scenarios.ts';
 const EXHAUSTIVE_EVENTS_MAX = 100;
 const SAMPLED_CUTS = 4;
 
-test('each scenario has an ID of its own, which a share link can hold', () => {
-  const ids = [...new Set(scenarios.map(({ scenario }) => scenario))].map(({ id }) => id);
-  expect(ids.length).toBeGreaterThan(50);
-  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
-  expect(ids.filter((id) => !/^[a-z0-9-]{1,64}$/.test(id))).toEqual([]);
+test('each scenario has a unique ID, which a share link can hold', () => {
+  const problems = scenarios.filter(
+    ({ scenario: { id } }) =>
+      !/^[a-z0-9-]{1,64}$/.test(id) || scenarios.filter((one) => one.scenario.id === id).length > 1,
+  );
+  expect(scenarios.length).toBeGreaterThan(50);
+  expect(problems.map(({ page, scenario }) => `${page}: ${scenario.id}`)).toEqual([]);
+});
+
+test('each scenario is in a file named scenario.ts or NAME-scenario.ts', () => {
+  const misnamed = globSync('src/chapters/**/*.{ts,svelte}')
+    .filter((path) => !/\bscenario\.ts$/.test(path))
+    .filter((path) =>
+      /\b(define|cluster|pair|database)Scenario[<(]/.test(readFileSync(path, 'utf8')),
+    );
+  expect(misnamed).toEqual([]);
 });
 
 test('each scenario is in the directory of a page', () => {

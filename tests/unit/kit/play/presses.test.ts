@@ -2,7 +2,7 @@
 // are drawn here, so the second press arrives before any of the first has been shown.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { checkRun, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { challengeOf } from '../../../../src/labs/challenges/challenges.ts';
@@ -112,7 +112,7 @@ for (const [scenario, tier] of oneIn<AnyScenario>(
         expect(player.playing || why, `${label} shows something`).toBeTruthy();
         if (!player.playing) continue;
         expect(player.stepsAhead().length, `steps of ${label}`).toBeLessThanOrEqual(5);
-        checkSteps(scenario, player.run);
+        checkRun(scenario, player.run);
         const afterwards = player.stateAt(player.length);
         const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);
         player.act(action);

@@ -4,7 +4,9 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { type AnyEvent, type Context, defineScenario } from '../../../../src/kit/play/scenario.ts';
 import { keySteps } from '../../../../src/kit/play/steps.ts';
+import { sentencesAfter } from '../../chapters/sentences.ts';
 import { ledger } from './ledger.ts';
 
 const FRAME_MS = 20;
@@ -205,4 +207,27 @@ test.each([
   ['out of order', () => [3, 2].map((at) => ({ caption: 'A step.', at }))],
 ])('the conformance check reports an action that %s', (problem, narrate) => {
   expect(() => checkRewind({ ...ledger, narrate })).toThrow(problem);
+});
+
+test('the default narration keeps a rare event that many others follow', () => {
+  const types = ['rare', ...Array<string>(8).fill('common'), 'last'];
+  const scenario = defineScenario<Context<AnyEvent>, { do: 'go' }, number, AnyEvent>({
+    id: 'defaults',
+    actions: { go: 'Go' },
+    create: (context) => context,
+    apply: ({ trace }) => {
+      for (const type of types) trace({ type });
+    },
+    initial: 0,
+    project: (count) => count + 1,
+    events: Object.fromEntries(types.map((type) => [type, () => type])),
+  });
+  expect(scenario.buttons(0)).toEqual([{ action: { do: 'go' } }]);
+  expect(sentencesAfter(scenario, (player) => player.act({ do: 'go' }))).toEqual([
+    'rare',
+    'common',
+    'common',
+    'common',
+    'last',
+  ]);
 });
