@@ -398,15 +398,15 @@ tbody th {
     border-color: var(--line-strong);
   }
 
-  /* The rows are too close together for an outline. */
-  tbody tr:global([data-focus]),
-  tbody tr:global([data-focus]) th {
-    outline: none;
-    background: var(--accent-wash);
-  }
-
   .markers {
     display: none;
   }
+}
+
+/* An outline would touch the next row, and the sticky header would cover part of it. */
+tbody tr:global([data-focus]),
+tbody tr:global([data-focus]) th {
+  outline: none;
+  background: var(--accent-wash);
 }
 </style>

@@ -141,6 +141,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 <div
   class="scene"
   class:ring={layout.ring}
+  class:crowded={layout.ring === 'crowded'}
   class:tall={layout.ring === 'tall'}
   role="group"
   aria-label="Servers and messages in flight"
@@ -225,7 +226,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 <style>
 .scene {
   position: relative;
-  height: var(--scene-height, calc(19rem + var(--client-row, 0rem)));
+  height: var(--scene-height, calc(19rem + var(--extra-height, 0rem)));
   container-type: size;
   isolation: isolate;
   font-size: var(--text-label);
@@ -233,8 +234,12 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   user-select: none;
 }
 
+.crowded {
+  --extra-height: 2rem;
+}
+
 .tall {
-  --client-row: 5rem;
+  --extra-height: 5rem;
 }
 
 .server,
@@ -340,7 +345,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   .scene {
     --machine-text: var(--text-ui);
 
-    height: var(--scene-height-wide, calc(21rem + var(--client-row, 0rem)));
+    height: var(--scene-height-wide, calc(21rem + var(--extra-height, 0rem)));
     font-size: var(--text-ui);
   }
 

@@ -21,8 +21,8 @@ export interface RaftLayout {
   readonly sizes?: Readonly<Record<number, readonly [width: string, height: string]>>;
   /** The least distance between a message and the ends of its link, in percent. */
   readonly clearance?: number;
-  /** Set for a ring, which is `tall` if its clients have their own row. */
-  readonly ring?: 'short' | 'tall';
+  /** Set for a ring, which is `tall` if its clients have their own row, or else may be `crowded`. */
+  readonly ring?: 'short' | 'crowded' | 'tall';
 }
 
 /** The horizontal distance from the center to the outermost nodes. */
@@ -37,23 +37,28 @@ const LANE_PX = 6;
 const WALL_BEYOND = 9;
 
 export function ringLayout(servers: readonly number[], clients: readonly number[]): RaftLayout {
-  const isTall = clients.length > (servers.length > 5 ? 0 : 2);
+  const isCrowded = servers.length > 5;
+  const isTall = clients.length > 2;
   const top = !isTall ? 17 : servers.length > 3 ? 39 : 47;
   const angles = servers.map((_, at) => (2 * Math.PI * at) / servers.length);
   const width = Math.max(0.5, ...angles.map(Math.sin));
-  const depth = Math.max(1, ...angles.map((angle) => 1 - Math.cos(angle)));
+  // On a circle, the lower servers of a crowded ring would touch, so its rows are evenly spaced.
+  const depths = angles.map((angle, at) =>
+    isCrowded ? Math.min(at, servers.length - at) : 1 - Math.cos(angle),
+  );
+  const depthMax = Math.max(1, ...depths);
   const spots: Record<number, Spot> = {};
   for (const [at, angle] of angles.entries())
     spots[servers[at] as number] = [
       50 + (RING_RADIUS * Math.sin(angle)) / width,
-      top + ((RING_BOTTOM - top) * (1 - Math.cos(angle))) / depth,
+      top + ((RING_BOTTOM - top) * (depths[at] as number)) / depthMax,
     ];
   for (const [at, id] of clients.entries())
     spots[id] = [50 + RING_RADIUS * ((2 * at) / Math.max(1, clients.length - 1) - 1), 10];
   const links = servers.flatMap((one, at) =>
     servers.slice(at + 1).map((other): Link => [one, other]),
   );
-  return { spots, links, clearance: 22, ring: isTall ? 'tall' : 'short' };
+  return { spots, links, clearance: 22, ring: isTall ? 'tall' : isCrowded ? 'crowded' : 'short' };
 }
 
 /** Returns the part of a period that has passed, from 0 to 1. */

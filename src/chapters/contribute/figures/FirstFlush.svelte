@@ -10,7 +10,7 @@ const cellsOf = (keys: readonly string[], concept: Concept) =>
   keys.toSorted().map((key) => ({ key, label: key, concept }));
 </script>
 
-<Figure scenario={firstFlush} question="Where does a flush put the keys?" stageHeight="13rem">
+<Figure scenario={firstFlush} question="Where does a flush put the keys?" stageHeight="10rem">
   {#snippet stage({ state })}
     <div class="ui-stack">
       <Medium kind="memory">

@@ -167,8 +167,19 @@ const at = (column: number, shelf: number) =>
   overflow: hidden;
 }
 
+/* If the records do not fit, the oldest are clipped. */
 .log :global(ol) {
   flex-wrap: nowrap;
+  justify-content: end;
+  overflow: hidden;
+}
+
+.log :global(li) {
+  flex: none;
+}
+
+.log :global(li:last-child) {
+  margin-inline-end: auto;
 }
 
 .card {

@@ -90,7 +90,10 @@ function statusOf(node: NodeView): string {
   if (role === 'leader') return role;
   if (role !== 'follower' && votesNeeded > 0) return `${votes} of ${votesNeeded} votes`;
   if (vote) return `voted for ${letterOf(vote)}`;
-  return isLearner(node) ? 'learner' : role;
+  if (isLearner(node)) return 'learner';
+  const { voters = [], outgoing = [] } = node.configuration ?? {};
+  const isMember = !node.configuration || [...voters, ...outgoing].includes(node.id);
+  return isMember ? role : 'non-member';
 }
 
 /** A client shows its latest call. */

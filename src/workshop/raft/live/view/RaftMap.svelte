@@ -29,13 +29,17 @@ const ring = $derived(
     CLIENTS,
   ),
 );
-/** A client's cable is drawn if it leads to the leader or is cut. */
+/**
+ * A client's cable is drawn if it is cut, or leads to the leader of three servers. In a larger ring,
+ * it would pass behind another server and seem to end there.
+ */
 const clientLinks = $derived(
   CLIENTS.flatMap((client) =>
     view.servers
       .filter(
         ({ id }) =>
-          id === view.leader || view.severed.some(([from, to]) => from === client && to === id),
+          (id === view.leader && serverCount <= 3) ||
+          view.severed.some(([from, to]) => from === client && to === id),
       )
       .map(({ id }): Link => [id, client]),
   ),
