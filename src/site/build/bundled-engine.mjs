@@ -10,7 +10,7 @@
 // 3. On the server, Node loads the bundle itself. Vite's module runner would turn each use of an
 //    import into a getter call, which slows the engine's inner loops.
 
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { normalizePath } from 'vite';
@@ -51,9 +51,10 @@ export function bundledEngine() {
         return facadeOf(chunk, this.environment.name === 'client');
       },
     },
-    hotUpdate({ type, file, modules }) {
+    hotUpdate({ file, modules }) {
+      // An editor's temporary file may be gone by the time that its creation is reported.
       const isImporter =
-        type !== 'delete' && file.startsWith(`${root}src/`) && engineImportsOf(file).length > 0;
+        file.startsWith(`${root}src/`) && existsSync(file) && engineImportsOf(file).length > 0;
       if (!isImporter && !file.startsWith(ENGINE)) return undefined;
       bundle = undefined;
       const { moduleGraph } = this.environment;

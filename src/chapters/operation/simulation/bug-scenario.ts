@@ -10,13 +10,12 @@ export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
   const { everything } = SWARMS;
   return clusterScenario({
     id,
-    seed: 1,
     servers: everything.servers,
     clients: everything.clients + 1,
     make: (options) => make(everything, drawSwarm(options.seed, everything), options),
     watch: watchSymptoms,
     script: [{ do: 'run', ticks: 400 * TICKS_PER_MS }],
-    opening: ['Three servers are about to start on an engine that is missing one rule.'],
+    opening: 'Three servers are about to start on an engine that is missing one rule.',
     buttons: ['run', 'heal'],
     ticksPerMs: 100,
   });
