@@ -104,7 +104,6 @@ const entries = $derived(
   left: 0;
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-  box-sizing: border-box;
   width: calc(100% / var(--columns));
   height: var(--slot);
   padding: 0 4px 3px;

@@ -75,7 +75,6 @@ function onchange(event: Event): void {
 
 button,
 input {
-  box-sizing: border-box;
   height: var(--target);
   margin: 0;
   padding: 0;

@@ -46,9 +46,14 @@ let {
 
 <div class="chart" role={label ? 'group' : undefined} aria-label={label}>
   {#each ticks as { percent, text }}
-    <span class="tick" style:top="{percent}%" aria-hidden="true">{text}</span>
+    <span class="tick ui-small ui-label" style:top="{percent}%" aria-hidden="true">{text}</span>
   {/each}
-  <svg viewBox="0 0 {width} {height}" preserveAspectRatio="none" aria-hidden="true">
+  <svg
+    class="ui-overlay"
+    viewBox="0 0 {width} {height}"
+    preserveAspectRatio="none"
+    aria-hidden="true"
+  >
     {@render background?.()}
     {#each ticks as { percent }}<path
         class="grid"
@@ -81,27 +86,19 @@ let {
 }
 
 .tick {
-  position: absolute;
   right: calc(100% + var(--space-2));
   font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-  white-space: nowrap;
   translate: 0 -50%;
 }
 
 svg {
-  position: absolute;
   inset: 0;
-  width: 100%;
-  height: 100%;
   overflow: visible;
   pointer-events: none;
 }
 
 svg :global(path) {
   fill: none;
-  vector-effect: non-scaling-stroke;
 }
 
 .grid {

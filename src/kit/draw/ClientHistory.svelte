@@ -18,7 +18,7 @@ const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : und
 <div class="history" bind:clientWidth={widthPx}>
   {#each picture.lanes as name, lane (name)}
     <div class="client">
-      <p class="name">{name}</p>
+      <p class="name ui-mono">{name}</p>
       <ul class="lane" aria-label="Client {name}">
         {#each boxes.filter(({ bar }) => bar.lane === lane) as { bar, left, width, point, label } (bar.id)}
           <li
@@ -33,7 +33,7 @@ const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : und
             <span class="sr-only">{barText(bar)}</span>
             {#if label !== 'none'}
               <span
-                class="label"
+                class="label ui-label"
                 data-end={isFlushRight(left) ? '' : undefined}
                 data-high={label === 'high' ? '' : undefined}
                 aria-hidden="true"
@@ -79,8 +79,6 @@ const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : und
   width: 1.6rem;
   height: 1.6rem;
   border: var(--stroke) solid var(--ink);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
   font-weight: 700;
 }
 
@@ -119,12 +117,10 @@ li:is([data-mark='core'], [data-mark='stuck']) {
 }
 
 .label {
-  position: absolute;
   inset-block-end: calc(100% + 2px);
   inset-inline-start: 0;
   font-family: var(--font-mono);
   line-height: 1.4;
-  white-space: nowrap;
 }
 
 .label[data-high] {

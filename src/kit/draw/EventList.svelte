@@ -73,7 +73,7 @@ function onkeydown(event: KeyboardEvent): void {
       >
         <span class="number">{cursor}</span>
         <span class="type">{type ?? ''}</span>
-        <span class="words"><CaptionText caption={player.captionAt(cursor)} /></span>
+        <span class="words ui-ellipsis"><CaptionText caption={player.captionAt(cursor)} /></span>
       </div>
     {/each}
   </div>
@@ -123,10 +123,7 @@ function onkeydown(event: KeyboardEvent): void {
 }
 
 .words {
-  overflow: hidden;
   font-family: var(--font-ui);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .words :global(.concept)::before {

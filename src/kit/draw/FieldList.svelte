@@ -60,10 +60,11 @@ function namesOf(path: string): readonly [of: string, name: string] {
 }
 </script>
 
-<ul aria-label="Fields" style:--grid="{heightPx}px" bind:this={list}>
+<ul class="ui-list" aria-label="Fields" style:--grid="{heightPx}px" bind:this={list}>
   {#each listed as { span, path, index }, place (index)}
     <li data-field={tintOf(span.kind)} data-lit={index === lit ? '' : undefined}>
       <button
+        class="ui-pressable"
         type="button"
         title={span.doc}
         tabindex={place === stop ? 0 : -1}
@@ -91,10 +92,7 @@ ul {
   display: grid;
   align-content: start;
   max-height: var(--grid);
-  margin: 0;
-  padding: 0;
   overflow-y: auto;
-  list-style: none;
 }
 
 li[data-field='corrupt'] {
@@ -110,12 +108,8 @@ button {
   width: 100%;
   min-height: 1.875rem;
   padding: 0 var(--space-2);
-  background: none;
-  border: 0;
-  font: inherit;
   text-align: start;
   color: var(--ink);
-  cursor: pointer;
 }
 
 @media (pointer: coarse) {

@@ -140,7 +140,7 @@ const inCurrent = (offset: number) =>
   current && offset >= current.offset && offset < current.offset + current.size;
 </script>
 
-<div class="hex" bind:clientWidth={widthPx} translate="no">
+<div class="hex ui-mono" bind:clientWidth={widthPx} translate="no">
   <div class="body" data-fields={leaves.length ? '' : undefined}>
     <div
       class="grid"
@@ -241,9 +241,6 @@ const inCurrent = (offset: number) =>
 <style>
 .hex {
   container: hex / inline-size;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  font-variant-ligatures: none;
   font-variant-numeric: tabular-nums;
 }
 

@@ -12,11 +12,11 @@ let { name, call, stage, tone, part = 'client' }: Props = $props();
 </script>
 
 <div class="client" data-part={part} data-stage={stage} data-tone={tone}>
-  <div class="screen">
+  <div class="screen ui-center">
     <b>{call}</b>
-    <span>{stage}</span>
+    <span class="ui-soft">{stage}</span>
   </div>
-  <div class="keyboard">{name}</div>
+  <div class="keyboard ui-small">{name}</div>
 </div>
 
 <style>
@@ -31,9 +31,7 @@ let { name, call, stage, tone, part = 'client' }: Props = $props();
 }
 
 .screen {
-  display: grid;
   flex: 1;
-  place-content: center;
   margin-inline: 3%;
   contain: strict;
   background: var(--surface);
@@ -44,10 +42,6 @@ let { name, call, stage, tone, part = 'client' }: Props = $props();
 
 b {
   font-weight: 600;
-}
-
-span {
-  color: var(--ink-soft);
 }
 
 [data-tone='success'] span {
@@ -65,8 +59,6 @@ span {
   border: var(--stroke) solid var(--ink);
   border-radius: 2px 2px 8px 8px;
   box-shadow: 0 3px 0 var(--line);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 @container map (width < 19rem) {

@@ -55,11 +55,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   >
     {#if cell.kind !== 'snapshot'}
       {#if cell.term !== undefined}<b aria-hidden="true">
-          <span class="word">term&nbsp;</span>{cell.term}
+          <span class="word ui-small">term&nbsp;</span>{cell.term}
         </b>{/if}
-      <small aria-hidden="true">{cell.label}</small>
+      <small class="ui-small ui-ellipsis" aria-hidden="true">{cell.label}</small>
     {:else if previous?.kind !== 'snapshot'}
-      <small class="stands-for" aria-hidden="true">snapshot</small>
+      <small class="stands-for ui-small ui-ellipsis" aria-hidden="true">snapshot</small>
     {/if}
     <span class="sr-only">{descriptionOf(cell)}</span>
     {#if cell.replacedTerm}<i title="replaced an entry from term {cell.replacedTerm}">
@@ -233,17 +233,7 @@ tbody th {
 }
 
 .word {
-  font-size: var(--text-min);
   font-weight: 400;
-  color: var(--ink-soft);
-}
-
-.entry small {
-  overflow: hidden;
-  font-size: var(--text-min);
-  text-overflow: ellipsis;
-  white-space: nowrap;
-  color: var(--ink-soft);
 }
 
 .stands-for {

@@ -6,11 +6,12 @@ import { letterOf, msText } from './nodes.ts';
 
 interface Props {
   operations: readonly OperationView[];
-  shown?: number;
 }
-let { operations, shown = 6 }: Props = $props();
+let { operations }: Props = $props();
 
-const rows = $derived(operations.slice(-shown).reverse());
+const ROWS_MAX = 6;
+
+const rows = $derived(operations.slice(-ROWS_MAX).reverse());
 
 function outcomeText({ outcome, value, result }: OperationView): string {
   if (outcome === 'open') return 'in flight';

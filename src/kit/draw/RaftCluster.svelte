@@ -194,7 +194,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
         isSelected={isSelected('node', id)}
         part="{partPrefix}node-{id}"
       >
-        <div class="status">{@render inside(server)}</div>
+        <div class="status ui-center">{@render inside(server)}</div>
       </Server>
       <!-- A button's name must include its visible text, so the description follows that text. -->
       {#if onselect}<span class="sr-only">{description}</span>{/if}
@@ -219,7 +219,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 </div>
 
 {#snippet termAndStatus({ term, status, isVolatile }: DrawnServer)}
-  {#if term !== undefined}<span class="term">term {term}</span>{/if}
+  {#if term !== undefined}<span class="ui-soft">term {term}</span>{/if}
   <span class:volatile={isVolatile}>{status}</span>
 {/snippet}
 
@@ -263,15 +263,9 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 }
 
 .status {
-  display: grid;
-  place-content: center;
   height: 100%;
   text-align: center;
   white-space: nowrap;
-}
-
-.term {
-  color: var(--ink-soft);
 }
 
 .volatile {

@@ -48,6 +48,7 @@ function endDrag(): void {
 </script>
 
 <svg
+  class="ui-overlay"
   class:draggable={onpartition}
   viewBox="0 0 100 100"
   preserveAspectRatio="none"
@@ -73,9 +74,6 @@ function endDrag(): void {
 
 <style>
 svg {
-  position: absolute;
-  width: 100%;
-  height: 100%;
   overflow: visible;
 }
 
@@ -86,7 +84,6 @@ svg {
 
 path {
   fill: none;
-  vector-effect: non-scaling-stroke;
   pointer-events: none;
 }
 

@@ -62,6 +62,7 @@ const HUED_NODE_MAX = 7;
 >
   {#if onselect}
     <button
+      class="ui-pressable"
       type="button"
       tabindex="-1"
       data-machine={node}
@@ -84,18 +85,18 @@ const HUED_NODE_MAX = 7;
     <i class="light"></i>
   </div>
   {#if timerLeft !== undefined}
-    <div class="timer"><i style:scale="{timerLeft.toFixed(2)} 1"></i></div>
+    <div class="timer"><i class="ui-fill" style:scale="{timerLeft.toFixed(2)} 1"></i></div>
   {/if}
   <div class="contents">{@render children?.()}</div>
   {#if isDown}
-    <span class="tag off">
+    <span class="tag off ui-label">
       <svg viewBox="0 0 22 12" aria-hidden="true">
         <path d="M0 5h5V3l3-3h6v2h6v2h-6v4h6v2h-6v2H8L5 9V7H0z" />
       </svg>
       off
     </span>
   {:else if warning}
-    <span class="tag">{warning}</span>
+    <span class="tag ui-label">{warning}</span>
   {/if}
 </div>
 
@@ -104,7 +105,6 @@ const HUED_NODE_MAX = 7;
   position: relative;
   display: flex;
   flex-direction: column;
-  box-sizing: border-box;
   width: 100%;
   height: 100%;
   background: var(--surface);
@@ -125,11 +125,7 @@ button {
   inset: -2px;
   max-height: var(--button-height, none);
   z-index: 1;
-  padding: 0;
-  background: none;
-  border: 0;
   border-radius: 6px;
-  cursor: pointer;
 }
 
 button:hover {
@@ -172,7 +168,6 @@ b {
 
 .light {
   flex: none;
-  box-sizing: border-box;
   width: 8px;
   height: 8px;
   background: var(--right);
@@ -185,10 +180,8 @@ b {
 }
 
 .timer i {
-  display: block;
   height: 0.4em;
   background: var(--tone);
-  transform-origin: left;
 }
 
 .contents {
@@ -261,7 +254,6 @@ b {
 }
 
 .tag {
-  position: absolute;
   top: -0.95rem;
   right: -2px;
   display: flex;
@@ -272,7 +264,6 @@ b {
   border-radius: var(--radius);
   font-size: var(--text-min);
   font-weight: 600;
-  white-space: nowrap;
   color: var(--on-solid);
 }
 

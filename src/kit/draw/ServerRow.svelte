@@ -5,13 +5,10 @@ import type { Snippet } from 'svelte';
 let { label, children }: { label: string; children: Snippet } = $props();
 </script>
 
-<div class="servers" role="group" aria-label={label}>{@render children()}</div>
+<div class="servers ui-equal" role="group" aria-label={label}>{@render children()}</div>
 
 <style>
 .servers {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
   gap: var(--server-gap, clamp(6px, 2cqw, 1.5rem));
   padding-block-start: 1rem;
   text-align: center;

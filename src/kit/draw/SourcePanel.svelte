@@ -30,14 +30,15 @@ async function show(file: string, line: number): Promise<void> {
 </script>
 
 <div class="source">
-  <p class="place" translate="no">
-    {#if place}{place.file}<span>:{place.line}</span>{:else if type}The engine doesn’t emit <code>
+  <p class="place ui-mono" translate="no">
+    {#if place}{place.file}<span class="ui-soft">:{place.line}</span>{:else if type}The engine
+      doesn’t emit <code class="ui-break">
         {type}
       </code>; this figure does.{:else}Step forward to highlight the line that emits each event.{/if}
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scroll container has to be reachable by keyboard) -->
   <div
-    class="code"
+    class="code ui-mono"
     role="region"
     aria-label="Source of the engine"
     tabindex="0"
@@ -51,7 +52,7 @@ async function show(file: string, line: number): Promise<void> {
       >
         <span class="number" aria-hidden="true">{index + 1}</span>
         <!-- eslint-disable-next-line -- made at build time from the engine's own files -->
-        <code>{@html html || ' '}</code>
+        <code class="ui-break">{@html html || ' '}</code>
       </div>
     {/each}
   </div>
@@ -65,14 +66,7 @@ async function show(file: string, line: number): Promise<void> {
 }
 
 .place {
-  margin: 0;
   padding-block-end: var(--space-2);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-}
-
-.place span {
-  color: var(--ink-soft);
 }
 
 .code {
@@ -80,9 +74,6 @@ async function show(file: string, line: number): Promise<void> {
   min-height: 0;
   overflow-y: auto;
   border: 1px solid var(--line);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  font-variant-ligatures: none;
   line-height: 1.55;
 }
 
@@ -111,7 +102,6 @@ code {
   font: inherit;
   color: inherit;
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
   /* A wrapped line hangs, so that it isn't taken for two. */
   padding-inline-start: 2ch;
   text-indent: -2ch;

@@ -9,7 +9,6 @@
 import '../styles/cluster.css';
 import { type Snippet, untrack } from 'svelte';
 import type { ClusterState } from '../worlds/projections/cluster.ts';
-import type { MessageKind } from '../worlds/projections/cluster-network.ts';
 import type { Selection } from './cluster-selection.ts';
 import { isClient, letterOf } from './nodes.ts';
 import SpaceTimeSheet from './SpaceTimeSheet.svelte';
@@ -20,8 +19,6 @@ interface Props {
   nowTicks: number;
   /** Length of the visible time window. */
   windowTicks?: number;
-  /** Kinds of messages to leave out. */
-  hidden?: readonly MessageKind[];
   selected?: Selection | undefined;
   onselect?: ((selection: Selection | undefined) => void) | undefined;
   /** Additional SVG content, drawn on the given sheet. */
@@ -31,7 +28,6 @@ let {
   state: cluster,
   nowTicks,
   windowTicks = 160_000,
-  hidden = [],
   selected,
   onselect,
   besides,
@@ -87,12 +83,6 @@ const stretch = $derived(Math.floor((nowTicks - NOW_AT * windowTicks) / (windowT
 const fromTicks = $derived(Math.max(0, (stretch * windowTicks) / 2));
 const toTicks = $derived(fromTicks + windowTicks * 1.75);
 
-const messages = $derived(
-  hidden.length === 0
-    ? cluster.network.messages
-    : cluster.network.messages.filter(({ kind }) => !hidden.includes(kind)),
-);
-
 /** Returns the left or top edge of the visible window. */
 function seenFrom(sheet: Sheet): number {
   const length = lengthPx(sheet.direction);
@@ -139,7 +129,7 @@ $effect(() =>
           {sheet}
           layout={layouts[at] as MessageLayout}
           {cluster}
-          {messages}
+          messages={cluster.network.messages}
           {nowTicks}
           {fromTicks}
           {toTicks}

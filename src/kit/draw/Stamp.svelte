@@ -3,7 +3,7 @@
 let { verdict, word }: { verdict: 'right' | 'wrong' | 'open'; word: string } = $props();
 </script>
 
-<p class="stamp" data-verdict={verdict}>{word}</p>
+<p class="stamp ui-mono" data-verdict={verdict}>{word}</p>
 
 <style>
 .stamp {
@@ -11,8 +11,6 @@ let { verdict, word }: { verdict: 'right' | 'wrong' | 'open'; word: string } = $
   margin: 0 0 var(--space-2);
   padding: 0 var(--space-2);
   border: var(--stroke) dashed var(--line-strong);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
   font-weight: 600;
   color: var(--ink-soft);
 }

@@ -45,19 +45,19 @@ function outcome(term: TermView): string {
 <ol class="tape" aria-label="Terms">
   {#each tape as term (term.term)}
     <li data-node={term.leader || undefined} data-led={term.leader ? '' : undefined}>
-      <span class="number">term {term.term}</span>
-      <span class="who">
+      <span class="number ui-small">term {term.term}</span>
+      <span class="who ui-row">
         {#each term.leader ? [...term.rivals, term.leader] : term.candidates as id (id)}
           <span class="node" data-node={id}>{letterOf(id)}</span>
         {/each}
       </span>
       <span class="outcome">{outcome(term)}</span>
       {#if term.candidates.length > 0}
-        <span class="votes">{tally(term)}</span>
+        <span class="votes ui-small">{tally(term)}</span>
       {/if}
     </li>
   {:else}
-    <li><span class="number">no term yet</span></li>
+    <li><span class="number ui-small">no term yet</span></li>
   {/each}
 </ol>
 
@@ -89,14 +89,9 @@ li[data-led] {
 .number,
 .votes {
   font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .who {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 0.15rem;
   min-height: 1.3rem;
 }

@@ -28,16 +28,16 @@ function sizeOf(text: string): string {
 
 <div aria-live="polite">
   {#if draft.problem}
-    <p class="notice">
+    <p class="notice ui-text">
       Your code is not saved, because {PROBLEMS[draft.problem]}. Make a copy before you leave this
       page.
     </p>
   {/if}
   {#if draft.others.length > 0}
-    <div class="notice">
+    <div class="notice ui-text">
       <p>Another tab saved different code for this exercise. Each version is kept.</p>
       {#each draft.others as other, index (index)}
-        <p class="other">
+        <p class="other ui-row">
           <span>Other version, {sizeOf(other)}</span>
           <button class="action" type="button" onclick={() => choose('switchTo', other)}>
             Switch to it
@@ -62,16 +62,10 @@ p {
   padding: var(--space-2) var(--space-3);
   overflow-y: auto;
   background: var(--accent-wash);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
   line-height: 1.45;
 }
 
 .other {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2);
   margin-top: var(--space-2);
 }
 

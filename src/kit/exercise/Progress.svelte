@@ -125,7 +125,7 @@ function summary(): string {
       </button>
     {/if}
   </div>
-  <p class="notice" role="status">{notice}</p>
+  <p class="notice ui-text" role="status">{notice}</p>
 </section>
 
 <style>
@@ -150,8 +150,6 @@ function summary(): string {
 .notice {
   min-height: 1.5em;
   margin: var(--space-2) 0 0;
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
   color: var(--ink-soft);
 }
 </style>

@@ -43,7 +43,11 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 {/snippet}
 
 {#snippet row(result: CaseResult)}
-  <li data-passed={result.passed} data-waits={waiting.includes(result) ? '' : undefined}>
+  <li
+    class="ui-break"
+    data-passed={result.passed}
+    data-waits={waiting.includes(result) ? '' : undefined}
+  >
     <b class={result.passed ? 'ui-good' : 'ui-bad'}>{result.passed ? 'passes' : 'fails'}</b>
     <div>
       {result.title}
@@ -79,10 +83,11 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 {/snippet}
 
 {#if all.length > 0}
-  <ul class="cases" aria-label="Cases">
+  <ul class="cases ui-list" aria-label="Cases">
     {#each shown as result, index (index)}{@render row(result)}{/each}
     {#if folded.length > 0}
       <li
+        class="ui-break"
         data-passed="true"
         data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}
       >
@@ -91,8 +96,8 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
           <summary>
             {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
           </summary>
-          <ul class="cases">
-            {#each folded as result, index (index)}<li>
+          <ul class="cases ui-list">
+            {#each folded as result, index (index)}<li class="ui-break">
                 {result.title}{@render output(result)}
               </li>{/each}
           </ul>
@@ -105,14 +110,11 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 <style>
 ul {
   margin-top: var(--space-3);
-  padding: 0;
-  list-style: none;
 }
 
 li {
   padding-block: var(--space-2);
   border-top: 1px solid var(--line);
-  overflow-wrap: anywhere;
 }
 
 [data-passed] {
@@ -143,10 +145,6 @@ pre {
   grid-column: 1 / -1;
   min-width: 0;
   overflow-wrap: normal;
-}
-
-summary {
-  cursor: pointer;
 }
 
 @media (pointer: coarse) {

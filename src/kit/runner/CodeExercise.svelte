@@ -247,11 +247,13 @@ async function take(text: string): Promise<void> {
 
 {#snippet results()}
   {#if report?.message && report.kind === 'broken'}
-    <p class="message">{report.message} <LineButton line={report.line} {onselect} /></p>
+    <p class="message ui-break">{report.message} <LineButton line={report.line} {onselect} /></p>
   {:else if isFull && !running && cases.length === 0}
-    <p class="message">Press Run to test your code.</p>
+    <p class="message ui-break">Press Run to test your code.</p>
   {/if}
-  {#if notice}<p class="message ui-panel" role="alert" bind:this={noticeElement}>{notice}</p>{/if}
+  {#if notice}<p class="message ui-panel ui-break" role="alert" bind:this={noticeElement}>
+      {notice}
+    </p>{/if}
   <Cases
     results={cases}
     last={lastCases}
@@ -314,6 +316,5 @@ progress[data-running='false'] {
 
 .message {
   margin: var(--space-3) 0 0;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -36,7 +36,9 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 <button class="action" type="button" onclick={ontake}>Put it in the editor</button>
 
 {#snippet block({ kind, lines }: Stretch)}
-  <pre data-kind={kind} role="group" aria-label={NAMES[kind]}><code>{lines.join('\n')}</code></pre>
+  <pre class="ui-break" data-kind={kind} role="group" aria-label={NAMES[kind]}><code
+      >{lines.join('\n')}</code
+    ></pre>
 {/snippet}
 
 <style>
@@ -54,7 +56,6 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 
 pre {
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
   font: inherit;
 }
 
@@ -71,6 +72,5 @@ pre {
 
 summary {
   padding: var(--space-2) var(--space-4);
-  cursor: pointer;
 }
 </style>

@@ -51,7 +51,7 @@ function describe(index: number): string {
     <li><ChartKey {line}>{measure.label}</ChartKey></li>
   {/each}
 </ul>
-<div class="plot">
+<div class="plot ui-small">
   <ChartFrame
     ticks={axisTicks(scale, tickText)}
     lines={sweep.measures.map(pathOf)}
@@ -61,7 +61,7 @@ function describe(index: number): string {
   >
     {#each sweep.x.values as value, index (value)}
       <a
-        class="place"
+        class="place ui-extent"
         href={hrefOf(index)}
         style:left="{(index / count) * 100}%"
         style:width="{100 / count}%"
@@ -85,7 +85,9 @@ function describe(index: number): string {
   </ChartFrame>
   <div class="values" aria-hidden="true">
     {#each sweep.x.values as value, index (value)}
-      <span data-selected={index === selected ? '' : undefined}>{formatValue(sweep.x, value)}</span>
+      <span class="ui-break" data-selected={index === selected ? '' : undefined}>
+        {formatValue(sweep.x, value)}
+      </span>
     {/each}
   </div>
   <p class="axis" aria-hidden="true">{sweep.x.label}</p>
@@ -125,8 +127,6 @@ function describe(index: number): string {
   --scale-width: 4.5rem;
 
   padding-top: var(--space-2);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .plot > :global(.chart) {
@@ -139,8 +139,6 @@ function describe(index: number): string {
 }
 
 .place {
-  position: absolute;
-  inset-block: 0;
   outline-offset: -2px;
 }
 
@@ -184,7 +182,6 @@ function describe(index: number): string {
   min-width: 0;
   padding-top: 4px;
   text-align: center;
-  overflow-wrap: anywhere;
 }
 
 .values [data-selected] {
@@ -207,7 +204,6 @@ function describe(index: number): string {
   color: var(--ink-soft);
   text-decoration: underline;
   text-underline-offset: 0.2em;
-  cursor: pointer;
 }
 
 .scroll {

@@ -26,11 +26,9 @@ interface Props {
   /** The recorded result of `measureAll(sweep)`. */
   known: readonly Values[];
   worker: () => Worker;
-  /** The figure that opens a run; the scenario's id by default. */
-  figure?: string;
   counting?: Counting;
 }
-let { sweep, question, known, worker, figure, counting = 'linear' }: Props = $props();
+let { sweep, question, known, worker, counting = 'linear' }: Props = $props();
 
 const uid = $props.id();
 // svelte-ignore state_referenced_locally (a plot keeps its sweep)
@@ -77,7 +75,7 @@ onMount(() => {
 /** Returns a link to the end of a point's run, where its measurements are visible. */
 function hrefOf(index: number): string {
   const history = historyAt(sweep, run.places[index] ?? {});
-  return encodeLink(figure ?? sweep.scenario.id, { history, cursor: EVENTS_MAX });
+  return encodeLink(sweep.scenario.id, { history, cursor: EVENTS_MAX });
 }
 
 async function select(index: number, focus = false): Promise<void> {

@@ -46,7 +46,6 @@ interface Props {
   question: string;
   /** Must be unique on the page. Defaults to the scenario's ID. */
   id?: string;
-  width?: 'text' | 'full';
   /** Height reserved for the stage before hydration. */
   stageHeight?: string;
   /** The drawing. `stageLabel` names its tab, if there are others. */
@@ -69,7 +68,6 @@ let {
   question,
   player = new PlayerClass(scenario as Scenario<W, A, S, E>),
   id = player.scenario.id,
-  width = 'full',
   stageHeight = '16rem',
   stage,
   stageLabel = 'Stage',
@@ -186,7 +184,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   refusal={player.refusal?.message}
   onstartover={startOver}
   data-figure={id}
-  data-width={width}
+  data-width="full"
   data-preloading={player.isPreloading ? '' : undefined}
   data-tall={ready && isTall ? '' : undefined}
   style="--stage-height: {stageHeight}"

@@ -5,18 +5,15 @@ import type { HTMLButtonAttributes } from 'svelte/elements';
 let { children, ...attributes }: HTMLButtonAttributes = $props();
 </script>
 
-<button type="button" {...attributes}>{@render children?.()}</button>
+<button type="button" {...attributes} class={['ui-pressable', attributes.class]}>
+  {@render children?.()}
+</button>
 
 <style>
 button {
   min-height: var(--target);
-  padding: 0;
-  background: none;
-  border: 0;
-  font: inherit;
   color: var(--accent);
   text-decoration: underline;
   text-underline-offset: 0.2em;
-  cursor: pointer;
 }
 </style>

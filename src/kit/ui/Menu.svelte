@@ -117,7 +117,7 @@ function onpointerdown({ target }: PointerEvent): void {
       </button>
     {/each}
   </div>
-  <button class="close" type="button" aria-label="Close" onclick={close}>×</button>
+  <button class="close ui-pressable" type="button" aria-label="Close" onclick={close}>×</button>
 </div>
 
 <style>
@@ -162,10 +162,6 @@ p {
   right: 0;
   width: var(--target);
   height: var(--target);
-  padding: 0;
-  background: none;
-  border: 0;
   font-size: 1.5rem;
-  cursor: pointer;
 }
 </style>

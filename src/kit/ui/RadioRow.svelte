@@ -11,8 +11,8 @@ let { label, options, value, onchoose }: Props = $props();
 const uid = $props.id();
 </script>
 
-<div class="radio-row" role="radiogroup" aria-labelledby="{uid}-label">
-  <span class="name" id="{uid}-label">{label}</span>
+<div class="radio-row ui-row" role="radiogroup" aria-labelledby="{uid}-label">
+  <span class="ui-note" id="{uid}-label">{label}</span>
   <span class="options">
     {#each options as [option, text] (option)}
       <label>
@@ -30,15 +30,7 @@ const uid = $props.id();
 
 <style>
 .radio-row {
-  display: flex;
-  flex-wrap: wrap;
   gap: 2px var(--space-2);
-  align-items: center;
-}
-
-.name {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 .options {

@@ -53,7 +53,7 @@ onMount(() => void openLink());
 <svelte:window onhashchange={openLink} />
 
 <form
-  class="not-content"
+  class="not-content ui-row"
   data-opens={choices.map(({ id }) => id).join(' ')}
   onsubmit={(event) => {
     event.preventDefault();
@@ -85,10 +85,7 @@ onMount(() => void openLink());
 
 <style>
 form {
-  display: flex;
-  flex-wrap: wrap;
   gap: var(--space-2) var(--space-3);
-  align-items: center;
   margin-block-end: var(--space-4);
 }
 
@@ -99,7 +96,6 @@ button {
   padding: 0 var(--space-3);
   background: var(--surface);
   border: var(--stroke) solid var(--line-strong);
-  font: inherit;
   color: var(--ink);
 }
 

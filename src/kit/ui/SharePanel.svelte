@@ -35,7 +35,7 @@ async function save(): Promise<void> {
 }
 </script>
 
-<div class="share-panel" role="group" aria-label="Show this figure elsewhere">
+<div class="share-panel ui-row" role="group" aria-label="Show this figure elsewhere">
   <button class="action" type="button" onclick={() => showFullScreen(figure)}> Full screen </button>
   <button class="action" type="button" onclick={copyCode}>Embed</button>
   <button class="action" type="button" onclick={save}>Save image</button>
@@ -53,10 +53,6 @@ async function save(): Promise<void> {
 
 <style>
 .share-panel {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
   padding: 0 var(--figure-pad) var(--space-3);
   background: var(--accent-wash);
 }

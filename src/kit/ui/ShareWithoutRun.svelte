@@ -16,7 +16,9 @@ function toggle(): void {
 </script>
 
 <div class="figure-share" id="figure-{name}" bind:this={row}>
-  <button type="button" aria-expanded={shared !== undefined} onclick={toggle}>Share</button>
+  <button class="ui-pressable" type="button" aria-expanded={shared !== undefined} onclick={toggle}>
+    Share
+  </button>
 </div>
 {#if shared}
   <Lazy load={() => import('./SharePanel.svelte')} props={shared} />
@@ -24,7 +26,6 @@ function toggle(): void {
 
 <style>
 .figure-share {
-  margin: 0;
   padding-inline: var(--figure-pad);
   text-align: end;
 }
@@ -36,12 +37,8 @@ function toggle(): void {
 button {
   min-width: var(--target);
   min-height: var(--target);
-  padding: 0;
-  background: none;
-  border: 0;
   font-size: var(--text-label);
   text-decoration: underline;
   color: var(--ink-soft);
-  cursor: pointer;
 }
 </style>

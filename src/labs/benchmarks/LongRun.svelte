@@ -23,7 +23,10 @@ const { title, result }: Props = $props();
         {ticks}
       />{/each}
     <div class="axis ui-mono" aria-hidden="true">
-      {#each xTicks(result) as { percent, text } (text)}<span style:left="{percent}%">
+      {#each xTicks(result) as { percent, text } (text)}<span
+          class="ui-label"
+          style:left="{percent}%"
+        >
           {text}
         </span>{/each}
     </div>
@@ -49,9 +52,7 @@ const { title, result }: Props = $props();
 }
 
 span {
-  position: absolute;
   translate: -50%;
-  white-space: nowrap;
 }
 
 span:first-child {

@@ -47,7 +47,10 @@ const rules = $derived(
             <p class="ui-note">{doc}</p>
           </th>
           <td role="cell" class="track" aria-hidden="true">
-            {#each rules as at (at)}<span class="rule" data-one={at === 1} style:left="{x(at)}%"
+            {#each rules as at (at)}<span
+                class="rule ui-extent"
+                data-one={at === 1}
+                style:left="{x(at)}%"
               ></span>{/each}
             <span
               class="reach"
@@ -83,8 +86,6 @@ tbody th {
 }
 
 .rule {
-  position: absolute;
-  inset-block: 0;
   border-inline-start: 1px solid var(--line);
 }
 

@@ -92,7 +92,7 @@ function itemsOf(node: number): MenuItem[] {
 
 {#snippet holdings(node: number)}<Holdings {bank} {node} />{/snippet}
 
-<div class="bank-map">
+<div class="bank-map ui-narrow">
   {#if onmove}<p class="live-hint">Select a server or a cable to break it.</p>{/if}
   <ClusterMap
     state={bank.database}
@@ -115,7 +115,5 @@ function itemsOf(node: number): MenuItem[] {
 
 .bank-map {
   position: relative;
-  max-width: 44rem;
-  margin-inline: auto;
 }
 </style>

@@ -70,7 +70,7 @@ async function look(): Promise<void> {
 {#snippet listed(name: string, sizeBytes: number, read: () => Promise<Uint8Array>, from = '')}
   <li>
     <button
-      class="file ui-spread"
+      class="file ui-spread ui-break"
       type="button"
       aria-pressed={shown?.name === name}
       onclick={() => show(name, read)}
@@ -209,7 +209,6 @@ ul {
   background: none;
   border: 0;
   border-block-end: 1px solid var(--line);
-  overflow-wrap: anywhere;
   cursor: pointer;
 }
 

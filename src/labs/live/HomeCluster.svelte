@@ -62,7 +62,7 @@ function killOrRestart(): void {
   bind:this={root}
 >
   <header>
-    <p>
+    <p class="ui-note">
       <span>Total balance <b>${moneyIn(database)}</b></span>
       after {database.ended.committed.toLocaleString('en')} commits
     </p>
@@ -107,9 +107,7 @@ header {
 header p {
   display: grid;
   flex: 1;
-  font-size: var(--text-label);
   line-height: 1.1;
-  color: var(--ink-soft);
 }
 
 b {

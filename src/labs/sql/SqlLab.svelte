@@ -108,7 +108,7 @@ async function showLoaded(loading: Promise<void>): Promise<void> {
         onrun={runDraft}
         onstop={() => session.stop()}
       />
-      {#if problem && !isFileTask}<p class="problem" role="alert">{problem}</p>{/if}
+      {#if problem && !isFileTask}<p class="problem ui-break" role="alert">{problem}</p>{/if}
       <div class="ui-columns" style:--column="max(19rem, 40%)" bind:this={panels}>
         {#if latest || !lab.fileName}
           <Panel
@@ -164,6 +164,5 @@ async function showLoaded(loading: Promise<void>): Promise<void> {
 .problem {
   padding: var(--space-2) var(--space-3);
   background: var(--accent-wash);
-  overflow-wrap: anywhere;
 }
 </style>

@@ -25,12 +25,12 @@ const { bars }: { bars: readonly LevelBar[] } = $props();
         <td class="fullness">
           <div class="bar" aria-hidden="true">
             <span
-              class="shape"
+              class="shape ui-extent"
               data-concept={volatile ? 'volatile' : 'durable'}
               style:width={cssPercent(filled)}
             ></span>
             {#each marks as { at, label } (label)}
-              <span class="mark" style:left={cssPercent(at)} title={label}></span>
+              <span class="mark ui-extent" style:left={cssPercent(at)} title={label}></span>
             {/each}
           </div>
           <span class="ui-note">{usage}</span>
@@ -57,11 +57,6 @@ th,
   position: relative;
   height: 1.25rem;
   background: var(--band);
-}
-
-.bar span {
-  position: absolute;
-  inset-block: 0;
 }
 
 .mark {

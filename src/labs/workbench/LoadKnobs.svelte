@@ -110,8 +110,6 @@ function setShare(name: OperationName, event: Event): void {
   grid-column: span 2;
   grid-template-columns: repeat(4, minmax(0, 1fr));
   gap: var(--space-2);
-  padding: 0;
-  border: 0;
 }
 
 label {

@@ -80,7 +80,7 @@ function step(up: boolean): void {
       {@render stepper('+', isBytes ? 'double' : 'increase', true)}
     {/if}
   </div>
-  <p class="ui-note" id="{id}-doc">
+  <p class="ui-note ui-break" id="{id}-doc">
     {control.doc}<br />
     {#if control.kind === 'choice'}
       Default {control.choices.find(({ value }) => value === control.byDefault)?.label}.
@@ -90,7 +90,7 @@ function step(up: boolean): void {
         : ` ${control.unit}`}.
     {/if}
   </p>
-  <p class="ui-bad" role="alert">{fault ?? ''}</p>
+  <p class="ui-bad ui-break" role="alert">{fault ?? ''}</p>
 </div>
 
 <style>
@@ -107,9 +107,5 @@ input {
 button {
   justify-content: center;
   width: var(--target);
-}
-
-p {
-  overflow-wrap: anywhere;
 }
 </style>

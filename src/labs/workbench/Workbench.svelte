@@ -77,7 +77,7 @@ $effect(() => {
       <b>{bench.doing || (bench.loadState === 'none' ? 'no load' : bench.loadState)}</b><br />
       level 0: {plural(bench.reading?.properties.levels[0]?.tables ?? 0, 'table')}
     </p>
-    <p class="status" class:ui-bad={bench.failed} role="status">
+    <p class="status ui-break" class:ui-bad={bench.failed} role="status">
       {bench.status}{bench.opened?.notice && isOpen ? ` ${bench.opened.notice}` : ''}
     </p>
   </div>
@@ -145,7 +145,6 @@ $effect(() => {
   flex: 1 1 16rem;
   min-height: 2lh;
   align-content: center;
-  overflow-wrap: anywhere;
 }
 
 .readings {

@@ -83,7 +83,7 @@ async function renew(): Promise<void> {
 </script>
 
 <section
-  class="shelf not-content"
+  class="shelf not-content ui-text"
   aria-label="On this device"
   data-shelf={refused ? 'refused' : shelf ? 'ready' : 'loading'}
 >
@@ -130,7 +130,7 @@ async function renew(): Promise<void> {
       {/if}
     </div>
     {#if !isWhole && shelf.pages.length > 0}
-      <ul>
+      <ul class="ui-list">
         {#each shelf.pages as { path, title } (path)}
           <li><a href={base + path}>{title}</a></li>
         {/each}
@@ -154,12 +154,6 @@ async function renew(): Promise<void> {
   padding: var(--space-4);
   background: var(--surface);
   border-block: 2px solid var(--ink);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-}
-
-p {
-  margin: 0;
 }
 
 .lead {
@@ -203,9 +197,6 @@ progress::-moz-progress-bar {
 ul {
   columns: 15rem;
   width: 100%;
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 
 a {

@@ -33,7 +33,7 @@ const transfers = $derived(shownTransfers(database, attempts));
 const isCommitted = $derived(transferIn(database) !== undefined);
 </script>
 
-<div class="cluster">
+<div class="cluster ui-narrow">
   <ClusterMap state={database} clients={[PAYER]} {transfers} {...map}>
     {#snippet client(node)}
       {#if transfers[0] && !isClientDown}
@@ -48,7 +48,7 @@ const isCommitted = $derived(transferIn(database) !== undefined);
       {/if}
     {/snippet}
     {#snippet insideCoordinator(node)}
-      <div class="log">
+      <div class="log ui-center">
         {#if isDown(database, node)}
           crashed
         {:else if hasEntry(database, node, entry)}
@@ -76,8 +76,6 @@ const isCommitted = $derived(transferIn(database) !== undefined);
 <style>
 .cluster {
   position: relative;
-  max-width: 44rem;
-  margin-inline: auto;
 }
 
 /* The transfer is the only cargo here, so its coins can be larger than in the live cluster. */
@@ -87,8 +85,6 @@ const isCommitted = $derived(transferIn(database) !== undefined);
 }
 
 .log {
-  display: grid;
-  place-content: center;
   height: 100%;
   text-align: center;
   white-space: nowrap;

@@ -32,7 +32,7 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
   counted={favorite ? votersOf(now, favorite) : []}
   needed={majority(now.nodes.length)}
 />
-<div class="ring">
+<div class="ring ui-narrow">
   <RaftCluster view={labeledView(now, labelOf)} {nowTicks}>
     {#snippet inside({ id })}{statusOf(now.nodes[id - 1] as NodeView)}{/snippet}
     {#if now.nodes[0]?.timer}<p class="hint">election timer →</p>{/if}
@@ -45,7 +45,6 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
   --server-height: 4.2em;
 
   max-width: 34rem;
-  margin-inline: auto;
 }
 
 .hint {

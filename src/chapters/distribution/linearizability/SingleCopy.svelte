@@ -34,7 +34,7 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
   <p class="name" style:--lane={lanes.length}><b>single copy</b></p>
   <div class="time">
     {#each { length: Math.ceil(endTicks / RULE_TICKS) }, at}
-      <span class="rule" style:left={percent(at * RULE_TICKS)}>
+      <span class="rule ui-small ui-label" style:left={percent(at * RULE_TICKS)}>
         {(at * RULE_TICKS) / 1000}{at === 0 ? ' ms' : ''}
       </span>
     {/each}
@@ -51,13 +51,17 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
         style:left={percent(bar.fromTicks)}
         style:width={percent((bar.toTicks ?? endTicks) - bar.fromTicks)}
       >
-        <span class="label" aria-hidden="true">{bar.label.replace(' -> ', ' → ')}</span>
+        <span class="label ui-label" aria-hidden="true">{bar.label.replace(' -> ', ' → ')}</span>
         <span class="sr-only">Client {lanes[bar.lane]}, {barText(bar)}</span>
       </p>
     {/each}
     <div class="copy" data-part="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
       {#each values as { value, fromTicks, toTicks }, at (at)}
-        <b class="value" style:left={percent(fromTicks)} style:width={percent(toTicks - fromTicks)}>
+        <b
+          class="value ui-extent"
+          style:left={percent(fromTicks)}
+          style:width={percent(toTicks - fromTicks)}
+        >
           {value}
         </b>
       {:else}
@@ -105,13 +109,11 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
 }
 
 .label {
-  position: absolute;
   inset: auto auto calc(100% + 6px) 50%;
   translate: -50%;
   background: var(--surface);
   font-weight: 600;
   line-height: 1.2;
-  white-space: nowrap;
 }
 
 .point {
@@ -139,8 +141,6 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
 }
 
 .value {
-  position: absolute;
-  inset-block: 0;
   display: grid;
   place-items: center;
   overflow: hidden;
@@ -156,14 +156,10 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
 }
 
 .rule {
-  position: absolute;
   inset-block: 0 -1.25rem;
   align-content: end;
   padding-inline-start: 3px;
   border-inline-start: 1px solid var(--line);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-  white-space: nowrap;
 }
 
 @container figure (width >= 40rem) {

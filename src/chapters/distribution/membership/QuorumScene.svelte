@@ -43,7 +43,7 @@ const outlines = $derived(
 );
 </script>
 
-<div class="quorums">
+<div class="quorums ui-narrow">
   <div class="tallies">
     {#if old}<div data-set="old">
         <Tally label="Old set" part="old" counted={old.counted} needed={old.needed} />
@@ -86,7 +86,6 @@ const outlines = $derived(
   --server-height: 2.6rem;
 
   max-width: 36rem;
-  margin-inline: auto;
 }
 
 [data-set='old'] {
@@ -112,7 +111,6 @@ const outlines = $derived(
 .inside {
   stroke-linecap: round;
   stroke-linejoin: round;
-  vector-effect: non-scaling-stroke;
 }
 
 .edge {

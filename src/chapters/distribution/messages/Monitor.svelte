@@ -31,7 +31,10 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
     <path d={spikes} transform="translate({(WINDOW_MS - nowTicks / 1000).toFixed(1)})" />
   </svg>
   <div class="bar">
-    <span style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"></span>
+    <span
+      class="ui-fill"
+      style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"
+    ></span>
   </div>
   <p class="scale ui-spread"><span>silence</span><span>max {now.timeoutTicks / 1000} ms</span></p>
   <p><b>{isSuspected ? '“C has crashed”' : '“C is alive”'}</b></p>
@@ -61,7 +64,6 @@ path {
   stroke: var(--n-3);
   stroke-width: 2;
   stroke-linejoin: round;
-  vector-effect: non-scaling-stroke;
 }
 
 .bar {
@@ -72,10 +74,7 @@ path {
 }
 
 .bar span {
-  display: block;
-  height: 100%;
   background: var(--ink-soft);
-  transform-origin: left;
 }
 
 [data-suspected] .bar span {

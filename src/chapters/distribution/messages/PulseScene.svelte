@@ -22,7 +22,7 @@ const LAYOUT: RaftLayout = {
 const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 </script>
 
-<div class="pulse">
+<div class="pulse ui-narrow">
   <RaftCluster
     view={labeledView(now.cluster, labelOf)}
     {nowTicks}
@@ -49,7 +49,6 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
   --scene-height-wide: 22rem;
 
   max-width: 40rem;
-  margin-inline: auto;
 }
 
 p {

@@ -47,7 +47,12 @@ const { placed, heightRem } = $derived.by(() => {
     >
       <Table name={nameOf(range)} part="range-{range.start}">
         {#each keysIn(range) as key (key)}
-          <p>{key}<i style:scale="{(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest} 1"></i></p>
+          <p>
+            {key}<i
+              class="ui-fill"
+              style:scale="{(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest} 1"
+            ></i>
+          </p>
         {/each}
       </Table>
     </div>
@@ -86,6 +91,5 @@ const { placed, heightRem } = $derived.by(() => {
 i {
   height: 0.65rem;
   background: var(--accent);
-  transform-origin: left;
 }
 </style>

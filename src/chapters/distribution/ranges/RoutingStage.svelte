@@ -37,7 +37,7 @@ function textOf({ response }: ClientRequest): string {
   {/each}
 {/snippet}
 
-<div class="routing">
+<div class="routing ui-narrow">
   <svg class="up" aria-hidden="true">
     <line
       x1="50%"
@@ -120,7 +120,6 @@ function textOf({ response }: ClientRequest): string {
   display: grid;
   grid-template: 3.7rem 3.2rem 3.9rem 4.4rem 6.4rem / minmax(0, 1fr);
   max-width: 42rem;
-  margin-inline: auto;
   text-align: center;
   white-space: nowrap;
   container: routing / inline-size;

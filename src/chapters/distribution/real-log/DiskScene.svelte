@@ -44,7 +44,7 @@ const held = $derived(heldBy(voter));
   </p>
 {/snippet}
 
-<div class="voter">
+<div class="voter ui-narrow">
   <RaftCluster view={labeledView(now, labelOf)} {nowTicks} layout={LAYOUT} hasTimers={false}>
     {#snippet inside({ id, machine, role })}
       {#if id === B}
@@ -74,7 +74,6 @@ const held = $derived(heldBy(voter));
   --server-height: 4.2em;
 
   max-width: 36rem;
-  margin-inline: auto;
 }
 
 .inside {

@@ -66,7 +66,7 @@ function screenOf(call: Call | undefined) {
 }
 </script>
 
-<div class="replicas" class:tall={hasBob}>
+<div class="replicas ui-narrow" class:tall={hasBob}>
   <RaftCluster view={cluster} {nowTicks} layout={{ spots, links, clearance: 23 }}>
     {#snippet ground()}
       {#if view.network.severed.length > 0}<path class="wall" d="M100 35H56V100" />{/if}
@@ -99,7 +99,6 @@ function screenOf(call: Call | undefined) {
   --client-height: 4rem;
 
   max-width: 36rem;
-  margin-inline: auto;
 }
 
 .tall {
@@ -116,6 +115,5 @@ function screenOf(call: Call | undefined) {
   fill: none;
   stroke: var(--c-corrupt);
   stroke-width: 3;
-  vector-effect: non-scaling-stroke;
 }
 </style>

@@ -32,7 +32,7 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
   counted={write?.confirmed ?? []}
   needed={majority(now.nodes.length)}
 />
-<div class="copies">
+<div class="copies ui-narrow">
   <RaftCluster
     view={labeledView(now, labelOf)}
     {nowTicks}
@@ -54,9 +54,6 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
   --scene-height: 17.5rem;
   --server-width: 5.6em;
   --server-height: 5.8em;
-
-  max-width: 44rem;
-  margin-inline: auto;
 }
 
 .ui-cell {

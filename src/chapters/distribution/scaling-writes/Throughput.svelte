@@ -41,7 +41,7 @@ const lines = $derived.by(() => {
 </script>
 
 <div class="ui-columns">
-  <div class="plot" data-part="chart">
+  <div class="plot ui-small" data-part="chart">
     <p class="ui-note">Commits per second</p>
     <ChartFrame {ticks} columns={SIZES.map(x)}>
       {#snippet marks()}
@@ -105,8 +105,6 @@ const lines = $derived.by(() => {
   --chart-height: 12.5rem;
   --scale-width: 2.9rem;
   padding: 0 4.5rem 1.4rem 0;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .plot > p {

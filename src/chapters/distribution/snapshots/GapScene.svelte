@@ -90,7 +90,7 @@ const labelOf: Labeler = (message) => {
   {/each}
 {/snippet}
 
-<div class="gap" style:--columns={columns}>
+<div class="gap ui-narrow" style:--columns={columns}>
   <RaftCluster view={labeledView(now, labelOf)} {nowTicks} {layout} hasTimers={false}>
     {#snippet inside({ id })}
       <Log>
@@ -115,9 +115,6 @@ const labelOf: Labeler = (message) => {
   --scene-height-wide: 18.5rem;
   --server-width: 100%;
   --server-height: 34%;
-
-  max-width: 44rem;
-  margin-inline: auto;
 }
 
 .cells {

@@ -102,7 +102,7 @@ function playSolution(): void {
       id="prove-safe"
       question="Can you write three orders that survive any power cut?"
     />
-    <div class="proof ui-stack not-content">
+    <div class="ui-stack ui-text not-content">
       <p class="ui-row">
         <button class="action" type="button" onclick={running ? stop : tryAll}>
           {running ? 'Stop' : `Run the crash test, ${SEEDS} seeds`}
@@ -126,11 +126,6 @@ function playSolution(): void {
 </Exercise>
 
 <style>
-.proof {
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-}
-
 progress {
   width: 100%;
   accent-color: var(--ink);

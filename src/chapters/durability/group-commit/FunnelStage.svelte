@@ -64,7 +64,7 @@ const totals = $derived({
       style:width={cssPercent(width)}
       style:height="{height}px"
     >
-      {#if width >= LABELED_WIDTH_MIN}<b>{writes}</b>{/if}
+      {#if width >= LABELED_WIDTH_MIN}<b class="ui-mono">{writes}</b>{/if}
     </span>
   {/each}
   {#each dots as { id, x, y, stage } (id)}
@@ -127,12 +127,10 @@ path {
   fill: none;
   stroke: var(--ink-soft);
   stroke-width: 1px;
-  vector-effect: non-scaling-stroke;
 }
 
 .sync {
   bottom: 1.5rem;
-  box-sizing: border-box;
   background: var(--wash);
   border: var(--stroke) solid var(--tone);
   border-bottom: 0;
@@ -146,15 +144,12 @@ path {
 .sync b {
   position: absolute;
   inset: calc(100% + 3px) -4px auto;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
   text-align: center;
 }
 
 .dot {
   top: calc(var(--dot) / -2);
   left: calc(var(--dot) / -2);
-  box-sizing: border-box;
   width: var(--dot);
   height: var(--dot);
   background: var(--surface);

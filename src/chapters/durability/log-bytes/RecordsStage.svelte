@@ -66,6 +66,7 @@ const [outcome, outcomeClass] = $derived(
       >
         {#each records as { offset, write, fields, fate }, index (offset)}
           <button
+            class="ui-pressable"
             type="button"
             data-fate={fate}
             data-part="record-{index + 1}"
@@ -76,7 +77,7 @@ const [outcome, outcomeClass] = $derived(
             onkeydown={(event) => rove(event, tape, 'row')}
           >
             <span
-              class="shape"
+              class="shape ui-center"
               data-concept={fate === 'bad' ? 'corrupt' : fate === 'lost' ? 'lost' : 'durable'}
             >
               <span>
@@ -111,12 +112,8 @@ const [outcome, outcomeClass] = $derived(
 button {
   display: grid;
   grid-template: 1fr 1.375rem / minmax(0, 1fr);
-  padding: 0;
-  background: none;
-  border: 0;
   border-block-end: 4px solid transparent;
   font-size: var(--text-label);
-  cursor: pointer;
 }
 
 [aria-pressed='true'] {
@@ -125,8 +122,6 @@ button {
 }
 
 .shape {
-  display: grid;
-  place-content: center;
   justify-items: center;
   overflow: hidden;
   line-height: 1.2;

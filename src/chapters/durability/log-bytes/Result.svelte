@@ -10,7 +10,7 @@ const rows = $derived(resultOf(recovery, log));
 const verb = $derived(recovery.phase === 'refused' ? 'refuses' : 'recovers');
 </script>
 
-<div class="result ui-panel" role="group" aria-label="What {recovery.mode} {verb}">
+<div class="result ui-panel ui-break" role="group" aria-label="What {recovery.mode} {verb}">
   <p class="ui-field"><b class="ui-mono">{recovery.mode}</b> {verb}</p>
   {#if recovery.error}
     <p class="ui-bad">{recovery.error.message}.</p>
@@ -34,7 +34,6 @@ const verb = $derived(recovery.phase === 'refused' ? 'refuses' : 'recovers');
 .result {
   min-height: 9rem;
   font-size: var(--text-label);
-  overflow-wrap: anywhere;
 }
 
 dl {

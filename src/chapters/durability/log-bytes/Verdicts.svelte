@@ -33,6 +33,7 @@ const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
       {#each recoveries as recovery (recovery.mode)}
         <th scope="col">
           <button
+            class="ui-pressable"
             type="button"
             tabindex={recovery.mode === chosen ? 0 : -1}
             aria-pressed={recovery.mode === chosen}
@@ -50,6 +51,7 @@ const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
       <tr aria-current={holdsSelected(row) ? 'step' : undefined}>
         <th scope="row" class="ui-mono">
           <button
+            class="ui-pressable"
             type="button"
             tabindex={index === tabStop ? 0 : -1}
             onkeydown={(event) => rove(event, body, 'column')}
@@ -103,10 +105,7 @@ button {
   width: 100%;
   min-height: 2rem;
   padding: 0 var(--space-2);
-  background: none;
-  border: 0;
   text-align: start;
-  cursor: pointer;
 }
 
 [aria-pressed='true'] {

@@ -43,7 +43,7 @@ function put(event: SubmitEvent): void {
       </button>
     </div>
   </form>
-  <ol class="ledger calls" aria-label="Calls and results">
+  <ol class="ledger calls ui-break" aria-label="Calls and results">
     {#each player.state.calls as { id, call, answer } (id)}
       <li class="ui-spread"><span>{call}</span><b>{answer}</b></li>
     {/each}
@@ -53,6 +53,5 @@ function put(event: SubmitEvent): void {
 <style>
 .calls {
   min-height: 8.75rem;
-  overflow-wrap: anywhere;
 }
 </style>

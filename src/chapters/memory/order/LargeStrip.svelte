@@ -14,7 +14,11 @@ const runs = $derived(
 
 <div class="shape strip" aria-hidden="true">
   {#each runs as [at = 0, length = 0] (at)}
-    <i style:left={cssPercent(at, scan.size)} style:width={cssPercent(length, scan.size)}></i>
+    <i
+      class="ui-extent"
+      style:left={cssPercent(at, scan.size)}
+      style:width={cssPercent(length, scan.size)}
+    ></i>
   {/each}
   {#each scan.matches[side] as at (at)}<b style:left={cssPercent(at, scan.size)}></b>{/each}
 </div>
@@ -26,8 +30,6 @@ const runs = $derived(
 }
 
 i {
-  position: absolute;
-  inset-block: 0;
   min-width: 2px;
   background: var(--c-current);
   opacity: 0.55;

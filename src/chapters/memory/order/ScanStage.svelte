@@ -19,7 +19,7 @@ const { hash, sorted, efforts, range, at, large } = $derived(state);
   {@const isChecked = efforts[side].checked.has(key)}
   {@const isWanted = range ? isInRange(key, range) : efforts[side].answer?.includes(key)}
   <span
-    class="ui-cell shape name"
+    class="ui-cell shape name ui-break"
     data-part="key-{key}"
     data-wanted={isWanted ? '' : undefined}
     data-checked={isChecked ? '' : undefined}
@@ -99,7 +99,6 @@ const { hash, sorted, efforts, range, at, large } = $derived(state);
   min-height: 0;
   padding: 0;
   white-space: normal;
-  overflow-wrap: anywhere;
 }
 
 .name[data-wanted] {

@@ -25,7 +25,7 @@ const cellsOf = (key: string, current: number | undefined) =>
   source={false}
 >
   {#snippet stage({ state })}
-    <div class="keys">
+    <div class="keys ui-center">
       {#each keysOf(state.pair) as key, index (index)}
         <b class="ui-mono">{'ab'[index]} =</b>
         <Cells label={key} cells={cellsOf(key, state.at)} />
@@ -51,10 +51,8 @@ const cellsOf = (key: string, current: number | undefined) =>
 
 <style>
 .keys {
-  display: grid;
   grid-template-columns: auto 15.5rem;
   gap: 6px var(--space-2);
-  place-content: center;
   align-items: center;
 }
 

@@ -30,6 +30,7 @@ let pointed: readonly number[] | undefined = $derived(current && undefined);
         {@const counterpart = counterparts[index] as number}
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keyboard steps through the same lines) -->
         <li
+          class="ui-break"
           class:lit={(pointed ?? current).includes(counterpart)}
           data-part={current.includes(counterpart) ? 'code' : undefined}
           style:--indent="{line.search(/\S/)}ch"
@@ -71,7 +72,6 @@ ol {
 li {
   padding-inline-start: calc(var(--indent) + 4ch);
   text-indent: -4ch;
-  overflow-wrap: anywhere;
 }
 
 .lit {

@@ -8,7 +8,7 @@ let { name, because }: { name: TrapName; because: string } = $props();
 let output: string | undefined = $state();
 </script>
 
-<div class="ui-stack trap not-content" data-trap={name}>
+<div class="ui-stack trap not-content ui-text" data-trap={name}>
   <pre class="ui-mono" translate="no">{codeOf(name)}</pre>
   <div class="ui-row">
     <button class="action" type="button" onclick={() => (output = outputOf(name))}>Run</button>
@@ -24,8 +24,6 @@ let output: string | undefined = $state();
   padding: var(--space-3) var(--space-4);
   background: var(--surface);
   border-block: 1px solid var(--line-strong);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
 }
 
 pre {

@@ -53,7 +53,7 @@ const pathOf = (id: 'p50' | 'p99') =>
       ></span>
     {/each}
   </ChartFrame>
-  <p class="loads" aria-hidden="true">
+  <p class="loads ui-small" aria-hidden="true">
     {#each curve as point, index (point.perSecond)}
       {#if point.perSecond % LABEL_EVERY === 0}<span style:left={at(index)}>
           {point.perSecond}
@@ -91,8 +91,6 @@ const pathOf = (id: 'p50' | 'p99') =>
   height: 1.25rem;
   margin-inline-start: var(--scale-width);
   font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .loads span {

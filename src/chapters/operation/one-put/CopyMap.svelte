@@ -39,7 +39,7 @@ function statusOf(node: number): string | undefined {
   </p>
 {/snippet}
 
-<div class="map" role="group" aria-label="Copies of the put">
+<div class="map ui-narrow" role="group" aria-label="Copies of the put">
   <div class="client">
     <Laptop
       name="Client k"
@@ -81,11 +81,6 @@ function statusOf(node: number): string | undefined {
 </div>
 
 <style>
-.map {
-  max-width: 44rem;
-  margin-inline: auto;
-}
-
 .client {
   width: 14rem;
   height: 3.5rem;

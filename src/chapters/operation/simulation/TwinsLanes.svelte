@@ -51,7 +51,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
       {/each}
     </div>
     <div class="lanes">
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+      <svg class="ui-overlay" viewBox="0 0 100 100" preserveAspectRatio="none">
         <path class="lane" d={LANES.map((node) => `M0 ${yOf(node)}H100`).join('')} />
         <path d={messages.filter((message) => other?.messages.includes(message)).join('')} />
         <path
@@ -61,7 +61,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
       </svg>
       {#each timeouts as { node, ms } (node)}
         <span
-          class="bar timeout"
+          class="bar timeout ui-label"
           data-part="timeout-{node}"
           data-differs={other?.timeouts.some((one) => one.node === node && one.ms === ms)
             ? undefined
@@ -74,7 +74,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
       {/each}
       {#each elections as { node, x }, index (index)}
         <span
-          class="bar leader"
+          class="bar leader ui-label"
           data-part="leader"
           data-node={node}
           style:top="{yOf(node)}%"
@@ -112,16 +112,9 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
   position: relative;
 }
 
-svg {
-  position: absolute;
-  width: 100%;
-  height: 100%;
-}
-
 path {
   fill: none;
   stroke: var(--ink-soft);
-  vector-effect: non-scaling-stroke;
 }
 
 .lane {
@@ -134,12 +127,10 @@ path {
 }
 
 .bar {
-  position: absolute;
   overflow: hidden;
   font-size: var(--text-min);
   line-height: 1rem;
   text-indent: var(--space-1);
-  white-space: nowrap;
   translate: 0 -50%;
 }
 

@@ -40,7 +40,7 @@ function made(): Flips {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <div class="ui-stack arena not-content" onchange={changed}>
+    <div class="ui-stack ui-text not-content" onchange={changed}>
       <SelectField
         label="Product"
         options={PRODUCTS.map((one) => one.name)}
@@ -73,17 +73,6 @@ function made(): Flips {
 </Exercise>
 
 <style>
-.arena {
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-}
-
-fieldset {
-  min-width: 0;
-  padding: 0;
-  border: 0;
-}
-
 legend {
   font-weight: 600;
 }

@@ -58,7 +58,7 @@ const index: RowListData = $derived({
 });
 </script>
 
-<div class="stage">
+<div class="stage ui-stack">
   <Statement
     text={queryText(query).replace(' WHERE', '\nWHERE')}
     highlight={CONDITIONS[query.where]}
@@ -78,9 +78,6 @@ const index: RowListData = $derived({
 <style>
 .stage {
   --list-height: 18rem;
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
 }
 
 .tally {

@@ -22,7 +22,7 @@ let attempt: IndexAttempt | undefined = $state.raw();
 
 <Exercise {...exercise} {label} {hints} {children} check={(made: IndexAttempt) => made}>
   {#snippet arena(judge, changed)}
-    <ol class="ui-stack">
+    <ol class="ui-stack ui-list">
       {#each QUERIES as query, position (query)}
         {@const cost = attempt?.costs?.[position]}
         <li>
@@ -59,8 +59,6 @@ let attempt: IndexAttempt | undefined = $state.raw();
 <style>
 ol {
   margin: 0 0 var(--space-3);
-  padding: 0;
-  list-style: none;
 }
 
 .cost {

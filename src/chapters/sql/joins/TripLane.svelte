@@ -23,7 +23,7 @@ const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0))
 </script>
 
 <div class="lane" aria-hidden="true">
-  <div class="rails"><span>app</span><span>cluster</span></div>
+  <div class="rails ui-small"><span>app</span><span>cluster</span></div>
   <svg viewBox="0 0 1000 1" preserveAspectRatio="none">
     <path d="M0 0H1000M0 1H1000" />
     <polyline {points} class:slow={isSlow} class:dense={isDense} />
@@ -39,8 +39,6 @@ const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0))
 .rails {
   display: grid;
   align-content: space-between;
-  color: var(--ink-soft);
-  font-size: var(--text-min);
   line-height: 1rem;
 }
 
@@ -56,7 +54,6 @@ polyline {
   fill: none;
   stroke: var(--line-strong);
   stroke-linejoin: round;
-  vector-effect: non-scaling-stroke;
 }
 
 polyline {

@@ -23,7 +23,7 @@ const suggested = $derived(
 
 <Figure {player} question="Can a write corrupt a new index?" actions="none" source={false}>
   {#snippet stage()}
-    <div class="stage ui-stack">
+    <div class="stage ui-stack ui-narrow">
       <Statement text={CREATE_INDEX} />
       <ol aria-label="State of the index">
         {#each STATES as [state, meaning] (state)}
@@ -60,7 +60,6 @@ const suggested = $derived(
 <style>
 .stage {
   max-width: 38rem;
-  margin-inline: auto;
 }
 
 ol {

@@ -29,10 +29,12 @@ const status = $derived(isTorn ? 'torn' : fate === 'durable' ? 'synced' : 'not s
         style:width={cssPercent(record.length, SCALE_BYTES)}
       >
         {#each recordParts(state) as { name, offset, sizeBytes } (offset)}
-          <span style:flex-grow={sizeBytes}><b>{name}</b>{sizeBytes} B</span>
+          <span class="ui-center" style:flex-grow={sizeBytes}><b>{name}</b>{sizeBytes} B</span>
         {/each}
         {#if tornAtBytes !== undefined}
-          <span class="missing" style:left={cssPercent(tornAtBytes, record.length)}>missing</span>
+          <span class="missing ui-center" style:left={cssPercent(tornAtBytes, record.length)}>
+            missing
+          </span>
         {/if}
       </p>
     {/if}
@@ -49,9 +51,7 @@ p {
 }
 
 span {
-  display: grid;
   flex-basis: 0;
-  place-content: center;
   min-width: 0;
   text-align: center;
 }

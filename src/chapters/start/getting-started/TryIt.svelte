@@ -121,7 +121,7 @@ const crash = () =>
 </script>
 
 <section
-  class="try not-content"
+  class="try not-content ui-text"
   aria-label="Try it here"
   data-try-it
   data-state={ready ? 'ready' : 'loading'}
@@ -163,7 +163,7 @@ const crash = () =>
       </button>
     </div>
   </form>
-  <div class="sides ui-columns">
+  <div class="sides ui-columns ui-break">
     <div class="calls ledger" role="log" aria-label="Calls and results">
       {#each lines as line (line.id)}
         <p>
@@ -196,8 +196,6 @@ const crash = () =>
   padding: var(--space-4);
   background: var(--surface);
   border-block: 2px solid var(--ink);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
 }
 
 label {
@@ -223,7 +221,6 @@ input {
 .sides {
   min-height: 13rem;
   margin-top: var(--space-4);
-  overflow-wrap: anywhere;
 }
 
 .calls p {

@@ -20,8 +20,8 @@ const { isOff } = $derived(state);
           {#each ORDERS as item, index (item)}
             {@const isThere = state.orders[index]?.inMemory}
             <li data-moves class:absent={!isThere} aria-hidden={!isThere}>
-              <b class="field" data-field="key">order {index + 1}</b>
-              <span class="field" data-field="value">{item}</span>
+              <b class="field ui-center" data-field="key">order {index + 1}</b>
+              <span class="field ui-center" data-field="value">{item}</span>
             </li>
           {/each}
         </ol>
@@ -77,8 +77,6 @@ ol {
 }
 
 .field {
-  display: grid;
-  place-content: center;
   padding: 0;
   border-radius: 0;
   font-family: inherit;

@@ -90,8 +90,8 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     onlostpointercapture={() => (dragged = undefined)}
   >
     <span class="ui-mono sheet">
-      <span>{textOf(client, step)}</span>
-      <span class="result">{state.results[place]}&nbsp;</span>
+      <span class="ui-ellipsis">{textOf(client, step)}</span>
+      <span class="result ui-soft ui-ellipsis">{state.results[place]}&nbsp;</span>
     </span>
     <span class="sr-only">
       , step {place + 1} of {places.length}; press Up or Down to move it, and Left or Right to
@@ -170,13 +170,6 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
 
 .sheet span {
   display: block;
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.result {
-  color: var(--ink-soft);
 }
 
 [data-end='committed'] .result {

@@ -39,7 +39,7 @@ function rowText(row: RaceView['rows'][number], { repair }: RaceView): string {
     {@const view = player.state}
     {@const { lines, schema } = programOf(race, view.repair)}
     {@const holder = NAMES[view.clients.findIndex(({ hasLock }) => hasLock)]}
-    <div class="stage ui-stack">
+    <div class="ui-stack ui-narrow">
       <div class="pair" {@attach rovingStop}>
         {#each view.clients as { status }, client (client)}
           {@const isStopped = !isOver(view) && status !== 'ready' && status !== 'running'}
@@ -106,11 +106,6 @@ function rowText(row: RaceView['rows'][number], { repair }: RaceView): string {
 </Figure>
 
 <style>
-.stage {
-  max-width: 44rem;
-  margin-inline: auto;
-}
-
 .pair {
   display: grid;
   grid-template-columns: repeat(2, minmax(0, 1fr));

@@ -76,13 +76,11 @@ svg {
 path {
   opacity: 0.5;
   stroke: var(--x-committed);
-  vector-effect: non-scaling-stroke;
 }
 
 rect {
   fill: var(--tone);
   stroke: var(--surface);
-  vector-effect: non-scaling-stroke;
 }
 
 /* The stroke keeps a short attempt visible on a phone. */

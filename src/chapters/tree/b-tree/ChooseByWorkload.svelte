@@ -116,7 +116,6 @@ function solve(): void {
 }
 
 fieldset {
-  min-width: 0;
   padding: var(--space-3);
   border: 1px solid var(--line-strong);
 }

@@ -27,7 +27,7 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
     kind="memory"
     note="a Bloom filter: {grouped(now.keys)} keys, {grouped(now.bitCount)} bits"
   >
-    <p class="request" translate="no">
+    <p class="request ui-break" translate="no">
       {#if shown?.verdict === 'added'}add <b>{shown.key}</b>
       {:else if shown}query <b>{shown.key}</b> → <b>{shown.verdict}</b>{/if}
     </p>
@@ -35,6 +35,7 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
       <div class="bits ui-mono" style:--columns={columns} style:top="{FAN_PERCENT}%">
         {#each cells as count, cell (cell)}
           <b
+            class="ui-center"
             class:probe={probes.has(cell)}
             class:zero={zeros.has(cell)}
             data-part={probes.has(cell) ? `probe ${zeros.has(cell) ? 'zero' : ''}` : undefined}
@@ -44,7 +45,7 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
           </b>
         {/each}
       </div>
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <svg class="ui-overlay" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {#each probes as cell (cell)}
           <line
             x1="50"
@@ -72,7 +73,6 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
 .request {
   min-height: 1.4em;
   text-align: center;
-  overflow-wrap: anywhere;
 }
 
 .drawing {
@@ -90,8 +90,6 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
 }
 
 .bits b {
-  display: grid;
-  place-content: center;
   background: color-mix(in oklab, var(--c-durable) var(--share), var(--surface));
 }
 
@@ -108,15 +106,8 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
   color: var(--ink);
 }
 
-svg {
-  position: absolute;
-  width: 100%;
-  height: 100%;
-}
-
 line {
   stroke: var(--c-current);
   stroke-width: 1.5px;
-  vector-effect: non-scaling-stroke;
 }
 </style>

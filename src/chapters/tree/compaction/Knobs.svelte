@@ -62,6 +62,5 @@ details {
 summary {
   align-content: center;
   min-height: var(--target);
-  cursor: pointer;
 }
 </style>

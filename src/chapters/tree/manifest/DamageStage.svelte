@@ -88,7 +88,7 @@ const sums = $derived({
   </Medium>
 </div>
 <div data-part="reading"><Sums {sums} /></div>
-<ul class="problems ui-note" aria-label="Problems found">
+<ul class="problems ui-note ui-break" aria-label="Problems found">
   {#if reading?.message}<li>{reading.message}</li>{/if}
   {#each now.problems as { message }, i (i)}<li>{message}</li>{/each}
   {#each now.repaired.filter((file) => file.state !== 'sound') as { name, state: found, read, lost } (name)}
@@ -122,6 +122,5 @@ li.ui-mono {
 
 .problems {
   min-height: 2.8em;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -42,7 +42,7 @@ const inUse = $derived(
 );
 </script>
 
-<div class="chain ui-stack">
+<div class="chain ui-stack ui-narrow">
   <Medium kind="memory" isOff={state.phase === 'off'}>
     <div class="version ui-field">Tables in use: <Cells cells={inUse} label="Tables in use" /></div>
   </Medium>
@@ -101,7 +101,6 @@ const inUse = $derived(
 .chain {
   --log-height: 4.4rem;
   max-width: 40rem;
-  margin-inline: auto;
 }
 
 .version {

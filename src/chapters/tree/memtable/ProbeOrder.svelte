@@ -101,11 +101,6 @@ function show(): void {
 </Exercise>
 
 <style>
-fieldset {
-  padding: 0;
-  border: 0;
-}
-
 fieldset .action {
   padding-inline: var(--space-2);
 }

@@ -60,11 +60,11 @@ function statusOf(row: LevelRow, index: number): string {
               ? `${row.ticks.length} keys`
               : `${row.boxes.length} blocks, ${row.boxes.filter(({ key }) => cached.has(key)).length} of them in the cache`}
           >
-            {#each row.ticks as tick (tick)}<i class="tick" style:left={cssPercent(tick)}
+            {#each row.ticks as tick (tick)}<i class="tick ui-extent" style:left={cssPercent(tick)}
               ></i>{/each}
             {#each row.boxes as box (box.key)}
               <i
-                class="block"
+                class="block ui-extent"
                 class:cached={cached.has(box.key)}
                 data-from={from.get(box.key)}
                 title={box.title}
@@ -72,7 +72,9 @@ function statusOf(row: LevelRow, index: number): string {
                 style:width={cssPercent(box.width)}
               ></i>
             {/each}
-            {#if x !== undefined && index < depth}<i class="line" style:left={cssPercent(x)}
+            {#if x !== undefined && index < depth}<i
+                class="line ui-extent"
+                style:left={cssPercent(x)}
               ></i>{/if}
           </span>
           <span
@@ -115,11 +117,6 @@ li {
 
 .memory {
   background: var(--surface);
-}
-
-i {
-  position: absolute;
-  inset-block: 0;
 }
 
 .tick {

@@ -22,7 +22,7 @@ const towers = $derived(towersOf(player.state));
   {#snippet coins(name, index)}
     {@const height = towers[index]?.height ?? 1}
     <button
-      class="ui-mono"
+      class="ui-pressable ui-mono"
       type="button"
       aria-label="{name}: height {height}, one higher"
       tabindex={index === Math.min(stop, towers.length - 1) ? 0 : -1}
@@ -46,10 +46,8 @@ button {
   width: min(96%, 2.75rem);
   min-height: 6rem;
   padding: var(--space-1) 0;
-  background: none;
   border: var(--stroke) solid var(--line);
   font-size: var(--text-min);
-  cursor: pointer;
 }
 
 .coin {

@@ -42,7 +42,7 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
           {blocks} entries{now.block === undefined ? '' : `; the key belongs in block ${now.block}`}
         </p>
       {:else}
-        <ol class="index columns">
+        <ol class="index columns ui-equal">
           {#each shape.blocks as { separator }, at (at)}
             <li
               class="shape"
@@ -66,12 +66,18 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
           {/each}
         </div>
       {:else}
-        <div class="blocks columns" role="group" aria-label="Keys in the table" bind:this={file}>
+        <div
+          class="blocks columns ui-equal"
+          role="group"
+          aria-label="Keys in the table"
+          bind:this={file}
+        >
           {#each shape.blocks as block, at (at)}
             <div class="block shape" data-concept={conceptOf(at)} data-part="block:{at}">
               <b>block {at}</b>
               {#each block.entries as { span, key } (key)}
                 <button
+                  class="ui-pressable"
                   type="button"
                   translate="no"
                   class:sought={key === now.key}
@@ -101,9 +107,6 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
 }
 
 .columns {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
   gap: 3px;
   line-height: 1.1;
   text-align: center;
@@ -157,12 +160,8 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
 
 button {
   height: 100%;
-  padding: 0;
-  background: none;
-  border: 0;
   border-top: 1px solid var(--line);
   font-size: var(--text-min);
-  cursor: pointer;
 }
 
 .sought {

@@ -11,18 +11,12 @@ interface Props {
   leader: number | undefined;
   severed: NetworkView['severed'];
   oncable?: ((between: readonly [number, number], isCut: boolean) => void) | undefined;
-  /** Selects the machines that have a cable to every other machine. The default is coordinators. */
-  isHub?: (place: Place) => boolean;
   nameOf?: (node: number) => string;
 }
-let {
-  places,
-  leader,
-  severed,
-  oncable,
-  isHub = ({ tier }) => tier === 'coordinators',
-  nameOf = machineName,
-}: Props = $props();
+let { places, leader, severed, oncable, nameOf = machineName }: Props = $props();
+
+/** A coordinator has a cable to every other machine. */
+const isCoordinator = ({ tier }: Place): boolean => tier === 'coordinators';
 
 const isSevered = (from: number, to: number): boolean =>
   severed.some((link) => link[0] === from && link[1] === to);
@@ -31,7 +25,7 @@ const cables = $derived(
   [...places]
     .flatMap(([a, from]) =>
       [...places].flatMap(([b, to]) => {
-        if (!isHub(from) || (isHub(to) && b <= a)) return [];
+        if (!isCoordinator(from) || (isCoordinator(to) && b <= a)) return [];
         const [isOutCut, isInCut] = [isSevered(a, b), isSevered(b, a)];
         const isCut = isOutCut || isInCut;
         const direction = (isOutCut ? [a, b] : [b, a]).map(nameOf).join(' to ');
@@ -44,8 +38,8 @@ const cables = $derived(
           isCut,
           oneWay: isOutCut === isInCut ? '' : direction,
           isBusy: a === leader || b === leader,
-          isPeer: isHub(to),
-          hasHandle: from.tier === 'coordinators' && to.tier === 'coordinators',
+          isPeer: isCoordinator(to),
+          hasHandle: isCoordinator(to),
         };
         return [cable];
       }),
@@ -107,7 +101,6 @@ svg {
 
 path {
   fill: none;
-  vector-effect: non-scaling-stroke;
   pointer-events: none;
 }
 

@@ -171,7 +171,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         onplace={(to) => onplace?.(to)}
       />
     {/if}
-    {#if mark}<span class="mark">{mark.label}</span>{/if}
+    {#if mark}<span class="mark ui-label">{mark.label}</span>{/if}
   </Machine>
 {/snippet}
 
@@ -199,7 +199,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
       {onfollow}
       followed={highlight?.transaction}
     />
-    <div class="clients">
+    <div class="clients ui-equal">
       {#each clients as node (node)}
         <div class:followed={node === highlight?.transaction?.client}>
           {#if client}{@render client(node)}{:else}<Client
@@ -220,7 +220,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         {@render server(id, true)}
       </div>
     {/each}
-    <div class="storage">
+    <div class="storage ui-equal">
       {#each servers as id (id)}
         <div>{@render server(id, false)}</div>
       {/each}
@@ -238,9 +238,6 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 
 .clients,
 .storage {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
   justify-items: center;
 }
 
@@ -302,7 +299,6 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 }
 
 .mark {
-  position: absolute;
   top: calc(100% - 3px);
   left: 50%;
   z-index: 1;
@@ -311,7 +307,6 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   border-radius: var(--radius);
   font-size: var(--text-min);
   font-weight: 600;
-  white-space: nowrap;
   color: var(--on-solid);
   translate: -50%;
   pointer-events: none;

@@ -31,7 +31,9 @@ const timeLeft = $derived.by(() => {
       {/each}
     </div>
   {:else}
-    <div class="timer"><div style:transform="scaleX({timeLeft.toFixed(3)})"></div></div>
+    <div class="timer">
+      <div class="ui-fill" style:transform="scaleX({timeLeft.toFixed(3)})"></div>
+    </div>
   {/if}
 </div>
 
@@ -69,9 +71,7 @@ const timeLeft = $derived.by(() => {
 }
 
 .timer div {
-  height: 100%;
   background: var(--r-candidate);
-  transform-origin: left;
   will-change: transform;
 }
 

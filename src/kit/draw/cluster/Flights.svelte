@@ -113,7 +113,7 @@ function follow(flight: Flight | undefined): void {
   {#each sprites.map(({ model }) => model) as model, place (place)}
     <!-- The button "Follow a transfer" does the same for the keyboard. -->
     <span
-      class="flight"
+      class="flight ui-label"
       class:followable={onfollow && model.cargo.transaction}
       class:followed={followed && sprites[place]?.flight?.cargo.transaction?.id === followed.id}
       data-cargo={model.cargo.kind}
@@ -147,10 +147,8 @@ function follow(flight: Flight | undefined): void {
 }
 
 .flight {
-  position: absolute;
   top: 0;
   left: 0;
-  box-sizing: border-box;
   min-width: 1.75rem;
   padding-inline: 3px;
   border: 2px solid transparent;
@@ -159,7 +157,6 @@ function follow(flight: Flight | undefined): void {
   font-weight: 700;
   line-height: 1.5rem;
   text-align: center;
-  white-space: nowrap;
   pointer-events: none;
   will-change: transform;
 }

@@ -103,10 +103,10 @@ const marks = $derived.by(() => {
   <p class="period"><span>Last {seconds.toFixed(1)} s</span></p>
   <div class="marks">
     {#each marks as { x, name }, place (place)}
-      <span class="mark" style:right="{100 - x}%">{name}</span>
+      <span class="mark ui-extent" style:right="{100 - x}%">{name}</span>
     {/each}
     {#if index < samples.length - 1}
-      <span class="cursor" style:left="{xs[index - skipped] ?? 0}%"></span>
+      <span class="cursor ui-extent" style:left="{xs[index - skipped] ?? 0}%"></span>
     {/if}
   </div>
 </div>
@@ -171,7 +171,6 @@ path {
   stroke: currentColor;
   stroke-width: 2;
   stroke-linejoin: round;
-  vector-effect: non-scaling-stroke;
 }
 
 .area {
@@ -183,12 +182,6 @@ path {
 .marks {
   position: relative;
   grid-area: 1 / 2 / -1;
-}
-
-.mark,
-.cursor {
-  position: absolute;
-  inset-block: 0;
 }
 
 .mark {

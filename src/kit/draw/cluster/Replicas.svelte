@@ -108,6 +108,7 @@ function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void
           {/each}
           {#if onpick}
             <button
+              class="ui-pressable"
               type="button"
               tabindex="-1"
               aria-label="Replica of {name} on {machineName(node)}"
@@ -121,10 +122,10 @@ function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void
           {/if}
         </div>
       {:else if copy}
-        <div class="copying">copying</div>
+        <div class="copying ui-center">copying</div>
       {:else if picked?.start === start && !isDown}
         <button
-          class="target"
+          class="target ui-center"
           type="button"
           tabindex="-1"
           data-place={node}
@@ -246,9 +247,6 @@ b {
 .replica button {
   position: absolute;
   inset: 0;
-  padding: 0;
-  background: none;
-  border: 0;
   border-radius: 4px;
   cursor: grab;
   pointer-events: auto;
@@ -261,8 +259,6 @@ b {
 
 .copying,
 .target {
-  display: grid;
-  place-content: center;
   padding: 0;
   border-radius: 4px;
   font-size: var(--text-min);

@@ -35,6 +35,7 @@ $effect(() => {
   <ol class="ledger" bind:this={list} tabindex="0" aria-label="Console output">
     {#each rows as { index, call, line, text } (index)}
       <li
+        class="ui-break"
         data-played={index < cursor ? '' : undefined}
         aria-current={index === cursor - 1 ? 'true' : undefined}
       >
@@ -60,7 +61,6 @@ li {
   display: grid;
   grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
   gap: var(--space-2);
-  overflow-wrap: anywhere;
 }
 
 li:not([data-played]) {

@@ -46,9 +46,6 @@ interface Props {
   stage?: TabId;
   /** Defaults to all tabs that apply to the scenario. */
   tabs?: readonly TabId[];
-  stageHeight?: string;
-  /** The time span of the space-time diagram. */
-  windowTicks?: number;
   /** The virtual time that runs after an action on a server or message. */
   forTicks?: number;
   /** The initially selected server. */
@@ -72,8 +69,6 @@ let {
   opening,
   openingLabel = 'Overview',
   openingButtons,
-  stageHeight = opening ? '20rem' : '24rem',
-  windowTicks = 160_000,
   forTicks = 400_000,
   pick,
   beside,
@@ -143,7 +138,7 @@ const otherTabs = $derived(
     {player}
     {id}
     {question}
-    {stageHeight}
+    stageHeight={opening ? '20rem' : '24rem'}
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={(_, tab) =>
@@ -162,7 +157,7 @@ const otherTabs = $derived(
       {onselect}
       onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
     />
-    <div class="beside">
+    <div class="beside ui-stack">
       {@render violation(player)}
       {#if beside}{@render beside(player)}{:else}<TermTape
           terms={player.state.terms}
@@ -184,7 +179,7 @@ const otherTabs = $derived(
 {#snippet spaceTime(player: ClusterPlayer)}
   <Lazy
     load={() => import('../../draw/SpaceTime.svelte')}
-    props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
+    props={{ state: player.state, nowTicks: player.nowTicks, selected, onselect }}
   />
   <SelectionPanel {player} state={player.state} {selected} {forTicks} {act} />
 {/snippet}
@@ -230,8 +225,6 @@ const otherTabs = $derived(
 }
 
 .beside {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: var(--space-4);
   isolation: isolate; /* painted once and reused while the ring animates */
 }

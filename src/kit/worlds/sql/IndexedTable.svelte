@@ -51,7 +51,7 @@ function arrowsOf(index: RowListData, isStrong: boolean): { y1: string; y2: stri
       {/each}
     </RowList>
   {:else}
-    <p class="ui-note" data-part="index">No index</p>
+    <p class="ui-note ui-center" data-part="index">No index</p>
   {/if}
 {/snippet}
 
@@ -69,9 +69,7 @@ function arrowsOf(index: RowListData, isStrong: boolean): { y1: string; y2: stri
 }
 
 p {
-  display: grid;
   flex: var(--absent-width, 19) 1 0;
-  place-content: center;
   outline: var(--stroke) dotted var(--line-strong);
   outline-offset: -1px;
 }

@@ -39,12 +39,16 @@ const isDense = $derived(keys.length > CELLS_MAX);
     aria-label="{keys.length} keys, of which {readCount} are in a range that was read"
   >
     {#each isDense ? [] : keys as key, position (key.hex)}
-      <span data-key-state={stateOf(key) ?? (covers(stretches, position) ? 'read' : undefined)}>
+      <span
+        class="ui-center"
+        data-key-state={stateOf(key) ?? (covers(stretches, position) ? 'read' : undefined)}
+      >
         {cellLabel(key)}
       </span>
     {/each}
     {#each stretches as { first, end } (first)}
       <i
+        class="ui-extent"
         style:inset-inline-start="min({cssPercent(first, keys.length)}, 100% - 3px)"
         style:width={cssPercent(end - first, keys.length)}
       ></i>
@@ -62,17 +66,13 @@ const isDense = $derived(keys.length > CELLS_MAX);
 }
 
 span {
-  display: grid;
   flex: 1 1 0;
-  place-content: center;
   min-width: 0;
   background: var(--fill, var(--band));
   box-shadow: inset -1px 0 0 var(--surface);
 }
 
 i {
-  position: absolute;
-  inset-block: 0;
   min-width: 3px;
   outline: 2px solid var(--c-current);
   outline-offset: -1px;

@@ -9,7 +9,7 @@ let { plan }: { plan: PlanNode } = $props();
 {#snippet branch({ operator, detail, actual, children }: PlanNode)}
   <li>
     <div class="operator">
-      <span><b>{operator}</b> <span class="detail">{detail}</span></span>
+      <span><b>{operator}</b> <span class="detail ui-break">{detail}</span></span>
       {#if actual}
         <span class="actual">
           {#if actual.keys > 0}{plural(actual.keys, 'key')} →{/if}
@@ -18,21 +18,18 @@ let { plan }: { plan: PlanNode } = $props();
       {/if}
     </div>
     {#if children.length > 0}
-      <ul>
+      <ul class="ui-list">
         {#each children as child, index (index)}{@render branch(child)}{/each}
       </ul>
     {/if}
   </li>
 {/snippet}
 
-<ul aria-label="Query plan">{@render branch(plan)}</ul>
+<ul class="ui-list" aria-label="Query plan">{@render branch(plan)}</ul>
 
 <style>
 ul {
-  margin: 0;
-  padding: 0;
   font: var(--text-label) / 1.35 var(--font-ui);
-  list-style: none;
 }
 
 li li {
@@ -62,7 +59,6 @@ li li::before {
   color: var(--ink-soft);
   font: var(--text-min) var(--font-mono);
   font-variant-ligatures: none;
-  overflow-wrap: anywhere;
 }
 
 .actual {

@@ -30,7 +30,7 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
 >
   <Table {name} {note} {part}>
     <div role="table" aria-label={name}>
-      <div class="names" role="row">
+      <div class="names ui-soft" role="row">
         {#each columns as column (column)}<span role="columnheader">{column}</span>{/each}
       </div>
       <div class="lines" class:dense={isDense} role="rowgroup">
@@ -84,10 +84,6 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
   place-items: center;
 }
 
-.names {
-  color: var(--ink-soft);
-}
-
 .lines {
   position: relative;
   display: grid;
@@ -97,7 +93,6 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
 .line {
   position: absolute;
   inset: 0 0 auto;
-  box-sizing: border-box;
   font-family: var(--font-mono);
   line-height: 1;
 }

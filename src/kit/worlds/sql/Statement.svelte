@@ -14,7 +14,7 @@ let { text, highlight, label }: Props = $props();
 
 <div class="statement">
   {#if label}<b>{label}</b>{/if}
-  <span class="text">
+  <span class="text ui-break">
     {#each statementParts(text, highlight) as part, index (index)}<span
         class:keyword={part.isKeyword}
         class:highlighted={part.isHighlighted}
@@ -39,7 +39,6 @@ let { text, highlight, label }: Props = $props();
   font: var(--text-ui) / 1.45 var(--font-mono);
   font-variant-ligatures: none;
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 
 .keyword {

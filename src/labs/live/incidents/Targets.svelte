@@ -31,9 +31,9 @@ const tiles = $derived.by(() => {
 });
 </script>
 
-<dl>
+<dl class="ui-equal">
   {#each tiles as { name, value, target, isMet } (name)}
-    <div class:missed={!isMet}>
+    <div class="ui-small" class:missed={!isMet}>
       <dt>{name}</dt>
       <dd class="value">{value}</dd>
       <dd><span class="sr-only">{isMet ? 'Meets' : 'Misses'} the target of </span>{target}</dd>
@@ -43,8 +43,6 @@ const tiles = $derived.by(() => {
 
 <style>
 dl {
-  display: grid;
-  grid-template-columns: repeat(3, minmax(0, 1fr));
   gap: 6px;
 }
 
@@ -54,11 +52,9 @@ div {
   contain: strict;
   border: 2px solid var(--right);
   border-radius: var(--radius);
-  font-size: var(--text-min);
   line-height: 1.25;
   text-align: center;
   white-space: nowrap;
-  color: var(--ink-soft);
 }
 
 .value {

@@ -84,11 +84,12 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
       <span class="shape" data-concept="durable" style:width={percent(part.durableBytes)}></span>
       {#if part.durableBytes < part.fileBytes}<span class="shape rest" data-concept="volatile"
         ></span>{/if}
-      <span class="part" style:left={percent(start)} style:width={percent(end - start)}></span>
+      <span class="part ui-extent" style:left={percent(start)} style:width={percent(end - start)}
+      ></span>
     </div>
     <LiveButton isAvailable={end < part.fileBytes} onpress={() => move(end)}>Next</LiveButton>
   </div>
-  <div class="dump" bind:clientWidth={widthPx} {@attach center}>
+  <div class="dump ui-stack" bind:clientWidth={widthPx} {@attach center}>
     {#if write && current}
       {@const name = keyName(write.key)}
       {@const balance = instant.state.accounts[write.key]}
@@ -118,7 +119,7 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
       bind:selected={() => selected, (offset) => move(start + offset)}
     />
   </div>
-  <p class="ui-note field-doc">
+  <p class="ui-note field-doc ui-break">
     {#if field}<b>{field.name.split(' / ').at(-1)}</b>{valueText}: {field.doc}.{/if}
   </p>
 {:else}
@@ -142,15 +143,11 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
 }
 
 .part {
-  position: absolute;
-  inset-block: 0;
   background: var(--accent-wash);
   outline: 2px solid var(--ink);
 }
 
 .dump {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: var(--space-2) var(--space-3);
 }
 
@@ -213,6 +210,5 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
 
 .field-doc {
   min-height: 2.7em;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -65,7 +65,12 @@ function proceed(): void {
   <ol aria-label="Steps of the transaction">
     {#each steps as { title, status } (title)}
       <li data-status={status}>
-        <button type="button" aria-pressed={title === step?.title} onclick={() => onstep(title)}>
+        <button
+          class="ui-pressable"
+          type="button"
+          aria-pressed={title === step?.title}
+          onclick={() => onstep(title)}
+        >
           {title}{#if status !== 'done'}<span class="sr-only">, {status}</span>{/if}
         </button>
       </li>
@@ -103,7 +108,6 @@ li {
 li::before {
   position: absolute;
   inset: -8px auto auto calc(50% - 7px);
-  box-sizing: border-box;
   width: 14px;
   height: 14px;
   background: var(--s-committed);
@@ -133,12 +137,8 @@ li button {
   width: 100%;
   height: var(--target);
   padding: 0 2px;
-  background: none;
-  border: 0;
   border-radius: var(--radius);
   font-size: var(--text-min);
-  color: inherit;
-  cursor: pointer;
 }
 
 li button:hover {

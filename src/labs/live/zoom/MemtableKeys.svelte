@@ -25,7 +25,7 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
 
 <div class="shape memtable" data-concept="volatile">
   <div class="fill" aria-hidden="true">
-    <span style:scale="{Math.min(memtable.bytes / memtable.bytesMax, 1)} 1"></span>
+    <span class="ui-fill" style:scale="{Math.min(memtable.bytes / memtable.bytesMax, 1)} 1"></span>
   </div>
   <ul aria-label="Keys in the memtable">
     {#each rows as { key, versions } (key)}
@@ -59,10 +59,7 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
 }
 
 .fill span {
-  display: block;
-  height: 100%;
   background: var(--c-volatile);
-  transform-origin: left;
 }
 
 ul {

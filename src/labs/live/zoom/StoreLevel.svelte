@@ -158,7 +158,7 @@ function openTable(number: number): void {
   flex-wrap: nowrap;
 }
 
-.wal :global(.log > li:not(.empty)) {
+.wal :global(.log > li) {
   flex: 0 1 calc((100% - 2 * var(--space-1)) / 3);
   min-width: 0;
 }

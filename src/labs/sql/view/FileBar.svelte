@@ -60,7 +60,7 @@ function ondrop(event: DragEvent): void {
 
 <svelte:window {ondragover} {ondrop} ondragleave={() => (isDragging = false)} />
 
-<div class="bar ui-stack" role="group" aria-label="Database" bind:this={root}>
+<div class="bar ui-stack ui-break" role="group" aria-label="Database" bind:this={root}>
   <div class="ui-row">
     <p class="text">
       <b class:busy={progress !== ''}>{progress || lab.fileName || 'Use your own database'}</b>
@@ -108,7 +108,6 @@ function ondrop(event: DragEvent): void {
 .bar {
   padding: var(--space-2) var(--space-3);
   border: 1px solid var(--line-strong);
-  overflow-wrap: anywhere;
 }
 
 .text {
@@ -129,7 +128,6 @@ function ondrop(event: DragEvent): void {
 summary {
   padding-block: var(--space-2);
   font-size: var(--text-label);
-  cursor: pointer;
 }
 
 li::first-letter {

@@ -17,7 +17,7 @@ const taken = $derived(stepsTaken(guide, statements));
 </script>
 
 <div class="guides ui-stack">
-  <div class="examples">
+  <div class="examples ui-equal">
     {#each guide.examples as { label, action }, index (label)}
       <button
         class="action"
@@ -26,7 +26,9 @@ const taken = $derived(stepsTaken(guide, statements));
         data-primary={index === (guide.isSequence ? taken : 0) ? '' : undefined}
         onclick={() => onrun(action)}
       >
-        {#if guide.isSequence}<span class="number">{index < taken ? '✓' : index + 1}</span>{/if}
+        {#if guide.isSequence}<span class="number ui-center">
+            {index < taken ? '✓' : index + 1}
+          </span>{/if}
         {label}
       </button>
     {/each}
@@ -41,9 +43,6 @@ const taken = $derived(stepsTaken(guide, statements));
 
 <style>
 .examples {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
   gap: var(--space-2);
 }
 
@@ -54,9 +53,7 @@ const taken = $derived(stepsTaken(guide, statements));
 }
 
 .number {
-  display: grid;
   flex: none;
-  place-content: center;
   width: 1.5em;
   height: 1.5em;
   border: 1px solid;

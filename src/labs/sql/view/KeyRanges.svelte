@@ -63,7 +63,7 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 }
 </script>
 
-<div class="strips ui-stack">
+<div class="strips ui-stack ui-break">
   {#each shown as strip, place (place)}
     {@const read = readOf(strip)}
     {@const isUnfinished = strip.kind === 'unfinished index'}
@@ -79,10 +79,12 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
         style:width={lengthOf(strip, lab.strips.indexOf(strip))}
       >
         {#each spansOf(strip, read) as { left, width }, index (index)}
-          <span style:left style:width></span>
+          <span class="ui-extent" style:left style:width></span>
         {/each}
       </div>
-      <p class="ui-note ui-mono">{read ? rangeOf(read) : `(${strip.columns.join(', ')})`}</p>
+      <p class="ui-note ui-mono">
+        {read ? rangeOf(read) : `(${strip.columns.join(', ')})`}
+      </p>
     </Table>
   {/each}
 </div>
@@ -92,7 +94,6 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 .strips {
   --gap: 6px;
   min-height: 13rem;
-  overflow-wrap: anywhere;
 }
 
 .bar {
@@ -106,8 +107,6 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 }
 
 span {
-  position: absolute;
-  inset-block: 0;
   min-width: 3px;
   background: var(--c-current);
 }

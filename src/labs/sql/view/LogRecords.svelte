@@ -16,7 +16,7 @@ const last = $derived(records.at(-1));
   </div>
   {#if records.length > 1}{records.length} commit records. The last has{:else}One commit record with{/if}
   {counted(last.writeCount, 'write')}{last.isConflict ? ', not applied because of a conflict' : ''}:
-  <span class="writes">
+  <span class="writes ui-break">
     {last.writes.join(', ')}{last.writeCount > last.writes.length ? ', …' : ''}
   </span>
 {:else}
@@ -45,6 +45,5 @@ const last = $derived(records.at(-1));
 .writes {
   color: var(--ink-soft);
   font: var(--text-min) var(--font-mono);
-  overflow-wrap: anywhere;
 }
 </style>

@@ -12,7 +12,7 @@ interface Props {
 let { title, note = '', height, children }: Props = $props();
 </script>
 
-<div data-panel={title} style:min-height={height}>
+<div class="ui-break" data-panel={title} style:min-height={height}>
   <p class="ui-spread"><b>{title}</b><b>{note}</b></p>
   {@render children()}
 </div>
@@ -21,7 +21,6 @@ let { title, note = '', height, children }: Props = $props();
 div {
   font-size: var(--text-label);
   line-height: 1.35;
-  overflow-wrap: anywhere;
 }
 
 p {

@@ -13,7 +13,7 @@ let { draft }: { draft: Draft } = $props();
   </legend>
   <div class="ui-columns" style:--column="9rem" style:--gap="var(--space-1) var(--space-2)">
     {#each draft.parameters as { label }, index (index)}
-      <label class="ui-mono">
+      <label class="ui-mono ui-break">
         {label}
         <input
           class="sql-text"
@@ -32,11 +32,8 @@ let { draft }: { draft: Draft } = $props();
 </fieldset>
 
 <style>
-fieldset,
 legend {
-  min-width: 0;
   padding: 0;
-  border: 0;
 }
 
 div {
@@ -48,7 +45,6 @@ div {
 
 label {
   align-self: end;
-  overflow-wrap: anywhere;
 }
 
 input {

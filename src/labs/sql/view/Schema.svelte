@@ -42,10 +42,10 @@ function noteOf(relation: Relation): string {
       </summary>
       <ul class="ui-mono">
         {#each relation.columns as { name, definition } (name)}
-          <li>{name} <span>{definition}</span></li>
+          <li>{name} <span class="ui-small">{definition}</span></li>
         {/each}
         {#each relation.indexes as { name, definition }, index (index)}
-          <li><b>Index</b> {name} <span>{definition}</span></li>
+          <li><b>Index</b> {name} <span class="ui-small">{definition}</span></li>
         {/each}
         {#if relation.viewSql}<li>{relation.viewSql}</li>{/if}
       </ul>
@@ -77,7 +77,6 @@ details {
 summary {
   padding-block: calc((var(--target) - 1.35em) / 2);
   outline-offset: -2px;
-  cursor: pointer;
 }
 
 summary span {
@@ -87,11 +86,6 @@ summary span {
 li {
   padding-inline-start: var(--space-4);
   text-indent: calc(-1 * var(--space-4));
-}
-
-li span {
-  color: var(--ink-soft);
-  font-size: var(--text-min);
 }
 
 .action {

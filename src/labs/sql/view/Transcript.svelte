@@ -22,7 +22,7 @@ function summaryOf({ outcome, keysRead, elapsedMs }: StatementState): string {
   {#each statements.slice(progress ? 1 - SHOWN : -SHOWN) as statement, index (index)}
     <li data-part={statement === statements.at(-1) ? 'statement' : undefined}>
       <b>{statement.who}</b>
-      <span class="ui-mono">{statement.text}</span>
+      <span class="ui-mono ui-break">{statement.text}</span>
       <b class:ui-bad={statement.outcome?.failure}>{summaryOf(statement)}</b>
     </li>
   {/each}
@@ -53,7 +53,6 @@ span {
   overflow: hidden;
   font-size: var(--text-min);
   white-space: normal;
-  overflow-wrap: anywhere;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: var(--lines, 1);
   line-clamp: var(--lines, 1);

@@ -140,7 +140,7 @@ function onclick({ target }: MouseEvent): void {
           style:--at={(placeOf(from) + placeOf(to)) / 2}
         >
           <span
-            class="label"
+            class="label ui-ellipsis"
             class:whole={isWhole(row)}
             data-event={row.event}
             data-current={isCurrent && !isHidden ? '' : undefined}
@@ -154,7 +154,7 @@ function onclick({ target }: MouseEvent): void {
       {:else if row.kind === 'chip'}
         <div class="row" style:grid-row={topOf(index)} style:--at={placeOf(row.node)}>
           <span
-            class="chip"
+            class="chip ui-break"
             class:future={row.event >= cursor}
             class:wrong={isEnd && wrong.includes(row.event)}
             data-node={row.node}
@@ -168,7 +168,7 @@ function onclick({ target }: MouseEvent): void {
         </div>
       {:else if row.kind === 'note'}
         <p
-          class="note"
+          class="note ui-break"
           class:future={row.event >= cursor}
           class:divergence={row.isDivergence}
           style:grid-row={topOf(index)}
@@ -272,11 +272,8 @@ function onclick({ target }: MouseEvent): void {
 
 .label {
   padding-inline: 3px;
-  overflow: hidden;
   background: var(--surface);
   color: var(--ink-soft);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .label.whole {
@@ -366,7 +363,6 @@ function onclick({ target }: MouseEvent): void {
   background: var(--surface);
   border: 1px solid var(--tone, var(--ink));
   border-radius: var(--radius);
-  overflow-wrap: anywhere;
 }
 
 .chip[data-type='save'] {
@@ -410,7 +406,6 @@ function onclick({ target }: MouseEvent): void {
   border-inline-start: 3px solid var(--line-strong);
   font-family: var(--font-ui);
   font-size: 0.875rem;
-  overflow-wrap: anywhere;
 }
 
 .note.divergence {

@@ -31,7 +31,7 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
 }
 </script>
 
-<div class="details">
+<div class="details ui-small">
   {#if event?.line !== undefined}
     <span>line {event.line}</span>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a very long line scrolls, by keys too) -->
@@ -53,9 +53,7 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
   contain: size;
   gap: 2px 0;
   margin-block: var(--space-2) var(--space-1);
-  font-size: var(--text-min);
   line-height: 1.15rem;
-  color: var(--ink-soft);
 }
 
 .details code {

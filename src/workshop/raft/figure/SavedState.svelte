@@ -30,8 +30,8 @@ const longest = $derived(
 {/snippet}
 
 <div>
-  <p>{@render line(savedFields(server, itemsMax))}</p>
-  <p style:visibility="hidden">{@render line(longest)}</p>
+  <p class="ui-break">{@render line(savedFields(server, itemsMax))}</p>
+  <p class="ui-break" style:visibility="hidden">{@render line(longest)}</p>
 </div>
 
 <style>
@@ -42,7 +42,6 @@ div {
 p {
   grid-area: 1 / 1;
   line-height: 1.3;
-  overflow-wrap: anywhere;
 }
 
 .changed {

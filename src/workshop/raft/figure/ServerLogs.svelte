@@ -52,7 +52,7 @@ const hasStatus = $derived(all.some((one) => one.isUp && statusLines(one).some(B
     {#if indexes.length > 0}
       <p class="ui-row" aria-hidden="true">
         <span class="concept" data-concept="committed">committed</span>
-        <s>just deleted</s>
+        <s class="ui-bad">just deleted</s>
         {#if indexes.length > 3}<span>
             {isDense ? 'terms of entries' : 'entries'}
             {indexes[0]} to {indexes.at(-1)}
@@ -66,9 +66,5 @@ const hasStatus = $derived(all.some((one) => one.isUp && statusLines(one).some(B
 div {
   font-size: var(--text-min);
   line-height: 1.05;
-}
-
-s {
-  color: var(--wrong);
 }
 </style>

@@ -125,14 +125,7 @@ const act = (action: Action): void => void player.act(action);
     <div class="cluster">
       <div class="live-map">
         {#key poster}
-          <RaftMap
-            {view}
-            {atTicks}
-            {labelsAll}
-            {act}
-            isPlaying={player.playing}
-            isStill={player.isStill}
-          />
+          <RaftMap {view} {atTicks} {labelsAll} {act} isStill={player.isStill} />
         {/key}
         <p class="live-hint">Select a server or cut a cable.</p>
         {#if source.phase === 'poster'}

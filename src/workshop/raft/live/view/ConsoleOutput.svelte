@@ -6,7 +6,7 @@ let { lines }: { lines: readonly string[] } = $props();
 {#if lines.length > 0}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, by keys too) -->
   <div class="ui-panel" role="group" aria-label="Console output" tabindex="0">
-    <pre class="ui-mono">{lines.join('\n')}</pre>
+    <pre class="ui-mono ui-break">{lines.join('\n')}</pre>
   </div>
 {/if}
 
@@ -21,7 +21,6 @@ div {
 }
 
 pre {
-  overflow-wrap: anywhere;
   white-space: pre-wrap;
 }
 </style>

@@ -12,18 +12,12 @@ const title = $derived.by(() => {
 });
 </script>
 
-<p>
+<p class="ui-break">
   <b class:ui-bad={ending.violated}>{title}</b>
   {ending.message ?? 'Searching for a short run with the same failure…'}
 </p>
 {#if ending.line !== undefined}
-  <p class="ui-note">
+  <p class="ui-note ui-break">
     Line {ending.line}: <code>{code.split('\n')[ending.line - 1]?.trim()}</code>
   </p>
 {/if}
-
-<style>
-p {
-  overflow-wrap: anywhere;
-}
-</style>

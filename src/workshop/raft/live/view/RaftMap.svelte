@@ -15,7 +15,6 @@ interface Props {
   /** Also labels heartbeats and acknowledgments, which are otherwise dots. */
   labelsAll: boolean;
   isStill: boolean;
-  isPlaying?: boolean;
   act: (action: Action) => void;
 }
 let { view, atTicks, labelsAll, isStill, act }: Props = $props();
@@ -74,7 +73,7 @@ function itemsOf(node: number): MenuItem[] {
   >
     {#snippet inside({ id, status })}
       {status}
-      <div class="applied">
+      <div class="applied ui-equal">
         {#each view.servers[id - 1]?.applied ?? [] as { index }, place (place)}<i>{index}</i>{/each}
       </div>
     {/snippet}
@@ -111,9 +110,6 @@ function itemsOf(node: number): MenuItem[] {
 }
 
 .applied {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
   gap: 2px;
   width: calc(var(--server-width) - 12px);
   height: 1.2em;

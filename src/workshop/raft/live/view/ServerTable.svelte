@@ -18,8 +18,8 @@ let { servers }: { servers: readonly ServerView[] } = $props();
       {@const last = applied.at(-1)}
       <tr>
         <th scope="row">{nodeName(id)}</th>
-        <td><div>{last ? `${last.index}: ${last.text}` : 'nothing'}</div></td>
-        <td><div title={saved}>{saved ?? 'nothing'}</div></td>
+        <td><div class="ui-break">{last ? `${last.index}: ${last.text}` : 'nothing'}</div></td>
+        <td><div class="ui-break" title={saved}>{saved ?? 'nothing'}</div></td>
       </tr>
     {/each}
   </tbody>
@@ -43,7 +43,6 @@ thead th:nth-child(2) {
 div {
   height: 3lh;
   contain: strict;
-  overflow-wrap: anywhere;
   font-variant-numeric: tabular-nums;
 }
 
