@@ -201,10 +201,10 @@ test('no button appears disabled only because its scripts have not loaded', asyn
 test('the transport and caption stay visible while scrolling through a tall figure', {
   tag: '@phone',
 }, async ({ page }) => {
-  await page.goto('tree/table/');
-  const figure = await startFigure(page, 'table-lookup');
-  await figure.getByRole('tab', { name: 'Bytes' }).click();
-  await expect(figure.getByRole('note')).toBeAttached();
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto('distribution/election/');
+  const figure = await startFigure(page, 'pre-vote');
+  await expect(figure).toHaveAttribute('data-tall');
   await figure.evaluate((root) => root.scrollIntoView());
   const forward = figure.getByRole('button', { name: 'Step forward' });
   for (const byPx of [0, 150]) {

@@ -80,6 +80,10 @@ section {
   --scene-height-wide: 19rem;
 }
 
+section > :global(.scene) {
+  margin-block-end: var(--space-3);
+}
+
 .broken {
   min-height: 4.8rem;
 }
