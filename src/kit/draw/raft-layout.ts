@@ -39,7 +39,7 @@ const WALL_BEYOND = 9;
 export function ringLayout(servers: readonly number[], clients: readonly number[]): RaftLayout {
   const isCrowded = servers.length > 5;
   const isTall = clients.length > 2;
-  const top = !isTall ? 17 : servers.length > 3 ? 39 : 47;
+  const top = !isTall ? 17 : isCrowded ? 33 : servers.length > 3 ? 39 : 47;
   const angles = servers.map((_, at) => (2 * Math.PI * at) / servers.length);
   const width = Math.max(0.5, ...angles.map(Math.sin));
   // On a circle, the lower servers of a crowded ring would touch, so its rows are evenly spaced.

@@ -25,7 +25,7 @@ describe('ring', () => {
       Array.from({ length }, (_, at) => first + at);
     for (const clientCount of [0, 1, 2, 3, 4]) {
       const layout = ringLayout(idsFrom(1, count), idsFrom(100, clientCount));
-      const heightPx = layout.ring === 'tall' ? 384 : 304;
+      const heightPx = { short: 304, crowded: 336, tall: 384 }[layout.ring!];
       const all = Object.values(layout.spots);
       for (const [at, [x, y]] of all.entries()) {
         expect(Math.max(Math.abs(x - 50), Math.abs(y - 50))).toBeLessThanOrEqual(40);
