@@ -64,16 +64,14 @@ test('WebKit: dragging does not select labels, and meaningful lines are drawn', 
     return sheet.flat();
   });
   expect(select).toContain('none');
-  await browser.goto(`${baseURL}tree/table/`);
-  await browser.evaluate(figureHashes);
-  await browser.click('[data-figure] [role="tab"][id$="-tab-bytes"]');
+  await browser.goto(`${baseURL}distribution/real-log/`);
   const styles = () =>
     browser.evaluate(() =>
       [...document.querySelectorAll('[data-figure] *')].map(
         (element) => getComputedStyle(element).textDecorationStyle,
       ),
     );
-  await expect.poll(styles).toContain('dotted');
+  await expect.poll(styles).toContain('dashed');
 });
 
 test('WebKit: pasted console lines print their results in order', async ({ baseURL }) => {
