@@ -1,4 +1,4 @@
-// Tests a page's table of contents: in the sidebar on a desktop, and above the page on a phone.
+// Tests a page's table of contents: in the sidebar on a desktop, and in the menu on a phone.
 
 import { expect, test } from '@playwright/test';
 
@@ -12,8 +12,8 @@ for (const [path = '', screen] of CASES)
   test(`${path} has a table of contents that leads to its sections ${screen}`, async ({ page }) => {
     await page.goto(path);
     const isPhone = page.viewportSize()!.width < 800;
-    if (isPhone) await page.locator('mobile-starlight-toc summary').click();
-    const links = page.locator(isPhone ? 'mobile-starlight-toc a' : '.sidebar-pane .sections a');
+    if (isPhone) await page.getByRole('button', { name: 'Menu' }).click();
+    const links = page.locator('.sidebar-pane .sections a');
     expect(await links.count()).toBeGreaterThan(3);
     await expect(links.filter({ visible: false })).toHaveCount(0);
     await expect(links.nth(3)).toBeInViewport({ ratio: 1 });
@@ -22,5 +22,6 @@ for (const [path = '', screen] of CASES)
     const id = decodeURIComponent((await link.getAttribute('href'))!.slice(1));
     await link.click();
     await expect(page.locator(`[id="${id}"]`)).toBeInViewport();
+    if (isPhone) await expect(link, 'the menu closes').toBeHidden();
     await expect(link).toHaveAttribute('aria-current', 'true');
   });

@@ -104,8 +104,8 @@ test('a focused control is not hidden by the caption of a figure taller than the
   const figure = await startFigure(page, 'table-lookup');
   await figure.getByRole('tab', { name: 'Bytes' }).click();
   await expect(figure.getByRole('textbox')).toBeAttached();
-  await expect(figure).toHaveAttribute('data-tall', '');
   await figure.evaluate((root) => root.scrollIntoView());
+  await expect(figure).toHaveAttribute('data-tall', '');
   const stops = figure.locator('.figure-stage :is(button, input, [tabindex="0"]):visible');
   await stops.last().focus();
   const isSeen = () =>

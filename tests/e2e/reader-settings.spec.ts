@@ -31,6 +31,6 @@ test('at a zoom of 400 % the bars scroll away with the page', async ({ page }) =
   await page.setViewportSize({ width: 320, height: 256 });
   await page.goto('tree/compaction/');
   await page.evaluate(() => window.scrollTo({ top: 600, behavior: 'instant' }));
-  for (const bar of ['header.header', 'mobile-starlight-toc nav', 'nav.sidebar > .menu'])
+  for (const bar of ['header.header', 'nav.sidebar > .menu'])
     await expect(page.locator(bar), bar).not.toBeInViewport();
 });

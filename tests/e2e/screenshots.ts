@@ -15,7 +15,7 @@ export async function photograph(
   places: readonly Place[],
 ): Promise<void> {
   // A figure taller than the screen would be photographed with the site's header across it.
-  await page.addStyleTag({ content: 'header.header, mobile-starlight-toc { display: none; }' });
+  await page.addStyleTag({ content: 'header.header { display: none; }' });
   const widthPx = page.viewportSize()?.width;
   for (const [index, figure] of (await page.locator('[data-figure]').all()).entries()) {
     const figureName = (await figure.getAttribute('data-figure')) || `figure-${index + 1}`;

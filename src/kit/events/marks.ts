@@ -1,15 +1,11 @@
-// The events that are marked on a figure's scrubber, besides the start of each action.
+// The failures that are marked on a figure's scrubber, besides the start of each action.
 
 import type { WorldEvent } from '../engine.ts';
 
 /** The shape of a mark; see `.scrubber-mark` in figure.css. */
-export type MarkKind = 'action' | 'milestone' | 'crash' | 'error';
+export type MarkKind = 'action' | 'crash' | 'error';
 
 const MARKS: Partial<Record<WorldEvent['type'], MarkKind>> = {
-  'store.flush.end': 'milestone',
-  'compaction.end': 'milestone',
-  'two-phase.commit': 'milestone',
-  'raft.snapshot.install': 'milestone',
   'power.cut': 'crash',
   'node.crash': 'crash',
   'node.fail': 'crash',
@@ -22,6 +18,5 @@ const MARKS: Partial<Record<WorldEvent['type'], MarkKind>> = {
 };
 
 export function markOf(event: { readonly type: string }): MarkKind | undefined {
-  const known = event as WorldEvent;
-  return known.type === 'raft.role' && known.role === 'leader' ? 'milestone' : MARKS[known.type];
+  return MARKS[event.type as WorldEvent['type']];
 }

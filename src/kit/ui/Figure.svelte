@@ -20,8 +20,8 @@ export interface FigureOverrides<P> {
 
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
 // The figure of a scenario. From the top: the question and tabs, the drawing (stage), the caption,
-// the actions, and the playback controls (transport). The styles are in
-// src/kit/styles/figure.css. For usage, see content/docs/contribute/figures.mdx.
+// the actions, and the playback controls (transport). The styles are in src/kit/styles/figure.css
+// and opening.css. For usage, see content/docs/contribute/figures.mdx.
 import '../styles/tall.css';
 import { onMount, tick } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
@@ -36,8 +36,8 @@ import { Player as PlayerClass } from '../play/player.svelte.ts';
 import type { Scenario } from '../play/scenario.ts';
 import type { TransportParts } from './Transport.svelte';
 
-/** Height of the page's fixed bars, rounded down. */
-const BARS_PX = 56;
+/** Height of the page's fixed header. */
+const HEADER_PX = 56;
 
 interface Props {
   /** May be omitted if `player` is given. */
@@ -52,7 +52,7 @@ interface Props {
   stage: Snippet<[Player<W, A, S, E>]>;
   stageLabel?: string;
   tabs?: readonly Tab<W, A, S, E>[];
-  /** The buttons below the caption: the scenario's, none, or a list that depends on the tab. */
+  /** The buttons that follow the caption: the scenario's, none, or a list that depends on the tab. */
   actions?: 'row' | 'none' | ((player: Player<W, A, S, E>, tab: string) => readonly Button<A>[]);
   /** Settings that follow the buttons, such as a RadioRow. */
   controls?: Snippet<[Player<W, A, S, E>, tab: string]> | undefined;
@@ -89,10 +89,10 @@ const buttons = $derived(
   actions === 'row' ? player.buttons : actions === 'none' ? [] : actions(player, tab),
 );
 
-/** A figure taller than the window keeps its caption and controls in view (see tall.css). */
-let windowPx = $state(0);
+// A figure taller than the window keeps its caption and controls in view (see tall.css). This
+// changes only when the page scrolls, so that a control never appears under a resting pointer.
 let heightPx = $state(0);
-const isTall = $derived(heightPx > windowPx - BARS_PX);
+let isTall = $state(false);
 
 // Highlights the parts that the step names. An event or another tab may have added some.
 let hasHighlights = false;
@@ -172,7 +172,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
 }
 </script>
 
-<svelte:window bind:innerHeight={windowPx} />
+<svelte:window onscroll={() => (isTall = heightPx > innerHeight - HEADER_PX)} />
 
 <Frame
   {player}
@@ -186,7 +186,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   data-figure={id}
   data-width="full"
   data-preloading={player.isPreloading ? '' : undefined}
-  data-tall={ready && isTall ? '' : undefined}
+  data-tall={isTall ? '' : undefined}
   style="--stage-height: {stageHeight}"
   bind:root
   bind:heightPx
@@ -212,19 +212,23 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
       </div>
     {/if}
   {/snippet}
-  <div
-    class="figure-stage"
-    id="{uid}-stage"
-    role={tabs.length > 0 ? 'tabpanel' : undefined}
-    aria-labelledby={tabs.length > 0 ? `${uid}-tab-${tab}` : undefined}
-  >
-    {@render (shownTab?.body ?? stage)(player)}
+  <div class="figure-view">
+    <div
+      class="figure-stage"
+      id="{uid}-stage"
+      role={tabs.length > 0 ? 'tabpanel' : undefined}
+      aria-labelledby={tabs.length > 0 ? `${uid}-tab-${tab}` : undefined}
+    >
+      {@render (shownTab?.body ?? stage)(player)}
+    </div>
   </div>
   <div class="figure-room"></div>
-  <Caption {player} />
-  {#if buttons.length > 0 || controls}
-    <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
-  {/if}
+  <div class="figure-side">
+    <Caption {player} />
+    {#if buttons.length > 0 || controls}
+      <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
+    {/if}
+  </div>
   <div class="figure-room"></div>
   {#snippet foot()}
     <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>

@@ -118,7 +118,7 @@ async function share(): Promise<void> {
 </figure>
 
 <style>
-/* The page's scroll padding covers its bars plus 1.5rem. The controls need that 1.5rem below. */
+/* The page's scroll padding covers its header plus 1.5rem. The controls need that 1.5rem below. */
 .figure {
   scroll-margin-top: calc(var(--space-2) - 1.5rem);
 }

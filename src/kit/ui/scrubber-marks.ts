@@ -8,9 +8,8 @@ import type { Mark } from '../play/playback.svelte.ts';
 const MARK_PX = 11;
 const WEIGHT: Readonly<Record<MarkKind, number>> = {
   action: 0,
-  milestone: 1,
-  crash: 2,
-  error: 3,
+  crash: 1,
+  error: 2,
 };
 
 /** Returns the marks that fit on a scrubber `widthPx` wide for a run of `length` events. */

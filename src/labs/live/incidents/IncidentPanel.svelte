@@ -159,7 +159,7 @@ function onHint({ currentTarget }: Event, count: number): void {
 .outcome:not([data-outcome='open']) {
   position: sticky;
   z-index: 2;
-  top: calc(var(--sl-nav-height) + var(--sl-mobile-toc-height));
+  top: var(--sl-nav-height);
 }
 
 @container figure (width >= 48rem) {

@@ -97,7 +97,7 @@ onMount(() => {
 <style>
 /* The diagram takes the height that the window has left after the figure's other parts. */
 .replay {
-  --page-height: calc(100svh - var(--sl-nav-height) - var(--sl-mobile-toc-height) - 2px);
+  --page-height: calc(100svh - var(--sl-nav-height) - 2px);
   --diagram-height: max(14rem, var(--view-height, var(--page-height)) - var(--other-parts-height));
   scroll-margin-top: -1.5rem;
 }

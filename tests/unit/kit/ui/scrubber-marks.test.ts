@@ -15,7 +15,7 @@ test('marks that have room are all drawn', () => {
 test('marks never touch, and a narrow line has fewer', () => {
   const pairs = Array.from({ length: 60 }, (_, at) => [
     mark(10 * at + 1),
-    mark(10 * at + 2, 'milestone'),
+    mark(10 * at + 2, 'crash'),
   ]);
   const drawn = (widthPx: number) =>
     drawnMarks(pairs.flat(), 600, widthPx)
