@@ -26,6 +26,8 @@ interface Props {
   /** Makes the machine a button, with `description` as its accessible name. */
   onselect?: (() => void) | undefined;
   description?: string;
+  /** Makes that button the initial tab stop of its map (see roving-stop.ts). */
+  isTabStop?: boolean;
   children?: Snippet;
 }
 let {
@@ -43,6 +45,7 @@ let {
   isSelected,
   onselect,
   description,
+  isTabStop = false,
   children,
 }: Props = $props();
 
@@ -64,7 +67,7 @@ const HUED_NODE_MAX = 7;
     <button
       class="ui-pressable"
       type="button"
-      tabindex="-1"
+      tabindex={isTabStop ? 0 : -1}
       data-machine={node}
       aria-label={description}
       aria-expanded={isSelected}

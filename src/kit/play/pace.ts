@@ -7,6 +7,8 @@ import type { Step } from './steps.ts';
 const WORDS_PER_MINUTE = 240;
 /** The time that the eye needs to move to a new sentence. */
 const GLANCE_MS = 500;
+/** Even the shortest sentence leaves time to look at the drawing. */
+const READING_MS_MIN = 2000;
 /** A step with few events shows each for this long. */
 const EVENT_MS = 350;
 /** The longest motion before the sentence that describes its outcome. */
@@ -19,7 +21,7 @@ function wordCount(caption: Caption): number {
 }
 
 export function readingMs(caption: Caption): number {
-  return GLANCE_MS + (wordCount(caption) * 60_000) / WORDS_PER_MINUTE;
+  return Math.max(GLANCE_MS + (wordCount(caption) * 60_000) / WORDS_PER_MINUTE, READING_MS_MIN);
 }
 
 /** The schedule of one step at speed 1, in milliseconds from its start. */

@@ -314,7 +314,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   actInstead(actions: readonly A[]): void {
     const last = actions.at(-1);
     this.replace({ ...scriptOf(this.scenario), actions }, last ? this.scenario.label(last) : '');
-    this.#playPress(this.#caption);
+    this.#playPress();
   }
   switchTo(id: number): void {
     this.pause();
@@ -411,13 +411,16 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
 
   /** Plays the last action as the reader's press, which the next press follows. */
-  #playPress(held: Caption): void {
+  #playPress(held?: Caption): void {
     this.#playAction(this.#run.spans.length - 1, held);
     this.#taken = Math.min((this.#run.spans.at(-1)?.first ?? this.length) + 1, this.length);
   }
 
-  /** Plays from the start of an action. `held` stays on display until its first sentence appears. */
-  #playAction(action: number, held?: Caption): void {
+  /**
+   * Plays from the start of an action. `held` stays on display until its first sentence appears. By
+   * default the caption is empty, because a new sentence would be replaced before it could be read.
+   */
+  #playAction(action: number, held: Caption = []): void {
     this.#moveTo(this.#run.spans[action]?.first ?? 0, false);
     this.#narrate('cursor');
     const step = this.#narration.firstFrom(action);

@@ -12,7 +12,10 @@ const SIDEWAYS_WEIGHT = 3;
 /** Buttons that are offset by less than this are in the same row or column. */
 const STEP_MIN_PX = 12;
 
-/** A Svelte attachment. The buttons must be rendered with `tabindex="-1"`. */
+/**
+ * A Svelte attachment. Render one button with `tabindex="0"`, so that Tab reaches it before
+ * hydration, and the others with `tabindex="-1"`.
+ */
 export function rovingStop(root: HTMLElement): () => void {
   const buttons = (): HTMLButtonElement[] => [...root.querySelectorAll('button')];
 
@@ -30,7 +33,6 @@ export function rovingStop(root: HTMLElement): () => void {
   };
 
   const onfocusin = ({ target }: FocusEvent): void => moveStop(target as Element);
-  moveStop(buttons()[0]);
   root.addEventListener('keydown', onkeydown);
   root.addEventListener('focusin', onfocusin);
   return () => {

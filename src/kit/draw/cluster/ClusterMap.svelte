@@ -93,6 +93,7 @@ let {
   onfollow,
 }: Props = $props();
 
+const uid = $props.id();
 // The state changes on almost every frame, but these parts of it rarely do.
 const log = $derived(database.log);
 const accounts = $derived(database.accounts);
@@ -107,6 +108,9 @@ const storageIds = $derived((storage ?? database.storage.map(({ node }) => node)
 const coordinators = $derived(coordinatorIds.split(',').map(Number));
 const servers = $derived(storageIds.split(',').map(Number));
 const places = $derived(placesOf({ clients, coordinators, storage: servers }));
+const leftToRight = $derived(
+  coordinators.toSorted((a, b) => (places.get(a)?.x ?? 0) - (places.get(b)?.x ?? 0)),
+);
 const ranges = $derived(accountRanges(rangeMap, accountKeys.split(',').filter(Boolean)));
 const cuts = $derived(severed.filter((link) => !hidesFaults || link.includes(selected ?? 0)));
 const menuPlace = $derived(places.get(selected ?? picked?.node ?? 0));
@@ -145,6 +149,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(
       id,
     )}, {status}{warning ? `, ${warning}` : ''}{mark ? `, ${mark.label}` : ''}"
+    isTabStop={id === leftToRight[0]}
     onselect={onselect && (() => onselect(id))}
   >
     {#if isCoordinator && insideCoordinator}
@@ -182,6 +187,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     class:compact={isCompact}
     role="group"
     aria-label="Cluster map"
+    aria-describedby={onselect && `${uid}-keys`}
     style:--client-height={ROWS.clients.bottom}
     style:--coordinator-top={ROWS.coordinators.top}
     style:--coordinator-height={ROWS.coordinators.bottom - ROWS.coordinators.top}
@@ -211,7 +217,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
       {/each}
     </div>
     <p class="tier ui-note" style:--top={ROWS.coordinators.top}>Coordinators</p>
-    {#each coordinators.toSorted((a, b) => (places.get(a)?.x ?? 0) - (places.get(b)?.x ?? 0)) as id (id)}
+    {#each leftToRight as id (id)}
       <div
         class="coordinator"
         style:left="{(places.get(id)?.x ?? 0) - COORDINATOR_WIDTH / 2}%"
@@ -225,7 +231,10 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         <div>{@render server(id, false)}</div>
       {/each}
     </div>
-    <p class="legend ui-note">Storage servers</p>
+    <p class="legend ui-note ui-spread">
+      Storage servers
+      {#if onselect}<span class="keys" id="{uid}-keys">Arrow keys move between servers</span>{/if}
+    </p>
   </div>
   {#if menu && menuPlace}{@render menu(menuPlace)}{/if}
 </div>
@@ -291,6 +300,10 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 
 .legend {
   padding-top: 6px;
+}
+
+.rows:not(:has(:global(:focus-visible))) .keys {
+  visibility: hidden;
 }
 
 .followed :global(.screen) {

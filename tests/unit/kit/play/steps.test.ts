@@ -140,6 +140,22 @@ test('Replay repeats only the last press', () => {
   expect(watch(player).map(({ text }) => text)).toEqual(first);
 });
 
+test.each<[string, (player: AnyPlayer) => void]>([
+  ['a changed setting', (player) => player.actInstead([{ do: 'write', count: 3 }])],
+  ['Replay', (player) => player.play()],
+])('%s shows no sentence too briefly to read', (_, press) => {
+  const player = new Player({
+    ...ledger,
+    narrate: (passage) => [{ caption: 'Written.', at: passage.end }, { caption: 'Done.' }],
+  });
+  player.act({ do: 'write', count: 3 });
+  player.seek(player.length);
+  press(player);
+  const [first, last] = watch(player).filter(({ text }) => text !== '');
+  expect([first?.text, last?.text]).toEqual(['Written.', 'Done.']);
+  expect(first?.ms).toBeGreaterThanOrEqual(2000);
+});
+
 test('a single event has its own caption, and a link to the end of an action shows its result', () => {
   const player = new Player(narrated);
   player.seek(5);
