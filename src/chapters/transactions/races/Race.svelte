@@ -3,7 +3,6 @@
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { rovingStop } from '../../../kit/ui/roving-stop.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { AMOUNTS, NAMES, PROGRAMS, programOf, type RaceId } from './programs.ts';
@@ -40,7 +39,7 @@ function rowText(row: RaceView['rows'][number], { repair }: RaceView): string {
     {@const { lines, schema } = programOf(race, view.repair)}
     {@const holder = NAMES[view.clients.findIndex(({ hasLock }) => hasLock)]}
     <div class="ui-stack ui-narrow">
-      <div class="pair" {@attach rovingStop}>
+      <div class="pair">
         {#each view.clients as { status }, client (client)}
           {@const isStopped = !isOver(view) && status !== 'ready' && status !== 'running'}
           <div class="machine">
@@ -53,7 +52,6 @@ function rowText(row: RaceView['rows'][number], { repair }: RaceView): string {
             <button
               class="action"
               type="button"
-              tabindex="-1"
               aria-disabled={isStopped}
               onclick={() => isStopped || player.act(step(client))}
             >

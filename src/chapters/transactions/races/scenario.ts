@@ -102,7 +102,7 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
         if (entries[i + 1]?.event.client === client) continue;
         const caption = `${NAMES[client]} ${listText(turn.map(({ phrase }) => phrase))}.`;
         const focus = turn.map(({ line }) => `${NAMES[client]}-${line}`);
-        steps.push({ caption, focus, ...(turn.length > 1 ? { until: entry } : { at: entry }) });
+        steps.push({ caption, focus, at: entry });
         turn = [];
       }
       return [...steps, isOver(after) && { caption: resultText(race, after), focus: 'table' }];
