@@ -14,17 +14,21 @@ import {
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
-test('a longer list multiplies the queries of the loop, but not of the join', async ({ page }) => {
+test('the loop takes a round trip for each order, and the join takes one', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/joins/');
-  const root = await startFigure(page, 'round-trips');
-  await root.getByRole('button', { name: 'List 100 orders' }).click();
-  await toTheEnd(root);
-  await expect(root.locator('[data-method="loop"]')).toContainText('101 queries');
-  await expect(root.locator('[data-method="join"]')).toContainText('1 query');
+  const root = await startFigure(page, 'page-load');
+  for (const [method, trips] of [
+    ['loop', '101 round trips'],
+    ['join', '1 round trip,'],
+  ] as const) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(root.locator(`[data-method="${method}"]`)).toContainText(trips);
+    await expect(root).toContainText('100 of 100 names');
+  }
   const prediction = await startPrediction(page, 'joins/longer-list');
   await expect(await predict(prediction, 'Still 5', false)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('303 round trips');
 
   const exercise = await startExercise(page, 'joins/round-trip-budget');
   await exercise.getByRole('textbox').fill(SOLUTION);

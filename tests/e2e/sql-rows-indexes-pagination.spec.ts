@@ -52,10 +52,19 @@ test('a power cut loses a row together with its index entries', { tag: '@phone' 
 test('an index is used only if its first column is in the filter', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/indexes/');
+  const opening = await startFigure(page, 'scattered-rows');
+  for (const [part, cost] of [
+    ['scan', '120 keys read'],
+    ['indexed', '8 keys read'],
+  ] as const) {
+    await opening.locator('[data-primary]').click();
+    await toTheEnd(opening);
+    await expect(opening.locator(`[data-part="${part}"]`)).toContainText(cost);
+  }
   const root = await startFigure(page, 'indexes');
   await expect(root.locator('.tally')).toContainText('18 keys read');
   for (const [control, tally] of [
-    [root.getByRole('button', { name: 'Add an index' }), '6 keys read'],
+    [root.getByRole('radio', { name: 'day' }), '6 keys read'],
     [root.getByRole('radio', { name: '3,000' }), '6 keys read'],
     [root.getByRole('button', { name: 'Swap columns' }), '3,000 keys read'],
   ] as const) {

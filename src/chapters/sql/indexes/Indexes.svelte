@@ -28,7 +28,7 @@ function rerun(changed: Partial<QueryAction>): void {
 
 <Figure
   {player}
-  question="Which keys does the query read?"
+  question="Can the query use this index?"
   actions={() => [{ label, action: () => rerun({ index: nextIndex }) }]}
   source={false}
 >

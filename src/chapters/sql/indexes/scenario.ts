@@ -16,7 +16,7 @@ import {
   runQuery,
 } from './world.ts';
 
-const FIRST_QUERY: QueryAction = { do: 'query', where: 'day', index: 'none' };
+const FIRST_QUERY: QueryAction = { do: 'query', where: 'status', index: 'day, status' };
 const NOT_RUN = { reads: [], returned: undefined, rowCount: 0 };
 
 export const indexes = defineScenario<
@@ -43,7 +43,7 @@ export const indexes = defineScenario<
   project,
   opening: 'The query has not been planned yet.',
   prompt: ({ reads, rowCount }) =>
-    `Without an index, the query reads all ${keysRead(reads)} rows to find ${rowCount}. Add an index, and compare.`,
+    `The index contains the status, but the query ignores it, and reads all ${keysRead(reads)} rows to find ${rowCount}. Swap the columns of the index.`,
   narrate,
   events: {
     ...SQL_EVENTS,

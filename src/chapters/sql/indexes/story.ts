@@ -54,6 +54,5 @@ function resultCaption({ query, reads, rows, rowCount }: IndexesState): Caption 
   const cost = `With the index, the query reads ${grouped(keyCount)} keys instead of ${total}`;
   if (keyCount > 2 * rowCount)
     return [`${cost}, for ${grouped(rowCount)} rows. The other column order reads fewer.`];
-  const hint = query.where === 'day' && !query.orders ? ' You can also try a larger table.' : '';
-  return [`${cost}: ${grouped(rowCount)} entries and their rows.${hint}`];
+  return [`${cost}: ${grouped(rowCount)} entries and their rows.`];
 }

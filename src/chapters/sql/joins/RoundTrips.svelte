@@ -1,77 +1,65 @@
-<script lang="ts" module>
-import { prepare } from '../../../kit/play/history.ts';
-import { roundTrips } from './scenario.ts';
-
-await prepare(roundTrips);
-</script>
-
 <script lang="ts">
-// Figure: the round trips of a loop, a batch and a join, on one time axis.
+// Figure: the round trips of a loop, a join and a batch, on one time axis.
 import Figure from '../../../kit/ui/Figure.svelte';
-import { Player } from '../../../kit/play/player.svelte.ts';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import { capitalize, plural } from '../../../kit/ui/format.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
-import { METHOD_NAMES, METHODS } from './methods.ts';
-import { elapsedMs, fetchedText, listOrders, ORDER_COUNTS } from './scenario.ts';
+import Machines from './Machines.svelte';
+import { METHOD_NAMES, ORDER_COUNT } from './methods.ts';
+import { elapsedTicks, tripCount } from './projection.ts';
+import { abbreviate, roundTrips } from './scenario.ts';
 import TripLane from './TripLane.svelte';
+import { LATENCY_TICKS } from './world.ts';
 
-const player = new Player(roundTrips);
-const now = $derived(player.state);
-const choose = (orders: number) => player.actInstead([listOrders(orders)]);
+/** The axis has room for N+1 round trips. */
+const SPAN_TICKS = (ORDER_COUNT + 1) * 2 * LATENCY_TICKS;
 </script>
 
-<Figure
-  {player}
-  question="How long does a list of orders take?"
-  actions={() => [{ label: 'List 100 orders', action: () => choose(100) }]}
-  source={false}
->
-  {#snippet stage()}
+<Figure scenario={roundTrips} question="How long does the page take to load?" source={false}>
+  {#snippet stage({ state, nowTicks })}
     <div class="ui-stack">
+      <Machines now={state} {nowTicks} />
+      <div class="query" data-part="query">
+        <Statement text={abbreviate(state.query) || '-- no query yet'} />
+      </div>
       {#each METHOD_NAMES as name (name)}
-        {@const { trips } = now.traffic[name]}
+        {@const traffic = state.traffic[name]}
         <div data-method={name} data-part={name}>
           <p class="ui-spread">
             <span>
-              <b>{METHODS[name].label}</b>
-              {plural(trips.at(-1)?.query ?? 0, 'query', 'queries')}
+              <b>{capitalize(name)}</b>
+              {plural(traffic.queryCount, 'query', 'queries')}
             </span>
-            <b data-part="{name}-total">
-              {plural(trips.length, 'round trip')}, {elapsedMs(trips)} ms
-            </b>
+            {#if traffic.queryCount > 0}
+              <b data-part="{name}-total">
+                {plural(tripCount(traffic), 'round trip')}, {msText(elapsedTicks(traffic))}
+              </b>
+            {/if}
           </p>
-          <Statement text={METHODS[name].outline} />
-          <TripLane {trips} spanTicks={now.spanTicks} isSlow={name === 'loop'} />
-          <p class="fetched ui-note">{fetchedText(trips)}</p>
+          <TripLane {traffic} spanTicks={SPAN_TICKS} isSlow={name === 'loop'} />
         </div>
       {/each}
     </div>
     <p class="axis ui-spread ui-note">
-      <span>0</span><span>time →</span><span>{msText(now.spanTicks)}</span>
+      <span>0</span><span>time →</span><span>{msText(SPAN_TICKS)}</span>
     </p>
-  {/snippet}
-  {#snippet controls()}
-    <RadioRow
-      label="Orders"
-      options={ORDER_COUNTS.map((count) => [count, String(count)] as const)}
-      value={player.run.history.actions[0]?.orders}
-      onchoose={choose}
-    />
   {/snippet}
 </Figure>
 
 <style>
-.fetched {
-  margin-block-start: -6px;
-  font-size: var(--text-min);
-  text-align: end;
-  white-space: nowrap;
+/* The height of the longest query. */
+.query {
+  display: grid;
+  height: 3.875rem;
 }
 
 .axis {
   margin-inline-start: 2.75rem;
-  border-block-start: 1px solid var(--line-strong);
+}
+
+@container figure (width >= 40rem) {
+  .query {
+    height: 3.25rem;
+  }
 }
 </style>

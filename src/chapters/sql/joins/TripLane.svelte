@@ -1,51 +1,44 @@
 <script lang="ts">
-// Round trips over time. Each V is a request down to the cluster and its response back up.
-import type { RoundTrip } from './shop-cluster.ts';
-
-/** With more round trips than this, a line of the usual weight would fill the lane. */
-const BOLD_TRIPS_MAX = 60;
+// Round trips over time. Each V is a request down to the server and its response back up.
+import type { Traffic } from './projection.ts';
 
 interface Props {
-  trips: readonly RoundTrip[];
+  traffic: Traffic;
   /** The time at the right edge. */
   spanTicks: number;
   isSlow: boolean;
 }
-let { trips, spanTicks, isSlow }: Props = $props();
+let { traffic, spanTicks, isSlow }: Props = $props();
 
-const x = (ticks: number) => ((1000 * ticks) / spanTicks).toFixed(1);
 const points = $derived(
-  trips
-    .map((trip) => `${x(trip.startTicks)},0 ${x(trip.arrivalTicks)},1 ${x(trip.endTicks)},0`)
-    .join(' '),
+  [0, ...traffic.arrivalTicks].map((ticks, count) => `${ticks / spanTicks},${count % 2}`).join(' '),
 );
-const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0));
 </script>
 
 <div class="lane" aria-hidden="true">
-  <div class="rails ui-small"><span>app</span><span>cluster</span></div>
-  <svg viewBox="0 0 1000 1" preserveAspectRatio="none">
-    <path d="M0 0H1000M0 1H1000" />
-    <polyline {points} class:slow={isSlow} class:dense={isDense} />
+  <div class="rails ui-small"><span>app</span><span>server</span></div>
+  <svg viewBox="0 0 1 1" preserveAspectRatio="none">
+    <path d="M0 0H1M0 1H1" />
+    <polyline {points} class:slow={isSlow} />
   </svg>
 </div>
 
 <style>
 .lane {
   display: grid;
-  grid-template: clamp(2.75rem, 7cqw, 3.75rem) / 2.75rem minmax(0, 1fr);
+  grid-template: 2.5rem / 2.75rem minmax(0, 1fr);
 }
 
 .rails {
   display: grid;
   align-content: space-between;
-  line-height: 1rem;
+  line-height: 0.75rem;
 }
 
 svg {
   width: 100%;
-  height: calc(100% - 1rem);
-  margin-block: 0.5rem;
+  height: calc(100% - 0.75rem);
+  margin-block: 0.375rem;
   overflow: visible;
 }
 
@@ -58,14 +51,11 @@ polyline {
 
 polyline {
   stroke: var(--right);
-  stroke-width: var(--stroke);
+  stroke-width: 2px;
 }
 
 polyline.slow {
   stroke: var(--accent);
-}
-
-.dense {
-  stroke-width: 0.6px;
+  stroke-width: clamp(0.75px, 0.18cqw, var(--stroke));
 }
 </style>

@@ -58,8 +58,7 @@ function measure(script: string): Attempt {
     return { verdict: incorrect(`Create at most ${INDEXES_MAX} indexes.`) };
 
   const textOf = ({ span }: Statement) => script.slice(span.offset, span.end);
-  const cluster = new ShopCluster(1);
-  for (const _ of cluster.load(SHOP));
+  const cluster = new ShopCluster(SHOP);
   for (const index of indexes) cluster.query(textOf(index));
   const plan = cluster.query(`EXPLAIN ${textOf(select)}`).plan as PlanNode;
   if (generatesRows(plan)) return { verdict: incorrect(GENERATES_ROWS), plan };
@@ -107,16 +106,11 @@ function mistakeIn(rows: QueryResult['rows'], orders: readonly Order[]): string 
   return `The row (${missing}) is missing. Return the order’s ID and the customer’s name.`;
 }
 
-function checkBudget({ trips, keyCount }: Traffic, analyze: () => PlanNode): Verdict {
-  const cost = `The query reads ${keyCount} keys in ${trips.length} round trips`;
+function checkBudget({ tripCount, keyCount }: Traffic, analyze: () => PlanNode): Verdict {
+  const cost = `The query reads ${keyCount} keys in ${tripCount} round trips`;
   const exceeded = [
     { used: keyCount, limit: BUDGET.keys, unit: 'keys', causesIn: extraKeyCauses },
-    {
-      used: trips.length,
-      limit: BUDGET.roundTrips,
-      unit: 'round trips',
-      causesIn: extraTripCauses,
-    },
+    { used: tripCount, limit: BUDGET.roundTrips, unit: 'round trips', causesIn: extraTripCauses },
   ].filter(({ used, limit }) => used > limit);
   if (exceeded.length === 0) return correct(`${cost}, which is within the budget.`);
   const limits = exceeded.map(({ limit, unit }) => `${limit} ${unit}`).join(' and ');

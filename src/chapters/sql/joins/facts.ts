@@ -2,31 +2,33 @@
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { METHOD_NAMES, METHODS } from './methods.ts';
-import { elapsedMs, listOrders, roundTrips } from './scenario.ts';
+import { msText } from '../../../kit/worlds/time.ts';
+import { METHOD_NAMES, type MethodName } from './methods.ts';
+import { elapsedTicks, tripCount } from './projection.ts';
+import { load, roundTrips } from './scenario.ts';
 
 export interface Cost {
-  readonly method: string;
+  readonly method: MethodName;
   readonly queries: number;
   readonly rows: number;
   readonly trips: number;
-  readonly ms: number;
+  readonly time: string;
 }
 
-/** Returns what it costs each method to list this many orders. */
-function costsOf(orders: number): Cost[] {
-  const { state, error } = resultOfRun(roundTrips, [listOrders(orders)]);
+/** Returns what it costs each method to load the page. */
+function costs(): Cost[] {
+  const { state, error } = resultOfRun(roundTrips, METHOD_NAMES.map(load));
   if (error !== undefined) throw new Error(error.message);
-  return METHOD_NAMES.map((name) => {
-    const { trips, keyCount } = state.traffic[name];
+  return METHOD_NAMES.map((method) => {
+    const traffic = state.traffic[method];
     return {
-      method: METHODS[name].label,
-      queries: trips.at(-1)?.query ?? 0,
-      rows: keyCount,
-      trips: trips.length,
-      ms: elapsedMs(trips),
+      method,
+      queries: traffic.queryCount,
+      rows: traffic.keyCount,
+      trips: tripCount(traffic),
+      time: msText(elapsedTicks(traffic)),
     };
   });
 }
 
-export const COSTS_OF_100 = recorded('joins/costs', () => costsOf(100));
+export const COSTS = recorded('joins/costs', costs);

@@ -1,51 +1,47 @@
 // Three ways for an application to list the latest orders with their customers' names.
 
-import type { QueryResult } from './shop-cluster.ts';
+/** Values are SQL literals. */
+export type Rows = readonly (readonly string[])[];
 
-type Query = (text: string) => QueryResult['rows'];
+/** The customer's name by order ID, in the order of the list. A name is absent until it is loaded. */
+export type Page = Map<string, string | undefined>;
 
-interface Method {
-  readonly label: string;
-  /** An abbreviation of the statements, for the figure. */
-  readonly outline: string;
-  /** Returns the ID of each order and the name of its customer. */
-  fetchOrders(query: Query, count: number): QueryResult['rows'];
-}
+/** Yields each query, and resumes with its rows. */
+export type Queries = Generator<string, void, Rows>;
 
-export const METHOD_NAMES = ['loop', 'batch', 'join'] as const;
+export const ORDER_COUNT = 100;
+
+export const METHOD_NAMES = ['loop', 'join', 'batch'] as const;
 export type MethodName = (typeof METHOD_NAMES)[number];
 
-const latest = (count: number) =>
-  `SELECT id, customer_id FROM orders ORDER BY id DESC LIMIT ${count}`;
+const LATEST = `SELECT id, customer_id FROM orders ORDER BY id DESC LIMIT ${ORDER_COUNT}`;
 
-export const METHODS: Readonly<Record<MethodName, Method>> = {
-  loop: {
-    label: 'Loop',
-    outline: 'SELECT … orders; for each: SELECT … customers WHERE id = ?',
-    fetchOrders: (query, count) =>
-      query(latest(count)).map(([id = null, customerId]) => {
-        const [customer] = query(`SELECT name FROM customers WHERE id = ${customerId}`);
-        return [id, customer?.[0] ?? null];
-      }),
+export const joinQuery = (orderCount: number): string =>
+  'SELECT o.id, c.name FROM orders o JOIN customers c ON c.id = o.customer_id ' +
+  `ORDER BY o.id DESC LIMIT ${orderCount}`;
+
+export const METHODS: Readonly<Record<MethodName, (page: Page) => Queries>> = {
+  *loop(page) {
+    for (const [id = '', customerId] of yield* listOrders(page)) {
+      const [customer] = yield `SELECT name FROM customers WHERE id = ${customerId}`;
+      page.set(id, customer?.[0]);
+    }
   },
-  batch: {
-    label: 'Batch',
-    outline: 'SELECT … orders; once: SELECT … customers WHERE id IN (…)',
-    fetchOrders(query, count) {
-      const orders = query(latest(count));
-      const ids = orders.map(([, customerId]) => customerId).join(', ');
-      const customers = query(`SELECT id, name FROM customers WHERE id IN (${ids})`);
-      const names = new Map(customers.map(([id, name]) => [id, name]));
-      return orders.map(([id = null, customerId]) => [id, names.get(customerId) ?? null]);
-    },
+  *join(page) {
+    for (const [id = '', name] of yield joinQuery(ORDER_COUNT)) page.set(id, name);
   },
-  join: {
-    label: 'Join',
-    outline: 'SELECT … orders JOIN customers',
-    fetchOrders: (query, count) =>
-      query(
-        'SELECT o.id, c.name FROM orders o JOIN customers c ON c.id = o.customer_id ' +
-          `ORDER BY o.id DESC LIMIT ${count}`,
-      ),
+  *batch(page) {
+    const orders = yield* listOrders(page);
+    const ids = orders.map(([, customerId]) => customerId).join(', ');
+    const customers = yield `SELECT id, name FROM customers WHERE id IN (${ids})`;
+    const names = new Map(customers.map(([id, name]) => [id, name]));
+    for (const [id = '', customerId] of orders) page.set(id, names.get(customerId));
   },
 };
+
+/** Puts the orders on the page without their names, and returns their rows. */
+function* listOrders(page: Page): Generator<string, Rows, Rows> {
+  const orders = yield LATEST;
+  for (const [id = ''] of orders) page.set(id, undefined);
+  return orders;
+}

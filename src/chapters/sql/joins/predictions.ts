@@ -1,32 +1,30 @@
-// The chapter's prediction. A run of its figure supplies the answer.
+// The chapter's prediction. A run on a simulated cluster supplies the answer.
 
-import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
-import { scriptOf } from '../../../kit/play/history.ts';
-import { linkToRun } from '../../../kit/play/show-run.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { listOrders, roundTrips } from './scenario.ts';
+import { joinQuery } from './methods.ts';
+import { ShopCluster } from './shop-cluster.ts';
 
 const [FEW, MANY] = [10, 100];
-const { before, after, loop } = recorded('joins/longer-list', () => {
-  const few = resultOfRun(roundTrips, [listOrders(FEW)]).state.traffic;
-  const many = resultOfRun(roundTrips, [listOrders(MANY)]).state.traffic;
-  return {
-    before: few.join.trips.length,
-    after: many.join.trips.length,
-    loop: many.loop.trips.length,
+const { before, after } = recorded('joins/longer-list', () => {
+  const cluster = new ShopCluster({ customers: MANY, orders: MANY });
+  const tripsFor = (orderCount: number): number => {
+    const traffic = cluster.measure();
+    cluster.query(joinQuery(orderCount));
+    return traffic.tripCount;
   };
+  return { before: tripsFor(FEW), after: tripsFor(MANY) };
 });
 const proportional = (before * MANY) / FEW;
 
 export const longerList: PredictionDeclaration = {
   id: 'joins/longer-list',
-  question: `For ${FEW} orders and their customers, the join takes ${before} round trips. How many does it take for ${MANY} orders?`,
+  question: `For ${FEW} orders and their customers, the join takes ${before} round trips to the cluster. How many does it take for ${MANY} orders?`,
   choices: [
     {
       id: String(before),
       text: `Still ${before}.`,
-      why: `The join requests all of the customers together, so only its messages grow. The loop now takes ${loop} round trips.`,
+      why: 'The join requests all of the customers together, so only its messages grow.',
     },
     {
       id: String(proportional),
@@ -40,5 +38,4 @@ export const longerList: PredictionDeclaration = {
     },
   ],
   answer: String(after),
-  see: linkToRun(roundTrips.id, { ...scriptOf(roundTrips), actions: [listOrders(MANY)] }),
 };

@@ -1,4 +1,4 @@
-// The sample shop on a simulated cluster, with one client whose network traffic is measured.
+// The sample shop on a simulated cluster. It measures the traffic of the client that runs the SQL.
 //
 //     client   ──╲────╱╲────╱╲────╱──      A round trip starts when the client sends a request,
 //     cluster  ───╲──╱──╲──╱──╲──╱───      and ends when it has no request left in flight. Requests
@@ -10,20 +10,8 @@ import { type ShopSize, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 
 export type QueryResult = Extract<WorldEvent, { type: 'sql.result' }>;
 
-/** Times are relative to the start of the measurement. */
-export interface RoundTrip {
-  readonly startTicks: number;
-  /** The time at which the first request reached a server. */
-  readonly arrivalTicks: number;
-  readonly endTicks: number;
-  /** The 1-based number of the query. */
-  readonly query: number;
-  /** The response that the client was waiting for. */
-  readonly reads: 'version' | 'schema' | 'rows';
-}
-
 export interface Traffic {
-  readonly trips: readonly RoundTrip[];
+  readonly tripCount: number;
   /** The table rows and index entries that the servers returned. */
   readonly keyCount: number;
 }
@@ -35,24 +23,18 @@ const QUERY_TICKS_MAX = 2_000 * TICKS_PER_MS;
 export class ShopCluster {
   readonly #world: World;
   #result: QueryResult | undefined;
-  #meter = new Meter(0);
+  #meter = new Meter();
 
-  constructor(seed: number) {
-    this.#world = sqlWorld({ seed, trace: (event) => this.#observe(event) });
-  }
-
-  /** Starts the cluster and fills the tables, yielding between statements. */
-  *load(size: ShopSize): Generator<void> {
+  /** Starts the cluster and fills the tables. */
+  constructor(size: ShopSize) {
+    this.#world = sqlWorld({ seed: 1, trace: (event) => this.#observe(event) });
     this.#world.run(STARTUP_TICKS);
-    for (const statement of shopStatements(size)) {
-      yield;
-      this.query(statement);
-    }
+    for (const statement of shopStatements(size)) this.query(statement);
   }
 
   /** Starts a new measurement. The returned object is updated by the queries that follow. */
   measure(): Traffic {
-    this.#meter = new Meter(this.#world.nowTicks);
+    this.#meter = new Meter();
     return this.#meter;
   }
 
@@ -71,61 +53,31 @@ export class ShopCluster {
 
   #observe(event: WorldEvent): void {
     if (event.type === 'sql.result') this.#result = event;
-    // The first events are emitted before the constructor has returned.
-    this.#meter.observe(event, this.#world?.nowTicks ?? 0);
+    this.#meter.observe(event);
   }
 }
 
 class Meter implements Traffic {
-  readonly trips: RoundTrip[] = [];
+  tripCount = 0;
   keyCount = 0;
-  readonly #originTicks: number;
-  #query = 0;
-  #reads: RoundTrip['reads'] = 'version';
-  #hasVersion = false;
+  #readsRows = false;
   #inFlight = 0;
-  #startTicks = 0;
-  #arrivalTicks: number | undefined;
 
-  constructor(originTicks: number) {
-    this.#originTicks = originTicks;
-  }
-
-  observe(event: WorldEvent, nowTicks: number): void {
-    const ticks = nowTicks - this.#originTicks;
+  observe(event: WorldEvent): void {
     switch (event.type) {
-      case 'sql.begin':
-        this.#query++;
-        this.#hasVersion = false;
-        break;
-      case 'transaction.version':
-        this.#hasVersion = true;
-        break;
       case 'sql.request':
         if (event.request.kind !== 'write')
-          this.#reads = event.request.source.kind === 'schema' ? 'schema' : 'rows';
+          this.#readsRows = event.request.source.kind !== 'schema';
         break;
       case 'sql.response':
-        if (this.#reads === 'rows') this.keyCount += event.found.length;
+        if (this.#readsRows) this.keyCount += event.found.length;
         break;
       case 'net.send':
-        if (event.from === FIRST_CLIENT && this.#inFlight++ === 0) this.#startTicks = ticks;
+        if (event.from === FIRST_CLIENT) this.#inFlight++;
         break;
       case 'net.deliver':
-        if (event.from === FIRST_CLIENT) this.#arrivalTicks ??= ticks;
-        else if (event.to === FIRST_CLIENT && --this.#inFlight === 0) this.#endTrip(ticks);
+        if (event.to === FIRST_CLIENT && --this.#inFlight === 0) this.tripCount++;
         break;
     }
-  }
-
-  #endTrip(endTicks: number): void {
-    this.trips.push({
-      startTicks: this.#startTicks,
-      arrivalTicks: this.#arrivalTicks ?? endTicks,
-      endTicks,
-      query: this.#query,
-      reads: this.#hasVersion ? this.#reads : 'version',
-    });
-    this.#arrivalTicks = undefined;
   }
 }

@@ -7,7 +7,6 @@ import { ownOrders } from '../../../../src/chapters/sql/conflicts/scenario.ts';
 import { columnOrder } from '../../../../src/chapters/sql/indexes/predictions.ts';
 import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
 import { longerList } from '../../../../src/chapters/sql/joins/predictions.ts';
-import { roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
 import { sameOrder } from '../../../../src/chapters/sql/locks/predictions.ts';
 import { deadlock } from '../../../../src/chapters/sql/locks/scenario.ts';
 import { indexBuild } from '../../../../src/chapters/sql/migrations/build-scenario.ts';
@@ -26,7 +25,6 @@ const CASES: [PredictionDeclaration, AnyScenario, answer: string, caption: strin
   [tornInsert, rows, 'lost', 'Recovery discards the torn record'],
   [columnOrder, indexes, 'status', 'The other column order reads fewer'],
   [newOrder, pagination, 'neither', 'The cursor remembers a key, and read only 3'],
-  [longerList, roundTrips, '5', '303 round trips'],
   [concurrentInsert, ownOrders, 'own', 'Ann aborts'],
   [sameOrder, deadlock, 'waits', 'so T2 gets Ann’s row'],
   [slowWriter, indexBuild, 'aborts', 'The slow writer aborts'],
@@ -43,3 +41,7 @@ for (const [prediction, scenario, answer, caption] of CASES)
     player.visit(history, cursor);
     expect(captionText(player.caption)).toContain(caption);
   });
+
+test('the join takes as many round trips for a longer list', () => {
+  expect(longerList.choices.find(({ id }) => id === longerList.answer)?.text).toBe('Still 5.');
+});

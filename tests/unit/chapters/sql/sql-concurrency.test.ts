@@ -4,9 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
 import { ownOrders, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
 import { overlaps } from '../../../../src/chapters/sql/conflicts/state.ts';
-import { COSTS_OF_100 } from '../../../../src/chapters/sql/joins/facts.ts';
-import { METHODS } from '../../../../src/chapters/sql/joins/methods.ts';
-import { listOrders, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
+import { COSTS } from '../../../../src/chapters/sql/joins/facts.ts';
+import {
+  joinQuery,
+  METHOD_NAMES,
+  METHODS,
+  type Page,
+} from '../../../../src/chapters/sql/joins/methods.ts';
+import { load, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
 import { ShopCluster } from '../../../../src/chapters/sql/joins/shop-cluster.ts';
 import {
   CRASH,
@@ -36,6 +41,7 @@ import {
 } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { sentencesAfter } from '../sentences.ts';
 import { sentencesOf } from './sentences.ts';
 
 const SCENARIOS: AnyScenario[] = [roundTrips, ownOrders, shipping, indexBuild, rename];
@@ -52,7 +58,7 @@ describe.each(SCENARIOS)('$id', (scenario) => {
       null,
       7,
       {},
-      listOrders(1e6),
+      { do: 'load', method: 'toString' },
       update(9),
       race('toString'),
       race('edits', 'id); --'),
@@ -62,35 +68,48 @@ describe.each(SCENARIOS)('$id', (scenario) => {
 });
 
 describe('joins', () => {
-  test('the suggested press explains the join’s round trips, and compares the loop', () => {
-    expect(sentencesOf(roundTrips, 'actInstead', listOrders(100))).toEqual([
-      'The join is 1 query, but needs 5 round trips: 1 to start the read, 2 for the schema and 2 for rows.',
-      'The batch asks for all of the customers at once, and needs 6 round trips. The loop has not finished yet.',
-      'The loop sends another query for each order, and waits for the network every time.',
-      'For the same 100 orders, the loop waits for 303 round trips (617 ms), and the join for 5 (10 ms).',
+  test('the suggested presses load the page with a loop, and then with a join', () => {
+    expect(sentencesOf(roundTrips, 'act', load('loop'))).toEqual([
+      'The first query asks for the 100 orders. Its request and response make one round trip.',
+      'The orders have no names, so the loop asks for the first order’s customer, and waits again.',
+      'The loop repeats that for the other 99 orders, one round trip after another.',
+      'The 101 queries took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.',
     ]);
-    checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [listOrders(1)] });
+    const actions = [load('loop'), load('join')];
+    expect(sentencesAfter(roundTrips, (player) => player.actInstead(actions))).toEqual([
+      'The join asks for the orders and their names in one query.',
+      'The join loads the same page in 1 round trip instead of 101, and in 2 ms instead of 202 ms.',
+    ]);
+    checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [load('batch'), load('join')] });
   });
 
-  test('the three methods return the same list', () => {
-    const cluster = new ShopCluster(1);
-    for (const _ of cluster.load(SHOP));
-    const [loop, batch, join] = Object.values(METHODS).map((method) =>
-      method.fetchOrders((text) => cluster.query(text).rows, 10),
-    );
-    expect(loop).toHaveLength(10);
-    expect([batch, join]).toEqual([loop, loop]);
+  test('the three methods load the same page', () => {
+    const shop = new Trial(shopStatements(SHOP));
+    const [loop = [], join, batch] = METHOD_NAMES.map((name) => {
+      const page: Page = new Map();
+      const queries = METHODS[name](page);
+      for (let next = queries.next(); !next.done; )
+        next = queries.next(shop.query(next.value).result.rows);
+      return [...page];
+    });
+    expect(loop.filter(([, name]) => name !== undefined)).toHaveLength(SHOP.orders);
+    expect([join, batch]).toEqual([loop, loop]);
   });
 
-  test('they read the same rows, and the loop takes three round trips per query', () => {
-    const [loop, batch, join] = COSTS_OF_100;
-    expect([loop, batch, join]).toMatchObject(
-      [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
+  test('they read the same rows, and each query takes one round trip', () => {
+    expect(COSTS).toMatchObject(
+      [101, 1, 2].map((queries) => ({ queries, trips: queries, rows: 200 })),
     );
-    expect([loop?.trips, batch?.trips, join?.trips]).toEqual([303, 6, 5]);
-    const { trips } = resultOfRun(roundTrips, [listOrders(1)]).state.traffic.loop;
-    const second = trips.filter(({ query }) => query === 2);
-    expect(second.map(({ reads }) => reads)).toEqual(['version', 'schema', 'rows']);
+  });
+
+  test('on a cluster, a lookup takes three round trips, and the join five', () => {
+    const cluster = new ShopCluster(SHOP);
+    const trips = ['SELECT name FROM customers WHERE id = 1', joinQuery(10)].map((query) => {
+      const traffic = cluster.measure();
+      cluster.query(query);
+      return traffic.tripCount;
+    });
+    expect(trips).toEqual([3, 5]);
   });
 
   test('a join looks up a primary key, and hashes an unindexed foreign key', () => {

@@ -1,6 +1,7 @@
 // Tests the figures of the chapters on rows, indexes and pagination, and what their prose claims.
 
 import { describe, expect, test } from 'vitest';
+import { scatteredRows } from '../../../../src/chapters/sql/indexes/scattered/scenario.ts';
 import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
 import {
   CONDITIONS,
@@ -87,17 +88,39 @@ describe('rows', () => {
   });
 });
 
+describe('scattered rows', () => {
+  test('the suggested presses scan the table, and then add an index', () => {
+    expect(sentencesOf(scatteredRows, 'act', { do: 'query' })).toEqual([
+      'The table is sorted by order ID, not by customer, so the query tests every row.',
+      'The query read all 120 rows to find 4. Add an index, and compare.',
+    ]);
+    expect(sentencesOf(scatteredRows, 'act', { do: 'index' })).toEqual([
+      'The index copies the customer_id of every row, and keeps the copies in sorted order.',
+      'In the index, the 4 entries of customer 14 are adjacent, so the query reads only that range.',
+      'Each entry points to its row, so the query looks up only those rows.',
+      'The query read 8 keys instead of 120: 4 index entries and 4 rows.',
+    ]);
+  });
+
+  test.each(['index', 'next'] as const)('after %s, distant rows have adjacent entries', (verb) => {
+    const { read, entries } = resultOfRun(scatteredRows, [{ do: 'index' }, { do: verb }]).state;
+    const gaps = (values: readonly number[]) => values.slice(1).map((one, i) => one - values[i]!);
+    expect(Math.min(...gaps(read.table))).toBeGreaterThan(5);
+    expect(gaps(read.table.map((id) => entries[id]!))).toEqual([1, 1, 1]);
+  });
+});
+
 describe('indexes', () => {
   const wheres = Object.keys(CONDITIONS) as QueryAction['where'][];
   const stateOf = (where: QueryAction['where'], index: QueryAction['index']) =>
     resultOfRun(indexes, [{ do: 'query', where, index }]).state;
 
-  test('the suggested press adds an index, whose advantage grows with the table', () => {
+  test('the advantage of a usable index grows with the table', () => {
     const action = { do: 'query', where: 'day', index: 'day, status' };
     expect(sentencesOf(indexes, 'actInstead', action)).toEqual([
       'The index is sorted by day first, so the matching entries are adjacent. The query scans only that range.',
       'Each entry ends with an order’s ID, so the query looks up only those rows.',
-      'With the index, the query reads 6 keys instead of 18: 3 entries and their rows. You can also try a larger table.',
+      'With the index, the query reads 6 keys instead of 18: 3 entries and their rows.',
     ]);
     expect(sentencesOf(indexes, 'actInstead', { ...action, orders: 3000 }).at(-1)).toContain(
       '6 keys instead of 3,000',

@@ -1,0 +1,116 @@
+// Scenario: an index gathers the rows that are scattered through a table.
+
+import type { Recorded } from '../../../../kit/engine.ts';
+import { defineScenario } from '../../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../../kit/play/steps.ts';
+import { plural } from '../../../../kit/ui/format.ts';
+import {
+  FIRST_CUSTOMER,
+  queryOf,
+  type ScatteredAction,
+  type ScatteredEvent,
+  ScatteredWorld,
+  SIZE,
+} from './world.ts';
+
+export interface ScatteredState {
+  readonly customer: number;
+  /** The position of each order's index entry, by order ID. */
+  readonly entries: Readonly<Record<number, number>>;
+  /** The orders whose rows and whose index entries the latest query has read. */
+  readonly read: Readonly<Record<'table' | 'index', readonly number[]>>;
+  /** The keys that the latest query of each kind has read. */
+  readonly costs: { readonly scan?: number; readonly indexed?: number };
+}
+
+const UNREAD = { table: [], index: [] };
+
+const hasIndex = ({ entries }: ScatteredState): boolean => Object.keys(entries).length > 0;
+
+export const scatteredRows = defineScenario<
+  ScatteredWorld,
+  ScatteredAction,
+  ScatteredState,
+  ScatteredEvent
+>({
+  id: 'scattered-rows',
+  actions: { query: 'Run the query', index: 'Add an index', next: 'Next customer' },
+  create: (context) => new ScatteredWorld(context),
+  initial: { customer: FIRST_CUSTOMER, entries: {}, read: UNREAD, costs: {} },
+  project,
+  buttons: (state) => [
+    { action: { do: 'query' }, isSuggested: state.costs.scan === undefined && !hasIndex(state) },
+    {
+      action: { do: 'index' },
+      isSuggested: true,
+      unavailable: hasIndex(state) ? 'The index already exists.' : undefined,
+    },
+    { action: { do: 'next' }, isSuggested: true },
+  ],
+  opening: `Each cell is an order, and shows its customer. The orders of customer ${FIRST_CUSTOMER} are scattered. Run the query to find them.`,
+  narrate,
+  events: {
+    'orders.query': ({ customer }) => sentence`The query is ${code(queryOf(customer))}.`,
+    'orders.entry': ({ id }) => `The index gets an entry for order ${id}.`,
+    'orders.read': ({ id, source }) =>
+      `The query reads the ${source === 'index' ? 'index entry' : 'row'} of order ${id}.`,
+    'orders.result': ({ rowCount }) => `The query returns ${plural(rowCount, 'row')}.`,
+  },
+});
+
+function project(state: ScatteredState, { event }: Recorded<ScatteredEvent>): ScatteredState {
+  switch (event.type) {
+    case 'orders.query':
+      return { ...state, customer: event.customer, read: UNREAD };
+    case 'orders.entry':
+      return { ...state, entries: { ...state.entries, [event.id]: event.position } };
+    case 'orders.read': {
+      const read = { ...state.read, [event.source]: [...state.read[event.source], event.id] };
+      const kind = read.index.length > 0 ? 'indexed' : 'scan';
+      const costs = { ...state.costs, [kind]: read.table.length + read.index.length };
+      return { ...state, read, costs };
+    }
+    case 'orders.result':
+      return state;
+  }
+}
+
+function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEvent>): StepDrafts {
+  const { customer, read, costs } = passage.after;
+  const rowCount = passage.find('orders.result')?.event.rowCount;
+  if (read.index.length === 0)
+    return [
+      {
+        caption: 'The table is sorted by order ID, not by customer, so the query tests every row.',
+        until: passage.end,
+        focus: 'table',
+      },
+      {
+        caption: `The query read all ${costs.scan} rows to find ${rowCount}. Add an index, and compare.`,
+        focus: 'scan',
+      },
+    ];
+  const built = passage.all('orders.entry').at(-1);
+  return [
+    built && {
+      caption: sentence`The index copies the ${code('customer_id')} of every row, and keeps the copies in sorted order.`,
+      until: built,
+      focus: 'index',
+    },
+    {
+      caption: `In the index, the ${rowCount} entries of customer ${customer} are adjacent, so the query reads only that range.`,
+      at: passage.all('orders.read').findLast(({ event }) => event.source === 'index'),
+      focus: 'range',
+    },
+    {
+      caption: 'Each entry points to its row, so the query looks up only those rows.',
+      until: passage.end,
+      focus: 'found',
+    },
+    {
+      caption: `The query read ${costs.indexed} keys instead of ${SIZE.orders}: ${read.index.length} index entries and ${read.table.length} rows.`,
+      focus: 'indexed',
+    },
+  ];
+}
