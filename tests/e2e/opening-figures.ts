@@ -5,6 +5,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { chapters } from '../../src/site/contents.ts';
 
 const CONTROLS_MAX = 3;
+/** Each of this figure's two clients has a button that advances it. */
+const CONTROLS_MAX_OF: Record<string, number> = { 'transactions/races/': 4 };
 const LAPTOP = { width: 1440, height: 790 };
 const PHONE = { width: 390, height: 700 };
 
@@ -22,6 +24,8 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
     .poll(async () => (await extentOf(figure)).bottomPx, 'a laptop shows the figure on arrival')
     .toBeLessThanOrEqual(LAPTOP.height);
 
+  soft(await overflowingControls(figure), 'the controls fit their column').toEqual([]);
+
   await page.setViewportSize(PHONE);
   const header = await page.locator('header.header').boundingBox();
   await soft
@@ -30,7 +34,9 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
 
   if (CHAPTERS.has(path)) {
     const controls = await controlsOf(figure);
-    soft(controls.length, `controls: ${controls.join(', ')}`).toBeLessThanOrEqual(CONTROLS_MAX);
+    soft(controls.length, `controls: ${controls.join(', ')}`).toBeLessThanOrEqual(
+      CONTROLS_MAX_OF[path] ?? CONTROLS_MAX,
+    );
   }
   await page.setViewportSize(size);
 }
@@ -59,4 +65,12 @@ function controlsOf(figure: Locator): Promise<(string | null)[]> {
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
         .map((control) => control.ariaLabel ?? control.textContent),
     );
+}
+
+function overflowingControls(figure: Locator): Promise<(string | null)[]> {
+  return figure.evaluate((root) =>
+    [...root.querySelectorAll('.figure-side .figure-actions *')]
+      .filter((part) => part.getBoundingClientRect().right > root.getBoundingClientRect().right)
+      .map((part) => part.textContent),
+  );
 }

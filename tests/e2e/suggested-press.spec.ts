@@ -19,6 +19,10 @@ for (const path of inSlice(['', ...CHAPTERS]))
       await start(figure);
       const height = () => figure.evaluate((root: HTMLElement) => root.offsetHeight);
       const heightPx = await height();
+      // Beside a drawing, a long caption would move the buttons without making the figure taller.
+      const captionHeight = () =>
+        captionOf(figure).evaluate((box: HTMLElement) => box.offsetHeight);
+      const captionPx = await captionHeight();
       const suggested = figure.locator('[data-primary]:visible');
       await expect(suggested).toHaveCount(1);
 
@@ -40,6 +44,7 @@ for (const path of inSlice(['', ...CHAPTERS]))
         const where = `at ${width} px: ${sentence}`;
         expect.soft(await figure.locator('[data-focus]').count(), where).toBeGreaterThan(0);
         expect.soft(Math.abs((await height()) - heightPx), where).toBeLessThanOrEqual(1);
+        expect.soft(Math.abs((await captionHeight()) - captionPx), where).toBeLessThanOrEqual(1);
       }
     }
     expect(trouble).toEqual([]);

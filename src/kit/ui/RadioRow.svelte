@@ -36,6 +36,8 @@ const uid = $props.id();
 .options {
   display: flex;
   flex: 1 1 auto;
+  flex-wrap: wrap;
+  padding: 1px 0 0 1px;
 }
 
 label {
@@ -46,12 +48,9 @@ label {
   min-width: var(--target);
   min-height: var(--target);
   padding: 0 var(--space-3);
+  margin: -1px 0 0 -1px; /* neighbors share a border */
   border: var(--stroke) solid var(--line-strong);
   white-space: nowrap;
-}
-
-label + label {
-  margin-inline-start: -1px;
 }
 
 label:has(:checked) {
