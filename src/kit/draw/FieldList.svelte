@@ -162,7 +162,7 @@ button:hover {
   color: var(--ink-soft);
 }
 
-@container hex (width < 640px) {
+@container hex (width < 54rem) {
   ul {
     max-height: 11.5rem;
     border-bottom: 1px solid var(--line);

@@ -368,10 +368,13 @@ const inCurrent = (offset: number) =>
   outline-offset: -1px;
 }
 
-@container hex (width < 640px) {
+@container hex (width < 54rem) {
   .body[data-fields] {
     grid-template-columns: 1fr;
   }
+}
+
+@container hex (width < 640px) {
   .all {
     height: calc(var(--halves) * var(--row));
   }
