@@ -127,15 +127,14 @@ const indexed = $derived(now.race.columns.map((name) => name.replace('_id', ''))
   align-content: center;
 }
 
-@container figure (width >= 50rem) {
+@container figure (width >= 46rem) {
   .stage {
     --list-height: calc(var(--slots) * 1.5rem);
-    grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
-    gap: var(--space-6);
+    grid-template-columns: minmax(19rem, 4fr) minmax(0, 6fr);
+    gap: var(--space-4);
   }
 
   .people {
-    grid-template-columns: 6.5rem minmax(0, 1fr);
     grid-auto-rows: minmax(5.5rem, auto);
     row-gap: var(--space-8);
   }

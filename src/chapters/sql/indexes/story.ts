@@ -27,7 +27,7 @@ export function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent
     ? 'the matching entries are adjacent. The query scans only that range.'
     : `the query scans one range, which includes entries with the wrong ${second}.`;
   return [
-    { caption: `The index is sorted by ${first} first, so ${range}`, until: scan, focus: 'index' },
+    { caption: `The index is sorted by ${first} first, so ${range}`, at: scan, focus: 'index' },
     {
       caption: 'Each entry ends with an order’s ID, so the query looks up only those rows.',
       until: reads.at(-1),

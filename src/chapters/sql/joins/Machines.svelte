@@ -51,7 +51,7 @@ const served = $derived(Math.ceil(now.traffic[now.method].arrivalTicks.length / 
     <p class="ui-small">{msText(LATENCY_TICKS)} each way</p>
   </div>
   <div class="server">
-    <Server node={SERVER} name="Database" isCompact>
+    <Server node={SERVER} name="Server" isCompact>
       <p class="served ui-center"><b>{served}</b> {served === 1 ? 'query' : 'queries'}</p>
     </Server>
   </div>

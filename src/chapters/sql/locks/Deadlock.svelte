@@ -75,8 +75,9 @@ function buttonLabel(state: TransferState, transaction: number): string {
 <style>
 .stage {
   display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
+  grid-template-columns: repeat(2, minmax(0, 15rem));
   gap: var(--space-2);
+  justify-content: center;
   align-items: center;
 }
 
@@ -89,7 +90,7 @@ button {
   padding: 0;
 }
 
-@container figure (width >= 44rem) {
+@container figure (width >= 54rem) {
   .stage {
     grid-template-columns: 11rem minmax(0, 1fr) 11rem;
     grid-auto-flow: dense;

@@ -71,6 +71,7 @@ ol {
 li {
   display: grid;
   border-block-start: 4px solid var(--line);
+  line-height: 1.25;
 }
 
 li[aria-current] {

@@ -88,7 +88,7 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
     initial,
     project: (_, { event }) => event.view,
     opening: ideaOf(initial),
-    prompt: ideaOf(initial),
+    prompt: `${ideaOf(initial)} Press “Overlap”.`,
     narrate(passage) {
       const { action, after } = passage;
       if (action.do === 'begin') return [{ caption: ideaOf(after), focus: 'program' }];

@@ -64,7 +64,7 @@ function project(state: ScatteredState, { event }: Recorded<ScatteredEvent>): Sc
     case 'orders.query':
       return { ...state, customer: event.customer, read: UNREAD };
     case 'orders.entry':
-      return { ...state, entries: { ...state.entries, [event.id]: event.position } };
+      return { ...state, read: UNREAD, entries: { ...state.entries, [event.id]: event.position } };
     case 'orders.read': {
       const read = { ...state.read, [event.source]: [...state.read[event.source], event.id] };
       const kind = read.index.length > 0 ? 'indexed' : 'scan';
@@ -102,6 +102,7 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
       caption: `In the index, the ${rowCount} entries of customer ${customer} are adjacent, so the query reads only that range.`,
       at: passage.all('orders.read').findLast(({ event }) => event.source === 'index'),
       focus: 'range',
+      motionMs: 0,
     },
     {
       caption: 'Each entry points to its row, so the query looks up only those rows.',

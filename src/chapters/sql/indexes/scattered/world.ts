@@ -44,8 +44,8 @@ export class ScatteredWorld {
   apply(action: ScatteredAction): void {
     if (action.do === 'next')
       this.#customer = ((this.#customer + CUSTOMER_STRIDE - 1) % SIZE.customers) + 1;
-    this.#trace({ type: 'orders.query', customer: this.#customer });
     if (action.do === 'index') this.#createIndex();
+    this.#trace({ type: 'orders.query', customer: this.#customer });
     new RecordedConnection(this.#store, (event) => this.#report(event)).run(
       queryOf(this.#customer),
     );
