@@ -115,3 +115,24 @@ test('a focused control is not hidden by the caption of a figure taller than the
     });
   await expect.poll(isSeen).toBe(true);
 });
+
+test.describe('before hydration', { tag: '@long' }, () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('Tab reaches both clients of a race', async ({ page }) => {
+    await page.goto('transactions/races/');
+    await page.getByRole('button', { name: 'Overlap' }).first().focus();
+    for (const name of ['Advance Bob', 'Advance Ann']) {
+      await page.keyboard.press('Shift+Tab');
+      await expect(page.locator(':focus')).toHaveText(name);
+    }
+  });
+
+  test('a cluster map is one tab stop, and names the arrow keys', async ({ page }) => {
+    await page.goto('challenges/majority/');
+    const map = page.getByRole('group', { name: 'Cluster map' }).first();
+    await expect(map.getByText('Arrow keys')).toBeHidden();
+    await map.locator('button[tabindex="0"]').focus();
+    await expect(map.getByText('Arrow keys')).toBeVisible();
+  });
+});

@@ -41,6 +41,13 @@ test.each<[RaceId, string, boolean]>([
   },
 );
 
+test('a sentence about a commit appears only after the commit', () => {
+  sentencesAfter(lostUpdateRace, (player) => {
+    player.act({ do: 'overlap' });
+    expect(player.stepsAhead().filter(({ describesMotion }) => describesMotion)).toEqual([]);
+  });
+});
+
 test('the suggested press loses an update', () => {
   expect(sentencesAfter(lostUpdateRace, (player) => player.act({ do: 'overlap' }))).toEqual([
     'Ann reads 100.',
