@@ -23,22 +23,24 @@ async function cost(root: Locator, name: string, policy: string): Promise<number
   return Number(text);
 }
 
-test('level 0 is merged by the suggested press, and fills up again', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('the suggested presses read a key, merge the tables, and add new ones', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const tree = await startFigure(page, 'one-tree');
-  await expect(tree.locator('.hit')).toHaveCount(5);
-  await expect(tree.locator('.read')).toContainText('up to 5 tables');
-  await press(tree.getByRole('button', { name: 'Compact' }), hasTouch);
-  await toTheEnd(tree);
-  await expect(tree.locator('.hit')).toHaveCount(1);
-  await expect(captionOf(tree)).toContainText('now checks 1 table');
-  await press(tree.getByRole('button', { name: 'Write more' }), hasTouch);
-  await toTheEnd(tree);
-  await expect(tree.locator('.hit')).toHaveCount(5);
-  await expect(tree.locator('[data-role="input"]')).toHaveCount(0);
+  const merge = await startFigure(page, 'merge');
+  const pressSuggested = async (name: string) => {
+    await expect(merge.locator('[data-primary]')).toHaveText(name);
+    await press(merge.locator('[data-primary]'), hasTouch);
+    await toTheEnd(merge);
+  };
+  await pressSuggested('Read jam');
+  await expect(merge.locator('.miss')).toHaveCount(5);
+  await pressSuggested('Compact');
+  await expect(merge.locator('.entry')).toHaveCount(6);
+  await expect(merge.locator('.miss')).toHaveCount(0);
+  await expect(captionOf(merge)).toContainText('now checks 1 table instead of 6');
+  await pressSuggested('Write more');
+  await expect(merge.locator('[data-part~="table"]')).toHaveCount(6);
 });
 
 test('both stores share a scrubber, and changing the settings replays the history', async ({

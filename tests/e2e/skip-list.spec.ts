@@ -16,12 +16,13 @@ test('coin flips change the search path, and a letter is searched for and insert
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
-  await press(list.getByRole('radio', { name: '100,000' }), hasTouch);
+  await press(list.getByRole('button', { name: 'Insert m' }), hasTouch);
   await toTheEnd(list);
-  await expect(list.locator('[data-part="linked-list"]')).toHaveText('75,000');
-  await press(list.getByRole('radio', { name: '12' }), hasTouch);
+  await expect(list.locator('[data-flip]')).toHaveText(['heads', 'heads', 'tails']);
+  await expect(list.locator('.cell[data-status="fresh"]')).toHaveCount(3);
+  await press(list.getByRole('button', { name: 'Search 100,000 keys' }), hasTouch);
   await toTheEnd(list);
-  await expect(count(list)).toHaveText('6');
+  await expect(list.locator('[data-part="linked-list"]')).toHaveText('75,000 comparisons');
   await list.getByRole('tab', { name: 'Heights' }).click();
   await press(list.getByRole('radio', { name: 'All short' }), hasTouch);
   await expect(count(list)).toHaveText('8');

@@ -3,7 +3,7 @@
 // inputs are hatched, and its outputs are dashed until they are installed. A step highlights a box
 // as `table-7`. Set `--levels-height` on an ancestor to fit any number of rows into that height.
 import { cssPercent, sizeText } from '../ui/format.ts';
-import { type LevelsState, type LevelTable, tablesFor } from '../worlds/projections/levels.ts';
+import type { LevelsState, LevelTable } from '../worlds/projections/levels.ts';
 import { layoutLevels, type PlaceOfKey, type TableBox } from './level-tree.ts';
 
 interface Props {
@@ -25,8 +25,6 @@ interface Props {
   current?: readonly number[];
   /** The inputs of the current compaction that are replaced but not yet deleted. */
   replaced?: readonly LevelTable[];
-  /** Draws a line through the tables that a read of this key may have to check. */
-  readKey?: string;
   /** Uses compact boxes, for two trees side by side. */
   slim?: boolean;
 }
@@ -42,7 +40,6 @@ let {
   onpick,
   current = [],
   replaced = [],
-  readKey,
   slim = false,
 }: Props = $props();
 
@@ -94,14 +91,6 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
         <span><span class="noun">{'table '}</span>{box.number}</span>
       </svelte:element>
     {/each}
-    {#if readKey}
-      <div class="read-line" style:left={cssPercent(place(readKey))}>
-        {#each tablesFor(state, readKey) as number (number)}
-          <i class="hit" data-moves style:--row={boxes.find((box) => box.number === number)?.row}
-          ></i>
-        {/each}
-      </div>
-    {/if}
   </div>
 </div>
 
@@ -131,13 +120,9 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
   inset: 0 0 0 4rem;
 }
 
-.box,
-.hit {
+.box {
   position: absolute;
   transform: translateY(calc(var(--row) * var(--pitch)));
-}
-
-.box {
   top: 3px;
   display: grid;
   place-items: center start;
@@ -195,22 +180,5 @@ button.box {
   .box:not([data-digits='1']) span {
     display: none;
   }
-}
-
-.read-line {
-  position: absolute;
-  inset-block: -0.4rem 0;
-  width: 2px;
-  background: var(--accent);
-}
-
-.hit {
-  top: calc(0.4rem + var(--pitch) / 2 - 7px);
-  left: -7px;
-  width: 16px;
-  height: 16px;
-  background: var(--accent);
-  border: 2px solid var(--surface);
-  border-radius: 50%;
 }
 </style>

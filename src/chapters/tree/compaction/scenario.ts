@@ -63,8 +63,6 @@ export const compaction = defineScenario<TreesWorld, TreesAction, TreesState, Tr
       label: ({ batches, hurried }) => (hurried ? `${batches} fast batches` : 'Write a burst'),
       fields: { batches: integer(1, BATCHES_MAX), hurried: boolean },
     },
-    fill: 'Write more',
-    compact: 'Compact',
     'delete-range': 'Delete a range',
     snapshot: 'Take a snapshot',
     release: 'Release',

@@ -9,7 +9,7 @@ import { grouped, plural, sizeText } from '../../../kit/ui/format.ts';
 import { factor, type TreesState } from './projection.ts';
 import { type ClientEvent, POLICIES, type TreesAction, type TreesEvent } from './world.ts';
 
-export type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
+type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
 
 const BATCH_MS = 400;
 const BURST_MS_MAX = 8000;

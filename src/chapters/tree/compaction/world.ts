@@ -33,9 +33,6 @@ export type TreesAction =
   | ({ readonly do: 'open' } & Setup)
   /** With `hurried`, the client leaves no time for background work between batches. */
   | { readonly do: 'burst'; readonly batches: number; readonly hurried: boolean }
-  /** Writes and flushes until level 0 is full, and leaves the compaction for `compact`. */
-  | { readonly do: 'fill' }
-  | { readonly do: 'compact' }
   | { readonly do: 'delete-range' }
   | { readonly do: 'snapshot' }
   | { readonly do: 'release' }
@@ -85,7 +82,6 @@ const MEMTABLE_BYTES = 4096;
 const BLOCK_BYTES = 1024;
 /** The number of entries that a compaction processes per slice. */
 const SLICE_ENTRIES = 24;
-const FILL_BATCHES_MAX = 24;
 
 const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'table.finish',
@@ -122,11 +118,10 @@ export class TreesWorld {
   readonly #writes = new AcknowledgedWrites();
   #releases: (() => void)[] = [];
 
-  /** Creates one store per policy. A figure can pass a single policy. */
-  constructor(context: Context<TreesEvent>, policies = POLICIES) {
+  constructor(context: Context<TreesEvent>) {
     this.#context = context;
-    this.#sides = policies.map((policy) => {
-      const node = POLICIES.indexOf(policy) + 1;
+    this.#sides = POLICIES.map((policy, index) => {
+      const node = index + 1;
       const random = new Random(context.seed).fork(policy);
       const disk = new FaultyFiles({ random, trace: this.#tracerFor(node) });
       return { policy, node, disk, store: undefined, before: NOTHING };
@@ -142,11 +137,6 @@ export class TreesWorld {
       }
       case 'burst':
         return this.#burst(action.batches, action.hurried);
-      case 'fill':
-        return this.#running ? this.#fill() : undefined;
-      case 'compact':
-        if (this.#running) this.#compact();
-        break;
       case 'delete-range':
         return this.#running ? this.#deleteRange() : undefined;
       case 'snapshot':
@@ -222,28 +212,6 @@ export class TreesWorld {
       if (!hurried) yield* this.#runBackgroundWork();
       this.#measure();
     }
-  }
-
-  *#fill(): Generator<void> {
-    const store = this.#sides[0]?.store as Store;
-    if (!this.#isLevel0Full(store)) yield* this.#runBackgroundWork();
-    // A write stall may compact level 0 first, so the number of batches is limited.
-    for (let i = 0; i < FILL_BATCHES_MAX && !this.#isLevel0Full(store); i++) {
-      this.#writeBatch();
-      while (store.flushDue) store.work();
-      this.#measure();
-      yield;
-    }
-  }
-
-  /** Runs background work until level 0 is merged. The deeper levels wait for the next write. */
-  #compact(): void {
-    const store = this.#sides[0]?.store as Store;
-    while (store.workDue && this.#isLevel0Full(store)) store.work(SLICE_ENTRIES);
-  }
-
-  #isLevel0Full(store: Store): boolean {
-    return (store.stats().levels[0]?.tables ?? 0) >= (this.#setup as Setup).runs;
   }
 
   #writeBatch(): void {

@@ -70,6 +70,10 @@ const depths = $derived(
   aria-label={label}
   style:--columns={columns.length + 2}
 >
+  {#each columns as { name, height }, index (name)}
+    <span class="tower" style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
+    ></span>
+  {/each}
   {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
     <span
       class="link"
@@ -127,6 +131,14 @@ const depths = $derived(
 
 .lists[data-roomy] {
   grid-auto-rows: 3.9rem;
+}
+
+/* The band that joins the cells of one node. */
+.tower {
+  justify-self: center;
+  width: min(78%, 2.6rem);
+  margin-block: 1.5rem;
+  background: var(--line);
 }
 
 .link {
@@ -198,6 +210,14 @@ const depths = $derived(
   font-weight: 700;
   background: var(--c-volatile-wash);
   border: 2.5px solid var(--c-volatile);
+  animation: rise calc(2 * var(--motion-step)) var(--motion-ease);
+}
+
+@keyframes rise {
+  from {
+    opacity: 0;
+    translate: 0 100%;
+  }
 }
 
 .cell[data-status='unlinked'] {

@@ -2,7 +2,6 @@
 // A search in a skip list, above its cost and the cost of the same search in a linked list.
 import type { ComponentProps } from 'svelte';
 import CostBars from '../../../kit/draw/CostBars.svelte';
-import LargeList from './LargeList.svelte';
 import { comparisons, listComparisons } from './projection.ts';
 import Towers from './Towers.svelte';
 
@@ -13,14 +12,10 @@ const plain = $derived(now.found === undefined ? undefined : listComparisons(now
 </script>
 
 <div class="ui-stack">
-  {#if now.large}
-    <LargeList search={now.large} descended={now.descended} />
-  {:else}
-    <Towers {now} {coins} />
-  {/if}
+  <Towers {now} {coins} />
   <CostBars
     unit="Comparisons"
-    max={now.large?.walked ?? Math.max(now.nodes.length, count)}
+    max={Math.max(now.nodes.length, count)}
     bars={[
       { name: 'Skip list', count, part: 'skip-list' },
       { name: 'Linked list', count: plain, part: 'linked-list' },

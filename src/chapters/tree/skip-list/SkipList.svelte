@@ -1,24 +1,16 @@
 <script lang="ts">
-// The skip list figure, which shows how shortcuts reduce the comparisons in a search.
+// The skip list figure, which shows how an insert builds shortcuts, and how much they save.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { LARGE_SIZES } from './large.ts';
+import CoinFlips from './CoinFlips.svelte';
+import LargeList from './LargeList.svelte';
 import SearchStage from './SearchStage.svelte';
-import { SEARCH, skipList } from './scenario.ts';
-import { KEYS } from './world.ts';
+import { skipList } from './scenario.ts';
+import Towers from './Towers.svelte';
 
 type ListPlayer = PlayerOf<typeof skipList>;
-
-const SIZES = [KEYS.length, ...LARGE_SIZES].map((keys) => [keys, grouped(keys)] as const);
-
-function resize(player: ListPlayer, size: number): void {
-  const keys = LARGE_SIZES.find((one) => one === size);
-  player.act(keys ? { do: 'search-large', keys } : SEARCH);
-}
 </script>
 
 {#snippet heights(player: ListPlayer)}
@@ -31,9 +23,9 @@ function resize(player: ListPlayer, size: number): void {
 
 <Figure
   scenario={skipList}
-  question="How do shortcuts speed up search?"
-  stageLabel="Search"
-  stageHeight="20rem"
+  question="How can coin flips speed up a search?"
+  stageLabel="List"
+  stageHeight="22rem"
   tabs={[
     { id: 'heights', label: 'Heights', body: heights },
     { id: 'bytes', label: 'Bytes', body: bytes },
@@ -41,16 +33,18 @@ function resize(player: ListPlayer, size: number): void {
   actions={(player, tab) => (tab === 'stage' ? player.buttons : [])}
   source={false}
 >
-  {#snippet stage(player)}<SearchStage now={player.state} />{/snippet}
+  {#snippet stage({ state })}
+    {#if state.large}
+      <LargeList now={state} search={state.large} />
+    {:else if state.target && !state.fresh}
+      <SearchStage now={state} />
+    {:else}
+      <Towers now={state} />
+      <CoinFlips fresh={state.fresh} />
+    {/if}
+  {/snippet}
   {#snippet controls(player, tab)}
-    {#if tab === 'stage'}
-      <RadioRow
-        label="Keys"
-        options={SIZES}
-        value={player.state.large?.keys ?? KEYS.length}
-        onchoose={(size) => resize(player, size)}
-      />
-    {:else if tab === 'heights'}
+    {#if tab === 'heights'}
       <Lazy load={() => import('./HeightsControls.svelte')} props={{ player }} />
     {/if}
   {/snippet}

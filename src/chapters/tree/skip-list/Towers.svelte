@@ -1,8 +1,8 @@
 <script lang="ts">
-// The skip list of twelve letters, with the path of the current search.
+// The skip list of twelve letters, with the path of the current search or the links of a new node.
 import type { Snippet } from 'svelte';
 import Lists from './Lists.svelte';
-import { type ListState, linksOf, towersOf } from './projection.ts';
+import { type Link, type ListState, linksOf, towersOf } from './projection.ts';
 import { END, LEVELS } from './world.ts';
 
 interface Props {
@@ -21,28 +21,30 @@ const lit = $derived(
   new Map(now.steps.map(({ level, from, to, order }) => [`${level} ${from} ${to}`, order])),
 );
 
-function statusOf(name: string): 'fresh' | 'at' | 'passed' | 'too-far' | undefined {
-  if (now.fresh?.key === name) return 'fresh';
+/** The links of a new node replace the path of the search that found its position. */
+const spliced = $derived(now.fresh?.levels ? now.fresh.key : undefined);
+
+function statusOf(name: string): 'unlinked' | 'fresh' | 'at' | 'passed' | 'too-far' | undefined {
+  if (now.fresh?.key === name) return spliced ? 'fresh' : 'unlinked';
+  if (spliced) return undefined;
   if (name === now.target && last?.to === name) return 'at';
   if (passed.has(name)) return 'passed';
   return last?.to === name ? 'too-far' : undefined;
 }
 
-function statusOfLink(key: string) {
-  const order = lit.get(key);
-  if (order === undefined) return undefined;
-  return order === 'before' || order === 'at' ? ('lit' as const) : ('refused' as const);
+function styleOf({ level, from, to }: Link): { status?: 'lit' | 'refused'; note?: string } {
+  if (spliced) return from === spliced || to === spliced ? { status: 'lit' } : {};
+  const order = lit.get(`${level} ${from} ${to}`);
+  if (order === undefined) return {};
+  if (order === 'before' || order === 'at') return { status: 'lit' };
+  return { status: 'refused', note: order === 'after' ? 'too far' : '' };
 }
 
-const columns = $derived(towers.map((tower) => ({ ...tower, status: statusOf(tower.name) })));
-const links = $derived(
-  linksOf(towers, LEVELS).map((link) => ({
-    ...link,
-    status: now.fresh ? undefined : statusOfLink(`${link.level} ${link.from} ${link.to}`),
-    note:
-      !now.fresh && lit.get(`${link.level} ${link.from} ${link.to}`) === 'after' ? 'too far' : '',
-  })),
+// A new node is drawn on level 0 before any link points to it.
+const columns = $derived(
+  towers.map(({ name, height }) => ({ name, height: height || 1, status: statusOf(name) })),
 );
+const links = $derived(linksOf(towers, LEVELS).map((link) => ({ ...link, ...styleOf(link) })));
 const searched = $derived(
   now.target === undefined
     ? 'no search'

@@ -11,6 +11,8 @@ export const allOf = (height: number): readonly ListAction[] => [
   SEARCH,
 ];
 
+export const WITH_COINS: readonly ListAction[] = [{ do: 'build', heights: HEIGHTS }, SEARCH];
+
 const comparedIn = (actions: readonly ListAction[]) =>
   comparisons(resultOfRun(skipList, actions).state);
 
@@ -22,7 +24,7 @@ export const ATTACKED: readonly ListAction[] = [
 
 /** The comparisons needed to find the same key among the same keys, for each choice of heights. */
 export const COMPARED = {
-  coins: comparedIn(skipList.script),
+  coins: comparedIn(WITH_COINS),
   lowest: comparedIn(allOf(1)),
   highest: comparedIn(allOf(LEVELS)),
   attacked: comparedIn(ATTACKED),

@@ -13,6 +13,8 @@ export interface LargeLevel {
   readonly from: number;
   readonly to: number;
   readonly compared: number;
+  /** The keys at which the search stops on its way from `from` to `to`. */
+  readonly stops: readonly number[];
 }
 
 /** The list holds the keys from 1 to `keys`. */
@@ -51,9 +53,17 @@ function measure(keys: LargeSize, target: number): LargeSearch {
     const nodes = all[level] ?? [];
     const compared = entries.filter((node) => node !== NO_NODE).map(keyOf);
     const from = reached;
-    reached = compared.findLast((key) => key < target) ?? from;
+    const stops = compared.filter((key) => key < target);
+    reached = stops.at(-1) ?? from;
     const drawn = nodes.length <= DRAWN_NODES_MAX ? nodes.map(keyOf) : undefined;
-    return { nodes: nodes.length, keys: drawn, from, to: reached, compared: compared.length };
+    return {
+      nodes: nodes.length,
+      keys: drawn,
+      from,
+      to: reached,
+      compared: compared.length,
+      stops,
+    };
   });
   const walked = (all[0] ?? []).findIndex((node) => keyOf(node) >= target) + 1;
   return { keys, target, levels, walked };

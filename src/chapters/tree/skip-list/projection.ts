@@ -20,13 +20,17 @@ export interface ListState {
   readonly steps: readonly Step[];
   /** The result, once the search has ended. */
   readonly found: boolean | undefined;
-  /** The node being inserted, and the number of levels on which it is linked so far. */
-  readonly fresh: { readonly key: string; readonly levels: number } | undefined;
+  /** The key being inserted, the number of levels on which it is linked, and whether that is all. */
+  readonly fresh:
+    | { readonly key: string; readonly levels: number; readonly isComplete: boolean }
+    | undefined;
   /** A copy of the list's memory. */
   readonly memory: Uint8Array;
   /** The search in a large list, if one is shown, and the number of levels that it has finished. */
   readonly large: LargeSearch | undefined;
   readonly descended: number;
+  /** The comparisons that the same search has made so far in a linked list of that size. */
+  readonly walked: number;
 }
 
 export const NO_LIST: ListState = {
@@ -38,6 +42,7 @@ export const NO_LIST: ListState = {
   memory: new Uint8Array(0),
   large: undefined,
   descended: 0,
+  walked: 0,
 };
 
 export function projectList(state: ListState, { event }: Recorded<ListEvent>): ListState {
@@ -46,22 +51,32 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
       return { ...NO_LIST, nodes: event.nodes, memory: event.memory };
     case 'search.begin': {
       const { nodes, memory } = state;
-      return { ...NO_LIST, nodes, memory, target: event.key };
+      const fresh = event.height ? { key: event.key, levels: 0, isComplete: false } : undefined;
+      return { ...NO_LIST, nodes, memory, target: event.key, fresh };
     }
     case 'search.compare': {
       const { level, from, to, order } = event;
       return { ...state, steps: [...state.steps, { level, from, to, order }] };
     }
     case 'search.end':
-      return { ...state, found: event.found };
+      return { ...state, found: event.found, fresh: event.found ? undefined : state.fresh };
     case 'list.link':
-      return { ...state, fresh: { key: event.key, levels: event.level + 1 } };
-    case 'list.grown':
-      return { ...state, nodes: event.nodes, memory: event.memory };
+      return { ...state, fresh: { key: event.key, levels: event.level + 1, isComplete: false } };
+    case 'list.grown': {
+      const { node, nodes, memory } = event;
+      return {
+        ...state,
+        nodes,
+        memory,
+        fresh: { key: node.key, levels: node.height, isComplete: true },
+      };
+    }
     case 'large.build':
       return { ...NO_LIST, nodes: state.nodes, memory: state.memory, large: event.search };
     case 'large.level':
       return { ...state, descended: state.descended + 1 };
+    case 'large.walk':
+      return { ...state, walked: event.compared };
     case 'large.end':
       return { ...state, found: true };
   }
@@ -92,10 +107,10 @@ export interface Link {
   readonly to: string;
 }
 
-/** Returns the towers to draw, including the node being inserted. */
-export function towersOf({ nodes, fresh }: ListState): Tower[] {
+/** Returns the towers to draw, including the new node once the search has found its position. */
+export function towersOf({ nodes, fresh, found }: ListState): Tower[] {
   const towers = nodes.map(({ key, height }) => ({ name: key, height }));
-  if (!fresh || nodes.some(({ key }) => key === fresh.key)) return towers;
+  if (!fresh || fresh.isComplete || found === undefined) return towers;
   return [...towers, { name: fresh.key, height: fresh.levels }].sort((a, b) =>
     a.name < b.name ? -1 : 1,
   );

@@ -1,19 +1,23 @@
-// The scenario of the skip list figure: searches in a list of twelve letters, whose node heights
-// the reader controls, and in much larger lists.
+// The scenario of the skip list figure: inserts and searches in a list of twelve letters, whose node
+// heights the reader controls, and searches in much larger lists.
 
 import { Random } from '../../../kit/engine.ts';
 import { integer, listOf, matching, oneOf } from '../../../kit/play/action-schema.ts';
-import { defineScenario } from '../../../kit/play/scenario.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { LARGE_SIZES } from './large.ts';
 import { type ListState, NO_LIST, projectList } from './projection.ts';
 import { events, narrate } from './story.ts';
-import { KEYS, LEVELS, type ListAction, type ListEvent, ListWorld } from './world.ts';
+import { KEYS, LEVELS, type ListAction, type ListEvent, ListWorld, NODES_MAX } from './world.ts';
 
 /** The initial heights of the twelve nodes, a typical result of coin flips. */
 export const HEIGHTS: readonly number[] = [1, 2, 1, 3, 1, 1, 2, 1, 4, 1, 2, 1];
 export const SEARCH_KEY = 'p';
 export const SEARCH: ListAction = { do: 'search', key: SEARCH_KEY };
+
+/** The keys that the Insert button offers, in turn. */
+const NEW_KEYS = ['m', 'e', 'u'] as const;
+const COIN_SEED = 32;
 
 const isKey = matching(/^[a-z]$/);
 const isHeight = integer(1, LEVELS);
@@ -22,7 +26,10 @@ const isHeights = (value: unknown): value is number[] =>
 
 export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEvent>({
   id: 'skip-list',
-  script: [{ do: 'build', heights: HEIGHTS }, SEARCH],
+  version: 2,
+  // In version 1, a search of a large list had no events for the linked list.
+  keeps: (_version, _seed, actions) => actions.every((action) => action.do !== 'search-large'),
+  script: [{ do: 'build', heights: HEIGHTS }, insertOf(NEW_KEYS[0])],
   actions: {
     build: {
       label: ({ heights }) => `Heights ${heights.join('')}`,
@@ -45,16 +52,33 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
 
   opening: 'Twelve keys will be inserted in sorted order, with heights chosen by coin flips.',
   poster: () => 1,
-  prompt: `The bottom level links all ${KEYS.length} keys in order, and the levels above are shortcuts. Press “Search for ${SEARCH_KEY}” to use them.`,
+  prompt: `Level 0 links all ${KEYS.length} keys in order, and the taller towers add shortcuts. Press “Insert ${NEW_KEYS[0]}” to build a new tower.`,
   narrate,
   events,
-
-  buttons: ({ large }) => [
-    large
-      ? { action: { do: 'search-large', keys: large.keys }, label: 'Search again' }
-      : { action: SEARCH },
-  ],
+  buttons,
 });
+
+/** The suggested press moves from an insert to each of the large lists, and then to the next insert. */
+function buttons({ nodes, fresh, large }: ListState): ActionButton<ListAction>[] {
+  const key = NEW_KEYS.find((one) => nodes.every((node) => node.key !== one)) ?? NEW_KEYS[0];
+  const isFull = nodes.length >= NODES_MAX;
+  const nextSize = LARGE_SIZES.find((keys) => keys > (large?.keys ?? 0));
+  return [
+    {
+      action: insertOf(key),
+      label: `Insert ${key}`,
+      unavailable: isFull ? 'The figure has no room for another key.' : undefined,
+    },
+    ...LARGE_SIZES.map((keys) => ({
+      action: { do: 'search-large', keys } as const,
+      isSuggested: keys === nextSize && (fresh ?? large) !== undefined,
+    })),
+  ];
+}
+
+function insertOf(key: (typeof NEW_KEYS)[number]): ListAction {
+  return { do: 'insert', key, height: flipCoins(COIN_SEED)[NEW_KEYS.indexOf(key)] as number };
+}
 
 /** Returns a random height for each key: one plus the number of consecutive heads. */
 export function flipCoins(seed: number): number[] {

@@ -7,9 +7,12 @@ import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { LargeSearch } from './large.ts';
 import { comparisons, type ListState, listComparisons } from './projection.ts';
-import type { ListAction, ListEvent } from './world.ts';
+import { LEVELS, type ListAction, type ListEvent } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
+
+const SEARCH_MS = 3500;
+const WALK_MS = 4500;
 
 export function narrate(passage: ListPassage): StepDrafts {
   const { action, after } = passage;
@@ -55,8 +58,16 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
     passage.stepAt('large.build', 'list'),
     {
       until: passage.all('large.level').at(-1),
+      motionMs: SEARCH_MS,
       focus: 'skip-list',
-      caption: `The search for key ${grouped(large.target)} covers most of the distance in a few long jumps, then takes ever shorter ones.`,
+      caption: `The search for key ${grouped(large.target)} starts with long jumps, and takes shorter ones on each lower level.`,
+    },
+    {
+      until: passage.all('large.walk').at(-1),
+      motionMs: WALK_MS,
+      focus: 'linked-list',
+      caption:
+        'A plain linked list has no shortcuts, so the same search visits every key on the way.',
     },
     passage.stepAt('large.end', ['skip-list', 'linked-list']),
   ];
@@ -68,13 +79,17 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
     const reason = passage.after.found ? 'it is already in the list' : 'the figure is full';
     return [{ focus: 'list', caption: sentence`${code(key)} is not inserted, because ${reason}.` }];
   }
+  const links = passage.all('list.link');
   return [
     {
       until: passage.find('search.end'),
-      focus: 'skip-list',
-      caption: sentence`The insert first searches for the position of ${code(key)}.`,
+      motionMs: SEARCH_MS,
+      focus: key,
+      caption: sentence`The insert searches for the position of ${code(key)}. It moves right past smaller keys, and drops a level at a larger one.`,
     },
-    passage.stepAt(grown, key),
+    // The highest possible tower ends without another flip, so its last link is the last step.
+    ...links.slice(0, LEVELS - 1).map((link) => passage.stepAt(link, `${key}:${link.event.level}`)),
+    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${key}:${LEVELS - 1}`),
   ];
 }
 
@@ -89,16 +104,20 @@ export const events: Descriptions<ListEvent, ListState> = {
   'search.end': ({ key, found }, { state }) =>
     sentence`${code(key)} is ${found ? 'found' : 'not in the list'}. The search made ${plural(comparisons(state), 'comparison')}.`,
   'list.link': ({ level, from, key, to }) =>
-    sentence`Level ${level}: ${code(from)} now points to ${code(key)}, which points to ${code(to)}.`,
-  'list.grown': ({ node }) =>
-    sentence`${code(node.key)} is inserted on ${plural(node.height, 'level')}. No other links changed.`,
+    level === 0
+      ? sentence`Every key joins level 0, so ${code(from)} now links to ${code(key)}, and ${code(key)} links to ${code(to)}.`
+      : sentence`The coin lands heads${level > 1 ? ' again' : ''}, so the tower grows: ${code(key)} is spliced into level ${level}, between ${code(from)} and ${code(to)}.`,
+  'list.grown': ({ node: { key, height } }) =>
+    sentence`${height < LEVELS ? 'Tails ends the tower' : 'Heads again, and the tower reaches the top'}. ${code(key)} is inserted by changing ${plural(height, 'link')}, and no other key has to move in memory.`,
   'large.build': ({ search }) =>
-    `This list has ${grouped(search.keys)} keys on ${search.levels.length} levels. Each level holds about a quarter of the nodes below it.`,
+    `This list has ${grouped(search.keys)} keys. Its coin lands heads one time in four, so each level has about a quarter of the nodes below it.`,
+  'large.walk': ({ compared: count }) =>
+    `The search of the linked list has compared ${grouped(count)} keys.`,
   'large.level': ({ level, compared: count }) =>
     `Level ${level}: the search makes ${plural(count, 'comparison')}.`,
   'large.end'(_, { state }) {
     const [count, plain] = [comparisons(state), listComparisons(state)];
-    return `The skip list needs ${count} comparisons. A linked list visits every key on the way and needs ${grouped(plain)}, or ${grouped(Math.round(plain / count))} times as many.`;
+    return `The skip list needs ${count} comparisons. The linked list needs ${grouped(plain)}, or ${grouped(Math.round(plain / count))} times as many.`;
   },
 };
 

@@ -27,6 +27,8 @@ export const HEAD = 'head';
 export const END = 'end';
 
 const MEMORY_BYTES = 4096;
+/** The number of events that report the progress of a search in a large linked list. */
+const WALK_EVENTS = 50;
 
 export type ListAction =
   /** Builds a list of `KEYS` with the corresponding heights. */
@@ -53,6 +55,7 @@ export type ListEvent =
       readonly nodes: readonly ListNode[];
       readonly memory: Uint8Array;
     }
+  /** `height` is set if the search is the first part of an insert. */
   | { readonly type: 'search.begin'; readonly key: string; readonly height: number | undefined }
   /** The search read the link of `from`, which points to `to`. */
   | {
@@ -79,6 +82,8 @@ export type ListEvent =
     }
   | { readonly type: 'large.build'; readonly search: LargeSearch }
   | { readonly type: 'large.level'; readonly level: number; readonly compared: number }
+  /** The search of the linked list has compared this many keys so far. */
+  | { readonly type: 'large.walk'; readonly compared: number }
   | { readonly type: 'large.end' };
 
 /** Returns a node's key, or the name of one of the list's ends. */
@@ -110,6 +115,11 @@ export class ListWorld {
     this.#trace({ type: 'large.build', search });
     for (const [row, { compared }] of search.levels.entries())
       this.#trace({ type: 'large.level', level: search.levels.length - 1 - row, compared });
+    for (let part = 1; part <= WALK_EVENTS; part++)
+      this.#trace({
+        type: 'large.walk',
+        compared: Math.ceil((search.walked * part) / WALK_EVENTS),
+      });
     this.#trace({ type: 'large.end' });
   }
 
@@ -150,7 +160,7 @@ export class ListWorld {
 
   #insert(key: string, height: number): void {
     const full = this.#heights.length >= NODES_MAX;
-    if (this.#search(key, height) || full) return;
+    if (this.#search(key, full ? undefined : height) || full) return;
     this.#heights.push(height);
     const address = this.#put(key);
     for (let level = 0; level < height; level++) {

@@ -86,13 +86,6 @@ export function liveTables({ levels }: LevelsState): LevelTable[] {
   return levels.flat();
 }
 
-/** Returns the numbers of the tables that a read of `key` may have to check. */
-export function tablesFor(state: LevelsState, key: string): number[] {
-  return liveTables(state)
-    .filter(({ smallestKey, largestKey }) => smallestKey <= key && key <= largestKey)
-    .map(({ number }) => number);
-}
-
 /** Returns the number of sorted runs that a lookup may search, including the memtable. */
 export function runCount({ levels }: LevelsState): number {
   const [level0 = [], ...deeper] = levels;

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
 import { KNOWN_RUNS } from '../../../../src/chapters/tree/compaction/facts.ts';
-import { oneTree } from '../../../../src/chapters/tree/compaction/one-tree-scenario.ts';
+import { merge } from '../../../../src/chapters/tree/compaction/merge-scenario.ts';
+import {
+  type MergeAction,
+  TABLES_MAX,
+} from '../../../../src/chapters/tree/compaction/merge-world.ts';
 import {
   beatsThePicker,
   PICKER,
@@ -43,29 +47,64 @@ const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });
 const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
 
-describe('the figure of one tree', () => {
-  test('shows one store, whose level 0 is full and not being merged', () => {
-    const { entries, state } = resultOfRun(oneTree, oneTree.script);
-    expect(new Set(entries.map(({ node }) => node))).toEqual(new Set([0, 1]));
-    expect(state.leveled.tree.levels[0]).toHaveLength(4);
-    expect(state.leveled.tree.compaction).toBeUndefined();
-  });
+describe('the figure of a merge', () => {
+  const actionsOf = (...names: MergeAction['do'][]): MergeAction[] =>
+    names.map((name) => ({ do: name }));
+  const stateAfter = (...names: MergeAction['do'][]) =>
+    resultOfRun(merge, actionsOf(...names)).state;
 
-  test('the suggested press merges level 0 and stops on the cheaper read', () => {
-    expect(sentencesAfter(oneTree, (player) => player.act({ do: 'compact' }))).toEqual([
-      'A read of key 440 has to check up to 5 tables.',
-      'Compaction merges level 0 into level 1, and keeps only the newest value of each key. The new tables do not overlap.',
-      'The same read now checks 1 table. The merge rewrote 13 KiB.',
+  test('the compaction explains an overwritten key and a deleted key, and ends on the gain', () => {
+    const sentences = sentencesAfter(merge, (player) => {
+      player.act({ do: 'read' });
+      player.act({ do: 'compact' });
+    });
+    expect(sentences).toEqual([
+      'The merge copies the newest value of egg, 95, to a new table. 2 overwritten values are dropped.',
+      'fig was deleted, so nothing is copied. Its tombstone is dropped, along with 2 older values.',
+      'The merge continues in key order, and the newest value of each key wins.',
+      'The new table replaces all 6 inputs, which are deleted. Of their 17 entries, 6 remain.',
+      'A read of jam now checks 1 table instead of 6.',
     ]);
   });
 
-  test('writing more fills level 0 again, and does not merge it', () => {
-    expect(
-      sentencesAfter(oneTree, (player) => {
-        player.act({ do: 'compact' });
-        player.act({ do: 'fill' });
-      }).at(-1),
-    ).toBe('Level 0 has 4 tables, and a read of key 440 has to check up to 5 tables in all.');
+  test('the output holds the newest value of each key that is not deleted, in every round', () => {
+    for (const round of [['write'], ['write', 'compact', 'write']] as const) {
+      const rows = stateAfter(...round).tables.flatMap((table) => table.rows);
+      const newest = Object.values(Object.groupBy(rows, ({ key }) => key))
+        .flatMap((versions = []) =>
+          versions.toSorted((a, b) => b.sequence - a.sequence).slice(0, 1),
+        )
+        .filter(({ value }) => value !== null)
+        .sort((a, b) => (a.key < b.key ? -1 : 1));
+      const { tables, dropped, cost } = stateAfter(...round, 'read', 'compact');
+      expect(tables.map((table) => table.rows)).toEqual([newest]);
+      expect(dropped).toHaveLength(rows.length - newest.length);
+      expect(cost).toEqual({ before: TABLES_MAX, after: 1 });
+    }
+  });
+
+  test('the suggested button moves on after each press', () => {
+    const pressed: MergeAction['do'][] = ['write'];
+    while (pressed.length < 5) {
+      const available = merge.buttons(stateAfter(...pressed)).filter((one) => !one.unavailable);
+      pressed.push((available.find((one) => one.isSuggested) ?? available[0]!).action.do);
+    }
+    expect(pressed).toEqual(['write', 'read', 'compact', 'write', 'read']);
+  });
+
+  test('a link with actions in an impossible order stays within the drawing', () => {
+    const actions = actionsOf(
+      'compact',
+      'read',
+      'write',
+      'write',
+      'compact',
+      'compact',
+      'write',
+      'write',
+    );
+    checkRewind(merge, { ...scriptOf(merge), actions });
+    expect(resultOfRun(merge, actions).state.tables).toHaveLength(TABLES_MAX);
   });
 });
 

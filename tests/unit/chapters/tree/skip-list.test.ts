@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { spansOf } from '../../../../src/chapters/tree/skip-list/bytes.ts';
-import { allOf, CODES, COMPARED, PROBE } from '../../../../src/chapters/tree/skip-list/facts.ts';
+import {
+  allOf,
+  CODES,
+  COMPARED,
+  PROBE,
+  WITH_COINS,
+} from '../../../../src/chapters/tree/skip-list/facts.ts';
 import { NEW_NODE, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
 import { LARGE_SIZES, searchLarge } from '../../../../src/chapters/tree/skip-list/large.ts';
 import {
@@ -9,7 +15,12 @@ import {
   listComparisons,
   towersOf,
 } from '../../../../src/chapters/tree/skip-list/projection.ts';
-import { flipCoins, HEIGHTS, skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
+import {
+  flipCoins,
+  HEIGHTS,
+  SEARCH,
+  skipList,
+} from '../../../../src/chapters/tree/skip-list/scenario.ts';
 import { BROKEN, threads } from '../../../../src/chapters/tree/skip-list/threads-scenario.ts';
 import {
   THREADS,
@@ -19,14 +30,55 @@ import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/ski
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { decodeLink, encodeLink } from '../../../../src/kit/play/link.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });
 
 describe('the figure of a skip list', () => {
-  test('the suggested press follows the shortcuts, and compares the cost with a linked list', () => {
+  test('the suggested press builds a tower, with one step for each level', () => {
     expect(sentencesOf(skipList)).toEqual([
+      'The insert searches for the position of m. It moves right past smaller keys, and drops a level at a larger one.',
+      'Every key joins level 0, so l now links to m, and m links to n.',
+      'The coin lands heads, so the tower grows: m is spliced into level 1, between h and n.',
+      'The coin lands heads again, so the tower grows: m is spliced into level 2, between h and r.',
+      'Tails ends the tower. m is inserted by changing 3 links, and no other key has to move in memory.',
+    ]);
+    for (let height = 1; height <= LEVELS; height++)
+      checkRewind(skipList, history([build, { do: 'insert', key: 'z', height }]));
+  });
+
+  test('the suggested button moves on after each press', () => {
+    const actions: ListAction[] = [build];
+    while (actions.length < 8) {
+      const { state } = resultOfRun(skipList, actions);
+      const available = skipList.buttons(state).filter((one) => !one.unavailable);
+      actions.push((available.find((one) => one.isSuggested) ?? available[0]!).action);
+    }
+    const searches = ['Search 1,000 keys', 'Search 100,000 keys'];
+    expect(actions.slice(1).map(skipList.label)).toEqual([
+      'Insert m, height 3',
+      ...searches,
+      'Insert e, height 2',
+      ...searches,
+      searches[0],
+    ]);
+  });
+
+  test('a link from version 1 replays, unless it searches a large list', () => {
+    const opened = (action: ListAction) => {
+      const shared = { history: { ...history([build, action]), version: 1 }, cursor: 3 };
+      return decodeLink(encodeLink(skipList.id, shared), skipList);
+    };
+    expect(opened({ do: 'insert', key: 'm', height: 2 }).ok).toBe(true);
+    expect(opened({ do: 'search-large', keys: 1000 })).toMatchObject({
+      refusal: { kind: 'other version' },
+    });
+  });
+
+  test('a search follows the shortcuts, and compares the cost with a linked list', () => {
+    expect(sentencesOf(skipList, SEARCH)).toEqual([
       'The search starts on the top level. The link to r overshoots p, so the search drops a level.',
       'The upper levels carry the search to h and n, which skips 5 keys.',
       'p is found in 6 comparisons, and a plain linked list needs 8. The gap grows with more keys.',
@@ -54,7 +106,7 @@ describe('the figure of a skip list', () => {
       );
     }
     expect(sentencesOf(skipList, { do: 'search-large', keys: 100_000 } as ListAction).at(-1)).toBe(
-      'The skip list needs 37 comparisons. A linked list visits every key on the way and needs 75,000, or 2,027 times as many.',
+      'The skip list needs 37 comparisons. The linked list needs 75,000, or 2,027 times as many.',
     );
   });
 
@@ -92,7 +144,7 @@ describe('the figure of a skip list', () => {
 
   test('the links that are drawn are the words in memory', () => {
     for (const actions of [
-      skipList.script,
+      WITH_COINS,
       allOf(LEVELS),
       [build, { do: 'insert', key: 'm', height: 2 } as const],
     ]) {

@@ -1,0 +1,24 @@
+<script lang="ts">
+// The first figure of the compaction page, in which a few small tables are merged key by key.
+import CostBars from '../../../kit/draw/CostBars.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
+import MergeTables from './MergeTables.svelte';
+import { merge } from './merge-scenario.ts';
+import { READ_KEY, TABLES_MAX } from './merge-world.ts';
+</script>
+
+<Figure scenario={merge} question="Every flush adds a table. How do reads stay fast?">
+  {#snippet stage({ state })}
+    <div class="ui-stack">
+      <MergeTables now={state} />
+      <CostBars
+        unit="Tables checked by a read of {READ_KEY}"
+        max={TABLES_MAX}
+        bars={[
+          { name: 'Before compaction', count: state.cost.before, part: 'before' },
+          { name: 'After compaction', count: state.cost.after, part: 'after' },
+        ]}
+      />
+    </div>
+  {/snippet}
+</Figure>

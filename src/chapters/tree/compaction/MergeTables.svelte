@@ -1,0 +1,221 @@
+<script lang="ts">
+// A stack of tables, with a row for each table and a column for each key. A compaction writes its
+// output in the row below the stack, and each entry that it keeps slides down into that row.
+import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { MergeState } from './merge-projection.ts';
+import { MERGE_KEYS, READ_KEY, type SmallTable, TABLES_MAX } from './merge-world.ts';
+
+let { now }: { now: MergeState } = $props();
+
+interface Shelf extends SmallTable {
+  readonly row: number;
+  readonly concept: 'durable' | 'volatile' | 'lost';
+}
+
+/** A gap separates the output from its inputs. */
+const OUTPUT_ROW = TABLES_MAX + 0.3;
+
+const shelves: readonly Shelf[] = $derived.by(() => {
+  const { tables, deleted, output } = now;
+  const stack = (of: readonly SmallTable[], concept: Shelf['concept']): Shelf[] =>
+    of.map((table, i) => ({ ...table, concept, row: TABLES_MAX - of.length + i }));
+  const below = (of: readonly SmallTable[], concept: Shelf['concept']): Shelf[] =>
+    of.map((table) => ({ ...table, concept, row: OUTPUT_ROW }));
+  return deleted.length > 0
+    ? [...stack(deleted, 'lost'), ...below(tables, 'durable')]
+    : [...stack(tables, 'durable'), ...below(output ? [output] : [], 'volatile')];
+});
+const live = $derived(shelves.filter(({ concept }) => concept !== 'lost'));
+/** Each entry at its lowest position. It keeps its element, and so moves when it is copied. */
+const entries = $derived(
+  new Map(live.flatMap((shelf) => shelf.rows.map((entry) => [entry.sequence, { entry, shelf }]))),
+);
+/** The entries that the output has a copy of, which remain in their input tables. */
+const copied = $derived(
+  live.flatMap((shelf) =>
+    shelf.rows
+      .filter(({ sequence }) => entries.get(sequence)?.shelf !== shelf)
+      .map((entry) => ({ entry, shelf })),
+  ),
+);
+const isFound = $derived(now.checks.some((check) => check.isFound));
+const rowOf = (table: number) => shelves.find(({ number }) => number === table)?.row ?? 0;
+
+function partOf({ concept, number }: Shelf): string {
+  if (concept !== 'durable') return concept === 'volatile' ? 'output' : 'deleted';
+  return number === now.tables[0]?.number ? 'table newest' : 'table';
+}
+
+function textOf({ key, value, sequence }: Row): string {
+  return `${key} ${value ?? 'deleted'}${now.dropped.includes(sequence) ? ' (dropped)' : ''}`;
+}
+
+const label = $derived(
+  live.map(({ number, rows }) => `Table ${number}: ${rows.map(textOf).join(', ')}.`).join(' '),
+);
+</script>
+
+{#snippet cell({ key, value, sequence }: Row, { row }: Shelf, isCopied = false)}
+  <span
+    class="entry shape"
+    class:copied={isCopied}
+    class:tombstone={value === null}
+    data-concept={now.dropped.includes(sequence) ? 'lost' : undefined}
+    data-part={isFound && key === READ_KEY ? 'found' : undefined}
+    data-moves
+    style:--row={row}
+    style:--column={MERGE_KEYS.indexOf(key)}
+  >
+    <span class="ui-mono">{key}</span>
+    <b>{value ?? 'delete'}</b>
+  </span>
+{/snippet}
+
+<div
+  class="tables"
+  role="img"
+  aria-label={label || 'No tables'}
+  style:--rows={OUTPUT_ROW + 1}
+  style:--columns={MERGE_KEYS.length}
+>
+  {#each shelves as shelf (shelf.number)}
+    <div
+      class="shelf"
+      data-concept={shelf.concept}
+      data-part={partOf(shelf)}
+      data-moves
+      style:--row={shelf.row}
+    >
+      <span class="name shape ui-center" data-concept={shelf.concept}>
+        <span>table {shelf.number}</span>
+      </span>
+      {#if shelf.concept === 'lost'}<span class="ui-note">deleted</span>{/if}
+    </div>
+  {/each}
+  {#each MERGE_KEYS as key, column (key)}
+    <span class="column" data-part="key-{key}" style:--column={column}></span>
+  {/each}
+  {#if now.checks.length > 0}
+    <span
+      class="read"
+      style:--column={MERGE_KEYS.indexOf(READ_KEY)}
+      style:--reach={rowOf(now.checks.at(-1)?.table ?? 0)}
+    ></span>
+  {/if}
+  {#each now.checks.filter((check) => !check.isFound) as { table } (table)}
+    <span class="miss" style:--row={rowOf(table)} style:--column={MERGE_KEYS.indexOf(READ_KEY)}>
+      <b>no {READ_KEY}</b>
+    </span>
+  {/each}
+  {#each copied as { entry, shelf } (entry.sequence)}{@render cell(entry, shelf, true)}{/each}
+  {#each entries as [sequence, { entry, shelf }] (sequence)}{@render cell(entry, shelf)}{/each}
+</div>
+
+<style>
+.tables {
+  --pitch: 2.8rem;
+  --name: 3.6rem;
+  --width: calc((100% - var(--name) - 4px) / var(--columns));
+  --motion-step: calc(var(--motion-quick) * 5); /* slow enough to follow an entry down */
+  position: relative;
+  height: calc(var(--rows) * var(--pitch));
+  font-size: var(--text-label);
+  line-height: 1.15;
+}
+
+.tables > * {
+  position: absolute;
+  transform: translateY(calc(var(--row, 0) * var(--pitch)));
+}
+
+.shelf {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  width: 100%;
+  height: calc(var(--pitch) - 5px);
+  background: var(--wash);
+}
+
+.shelf[data-concept='lost'] {
+  background: none;
+  border-block: 1px dotted var(--line);
+}
+
+.name {
+  width: var(--name);
+  height: 100%;
+  white-space: nowrap;
+}
+
+.name > span {
+  padding-inline: 0;
+}
+
+.column,
+.read,
+.miss,
+.entry {
+  left: calc(var(--name) + 4px + var(--column) * var(--width));
+  width: calc(var(--width) - 3px);
+}
+
+.column {
+  height: calc(100% - 5px);
+}
+
+.read {
+  height: calc(var(--reach) * var(--pitch) + 1rem);
+  background: linear-gradient(var(--c-current) 0 0) center / 3px 100% no-repeat;
+}
+
+.miss,
+.entry {
+  top: 3px;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 0.5em;
+  place-content: center;
+  align-items: baseline;
+  height: calc(var(--pitch) - 11px);
+  white-space: nowrap;
+}
+
+.miss b {
+  padding: 1px 2px;
+  color: var(--on-solid);
+  background: var(--c-current);
+  border-radius: var(--radius);
+}
+
+.entry {
+  --tone: var(--c-durable);
+  border-radius: var(--radius);
+}
+
+.entry[data-concept='lost'] {
+  --tone: var(--c-lost);
+}
+
+.entry[data-concept='lost'] > * {
+  padding-inline: 0;
+  font-weight: 400;
+}
+
+.copied {
+  background: none;
+}
+
+.tombstone:not([data-concept]) {
+  --tone: var(--ink);
+  color: var(--on-solid);
+  background: var(--ink);
+}
+
+@container figure (width < 30rem) {
+  .entry {
+    flex-direction: column;
+    align-items: center;
+  }
+}
+</style>

@@ -1,0 +1,125 @@
+// The scenario of the compaction page's first figure: a slow read, and the merge that speeds it up.
+
+import type { Caption } from '../../../kit/play/caption.ts';
+import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { entryCount, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
+import { type MergeAction, type MergeEvent, MergeWorld, READ_KEY } from './merge-world.ts';
+
+type MergePassage = Passage<MergeAction, MergeState, MergeEvent>;
+
+const DROPPED = { concept: 'lost', text: 'dropped' } as const;
+const KEY_MS = 900;
+const CHECK_MS = 600;
+
+export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEvent>({
+  id: 'merge',
+  script: [{ do: 'write' }, { do: 'read' }, { do: 'compact' }],
+  actions: { read: `Read ${READ_KEY}`, compact: 'Compact', write: 'Write more' },
+  create: (context) => new MergeWorld(context),
+  initial: NO_TABLES,
+  project: projectMerge,
+  opening: 'The store is empty. Each flush will add a table of stock counts.',
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'merge.read'),
+  prompt: ({ tables }) =>
+    `Each of ${tables.length} flushes has left a table of stock counts, with the newest on top. Press “Read ${READ_KEY}” to look up one key.`,
+  narrate(passage) {
+    if (passage.entries.length === 0) return [];
+    return { write: narrateWrite, read: narrateRead, compact: narrateMerge }[passage.action.do](
+      passage,
+    );
+  },
+  events: {
+    'merge.flush': ({ table }) =>
+      `A flush writes table ${table.number}, with ${plural(table.rows.length, 'entry', 'entries')}.`,
+    'merge.read': () => sentence`A read of ${code(READ_KEY)} starts at the newest table.`,
+    'merge.begin': ({ output }) => `The compaction starts to write table ${output}.`,
+    'merge.key': outcomeOf,
+    'merge.end': (_, { state: { tables, deleted } }) =>
+      `The new table replaces all ${deleted.length} inputs, which are deleted. Of their ${entryCount(deleted)} entries, ${entryCount(tables)} remain.`,
+  },
+  buttons,
+});
+
+function buttons({ tables, cost }: MergeState): ActionButton<MergeAction>[] {
+  const isMerged = tables.length <= 1;
+  return [
+    { action: { do: 'read' }, unavailable: tables.length > 0 ? undefined : 'The store is empty.' },
+    {
+      action: { do: 'compact' },
+      isSuggested: cost.before !== undefined,
+      unavailable: isMerged ? 'A merge needs several tables. Write more first.' : undefined,
+    },
+    {
+      action: { do: 'write' },
+      isSuggested: true,
+      unavailable: isMerged ? undefined : 'The figure is full. Compact it first.',
+    },
+  ];
+}
+
+function outcomeOf({ key, kept, dropped }: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
+  if (!kept)
+    return sentence`${code(key)} was deleted, so nothing is copied. Its tombstone is ${DROPPED}, along with ${plural(dropped.length - 1, 'older value')}.`;
+  if (dropped.length === 0)
+    return sentence`${code(key)} has only one value, which is copied to the new table.`;
+  return sentence`The merge copies the newest value of ${code(key)}, ${kept.value ?? ''}, to a new table. ${plural(dropped.length, 'overwritten value is', 'overwritten values are')} ${DROPPED}.`;
+}
+
+function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
+  return [
+    {
+      until: end,
+      motionMs: entries.length * CHECK_MS,
+      focus: 'newest',
+      caption: 'The client updates its keys, and each flush adds a table on top of the older ones.',
+    },
+    {
+      focus: 'table',
+      caption: `The store has ${after.tables.length} tables again, so it has to keep compacting for as long as clients write.`,
+    },
+  ];
+}
+
+function narrateRead({ after: { checks }, end }: MergePassage): StepDrafts {
+  const focus = ['found', checks.length > 1 ? 'before' : 'after'];
+  if (checks.length === 1)
+    return [{ focus, caption: sentence`The read finds ${code(READ_KEY)} in the only table.` }];
+  return [
+    {
+      until: end,
+      motionMs: checks.length * CHECK_MS,
+      focus: 'before',
+      caption: sentence`The read checks one table after another for ${code(READ_KEY)}, starting with the newest.`,
+    },
+    {
+      focus,
+      caption: sentence`Only the oldest table has ${code(READ_KEY)}, so the read checked all ${checks.length} tables. Press “Compact” to merge them.`,
+    },
+  ];
+}
+
+/** The first key has been overwritten and the second deleted, so each gets a step of its own. */
+function narrateMerge(passage: MergePassage): StepDrafts {
+  const keys = passage.all('merge.key');
+  const [examples, others] = [keys.slice(0, 2), keys.slice(2)];
+  const { before, after = 0 } = passage.after.cost;
+  const gain = before ? ` instead of ${before}` : '';
+  return [
+    ...examples.map((entry) => passage.stepAt(entry, `key-${entry.event.key}`)),
+    {
+      until: others.at(-1),
+      motionMs: (others.length - 1) * KEY_MS,
+      focus: 'output',
+      caption: 'The merge continues in key order, and the newest value of each key wins.',
+    },
+    passage.stepAt('merge.end', 'table'),
+    {
+      motionMs: 0,
+      focus: ['found', 'after'],
+      caption: sentence`A read of ${code(READ_KEY)} now checks ${plural(after, 'table')}${gain}.`,
+    },
+  ];
+}
