@@ -57,7 +57,7 @@ const isOff = $derived(store.phase === 'off');
         (isOff || verdict !== undefined || (record === 'sent' && response !== 'waiting'))}
       <li data-told={response} data-outcome={verdict} data-part="order-{write.id}">
         <Laptop name="sync {write.sync}" call="Order {write.id}" {...RESPONSES[response]} />
-        {#if verdict}<b class="outcome">{OUTCOMES[verdict]}</b>{/if}
+        {#if verdict && !isOff}<b class="outcome">{OUTCOMES[verdict]}</b>{/if}
         {#if !isErased}
           <div class="carrier" data-moves style:transform="translateX({LANES[record] * 100}%)">
             <div class="shape" data-concept={CONCEPTS[record]}>

@@ -24,8 +24,12 @@ export function narrate(passage: Passage<GroupAction, GroupState, GroupEvent>): 
   const longest = msText(Math.max(0, ...waits));
   return [
     busy && {
+      caption: 'The clients start to send their writes, one after another.',
+      until: busy.index,
+      focus: 'queue',
+    },
+    busy && {
       caption: `While the disk is busy with a sync, ${waitingCount(passage.stateBefore(busy))} more writes wait in a queue.`,
-      at: busy.index,
       focus: 'queue',
     },
     synced && {
@@ -34,6 +38,7 @@ export function narrate(passage: Passage<GroupAction, GroupState, GroupEvent>): 
           ? `When the disk is free, the store commits ${group.event.count} writes as a group, with one sync.`
           : 'When the disk is free, the store commits only one of them.',
       at: synced,
+      motionMs: 0,
       focus: 'newest-sync',
     },
     {

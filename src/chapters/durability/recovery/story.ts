@@ -16,18 +16,25 @@ export function narrateWrites(passage: CrashPassage): StepDrafts {
   if (passage.action.do !== 'restart') return narrateOthers(passage);
   const asked = livingWrites(passage.before).length;
   const promised = promisedCount(passage.before);
+  const records = passage.all('wal.replay.record');
+  const begun = passage.find('store.open.begin');
   return [
     {
       caption: sentence`The power fails. Of ${plural(asked, 'write')}, the store had acknowledged ${promised} as ${DURABLE}.`,
       focus: 'before',
     },
-    {
-      caption:
-        'Recovery reads the disk, and restores writes in order until the log ends or breaks off.',
-      until: passage.end,
+    begun && {
+      caption: 'The store restarts with nothing in memory, so recovery reads the disk.',
+      at: records[0]?.index ?? begun,
+      motionMs: 0,
       focus: 'after',
     },
-    { caption: resultOf(passage), focus: 'after' },
+    records.length > 0 && {
+      caption: 'Recovery restores the writes in order, until the log ends or breaks off.',
+      until: passage.all('memtable.insert').at(-1) ?? records.at(-1),
+      focus: 'after',
+    },
+    { caption: resultOf(passage), motionMs: 0, focus: 'after' },
   ];
 }
 

@@ -1,9 +1,9 @@
 // The steps of a request to both structures, and the descriptions of the figure's own events.
 
-import type { Recorded } from '../../../kit/engine.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { CaptionPart } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
+import { code, keyCode, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
 import { RANGE } from './keys.ts';
@@ -70,7 +70,10 @@ export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): 
   ];
 }
 
-export const events: Descriptions<ClientEvent> = {
+export const events: Descriptions<ClientEvent | EventOf<'memtable.insert'>> = {
+  // The book has not introduced the term “memtable” yet.
+  'memtable.insert': ({ key }) =>
+    sentence`${keyCode(key)} is inserted at its position in key order.`,
   'client.call': ({ call, range }) =>
     range
       ? sentence`The client requests every key from ${name(range.from)} up to ${name(range.to)}, in order: ${code(call)}.`

@@ -94,13 +94,17 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
       focus: 'log',
     },
     {
-      caption: `${spread} B-tree has to write ${plural(leaves, 'leaf page')}${added}${above}.`,
+      caption: 'The B-tree has to rewrite every leaf page that receives a key.',
       until: commit,
+      focus: 'pages',
+    },
+    {
+      caption: `${spread} B-tree wrote ${plural(leaves, 'leaf page')}${added}${above}.`,
       focus: 'pages',
     },
     passage.find('btree.vacuum') && {
       caption: 'Most of the file is garbage by now, so a vacuum copies the tree to a new file.',
-      until: passage.find('btree.vacuum'),
+      at: passage.find('btree.vacuum'),
       focus: 'pages',
     },
     {

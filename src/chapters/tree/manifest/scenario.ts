@@ -63,6 +63,7 @@ export const betweenSteps: typeof manifest = {
   opening:
     'The store is about to write three tables and compact them. Choose where to cut the power.',
   poster: (entries) => entries.length,
+  narrate: (passage) => narrateManifest(passage, true),
   prompt: 'The compaction has finished. Go back to one of its steps, and press “Cut the power”.',
   buttons(state) {
     const { phase, isScanning } = state;

@@ -48,8 +48,11 @@ function readBack({ keys, wrong }: Extract<ClientEvent, { type: 'client.check' }
 
 const partsOf = (tables: readonly number[]) => tables.map((number) => `table-${number}`);
 
-export function narrateManifest(passage: ManifestPassage): StepDrafts {
-  const steps = [...changeSteps(passage), ...restartSteps(passage)].filter((step) => !!step);
+/** @param showsSuperblocks whether the drawing has the superblocks, so that a step can name them */
+export function narrateManifest(passage: ManifestPassage, showsSuperblocks = false): StepDrafts {
+  const steps = [...changeSteps(passage, showsSuperblocks), ...restartSteps(passage)].filter(
+    (step) => !!step,
+  );
   const last = passage.entries.at(-1);
   if (steps.length > 0) return steps;
   if (!last) return [{ caption: 'There is nothing to do.', focus: 'disk' }];
@@ -58,7 +61,7 @@ export function narrateManifest(passage: ManifestPassage): StepDrafts {
 }
 
 /** Narrates a flush or a compaction, as far as it got. */
-function changeSteps(passage: ManifestPassage): StepDrafts {
+function changeSteps(passage: ManifestPassage, showsSuperblocks: boolean): StepDrafts {
   const written = passage.find('table.finish');
   if (!written) return [];
   const { table } = written.event;
@@ -66,20 +69,26 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
   const edit = passage.find('manifest.edit', ({ index }) => index > written.index);
   const isCrash = passage.action.do === 'crash';
   const edits = edit && editsOf(passage.stateAfter(edit));
+  const added =
+    edits?.length === 1
+      ? `The first edit after a restart starts a new manifest. It lists table ${table}`
+      : `An edit in the manifest adds table ${table}`;
   return [
     {
       caption: inputs
         ? `A compaction merges ${tablesText(inputs)} into a new file, table ${table}.`
         : `A flush writes a new file, table ${table}, which the store does not use yet.`,
-      until: written,
+      at: written,
+      motionMs: 600,
       focus: partsOf([...(inputs ?? []), table]),
     },
-    !isCrash && newManifestStep(passage, written.index),
+    showsSuperblocks && !isCrash && newManifestStep(passage, written.index),
     edit && {
       caption: inputs
         ? `A single edit in the manifest adds table ${table} and removes ${tablesText(inputs)}.`
-        : `An edit in the manifest adds table ${table}, which makes the file part of the database.`,
+        : `${added}, which makes the file part of the database.`,
       at: edit,
+      ...(!showsSuperblocks && { motionMs: 0 }),
       focus: [`edit-${(edits?.length ?? 0) - 1}`, `table-${table}`],
     },
     inputs &&
@@ -127,7 +136,7 @@ function restartSteps(passage: ManifestPassage): StepDrafts {
     loaded && {
       caption: `On restart, the store replays the manifest, whose edits leave ${tablesText(loaded.event.tables)} in use.`,
       at: loaded,
-      motionMs: 600,
+      motionMs: 0,
       focus: ['manifest', ...partsOf(loaded.event.tables)],
     },
     check && {

@@ -58,9 +58,23 @@ const at = (column: number, shelf: number) =>
   `translate(calc(${widthOf(0, column)} * var(--column)), ${topOf(shelf)})`;
 </script>
 
+<!-- The line of an arrow passes behind the headings, and its head is drawn in front of them. -->
+{#snippet links(piece: 'line' | 'head')}
+  {#each linksOf(cards) as { column, from, to } (`${column} ${to}`)}
+    <span
+      class="link"
+      data-piece={piece}
+      style:--width={widthOf(column, column + 1)}
+      style:transform={at(column, from)}
+      style:height="calc({topOf(to)} - {topOf(from)} - var(--card))"
+    ></span>
+  {/each}
+{/snippet}
+
 <div
   class="shelves"
   class:dense={isDense}
+  class:roomy={!isCrowded}
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
@@ -69,6 +83,7 @@ const at = (column: number, shelf: number) =>
 >
   <Medium kind="memory" isOff={now.isOff} />
   <Medium kind="disk" />
+  {@render links('line')}
   {#each shelves as { id, name, note, concept }, index (id)}
     {@const asked = now.lookup?.asked.find(({ place }) => place === id)}
     <div class="shelf" data-moves style:transform={at(0, index)}>
@@ -82,7 +97,7 @@ const at = (column: number, shelf: number) =>
           <div class="room"></div>
         </Table>
       {:else if !now.isOff}
-        <p class="ui-note">No memtable is waiting for a flush.</p>
+        <p class="ui-note"><span>No memtable is waiting for a flush.</span></p>
       {/if}
     </div>
   {/each}
@@ -90,14 +105,7 @@ const at = (column: number, shelf: number) =>
     <p class="shelf ui-note" style:transform={at(0, MEMORY_SHELVES)}>No tables yet.</p>
   {/if}
   <div class="log"><Log {records} /></div>
-  {#each linksOf(cards) as { column, from, to } (`${column} ${to}`)}
-    <span
-      class="link"
-      style:--width={widthOf(column, column + 1)}
-      style:transform={at(column, from)}
-      style:height="calc({topOf(to)} - {topOf(from)} - var(--card))"
-    ></span>
-  {/each}
+  {@render links('head')}
   {#each cards as card (card.id)}
     {@const { key, value, end, sequence } = card.newest}
     <span
@@ -156,6 +164,17 @@ const at = (column: number, shelf: number) =>
 .shelf .ui-note {
   line-height: var(--pitch);
   text-align: center;
+}
+
+.shelf .ui-note span {
+  background: var(--c-volatile-wash);
+}
+
+.shelves :global([data-medium='disk'] > p) {
+  position: relative;
+  z-index: 1;
+  width: fit-content;
+  background: var(--surface);
 }
 
 .room {
@@ -220,8 +239,13 @@ const at = (column: number, shelf: number) =>
   height: 1rem;
 }
 
-/* The shape of a tombstone identifies it where the word does not fit. */
 @container (width < 30rem) {
+  .roomy .card {
+    flex-direction: column;
+    align-items: center;
+  }
+
+  /* The shape of a tombstone identifies it where the word does not fit. */
   .dense .card[data-kind='tombstone'] span {
     display: none;
   }
@@ -230,13 +254,17 @@ const at = (column: number, shelf: number) =>
 .link {
   top: calc(var(--heading) + var(--pitch) - 0.55rem);
   left: calc(12px + var(--width) * var(--column) * 0.85);
-  border-inline-start: 2px solid var(--ink);
+  width: 2px;
 }
 
-.link::after {
+.link[data-piece='line'] {
+  background: var(--ink);
+}
+
+.link[data-piece='head']::after {
   position: absolute;
   bottom: -6px;
-  left: -7px;
+  left: -5px;
   content: '';
   border: 6px solid transparent;
   border-top: 8px solid var(--ink);

@@ -88,12 +88,13 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
         dropped > 0
           ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText} no reader can see.`
           : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
-      until: written,
-      motionMs: 1200,
+      at: written,
+      motionMs: 400,
       focus,
     },
     passage.find('file.delete', ({ index }) => index > written.index) && {
       caption: `The entries are safe in table ${table}, so the store frees the frozen memtable and deletes its log.`,
+      motionMs: 0,
       focus: [focus, 'log'],
     },
   ];

@@ -44,6 +44,12 @@ function statusOf(row: LevelRow, index: number): string {
   if (index < depth) return 'key out of range';
   return now.reading?.value === undefined ? '' : 'not needed';
 }
+
+const request = $derived.by(() => {
+  if (!now.reading) return undefined;
+  const { kind, key, value } = now.reading;
+  return `${kind} ${key}${value === undefined ? '' : ` → ${value ?? 'not found'}`}`;
+});
 </script>
 
 {#snippet sources(isMemory: boolean)}
@@ -91,7 +97,7 @@ function statusOf(row: LevelRow, index: number): string {
 {/snippet}
 
 <div class="ui-stack">
-  <Medium kind="memory" note={now.reading && `${now.reading.kind} ${now.reading.key}`}>
+  <Medium kind="memory" note={request}>
     {@render sources(true)}
   </Medium>
   <Medium kind="disk" note="blocks in key order; a dot means cached">

@@ -79,6 +79,7 @@ function narrateGet(passage: ReadPassage, key: string): StepDrafts {
       caption: `The get collects ${plural(operands.length, 'merge operand')} on the way, and continues to the base value.`,
     },
     {
+      motionMs: 0,
       focus: source ?? 'disk',
       caption: row
         ? `${operands.length > 0 ? 'The result is' : `${capitalize(row.name)} has the value`} “${reading?.value}”. The get checked ${asked.length} sources, and ${costText(reading)}.`

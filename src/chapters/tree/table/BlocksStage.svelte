@@ -28,7 +28,7 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
 </script>
 
 <div class="ui-stack">
-  <Medium kind="memory">
+  <Medium kind="memory" note={now.answer && `${now.key} → ${now.answer.value ?? 'not found'}`}>
     <div style:visibility={now.isOpen ? undefined : 'hidden'}>
       <p class="filter" data-part="filter">
         <b>Filter:</b>

@@ -76,6 +76,7 @@ test('group commit keeps the wait short as the load grows', () => {
   const player = new Player(groupCommit);
   player.actInstead(loadUnder({}, {}));
   expect(sentences(player)).toEqual([
+    'The clients start to send their writes, one after another.',
     'While the disk is busy with a sync, 4 more writes wait in a queue.',
     'When the disk is free, the store commits 4 writes as a group, with one sync.',
     'Each sync serves a group of the writes that were waiting for it.',
@@ -93,7 +94,8 @@ test('recovery keeps a prefix unless the disk lies, and the cut can be undone', 
   crash(player);
   expect(sentences(player)).toEqual([
     'The power fails. Of 6 writes, the store had acknowledged 5 as durable.',
-    'Recovery reads the disk, and restores writes in order until the log ends or breaks off.',
+    'The store restarts with nothing in memory, so recovery reads the disk.',
+    'Recovery restores the writes in order, until the log ends or breaks off.',
     'The store opens with the first 5 of 6 writes, and no gap. It had not acknowledged write 6 as durable.',
   ]);
   crash(player, { lies: true });

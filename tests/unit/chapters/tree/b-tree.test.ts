@@ -47,7 +47,8 @@ describe('the figure of both trees', () => {
   test('the suggested press follows one batch into both trees', () => {
     expect(sentencesAfter(both, (player) => player.act(loadOf('inserts', 8)))).toEqual([
       'The LSM tree appends the 8 keys to its log as one record.',
-      'The keys are scattered, so the B-tree has to write 10 leaf pages (2 added by splitting) and 1 parent page.',
+      'The B-tree has to rewrite every leaf page that receives a key.',
+      'The keys are scattered, so the B-tree wrote 10 leaf pages (2 added by splitting) and 1 parent page.',
       'For this batch, the B-tree wrote 14 times as many bytes, because it writes whole pages. Over all 328 keys, the ratio is 4.8.',
     ]);
   });
