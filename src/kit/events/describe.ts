@@ -36,6 +36,7 @@ type AnyDescriptions = Readonly<
 /** The members of a scenario that affect the sentence for an event. */
 export interface Describer<Entry> {
   readonly events?: object;
+  nodeName?(node: number): string;
   systemOf?(entry: Entry): string | undefined;
 }
 
@@ -46,7 +47,7 @@ export interface Describer<Entry> {
 export function describeEvent<Entry extends AnyEntry>(
   entry: Entry,
   entries: readonly Entry[],
-  { events, systemOf }: Describer<Entry> = {},
+  { events, nodeName = letterOf, systemOf }: Describer<Entry> = {},
   stateAfter?: () => unknown,
 ): Caption {
   const { event, node, timeTicks, index } = entry;
@@ -56,7 +57,8 @@ export function describeEvent<Entry extends AnyEntry>(
   if (!description) throw new Error(`The event type ${event.type} has no description in “events”.`);
   const context: EventContext = {
     node,
-    who: letterOf(node),
+    who: nodeName(node),
+    nodeName,
     timeTicks,
     get state() {
       return stateAfter?.();

@@ -10,8 +10,10 @@ import type { CaptionSource } from '../play/caption.ts';
 export interface EventContext<S = unknown> {
   /** The node that emitted the event, or 0 outside a cluster. */
   readonly node: number;
-  /** The node's letter. */
+  /** The node's name. */
   readonly who: string;
+  /** Returns a node's name, which is its letter unless the figure has its own names. */
+  nodeName(node: number): string;
   readonly timeTicks: number;
   /** The figure's state after the event. The descriptions of engine events do not use it. */
   readonly state: S;

@@ -1,7 +1,7 @@
 // Sentences that explain the purpose of a message, instead of naming its type.
 
 import { isClient, letterOf } from '../draw/nodes.ts';
-import type { WorldEventOf } from './description.ts';
+import type { EventContext, WorldEventOf } from './description.ts';
 
 type Sentence = (from: string, to: string, note: string) => string;
 
@@ -77,9 +77,12 @@ const SENTENCES: Readonly<Record<string, readonly [sent: Sentence, delivered: Se
 export function purposeOf(
   { from, to, name, note }: WorldEventOf<'net.send'>,
   stage: 'sent' | 'delivered',
+  { nodeName }: EventContext,
 ): string | undefined {
+  const named = (node: number) =>
+    isClient(node) && nodeName(node) === letterOf(node)
+      ? `client ${letterOf(node)}`
+      : nodeName(node);
   const sentence = SENTENCES[name]?.[stage === 'sent' ? 0 : 1](named(from), named(to), note);
   return sentence && `${sentence.replace(/^c/, 'C')}.`;
 }
-
-const named = (node: number) => (isClient(node) ? `client ${letterOf(node)}` : letterOf(node));

@@ -1,6 +1,6 @@
 // Descriptions of the simulator's events: messages, and the faults of nodes and links.
 
-import { letterOf, msText, nameOf } from '../draw/nodes.ts';
+import { msText, nameOf } from '../draw/nodes.ts';
 import { DURABLE, LOST } from '../play/concepts.ts';
 import { code, sentence } from '../play/sentence.ts';
 import { capitalize, plural } from '../ui/format.ts';
@@ -27,24 +27,24 @@ const messageCode = (id: number, at: EventContext) => code(sendOf(id, at)?.name 
 const subject = ({ node }: EventContext): string => capitalize(nameOf(node));
 
 export const SIMULATOR_EVENTS: DescriptionsOf<'net' | 'node' | 'sim'> = {
-  'net.send'(event) {
+  'net.send'(event, at) {
     const { from, to, name, note } = event;
     return (
-      purposeOf(event, 'sent') ??
-      sentence`${letterOf(from)} sends ${code(note ? `${name} (${note})` : name)} to ${letterOf(to)}.`
+      purposeOf(event, 'sent', at) ??
+      sentence`${at.nodeName(from)} sends ${code(note ? `${name} (${note})` : name)} to ${at.nodeName(to)}.`
     );
   },
   'net.deliver'({ message, from, to }, at) {
     const sent = sendOf(message, at);
     return (
-      (sent && purposeOf(sent, 'delivered')) ??
-      sentence`${letterOf(to)} receives ${messageCode(message, at)} from ${letterOf(from)}.`
+      (sent && purposeOf(sent, 'delivered', at)) ??
+      sentence`${at.nodeName(to)} receives ${messageCode(message, at)} from ${at.nodeName(from)}.`
     );
   },
   'net.drop': ({ message, from, to, reason }, at) =>
-    sentence`The message ${messageCode(message, at)} from ${letterOf(from)} to ${letterOf(to)} is ${LOST} because ${DROPPED[reason]}.`,
+    sentence`The message ${messageCode(message, at)} from ${at.nodeName(from)} to ${at.nodeName(to)} is ${LOST} because ${DROPPED[reason]}.`,
   'net.duplicate': ({ message, to }, at) =>
-    sentence`${letterOf(to)} will receive ${messageCode(message, at)} a second time.`,
+    sentence`${at.nodeName(to)} will receive ${messageCode(message, at)} a second time.`,
   'net.delay': ({ message, arrivesAtTicks }, at) =>
     sentence`${messageCode(message, at)} is delayed until ${msText(arrivesAtTicks)}.`,
   'net.corrupt': ({ message }, at) =>

@@ -434,7 +434,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
 
   #begin(step: Step, motionMsMax: number, held = this.#caption): void {
     const from = this.#cursor;
-    const fromTicks = this.entry?.timeTicks ?? 0;
+    // A fault or a call takes effect at the press, so the idle time before its first event is skipped.
+    const fromTicks = this.#ticksAt(this.#interrupts(step) ? from + 1 : from);
     const { ticksPerMs } = this.scenario;
     const virtualMs = ticksPerMs ? (this.#ticksAt(step.end) - fromTicks) / ticksPerMs : 0;
     const motionMs = Math.min(
@@ -446,6 +447,12 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#motion = { step, timing, from, fromTicks, elapsedMs: 0 };
     this.#clockTicks = fromTicks;
     this.requestFrames();
+  }
+
+  /** Reports whether the step is about to play the first event of an `atOnce` action. */
+  #interrupts({ action, end }: Step): boolean {
+    if (this.#run.spans[action]?.first !== this.#cursor || end <= this.#cursor) return false;
+    return this.scenario.atOnce?.(this.#run.history.actions[action] as A) ?? false;
   }
 
   protected tick(elapsedMs: number): boolean {

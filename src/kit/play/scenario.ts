@@ -113,6 +113,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   prologue?(passage: Passage<undefined, State, E>): StepDrafts;
   /** Describes the event types that the figure adds to the engine's (src/kit/events/). */
   readonly events?: Descriptions<Exclude<E, WorldEvent>, State>;
+  /** Names a node in the descriptions of messages, if the drawing doesn't use its letter. */
+  nodeName?(node: number): string;
   /** Names the system that emitted an event, if the figure compares several. */
   systemOf?(entry: Recorded<E>): string | undefined;
 

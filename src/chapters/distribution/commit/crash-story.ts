@@ -20,7 +20,7 @@ import { hasEntry, type TransferStep } from './recorder.ts';
 type CrashPassage = Passage<unknown, CrashState, TransferStep>;
 
 /** The time that a coin takes to cross a cable. */
-export const HOP_MS = 550;
+export const HOP_MS = 800;
 
 export function narrate(passage: CrashPassage): StepDrafts {
   const last = passage.entries.at(-1);
@@ -29,13 +29,12 @@ export function narrate(passage: CrashPassage): StepDrafts {
   if (drafts.at(-1)?.at !== last)
     drafts.push({ caption: passage.describe(last), at: last, focus: 'total' });
   let first = passage.first;
-  return drafts.map(({ at, ...draft }) => {
-    const entry = at as Recorded<TransferStep>;
-    // Each event of a step gets the time of one hop.
-    const motionMs = (entry.index - first) * HOP_MS;
-    first = entry.index + 1;
-    const isMotion = entry !== last && entry.event.type !== 'transfer.crash';
-    return { ...draft, motionMs, [isMotion ? 'until' : 'at']: entry };
+  return drafts.map((draft) => {
+    const { index } = draft.at as Recorded<TransferStep>;
+    // Each event that precedes the sentence gets the time of one hop.
+    const motionMs = (index - first) * HOP_MS;
+    first = index + 1;
+    return { ...draft, motionMs };
   });
 }
 
@@ -48,6 +47,11 @@ function keyStep(
   const focus = node === PAYER ? 'client' : `node-${node}`;
   const neighbor = (offset: number) => passage.entries[entry.index - passage.first + offset]?.event;
   switch (type) {
+    case 'transfer.request': {
+      if (entry.index !== passage.first) return undefined;
+      const text = `The client sends both new balances to the leader, ${name}.`;
+      return { caption: text, focus: 'client', weight: 1 };
+    }
     case 'transfer.crash':
     case 'transfer.restart': {
       const isMidway = neighbor(-1)?.type === 'transfer.replicate' && neighbor(-1)?.node === node;

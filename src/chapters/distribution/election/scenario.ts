@@ -35,7 +35,7 @@ export const election = clusterScenario({
   prompt: [
     `${letterOf(FIRST_LEADER)} has received three of the five votes, so it is the `,
     { concept: 'leader' },
-    '. Press “Crash the leader” to see the others replace it.',
+    '. Crash the leader to see the others replace it.',
   ],
 });
 

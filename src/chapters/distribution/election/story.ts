@@ -13,6 +13,8 @@ import { ms, msText } from '../../../kit/worlds/time.ts';
 
 /** Enough for a timeout and an election, even after one split vote. */
 const FOR_TICKS = ms(600);
+/** The time in which the heartbeats after an election play, so that each round can be seen. */
+const HEARTBEATS_MS = 9000;
 
 export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const [leader] = leadersOf(state);
@@ -34,7 +36,8 @@ export function votersOf({ terms }: ClusterState, { id, term }: NodeView): numbe
 }
 
 export function narrate(passage: ClusterPassage): StepDrafts {
-  const steps = failoverSteps(passage) ?? eventSteps(passage);
+  const failover = failoverSteps(passage);
+  const steps = failover ?? eventSteps(passage);
   const trouble = troubleOf(passage.after);
   if (trouble) return [...steps, trouble];
   const { id } = leadersOf(passage.after)[0] as NodeView;
@@ -43,7 +46,8 @@ export function narrate(passage: ClusterPassage): StepDrafts {
     followers.length > 0
       ? `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`
       : `${letterOf(id)} must now send heartbeats before another server times out.`;
-  return [...steps, { caption, until: passage.end, focus: partsOf([id]) }];
+  const result = { caption, until: passage.end, focus: partsOf([id]) };
+  return [...steps, failover ? { ...result, motionMs: HEARTBEATS_MS } : result];
 }
 
 /** Tells how a crashed leader was replaced, if that took only one candidate and one term. */
@@ -55,22 +59,26 @@ function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
   if (!crash || !wasLeader || !ran || rival || won?.node !== ran.node) return undefined;
   const name = letterOf(won.node);
   const focus = partsOf([won.node]);
-  const firstVote = passage.find(
-    'raft.vote',
-    ({ index, node }) => index > ran.index && node !== ran.node,
-  );
+  // Each step runs up to the first message that the next sentence describes.
+  const firstSent = (message: string) =>
+    passage.find('net.send', ({ index, event }) => index > ran.index && event.name === message);
   const elected = passage.stateAfter(won);
   const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
   return [
     {
       caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so nothing resets the other servers’ election timers.`,
-      until: ran.index,
+      until: firstSent('vote'),
       focus: partsOf([crash.node]),
     },
     {
-      caption: `${name} times out first, starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
-      until: firstVote?.index ?? ran,
+      caption: `${name} has timed out first, so it starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
+      until: firstSent('vote-reply'),
       focus,
+    },
+    {
+      caption: 'Each server has one vote per term, and gives it to the first candidate that asks.',
+      until: won.index,
+      focus: 'tally',
     },
     {
       caption: [

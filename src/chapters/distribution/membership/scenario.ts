@@ -70,7 +70,7 @@ const LIVE: ClusterScenario = clusterScenario({
   narrate: (passage) => narrateChange(passage) ?? narrateCluster(passage),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
   prompt:
-    'A, B and C are the voters, so any 2 of them are a majority. Press “Add D and E” to grow the cluster to five.',
+    'A, B and C are the voters, so any 2 of them are a majority. Add D and E to grow the cluster to five.',
 });
 
 /** The live cluster. Its buttons depend on the current membership. */

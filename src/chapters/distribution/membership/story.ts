@@ -6,7 +6,10 @@ import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
 import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
+import { slowMotionMs } from '../../../kit/worlds/time.ts';
 import { type Change, changeOf, type Quorum } from './quorums.ts';
+
+type Entry = ClusterPassage['entries'][number];
 
 const isReached = ({ counted, needed }: Quorum) => counted.length >= needed;
 
@@ -34,6 +37,12 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
   );
   const commit =
     left && passage.all('raft.commit').findLast((at) => at.node === leader.id && isJoint(at));
+  const settled =
+    left && passage.find('raft.commit', (at) => at.node === leader.id && at.index > left.index);
+  const halfway = left && !(joint && cut) ? half?.at : undefined;
+  // Each step plays the messages since the previous step slowly enough to follow.
+  const since = (from: Entry | undefined, to: Entry) =>
+    from && { motionMs: slowMotionMs(from, to) };
   return [
     joint && {
       caption: `${name} appends a joint configuration, an entry that lists the old and new sets of voters. Until it commits, decisions need a majority of each.`,
@@ -44,12 +53,20 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
       ...causeStep(cut, passage.stateAfter(cut), passage.describe(cut)),
       at: cut,
     },
-    left && half && !(joint && cut) && { ...resultOf(half), at: half.at },
+    half && halfway && { ...resultOf(half), at: halfway, ...since(cut ?? joint, halfway) },
     commit && {
-      caption: `Both majorities have stored the joint configuration, so ${name} commits it and can switch to the new set alone.`,
+      caption: `Both majorities have stored the joint configuration, so ${name} commits it.`,
       at: commit,
       focus: ['old', 'new'],
+      ...since(halfway, commit),
     },
+    left &&
+      settled && {
+        caption: `${name} then replicates a second entry, which lists only the new set.`,
+        until: settled,
+        focus: 'new',
+        ...since(left, settled),
+      },
     resultOf(changeOf(passage.after)),
   ];
 }

@@ -3,10 +3,13 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
+import { endOfDraft, keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
 import { holderIn, type RangesState } from './projection.ts';
 import { KEY, type RangesAction, type RangesEvent } from './world.ts';
+
+/** The time for which a request is drawn before its response replaces it. */
+const REQUEST_MS = 800;
 
 /** Each response and each change is a step. The requests play before their responses. */
 export function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>): StepDrafts {
@@ -15,7 +18,12 @@ export function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>
     if (event.type === 'client.begin' || event.type === 'client.ask') return undefined;
     return passage.stepAt(entry, focusOf(event, passage.stateAfter(entry)));
   });
-  if (steps.length > 0) return steps;
+  const ends = [passage.first, ...steps.map((step) => endOfDraft(step) ?? passage.end)];
+  if (steps.length > 0)
+    return steps.map((step, i) => ({
+      ...step,
+      motionMs: (ends[i + 1]! - ends[i]! - 1) * REQUEST_MS,
+    }));
   const holder = holderIn(passage.after.ranges);
   return [{ caption: `${letterOf(holder)} already owns the range.`, focus: 'range' }];
 }

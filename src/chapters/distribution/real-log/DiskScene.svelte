@@ -12,7 +12,7 @@ import type { SavedView } from '../../../kit/worlds/projections/cluster-node.ts'
 import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { A, B, C } from './scenario.ts';
-import { heldBy, voterIn } from './story.ts';
+import { heldBy, isRecovering, voterIn } from './story.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 
@@ -50,13 +50,20 @@ const held = $derived(heldBy(voter));
       {#if id === B}
         <div class="inside">
           <Medium kind="memory" isOff={voter.machine === 'down'}>
-            {@render record({ ...voter, lastIndex: lastIndex(voter.log) }, 'volatile')}
+            {#if isRecovering(voter)}
+              <p class="record recovering">reading the disk…</p>
+            {:else}
+              {@render record({ ...voter, lastIndex: lastIndex(voter.log) }, 'volatile')}
+            {/if}
           </Medium>
           <p class="sync" class:running={held}>fsync<b>→</b>{held ? 'running' : 'idle'}</p>
           <Medium kind="disk">{@render record(voter.saved, 'durable')}</Medium>
         </div>
+      {:else if machine === 'down'}
+        down
       {:else}
-        {machine === 'down' ? 'down' : role}
+        {@const vote = role === 'follower' && now.nodes[id - 1]?.vote}
+        {vote ? `voted for ${letterOf(vote)}` : role}
       {/if}
     {/snippet}
     {#if held}
@@ -92,6 +99,13 @@ const held = $derived(heldBy(voter));
 
 .record {
   padding-block: var(--space-1);
+}
+
+/* As tall as the three lines that replace it. */
+.recovering {
+  box-sizing: content-box;
+  align-content: center;
+  height: 3lh;
 }
 
 .sync b {

@@ -20,10 +20,15 @@ export function voterIn(state: ClusterState): NodeView {
   return nodeOf(state, VOTER) as NodeView;
 }
 
+/** Reports whether a server is still reading its disk. It sets its election timer afterward. */
+export function isRecovering({ machine, role, timer }: NodeView): boolean {
+  return machine === 'up' && role === 'follower' && timer === undefined;
+}
+
 /** Returns the response that is waiting for an fsync, if any. */
 export function heldBy(node: NodeView): 'vote' | 'entry' | undefined {
   const { machine, role, vote, votePersisted, log } = node;
-  if (machine === 'down' || role !== 'follower') return undefined;
+  if (machine === 'down' || role !== 'follower' || isRecovering(node)) return undefined;
   if (vote && !votePersisted) return 'vote';
   return log.entries.some(({ persisted }) => !persisted) ? 'entry' : undefined;
 }

@@ -4,7 +4,7 @@ import { integer, oneOf } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { decisiveTrial } from './check.ts';
 import { projectTrial, startOf, type TrialView } from './projection.ts';
-import { narrateTrial, TRIAL_EVENTS } from './story.ts';
+import { nameOf, narrateTrial, TRIAL_EVENTS } from './story.ts';
 import { type Settings, type Trial, TrialCluster, type TrialEvent } from './trial.ts';
 
 export type TrialAction = ({ readonly do: 'set' } & Settings) | { readonly do: 'run' };
@@ -71,6 +71,7 @@ function scenarioOf(
     narrate: (passage) =>
       passage.action.do === 'run' ? narrateTrial(passage) : [{ caption: opening, focus: 'node-1' }],
     events: TRIAL_EVENTS,
+    nodeName: nameOf,
   });
 }
 

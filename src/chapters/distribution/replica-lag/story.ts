@@ -19,24 +19,40 @@ export function narrateTrial(passage: TrialPassage): StepDrafts {
   if (!write) return [];
   const { story, replicas } = passage.after.trial;
   const { waitedMs, response, server } = write.event;
-  const stored = replicas === 1 ? 'without waiting for B or C' : `once ${replicas} servers have it`;
-  const saving = {
-    caption: response
-      ? `Ann saves ${NEW}. A logs it as record 2, and responds after ${waitedMs} ms, ${stored}.`
-      : `Ann saves ${NEW}. A waits until ${replicas} servers have it, so Ann’s request times out.`,
-    until: write,
-    focus: parts(ANN, server),
-  };
+  const focus = parts(ANN, server);
+  const sent = passage.find('net.send', ({ event }) => event.from === server);
+  const saving: StepDrafts = [
+    { caption: `Ann saves ${NEW}. Her request goes to A, the leader.`, until: sent, focus },
+    {
+      caption:
+        replicas === 1
+          ? `A has logged ${NEW} as record 2, and responds without waiting for B or C.`
+          : `A has logged ${NEW} as record 2, but won’t respond until ${replicas} servers have it.`,
+      until: write,
+      focus,
+    },
+  ];
   const crash = passage.find('node.crash');
-  if (story === 'outage') return [{ caption: 'B crashes.', at: crash, focus: 'node-2' }, saving];
+  const cut = passage.find('net.links');
+  const cause =
+    story === 'outage'
+      ? { caption: 'B crashes.', at: crash, focus: 'node-2' }
+      : story === 'partition' && {
+          caption:
+            'The network fails between the data centers. C keeps running, but cannot reach A.',
+          at: cut,
+          focus: 'node-3',
+        };
   const last = reads.at(-1)?.event;
-  if (!last) return [saving];
-  if (story === 'reload') return [saving, ...reloadSteps(passage, last)];
-  if (story === 'failover') return [saving, ...failoverSteps(passage, last)];
-  const caption =
-    'The network fails between the data centers. C keeps running, but cannot reach A.';
-  const partition = { caption, at: passage.find('net.links'), focus: 'node-3' };
-  return [partition, saving, ...partitionSteps(passage, last)];
+  if (!last) {
+    const caption = response
+      ? `Ann’s change is saved after ${waitedMs} ms.`
+      : `Fewer than ${replicas} servers have record 2, so Ann’s request times out.`;
+    return [cause, ...saving, { caption, focus }];
+  }
+  if (story === 'reload') return [...saving, ...reloadSteps(passage, last)];
+  if (story === 'failover') return [...saving, ...failoverSteps(passage, write.event, last)];
+  return [cause, ...saving, ...partitionSteps(passage, last)];
 }
 
 /** Returns the entry at which the last read reaches its server. */
@@ -52,7 +68,7 @@ function reloadSteps(passage: TrialPassage, read: Call): StepDrafts {
     follower: `Ann reloads the page. Her read goes to ${name}, a follower.`,
     leader: `Ann reloads the page. Her read goes to ${name}, the leader.`,
     position: `Ann reloads the page. Her read tells ${name} that it needs log position 2.`,
-    latest: `Ann reloads the page. Before it responds, ${name} asks A for its log position.`,
+    latest: `Ann reloads the page. Her read goes to ${name}, which must check A’s log position before it responds.`,
   }[passage.after.trial.read];
   const arrival = arrivalOf(passage);
   const applied = passage.find('trial.append', ({ event }) => event.server === read.server);
@@ -67,13 +83,13 @@ function reloadSteps(passage: TrialPassage, read: Call): StepDrafts {
   ];
 }
 
-function failoverSteps(passage: TrialPassage, read: Call): StepDrafts {
+function failoverSteps(passage: TrialPassage, write: Call, read: Call): StepDrafts {
   const name = nameOf(read.server);
   const isKept = seesUpdate(read);
   return [
     {
-      caption: `Ann reloads from the leader, and sees ${NEW}.`,
-      until: passage.all('trial.response')[1],
+      caption: `The save took ${write.waitedMs} ms. Ann reloads from the leader, and sees ${NEW}.`,
+      at: passage.all('trial.response')[1],
       focus: parts(ANN),
     },
     {
@@ -82,14 +98,9 @@ function failoverSteps(passage: TrialPassage, read: Call): StepDrafts {
       focus: parts(read.server),
     },
     {
-      caption: `Ann reloads again, now from ${name}.`,
-      until: arrivalOf(passage),
-      focus: parts(ANN),
-    },
-    {
       caption: isKept
-        ? `Ann still sees ${NEW}. ${name} had stored record 2 before A acknowledged it.`
-        : `Ann sees ${OLD} again. ${name} never received record 2, so an acknowledged write is lost.`,
+        ? `Ann reloads from ${name}, and still sees ${NEW}. ${name} had stored record 2 before A acknowledged it.`
+        : `Ann reloads from ${name}, and sees ${OLD} again. ${name} never received record 2, so an acknowledged write is lost.`,
       focus: parts(ANN, read.server),
     },
   ];
@@ -108,14 +119,11 @@ function partitionSteps(passage: TrialPassage, read: Call): StepDrafts {
   ];
 }
 
-/** The descriptions of messages name a client by its letter, so these give both of its names. */
-const clientText = (id: number): string => `${nameOf(id)} (client ${letterOf(id)})`;
-
 export const TRIAL_EVENTS: Descriptions<OwnEvent> = {
   'trial.begin': () => `Every server has ${OLD}.`,
   'trial.append': ({ server, value }) => `${nameOf(server)} appends ${value} to its log.`,
   'trial.promote': ({ server }) => `${nameOf(server)} becomes the leader.`,
-  'trial.request': ({ client, request }) => `${clientText(client)} starts a ${request.type}.`,
+  'trial.request': ({ client, request }) => `${nameOf(client)} starts a ${request.type}.`,
   'trial.response': ({ client, response, waitedMs }) =>
-    `${clientText(client)} ${response ? 'has a response' : 'times out'} after ${waitedMs} ms.`,
+    `${nameOf(client)} ${response ? 'has a response' : 'times out'} after ${waitedMs} ms.`,
 };

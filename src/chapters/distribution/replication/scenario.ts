@@ -45,6 +45,9 @@ export const figureEight = clusterScenario({
   buttons: [stage('(e) A stays'), 'run'],
 });
 
+/** The other outcome of Figure 8, in which A doesn't crash after (c). */
+export const A_STAYS = [...figureEight.script.slice(0, 3), stage('(e) A stays')];
+
 /** Both exercises start with an elected leader and no writes. */
 const quiet = { seed: 3, script: [{ do: 'run', ticks: ms(330) }] } as const;
 

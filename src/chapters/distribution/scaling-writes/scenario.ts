@@ -126,7 +126,7 @@ export const scaling: ScalingScenario = {
   ...scenarioOf(
     'scaling-writes',
     PATHS,
-    'Three servers cannot keep up with their clients’ writes. Add servers, and watch each one’s CPU.',
+    'Three servers are ready for a load test. Add servers, and watch the commits per second and each server’s CPU.',
   ),
   buttons({ cluster: { line, result } }) {
     const next = result ? line + 1 : line;

@@ -25,6 +25,7 @@ const last = $derived(Math.max(lastIndex(source.log), has));
 const layout: RaftLayout = $derived({
   spots: { [source.id]: [50, 22], [C]: [50, 82] },
   links: [[source.id, C]],
+  clearance: 21,
 });
 const columns = $derived(
   Array.from(

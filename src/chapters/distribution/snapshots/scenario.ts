@@ -45,7 +45,7 @@ export const snapshots = clusterScenario({
   /** Opens just before the network heals. */
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'net.links'),
   prompt:
-    'C was cut off and missed 8 writes. A has since replaced entries 1 to 6 with a snapshot. Press “Reconnect C”.',
+    'C was cut off and missed 8 writes. A has since replaced entries 1 to 6 with a snapshot. Reconnect C to see it catch up.',
 });
 
 /** Drops a chunk just after the network heals. */

@@ -13,6 +13,7 @@ import {
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+import { slowMotionMs } from '../../../kit/worlds/time.ts';
 
 /** The server that falls behind. */
 export const LAGGARD = 3;
@@ -97,6 +98,11 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
   const name = letterOf(first.node);
   const count = new Set(chunks.map(({ event }) => event.offsetBytes)).size;
   const isLost = passage.find('net.drop', ({ event }) => event.reason === 'dropped by hand');
+  const isBehind =
+    lastIndex(catchUpOf(passage.stateAfter(install)).source.log) > install.event.index;
+  const appended =
+    isBehind &&
+    passage.find('raft.append', ({ node, index }) => node === LAGGARD && index > install.index);
   const how =
     isLost && count < chunks.length
       ? 'and repeats a chunk that is lost'
@@ -111,12 +117,18 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
       caption: `${name} sends its ${first.event.totalBytes}-byte snapshot instead${first.event.offsetBytes > 0 ? ', from where it left off' : `, ${how}`}.`,
       until: install.index,
       focus: `snapshot-${first.node}`,
-      motionMs: 3500,
+      motionMs: slowMotionMs(first, install),
     },
     {
       caption: `C installs the complete snapshot, which replaces entries 1 to ${install.event.index}.`,
       at: install,
       focus: `snapshot-${LAGGARD}`,
+    },
+    appended && {
+      caption: `C still lacks the later entries, which are in ${name}’s log.`,
+      until: appended,
+      focus: partsOf([first.node]),
+      motionMs: slowMotionMs(install, appended),
     },
   ];
 }

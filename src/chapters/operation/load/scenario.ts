@@ -6,7 +6,15 @@ import { oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
-import { type Answer, type LoadSetup, Requests, RUN_MS, SLICE_MS, type Slice } from './requests.ts';
+import {
+  type Answer,
+  BURST_MS,
+  type LoadSetup,
+  Requests,
+  RUN_MS,
+  SLICE_MS,
+  type Slice,
+} from './requests.ts';
 
 export type LoadAction = { readonly do: 'run' } & LoadSetup;
 
@@ -143,39 +151,45 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
   const { answers, refused, waiting } = after;
   const p99 = shortMs(p99Of(after));
   const done = (caption: string) => ({ caption, focus: 'totals' });
+  const arrive = `Requests arrive at ${action.perSecond} per second`;
   if (action.burstPerSecond !== undefined) {
     const longest = Math.max(...passage.all('load.slice').map(({ event }) => event.waiting));
-    const rejected = refused > 0 ? `, and the system rejects ${refused}` : '';
-    const burst = `At ${grouped(action.burstPerSecond)} requests per second, the queue grows to ${longest}${rejected}.`;
+    const rejected = refused > 0 ? `, and the system rejected ${refused}` : '';
+    const queue =
+      longest > 0
+        ? `The queue peaked at ${longest}${rejected}.`
+        : `Without a queue, the burst caused ${plural(refused, 'rejection')}.`;
     return [
       {
-        caption:
-          longest > 0
-            ? burst
-            : `Without a queue, the burst causes ${plural(refused, 'rejection')}.`,
+        caption: `${arrive}, until the burst.`,
+        until: passage.find('load.slice', ({ event }) => event.nowMs >= BURST_MS),
+        focus: 'connections',
+      },
+      {
+        caption: `For half a second, requests arrive at ${grouped(action.burstPerSecond)} per second. Watch the queue during and after the burst.`,
         until: end,
         focus: 'queue',
       },
-      done(`${answers.length} requests complete, with a p99 latency of ${p99}.`),
+      done(`${queue} ${answers.length} requests completed, with a p99 latency of ${p99}.`),
     ];
   }
-  const arrive = `Requests arrive at ${action.perSecond} per second`;
   if (waiting + refused <= BACKLOG_SHARE_MAX * answers.length)
     return [
       { caption: `${arrive}, and the servers keep up.`, until: end, focus: 'connections' },
       done(`The queue keeps draining, so 99% of the requests complete within ${p99}.`),
     ];
   const throughput = 10 * Math.round((answers.length * 1000) / RUN_MS / 10);
-  const saturated = {
-    caption: `${arrive}, but the servers can complete only about ${throughput} per second.`,
+  const behind = `The servers complete only about ${throughput} per second`;
+  const arriving = {
+    caption: `${arrive}. Watch how many the servers complete in the first second.`,
     until: first + Math.round((end - first) / 2),
     focus: 'connections',
   };
   if (refused > 0)
     return [
-      saturated,
+      arriving,
       {
-        caption: `The queue is limited to ${action.queueMax}, so the excess is rejected at once.`,
+        caption: `${behind}. The queue is limited to ${action.queueMax}, so the excess is rejected at once.`,
         until: end,
         focus: 'queue',
       },
@@ -184,9 +198,9 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
       ),
     ];
   return [
-    saturated,
+    arriving,
     {
-      caption: 'The excess waits in the queue, which grows for as long as the load lasts.',
+      caption: `${behind}. The excess waits in the queue, which grows for as long as the load lasts.`,
       until: end,
       focus: 'queue',
     },

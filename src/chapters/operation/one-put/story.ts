@@ -57,25 +57,25 @@ function narrateLife(passage: PutPassage): StepDrafts {
   const deleted = (use: string) =>
     passage.all('put.delete').findLast(({ event }) => event.use === use);
   const [flushed, compacted] = [deleted('store log'), deleted('table')];
-  const isEarly = done < group ? ', before any storage server has synced the put' : '';
+  const isEarly = done < group ? ', before any storage server has synced it' : '';
   return [
     {
-      caption: `The coordinators append the put to their logs, and a majority has synced it after ${msText(majority)}.`,
+      caption: 'The client sends the put to the coordinators, and waits while they log it.',
       until: passage.find('put.commit'),
       focus: 'raft-log',
     },
     answer && {
-      caption: `The acknowledgment arrives after ${msText(done)}${isEarly}.`,
+      caption: `A majority has synced the put after ${msText(majority)}, and the acknowledgment arrives after ${msText(done)}${isEarly}.`,
       at: answer,
       focus: 'client',
     },
     flushed && {
-      caption: `The storage servers sync it after ${msText(group)}, and flush it to tables after ${msText(table)}.`,
+      caption: `After ${msText(group)}, the storage servers start to move the put from memory to their disks.`,
       until: flushed,
-      focus: 'tables',
+      focus: 'store',
     },
     compacted && {
-      caption: `After ${msText(merge)}, compaction rewrites it into a merged table on each server.`,
+      caption: `The put was flushed to tables after ${msText(table)}. After ${msText(merge)}, compaction rewrites it into merged tables.`,
       until: compacted,
       focus: 'tables',
     },

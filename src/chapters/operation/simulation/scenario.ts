@@ -38,6 +38,8 @@ export interface TwinsState {
 }
 
 const NUMBERS_MAX = 1_000_000;
+/** The time in which the messages of two differing runs play. */
+const RUN_PLAYED_MS = 4000;
 const BEGUN: TwinsState = { count: 1, divergedAt: undefined, leaders: [0, 0] };
 
 const textOf = (line: Line | undefined): string => line?.text ?? 'no more events.';
@@ -117,17 +119,30 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
   const timeouts = diverged.event.lines.flatMap((line) =>
     line?.event.type === 'raft.timer' ? msText(line.event.timeoutTicks) : [],
   );
+  const requested = passage.find('twins.event', ({ event }) =>
+    event.lines.every((line) => line?.event.type === 'net.send'),
+  );
   return [
+    {
+      caption: 'Both runs use the same seed, but server C also reads the real clock.',
+      until: diverged.index,
+      focus: 'run',
+    },
     {
       caption: `Server C picks its election timeout with the real clock, so the runs differ: ${timeouts.join(' against ')}.`,
       at: diverged,
       focus: 'timeout-3',
     },
     {
-      caption:
-        'The server whose timeout expires first starts an election. A colored message has no match in the other run.',
+      caption: 'The server whose timeout expires first starts an election.',
+      at: requested,
+      focus: 'run',
+    },
+    {
+      caption: 'A colored message has no match in the other run.',
       until: end,
       focus: 'run',
+      motionMs: RUN_PLAYED_MS,
     },
     {
       caption:

@@ -53,6 +53,7 @@ interface Props {
   /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
   opening?: Snippet<[ClusterPlayer]>;
   openingLabel?: string;
+  /** Replaces the scenario's buttons beside `opening` or, without one, in every tab. */
   openingButtons?: (state: ClusterState, player: ClusterPlayer) => readonly Button<ClusterAction>[];
   /** Content next to the ring, above the selection. Defaults to the term tape. */
   beside?: Snippet<[ClusterPlayer]> | undefined;
@@ -142,7 +143,9 @@ const otherTabs = $derived(
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={(_, tab) =>
-      tab === 'stage' && openingButtons ? openingButtons(player.state, player) : player.buttons}
+      (tab === 'stage' || !opening) && openingButtons
+        ? openingButtons(player.state, player)
+        : player.buttons}
     tabs={otherTabs}
     source={false}
   />

@@ -36,6 +36,7 @@ test('a transfer survives its leader', () => {
   const player = new Player(crashTransfer);
   player.actInstead([{ do: 'interrupt' }]);
   expect(sentences(player)).toEqual([
+    'The client sends both new balances to the leader, A.',
     'A crashes just after sending both new balances to the followers.',
     'B, the newly elected leader, commits the transfer’s log entry.',
     'The storage servers apply the entry to their accounts.',
@@ -61,8 +62,8 @@ test('an overload fills the queue, unless the queue is limited', () => {
   const player = new Player(load);
   playWith(player, { perSecond: 500 });
   expect(sentences(player)).toEqual([
-    'Requests arrive at 500 per second, but the servers can complete only about 370 per second.',
-    'The excess waits in the queue, which grows for as long as the load lasts.',
+    'Requests arrive at 500 per second. Watch how many the servers complete in the first second.',
+    'The servers complete only about 370 per second. The excess waits in the queue, which grows for as long as the load lasts.',
     'After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.',
   ]);
   playWith(player, { queueMax: QUEUE_LIMIT });
@@ -75,10 +76,10 @@ test('a put is acknowledged long before the servers are done with it', () => {
   const player = new Player(onePut);
   player.actInstead([{ do: 'put', key: 'crab' }]);
   expect(sentences(player)).toEqual([
-    'The coordinators append the put to their logs, and a majority has synced it after 2.7 ms.',
-    'The acknowledgment arrives after 3.7 ms, before any storage server has synced the put.',
-    'The storage servers sync it after 45 ms, and flush it to tables after 204 ms.',
-    'After 547 ms, compaction rewrites it into a merged table on each server.',
+    'The client sends the put to the coordinators, and waits while they log it.',
+    'A majority has synced the put after 2.7 ms, and the acknowledgment arrives after 3.7 ms, before any storage server has synced it.',
+    'After 45 ms, the storage servers start to move the put from memory to their disks.',
+    'The put was flushed to tables after 204 ms. After 547 ms, compaction rewrites it into merged tables.',
     'The put ends up in 6 files, but the client waited only for the coordinators’ logs. The other copies can be rebuilt from those logs.',
   ]);
 });

@@ -95,7 +95,8 @@ describe('the narration', () => {
   test('of the suggested press tells how the leader is replaced', () => {
     expect(sentencesOf(election, crash(FIRST_LEADER))).toEqual([
       'D crashes and its heartbeats stop, so nothing resets the other servers’ election timers.',
-      'A times out first, starts a new election (term 2) and asks the others for their votes.',
+      'A has timed out first, so it starts a new election (term 2) and asks the others for their votes.',
+      'Each server has one vote per term, and gives it to the first candidate that asks.',
       'A has received 3 of the 5 votes, a majority, so it becomes the leader, 215 ms after the crash.',
       'A’s heartbeats keep resetting its followers’ timers, so they start no further election.',
     ]);

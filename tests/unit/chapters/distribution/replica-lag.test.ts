@@ -14,14 +14,14 @@ import {
 import type { Settings } from '../../../../src/chapters/distribution/replica-lag/trial.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const OUTCOMES: [result: string, TrialScenario, Partial<Settings>][] = [
   ['Ann sees Oslo, although she just saved Rome', reload, {}],
   ['A has record 2, so Ann sees Rome. Her read took 40 ms', reload, { read: 'leader' }],
   ['C has record 2, so Ann sees Rome. Her read took 400 ms', reload, { read: 'position' }],
   ['an acknowledged write is lost', failover, {}],
-  ['Ann still sees Rome', failover, { replicas: 2 }],
+  ['and still sees Rome', failover, { replicas: 2 }],
   ['available, but not consistent', partition, {}],
   ['consistent, but not available', partition, { read: 'latest' }],
   ['Ann’s request times out', configure, { replicas: 3 }],
@@ -32,6 +32,12 @@ test.each(OUTCOMES)('a trial ends with “%s”', { tags: 'extended' }, (result,
   const actions = [set({ ...scenario.initial.trial, ...changes }), RUN];
   expect(sentencesAfter(scenario, (player) => player.actInstead(actions)).at(-1)).toContain(result);
   checkRewind(scenario, { ...scriptOf(scenario), actions: [...actions, RUN] });
+});
+
+test('single events call the client Ann, as the drawing does', () => {
+  const captions = eventCaptions(reload);
+  expect(captions).toContain('Ann sends write (save Rome) to A.');
+  expect(captions.filter((caption) => /\bk\b/.test(caption))).toEqual([]);
 });
 
 test('a write that Ann has read back is still lost in a failover', () => {

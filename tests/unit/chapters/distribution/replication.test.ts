@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ANSWER_MS, STAGE_ENDS } from '../../../../src/chapters/distribution/replication/facts.ts';
 import { lostCommand } from '../../../../src/chapters/distribution/replication/lose-check.ts';
 import {
+  A_STAYS,
   figureEight,
   keepOne,
   replication,
@@ -37,11 +38,7 @@ describe('the figures of the page on replication', () => {
   });
 
   test('in (e) it is committed along with one of the leader’s own term', () => {
-    const actions: ClusterAction[] = [
-      ...figureEight.script.slice(0, 3),
-      { do: 'stage', stage: '(e) A stays' },
-    ];
-    const [a, b, c] = logsAfter(actions);
+    const [a, b, c] = logsAfter(A_STAYS);
     for (const log of [a, b, c]) {
       expect(log?.terms.startsWith('1 1 3')).toBe(true);
       expect(log?.commitIndex).toBeGreaterThanOrEqual(3);

@@ -1,0 +1,117 @@
+// The first frame of a sentence shows what the sentence describes, and messages can be followed.
+
+import { describe, expect, test } from 'vitest';
+import {
+  ACCOUNTS,
+  balanceOn,
+  transferIn,
+} from '../../../../src/chapters/distribution/commit/bank.ts';
+import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { buttonsOf } from '../../../../src/chapters/distribution/election/story.ts';
+import {
+  configure,
+  membership,
+} from '../../../../src/chapters/distribution/membership/scenario.ts';
+import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
+import { ranges } from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import {
+  crash,
+  realLog,
+  restart,
+} from '../../../../src/chapters/distribution/real-log/scenario.ts';
+import { heldBy, voterIn } from '../../../../src/chapters/distribution/real-log/story.ts';
+import {
+  failover,
+  RUN,
+  reload,
+} from '../../../../src/chapters/distribution/replica-lag/scenario.ts';
+import { ANN } from '../../../../src/chapters/distribution/replica-lag/trial.ts';
+import { heal, snapshots } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
+import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
+import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
+import { type ClusterState, leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import type { MessageView } from '../../../../src/kit/worlds/projections/cluster-network.ts';
+import { FRAME_MS, type Frame, framesOf, stateUnder } from '../frames.ts';
+
+const VISIBLE_MS_MIN = 500;
+
+const act =
+  <A extends AnyAction>(action: A) =>
+  (player: AnyPlayer) =>
+    player.act(action);
+
+const inFlight = ({ network }: Pick<ClusterState, 'network'>, name: string): MessageView[] =>
+  network.messages.filter((one) => one.fate === 'flying' && one.name === name);
+
+/** Returns the shortest time for which a message of this type is drawn, from send to arrival. */
+function shortestFlightMs(frames: readonly Frame<ClusterState>[], name: string): number {
+  const seen = frames.flatMap(({ state }) => inFlight(state, name));
+  const ids = new Set(seen.map(({ id }) => id));
+  expect(ids.size).toBeGreaterThan(0);
+  return FRAME_MS * Math.min(...[...ids].map((id) => seen.filter((one) => one.id === id).length));
+}
+
+describe.each([1, 2])('election, after %i leader crashes', (count) => {
+  const crashLeader = (player: AnyPlayer) => player.act(buttonsOf(player.state)[0]?.action);
+  const play = () => framesOf(election, ...Array.from({ length: count }, () => crashLeader));
+
+  test('the leader is down as soon as it is said to crash', () => {
+    expect(leadersOf(stateUnder(play(), /crashes/))).toEqual([]);
+  });
+
+  test('the candidate’s requests and the votes are in flight under their sentences', () => {
+    const frames = play();
+    expect(inFlight(stateUnder(frames, /asks the others/), 'vote')).not.toEqual([]);
+    expect(shortestFlightMs(frames, 'vote')).toBeGreaterThan(VISIBLE_MS_MIN);
+    expect(inFlight(stateUnder(frames, /one vote per term/), 'vote-reply')).not.toEqual([]);
+  });
+});
+
+test('commit: the leader, the commit and the balances are drawn before they are described', {
+  tags: 'extended',
+}, () => {
+  const frames = framesOf(crashTransfer, (player) => player.actInstead([{ do: 'interrupt' }]));
+  const { database } = stateUnder(frames, /apply the entry/);
+  expect(balanceOn(database, 11, ACCOUNTS[0].key)).toBe(70);
+  expect(transferIn(stateUnder(frames, /newly elected/).database)).toBeDefined();
+  expect(frames[0]?.sentence).toContain('The client sends');
+});
+
+test('replica lag: the record and the value are drawn before they are described', () => {
+  expect(stateUnder(framesOf(reload, act(RUN)), /record 2/).logs[1]).toEqual(['Oslo', 'Rome']);
+  expect(stateUnder(framesOf(failover, act(RUN)), /sees Rome/).calls[ANN]?.response).toMatchObject({
+    value: 'Rome',
+  });
+});
+
+test('messages: C is paused as soon as it is said to be', () => {
+  const frames = framesOf(messages, (player) => player.act(player.buttons[0]!.action));
+  expect(stateUnder(frames, /is paused/).cluster.nodes[2]?.machine).toBe('paused');
+});
+
+test('real log: a restarted server doesn’t hold the vote that it lost', () => {
+  const frames = framesOf(realLog, act(crash), act(restart));
+  expect(heldBy(voterIn(stateUnder(frames, /restarts/)))).toBeUndefined();
+});
+
+test('snapshots: the chunks and the later entries can be followed', () => {
+  const frames = framesOf(snapshots, act(heal));
+  expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
+  expect(shortestFlightMs(frames, 'snapshot')).toBeGreaterThan(VISIBLE_MS_MIN);
+});
+
+test('membership: both configuration entries can be followed', () => {
+  const frames = framesOf(membership, act(configure({ voters: [1, 2, 3, 4, 5] })));
+  expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
+});
+
+test('ranges: each request is drawn before its response replaces it', () => {
+  const frames = framesOf(ranges, act({ do: 'read' }));
+  for (const node of [11, 12]) {
+    const asking = frames.filter(({ state }) =>
+      state.requests.some((one) => one.node === node && !one.response),
+    );
+    expect(asking.length * FRAME_MS).toBeGreaterThan(VISIBLE_MS_MIN);
+  }
+});

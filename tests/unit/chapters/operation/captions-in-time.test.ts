@@ -1,0 +1,37 @@
+// The first frame of a sentence shows what the sentence describes.
+
+import { expect, test } from 'vitest';
+import { load } from '../../../../src/chapters/operation/load/scenario.ts';
+import { onePut } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import { twins } from '../../../../src/chapters/operation/simulation/scenario.ts';
+import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
+import { framesOf, stateUnder } from '../frames.ts';
+
+test('load: the queue has formed when the servers are said to fall behind', {
+  tags: 'extended',
+}, () => {
+  const frames = framesOf(load, (player) =>
+    player.actInstead([{ do: 'run', perSecond: 500, connections: 8, queueMax: null }]),
+  );
+  expect(stateUnder(frames, /only about/).waiting).toBeGreaterThan(50);
+});
+
+test('one put: each phase has begun when its time is quoted', { tags: 'extended' }, () => {
+  const frames = framesOf(onePut, (player) => player.actInstead(onePut.script));
+  expect(stateUnder(frames, /majority/).began.majority).toBeDefined();
+  expect(stateUnder(frames, /flush/).began.table).toBeDefined();
+  expect(stateUnder(frames, /compaction/).began.merge).toBeDefined();
+});
+
+test('simulation: the election has begun when it is described', () => {
+  const clocks = divergentClocks(twins.seed, 0);
+  let firstSend = 0;
+  const frames = framesOf(twins, (player) => {
+    player.actInstead([{ do: 'run', number: 1, clocks }]);
+    firstSend = player.entries.findIndex(
+      ({ event }) => event.type === 'twins.event' && event.lines[0]?.event.type === 'net.send',
+    );
+  });
+  expect(stateUnder(frames, /starts an election/).count).toBeGreaterThan(firstSend);
+  expect(frames[0]?.sentence).toContain('real clock');
+});
