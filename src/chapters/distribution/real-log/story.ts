@@ -12,6 +12,7 @@ import {
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+import { slowMotionMs } from '../../../kit/worlds/time.ts';
 
 /** The server whose inside is drawn. */
 export const VOTER = 2;
@@ -39,8 +40,32 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   if (after.violation || action.do === 'put') return narrateCluster(passage);
   const wasHeld = heldBy(voterIn(before)) === 'vote' && !voter.diskLies;
   const story = wasHeld ? (lostVote(passage) ?? storedVote(passage)) : undefined;
+  if (story) return story;
   // Only B's part of an election is drawn.
-  return story ?? [...eventSteps(passage, ({ weight }) => weight > 5), resultOf(passage)];
+  const steps = eventSteps(passage, ({ weight }) => weight > 5);
+  return [...steps, steps.length === 1 && storedEntry(passage), resultOf(passage)];
+}
+
+/** Tells how B received an entry that it had missed while it was down. */
+function storedEntry(passage: ClusterPassage): StepDraft | undefined {
+  const start = passage.find('node.start', ({ node }) => node === VOTER);
+  const appended = passage.find('raft.append', ({ node }) => node === VOTER);
+  if (!start || !appended || voterIn(passage.after).diskLies) return undefined;
+  const confirmed = passage.find(
+    'net.deliver',
+    (entry) =>
+      entry.index > appended.index &&
+      entry.event.from === VOTER &&
+      heldBy(voterIn(passage.stateAfter(entry))) === undefined,
+  );
+  return (
+    confirmed && {
+      caption: 'B has received the log entry that it missed, and confirmed it only after an fsync.',
+      at: confirmed,
+      focus: 'disk',
+      motionMs: slowMotionMs(start, confirmed),
+    }
+  );
 }
 
 /** Tells how a crash erased the vote that B was holding back. */

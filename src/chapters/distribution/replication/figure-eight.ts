@@ -20,6 +20,7 @@ import { lettersText } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, majority, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
+import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import {
   type ClusterPassage,
@@ -106,6 +107,12 @@ export function narrateEight(passage: ClusterPassage): StepDrafts {
         ? 'which is a majority, but it isn’t committed, because it is from an earlier term'
         : 'which is not a majority, so it isn’t committed';
   return [
+    passage.action.stage === '(e) A stays' &&
+      leadersOf(passage.before)[0]?.id === A && {
+        caption: 'This time A stays up, and the network heals, so A can replicate its term 3 entry.',
+        at: passage.find('net.links'),
+        focus: partsOf([A]),
+      },
     ...eventSteps(passage, ({ topic }) => !['retry', 'client.return', 'partition'].includes(topic)),
     {
       caption: sentence`${code('x=old')} is stored by ${lettersText(ids)}${ids.length === 1 ? ' alone' : ''}, ${fate}.`,

@@ -125,7 +125,7 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
       focus: `snapshot-${LAGGARD}`,
     },
     appended && {
-      caption: `C still lacks the later entries, which are in ${name}’s log.`,
+      caption: `The later entries are still in ${name}’s log, so they need no snapshot.`,
       until: appended,
       focus: partsOf([first.node]),
       motionMs: slowMotionMs(install, appended),

@@ -64,7 +64,7 @@ function statusOf(node: number): string | undefined {
       {@const compacted = cellsOf(node, 'compacted')}
       {@const cells = compacted.length > 0 ? compacted : cellsOf(node, 'table')}
       <Server {node} label={statusOf(node)}>
-        <div class="store" data-part="store">
+        <div class="store" data-part="storage">
           <Medium kind="memory" name="Memtable">
             <Cells cells={cellsOf(node, 'memtable')} label="Memtable" />
           </Medium>

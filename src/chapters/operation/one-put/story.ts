@@ -72,7 +72,7 @@ function narrateLife(passage: PutPassage): StepDrafts {
     flushed && {
       caption: `After ${msText(group)}, the storage servers start to move the put from memory to their disks.`,
       until: flushed,
-      focus: 'store',
+      focus: 'storage',
     },
     compacted && {
       caption: `The put was flushed to tables after ${msText(table)}. After ${msText(merge)}, compaction rewrites it into merged tables.`,

@@ -222,7 +222,7 @@ const otherTabs = $derived(
   --link: var(--line);
 
   display: grid;
-  grid-template-columns: minmax(0, 32rem) minmax(0, 1fr);
+  grid-template-columns: minmax(0, 32rem) minmax(16rem, 1fr);
   gap: var(--space-6);
   align-items: start;
 }

@@ -93,6 +93,8 @@ test('messages: C is paused as soon as it is said to be', () => {
 test('real log: a restarted server doesn’t hold the vote that it lost', () => {
   const frames = framesOf(realLog, act(crash), act(restart));
   expect(heldBy(voterIn(stateUnder(frames, /restarts/)))).toBeUndefined();
+  expect(voterIn(stateUnder(frames, /has received the log entry/)).saved.lastIndex).toBe(1);
+  expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
 
 test('snapshots: the chunks and the later entries can be followed', () => {

@@ -53,7 +53,7 @@ describe('the narration', () => {
       'C needs entry 2 next, but A’s log now starts after entry 6.',
       'A sends its 136-byte snapshot instead, in 3 chunks.',
       'C installs the complete snapshot, which replaces entries 1 to 6.',
-      'C still lacks the later entries, which are in A’s log.',
+      'The later entries are still in A’s log, so they need no snapshot.',
       'C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.',
     ]);
   });
