@@ -12,6 +12,8 @@ interface Props {
   /** A fault, shown as a tag on the top edge. */
   warning?: string | undefined;
   isDown?: boolean;
+  /** Set with `isDown` if only the process has ended, and the machine still has power. */
+  isKilled?: boolean;
   isLeader?: boolean;
   isCandidate?: boolean;
   isLearner?: boolean;
@@ -36,6 +38,7 @@ let {
   label,
   warning,
   isDown = false,
+  isKilled = false,
   isLeader = false,
   isCandidate = false,
   isLearner = false,
@@ -56,6 +59,7 @@ const HUED_NODE_MAX = 7;
 <div
   class="machine"
   class:down={isDown}
+  class:killed={isKilled}
   class:leader={isLeader}
   class:learner={isLearner}
   class:compact={isCompact}
@@ -91,7 +95,9 @@ const HUED_NODE_MAX = 7;
     <div class="timer"><i class="ui-fill" style:scale="{timerLeft.toFixed(2)} 1"></i></div>
   {/if}
   <div class="contents">{@render children?.()}</div>
-  {#if isDown}
+  {#if isKilled}
+    <span class="tag ui-label">killed</span>
+  {:else if isDown}
     <span class="tag off ui-label">
       <svg viewBox="0 0 22 12" aria-hidden="true">
         <path d="M0 5h5V3l3-3h6v2h6v2h-6v4h6v2h-6v2H8L5 9V7H0z" />
@@ -251,7 +257,11 @@ b {
   text-decoration: line-through;
 }
 
-.down .light {
+.killed {
+  border: var(--stroke) solid var(--ink);
+}
+
+.down:not(.killed) .light {
   background: none;
   border: 1px solid var(--c-lost);
 }

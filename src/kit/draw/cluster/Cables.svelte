@@ -9,11 +9,13 @@ import { machineName } from './names.ts';
 interface Props {
   places: Places;
   leader: number | undefined;
+  /** Returns the leader that a client uses, if several coordinators may act as the leader. */
+  leaderOf?: ((client: number) => number | undefined) | undefined;
   severed: NetworkView['severed'];
   oncable?: ((between: readonly [number, number], isCut: boolean) => void) | undefined;
   nameOf?: (node: number) => string;
 }
-let { places, leader, severed, oncable, nameOf = machineName }: Props = $props();
+let { places, leader, leaderOf, severed, oncable, nameOf = machineName }: Props = $props();
 
 /** A coordinator has a cable to every other machine. */
 const isCoordinator = ({ tier }: Place): boolean => tier === 'coordinators';
@@ -37,7 +39,8 @@ const cables = $derived(
           title: `${isCut ? 'Reconnect' : 'Cut'} the cable from ${nameOf(a)} to ${nameOf(b)}`,
           isCut,
           oneWay: isOutCut === isInCut ? '' : direction,
-          isBusy: a === leader || b === leader,
+          isBusy:
+            leaderOf && to.tier === 'clients' ? a === leaderOf(b) : a === leader || b === leader,
           isPeer: isCoordinator(to),
           hasHandle: isCoordinator(to),
         };

@@ -15,6 +15,7 @@ import Cables from './Cables.svelte';
 import Client from './Client.svelte';
 import CoordinatorLog from './CoordinatorLog.svelte';
 import { type Cargo, cargoOf } from './cargo.ts';
+import { cutsText } from './cuts-text.ts';
 import Flights from './Flights.svelte';
 import type { Highlight } from './highlight.ts';
 import { COORDINATOR_WIDTH, type Place, placesOf, ROWS } from './layout.ts';
@@ -42,6 +43,14 @@ interface Props {
   highlight?: Highlight;
   /** Draws a shorter map, with only the highlighted accounts. */
   isCompact?: boolean;
+  /** Draws the whole map with shorter rows on a phone. */
+  isShort?: boolean;
+  /** The servers that are down although their machines have power. */
+  killed?: readonly number[];
+  /** Returns the leader that a client uses. By default, every client uses the newest one. */
+  leaderOf?: (client: number) => number | undefined;
+  /** Returns phrases that end a server's description for screen readers. */
+  detailsOf?: (node: number) => readonly string[];
   /** Replaces the contents of each storage server. */
   inside?: Snippet<[node: number]>;
   /** Replaces the contents of each coordinator. */
@@ -52,7 +61,7 @@ interface Props {
   carries?: (message: MessageView) => string | undefined;
   /** Corrects what a message is drawn as. */
   amendCargo?: (message: MessageView, cargo: Cargo) => Cargo;
-  /** Names the machines in the cables' tooltips. */
+  /** Names the machines in the cables' tooltips and in the servers' descriptions. */
   nameOf?: (node: number) => string;
   selected?: number | undefined;
   picked?: ReplicaName | undefined;
@@ -77,6 +86,10 @@ let {
   reusesElements = false,
   highlight,
   isCompact = false,
+  isShort = false,
+  killed = [],
+  leaderOf,
+  detailsOf,
   inside,
   insideCoordinator,
   client,
@@ -138,18 +151,26 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   {@const node = nodeOf(database.cluster, id) as NodeView}
   {@const isDown = node.machine === 'down'}
   {@const warning = warningOf(node)}
-  {@const status = isDown ? 'off' : isCoordinator ? node.role : 'running'}
+  {@const isKilled = isDown && killed.includes(id)}
+  {@const status = isKilled ? 'killed' : isDown ? 'off' : isCoordinator ? node.role : 'running'}
   {@const mark = highlight?.marks.find((one) => one.node === id)}
+  {@const description = [
+    `${isCoordinator ? 'Coordinator' : 'Storage server'} ${machineName(id)}`,
+    ...[status, warning, mark?.label, ...cutsText(id, places, cuts, nameOf)],
+    ...(detailsOf?.(id) ?? []),
+  ]
+    .filter(Boolean)
+    .join(', ')}
+  {#if !onselect}<span class="sr-only">{description}</span>{/if}
   <Machine
     node={id}
     {isDown}
+    {isKilled}
     {warning}
     isLeader={!isDown && node.role === 'leader'}
     isSelected={(menu ?? highlight) && id === selected}
-    description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(
-      id,
-    )}, {status}{warning ? `, ${warning}` : ''}{mark ? `, ${mark.label}` : ''}"
     isTabStop={id === leftToRight[0]}
+    {description}
     onselect={onselect && (() => onselect(id))}
   >
     {#if isCoordinator && insideCoordinator}
@@ -180,7 +201,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   </Machine>
 {/snippet}
 
-<div class="machine-map">
+<div class="machine-map" class:short={isShort}>
   <div
     class="rows"
     class:movable={onpick}
@@ -194,7 +215,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     style:--storage-top="calc({ROWS.storage.top} * var(--unit))"
     {@attach rovingStop}
   >
-    <Cables {places} {leader} severed={cuts} {oncable} {nameOf} />
+    <Cables {places} {leader} {leaderOf} severed={cuts} {oncable} {nameOf} />
     <Flights
       {messages}
       {places}
@@ -290,6 +311,10 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 .tier {
   position: absolute;
   top: calc(var(--top) * var(--unit) - 2rem);
+}
+
+.tier,
+.legend {
   text-shadow:
     0 0 2px var(--surface),
     0 0 2px var(--surface),
@@ -331,6 +356,21 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 
 .role {
   text-align: center;
+}
+
+@container map (width < 26rem) {
+  .short > :global(*) {
+    --unit: 0.86px;
+  }
+
+  .short .tier {
+    top: calc(var(--top) * var(--unit) - 1.9rem);
+  }
+
+  .short .legend {
+    position: absolute;
+    top: calc(var(--storage-top) - 1.5rem);
+  }
 }
 
 .rows.compact {
