@@ -4,40 +4,51 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import { CHALLENGES, challengeOf } from '../../src/labs/challenges/challenges.ts';
-import { MOVES, type Move, nameOf, ownerOf } from '../../src/labs/challenges/moves.ts';
+import { MOVES, type Move } from '../../src/labs/challenges/moves.ts';
 import { press, startFigure, tabTo, toTheEnd } from './figure.ts';
 import { overflowPx, violations, watchForTrouble } from './pages.ts';
 
-/** Returns the buttons that make a move, after its server has been selected if it has one. */
-function labelsOf(move: Move): string[] {
-  switch (move.do) {
-    case 'unplug':
-      return ['Pull the plug'];
-    case 'start':
-      return ['Start it'];
-    case 'isolate':
-      return ['Isolate it'];
-    case 'clock':
-      return ['Stop its clock'];
-    case 'flip':
-      return ['Flip a bit…', `In ${ownerOf(move.account)}’s balance`];
-    case 'cable':
-      return ['able', `Cut from ${nameOf(move.to)}`];
-    default:
-      return [MOVES.label(move)];
-  }
+/** Returns the label of the button that makes a move. */
+function labelOf(move: Move): string {
+  const labels: Partial<Record<Move['do'], string>> = {
+    isolate: 'Isolate the leader',
+    clock: 'Stop the leader’s clock',
+    cable: 'Cut Ann’s cable',
+    flip: 'Flip a bit',
+  };
+  return labels[move.do] ?? MOVES.label(move);
+}
+
+/** The map, the caption, every move and the hint are on the screen, and nothing covers them. */
+async function expectPlayable(figure: Locator): Promise<void> {
+  const isPlayable = (root: HTMLElement): boolean =>
+    [...root.querySelectorAll('.machine-map, .figure-caption, .panel .action, .hints')].every(
+      (part) => {
+        const { top, bottom, left, width } = part.getBoundingClientRect();
+        const cover = document.elementFromPoint(left + width / 2, bottom - 2);
+        return top >= 56 && bottom <= innerHeight && !cover?.closest('.figure-controls');
+      },
+    );
+  await expect.poll(() => figure.evaluate(isPlayable)).toBe(true);
 }
 
 async function win(page: Page, id: string, hasTouch: boolean): Promise<Locator> {
   await page.goto(`challenges/${id}/`);
   const figure = await startFigure(page, `break-${id}`);
+  const height = () => figure.evaluate((root: HTMLElement) => root.offsetHeight);
+  const heightPx = await height();
   for (const move of challengeOf(id).solution.moves) {
     await expect(page.locator('.card')).toHaveCount(0);
-    const node = 'node' in move ? move.node : move.do === 'cable' && move.from;
-    if (node) await press(figure.locator(`[data-machine="${node}"]`), hasTouch);
-    for (const name of labelsOf(move)) await press(figure.getByRole('button', { name }), hasTouch);
+    const button = figure.getByRole('button', { name: labelOf(move) });
+    if (move.do === 'check') await expect(button).toHaveAttribute('data-primary');
+    await press(button, hasTouch);
     await toTheEnd(figure);
+    await expectPlayable(figure);
   }
+  await expect(figure.getByRole('row', { name: /^Expected/ })).toBeInViewport();
+  await expect(figure.getByRole('row', { name: /^Actual/ })).toBeInViewport();
+  await expect(page.getByRole('status').filter({ hasText: 'Goal reached' })).toHaveCount(1);
+  expect(await height()).toBe(heightPx);
   await press(figure.getByRole('button', { name: 'See the result' }), hasTouch);
   const result = page.getByRole('region', { name: 'Result' });
   await expect(result.locator('.card')).toBeInViewport();
@@ -75,8 +86,8 @@ test('a win is saved, and its link replays it without counting as a win', {
 });
 
 for (const [size, use] of Object.entries({
-  desktop: {},
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+  desktop: { viewport: { width: 1440, height: 790 } },
+  phone: { viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true },
 }))
   test.describe(size, { tag: '@long' }, () => {
     test.use(use);
@@ -119,9 +130,14 @@ test('the solution is offered after the hints, and is not a win', { tag: '@long'
 }) => {
   await page.goto('challenges/majority/');
   const figure = await startFigure(page, 'break-majority');
-  for (const name of ['Hint 1', 'Hint 2', 'Hint 3', 'Show a solution', 'Play it in the figure'])
+  for (const [index, name] of ['Hint', 'Next hint', 'Last hint'].entries()) {
+    await expect(page.getByText('Show a solution')).toHaveCount(0);
+    await figure.getByRole('button', { name, exact: true }).click();
+    await expect(figure).toContainText(challengeOf('majority').hints[index]!);
+  }
+  for (const name of ['Show a solution', 'Play it in the figure'])
     await page.getByText(name).click();
-  await expect(figure.locator('.figure-caption')).toContainText('Its commit is on the way');
+  await expect(figure.locator('.figure-caption')).toContainText('Ann’s $30 is sent');
   await toTheEnd(figure);
   await expect(page.locator('.card')).toContainText('lost $30');
   await expect(page.getByText('You have won this challenge.')).toHaveCount(0);
@@ -136,8 +152,8 @@ test('a challenge is won with the keyboard alone', { tag: '@long' }, async ({ pa
     await toTheEnd(figure);
   };
   await activate('Ann pays Bob $30');
-  await expect(figure.getByRole('button', { name: 'Continue' })).toBeFocused();
-  for (const _ of ['Check', 'Cy pays', 'the map']) await page.keyboard.press('Shift+Tab');
+  await expect(figure.getByRole('button', { name: 'Ann pays' })).toBeFocused();
+  await page.keyboard.press('Shift+Tab');
   const leader = figure.locator('[data-machine="1"]');
   for (
     let presses = 0;
@@ -148,7 +164,10 @@ test('a challenge is won with the keyboard alone', { tag: '@long' }, async ({ pa
   await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowDown');
   await expect(figure.getByRole('button', { name: 'Isolate it' })).toBeFocused();
-  for (const name of ['Isolate it', 'Continue', 'Continue', 'Check the balances', 'See the result'])
-    await activate(name);
+  await activate('Isolate it');
+  await expect(leader).toHaveAccessibleName(/leader, isolated from the other servers/);
+  for (const name of ['Continue', 'Continue', 'Check the balances']) await activate(name);
+  await expect(figure.getByRole('button', { name: 'See the result' })).toBeFocused();
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Result' })).toBeFocused();
 });

@@ -10,9 +10,10 @@ import type { MessageView } from '../../kit/worlds/projections/cluster-network.t
 import { peersOf } from './bank.ts';
 import CustomerLaptop from './CustomerLaptop.svelte';
 import Holdings from './Holdings.svelte';
+import { holdingsText } from './holdings-text.ts';
 import { AMOUNTS, accountOf, type Move, NODES, nameOf, OWNERS } from './moves.ts';
 import type { BankScenario } from './scenario.ts';
-import { isClockStopped, isCut, isDown } from './state.ts';
+import { isClockStopped, isCut, isDown, isIsolated, leaderFor } from './state.ts';
 
 interface Props {
   player: PlayerOf<BankScenario>;
@@ -54,7 +55,6 @@ function itemsOf(node: number): MenuItem[] {
   });
   const isUp = !isDown(bank, node);
   const isStorage = NODES.storage.includes(node);
-  const isIsolated = peersOf(node).every((peer) => isCut(bank, node, peer));
   const isStopped = isClockStopped(bank, node);
   const cables = [...peersOf(node), ...(isStorage ? [] : NODES.clients)].map((peer) => {
     const [from, to] = [Math.min(node, peer), Math.max(node, peer)];
@@ -71,7 +71,7 @@ function itemsOf(node: number): MenuItem[] {
   );
   return [
     powerItem(isUp, () => onmove?.({ do: isUp ? 'unplug' : 'start', node })),
-    ...(isIsolated ? [] : [item('Isolate it', { do: 'isolate', node })]),
+    ...(isIsolated(bank, node) ? [] : [item('Isolate it', { do: 'isolate', node })]),
     cablesItem(cables),
     ...(isUp ? [isStorage ? { label: 'Flip a bit…', isFault: true, choice: flips } : clock] : []),
   ];
@@ -93,12 +93,15 @@ function itemsOf(node: number): MenuItem[] {
 {#snippet holdings(node: number)}<Holdings {bank} {node} />{/snippet}
 
 <div class="bank-map ui-narrow">
-  {#if onmove}<p class="live-hint">Select a server or a cable to break it.</p>{/if}
   <ClusterMap
     state={bank.database}
     nowTicks={player.nowTicks}
     inside={holdings}
     insideCoordinator={holdings}
+    killed={bank.killed}
+    leaderOf={(laptop) => leaderFor(bank, laptop)}
+    detailsOf={(node) => holdingsText(bank, node)}
+    isShort
     {amendCargo}
     {nameOf}
     {...controls}

@@ -1,19 +1,21 @@
 <script lang="ts">
-// A challenge: the figure in which the reader makes moves, its hints, and the result of a win.
+// A challenge: the figure in which the reader makes moves, its solution, and the result of a win.
 import { onMount, tick, untrack } from 'svelte';
 import { LINK_ACTIONS_MAX } from '../../kit/engine.ts';
-import Hints from '../../kit/exercise/Hints.svelte';
 import { progress } from '../../kit/exercise/progress-store.svelte.ts';
 import { scriptOf } from '../../kit/play/history.ts';
 import { encodeLink } from '../../kit/play/link.ts';
-import { Player } from '../../kit/play/player.svelte.ts';
-import type { Button } from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import BankMap from './BankMap.svelte';
+import { instructionFor } from './buttons.ts';
 import { challengeOf, headlineOf, progressIdOf } from './challenges.ts';
+import { balancesText } from './check-story.ts';
+import Moves, { type MoveButton } from './Moves.svelte';
 import { MOVES, type Move } from './moves.ts';
-import { challengeScenario, winOf } from './scenario.ts';
+import { ChallengePlayer } from './player.svelte.ts';
+import { Suggestion } from './suggestion.svelte.ts';
+import Win from './Win.svelte';
 
 let { id }: { id: string } = $props();
 
@@ -21,68 +23,78 @@ let { id }: { id: string } = $props();
 const challenge = challengeOf(id);
 const progressId = progressIdOf(challenge);
 
-const player = new Player(challengeScenario(challenge));
-/** Set if the reader's own move has won, as opposed to a share link or the solution. */
-let hasEarnedWin = false;
-/** The run that the reader's latest move produced. */
-let ownRun: unknown = $state.raw();
+const player = new ChallengePlayer(challenge);
+const suggestion = new Suggestion(challenge, player);
 let root: HTMLElement;
+let panel: HTMLElement;
 
-const win = $derived(winOf(challenge, player.state));
+const win = $derived(player.win);
+const givenWin = $derived(player.givenWin);
 /** Identifies the win, whose object is new in every run. */
 const winningMoves = $derived(JSON.stringify(win?.moves));
 /** Set at the start of a run whose moves are already known, as in a share link. */
 const isCued = $derived(player.state.moves.length === 0 && player.run.history.actions.length > 0);
 
-const givenWin = $derived(
-  player.run === ownRun ? undefined : winOf(challenge, player.stateAt(player.length)),
-);
 const question = $derived(
-  givenWin
-    ? `Replay: “${headlineOf(challenge, givenWin)}”`
-    : `Goal${win ? ' reached' : ''}: ${challenge.goal}`,
+  givenWin ? `Replay: “${headlineOf(challenge, givenWin)}”` : `Goal: ${challenge.goal}`,
 );
 
-const buttons = $derived.by((): readonly Button<never>[] => {
-  const lead = leadButton();
-  const moves = player.buttons.map(({ action: move, ...rest }) => {
-    const button = { label: MOVES.label(move), ...rest, action: () => makeMove(move) };
-    if (!lead) return button;
-    return move.do === 'wait' ? { ...lead, isSuggested: true } : { ...button, isSuggested: false };
+const buttons = $derived.by((): readonly MoveButton[] => {
+  const lead = replayButton();
+  const moves = player.buttons.map(({ action, label = MOVES.label(action), kind, unavailable }) => {
+    if (lead && action.do === 'wait') return { ...lead, isSuggested: true };
+    const isSuggested = !lead && JSON.stringify(action) === JSON.stringify(suggestion.move);
+    return { label, kind, unavailable, isSuggested, onpress: () => makeMove(action) };
   });
-  return [...moves, { label: 'Start over', action: startOver }];
+  return [...moves, { label: 'Start over', onpress: startOver }];
 });
 
 onMount(() => progress.load());
 
 $effect(() => {
-  if (!win || !hasEarnedWin) return;
-  hasEarnedWin = false;
-  untrack(() => progress.attempt(progressId, true));
+  if (winningMoves && untrack(() => player.hasEarnedWin))
+    untrack(() => progress.attempt(progressId, true));
+});
+
+// The moves and the win replace each other, so the one that appears takes over the focus.
+$effect.pre(() => {
+  const next = winningMoves ? '.win [data-primary]' : '.moves .action';
+  if (!panel?.contains(document.activeElement)) return;
+  void tick().then(() => panel.querySelector<HTMLElement>(next)?.focus({ preventScroll: true }));
 });
 
 function makeMove(move: Move): void {
   player.act(move);
-  ownRun = player.run;
   // With the moves in the address, they survive a reload or a visit to the rules.
   const shared = { history: player.run.history, cursor: player.length };
-  const { length } = shared.history.actions;
-  if (length <= LINK_ACTIONS_MAX)
+  if (shared.history.actions.length <= LINK_ACTIONS_MAX)
     history.replaceState(history.state, '', encodeLink(player.scenario.id, shared));
-  const { moves = [] } = winOf(challenge, player.stateAt(player.length)) ?? {};
-  hasEarnedWin ||= moves.length === length;
+  showPanel();
 }
 
-/** Returns the button that replaces Continue once the outcome is known. */
-function leadButton(): Button<never> | undefined {
-  if (win) return { label: 'See the result', action: showResult };
-  if (isCued) return { label: 'Play the replay', action: () => player.play() };
-  return givenWin && { label: 'Skip to the end', action: () => player.seek(player.length) };
+/** On a phone, the page opens with its title in view, and the last buttons below the screen. */
+function showPanel(): void {
+  const { top } = (root.querySelector('.figure-view') as HTMLElement).getBoundingClientRect();
+  const end = (panel.parentElement as HTMLElement).getBoundingClientRect().bottom;
+  const hiddenPx = end - innerHeight;
+  // On a shorter screen, scrolling that far would hide the map.
+  if (hiddenPx > 0 && hiddenPx < top)
+    scrollBy({ top: hiddenPx, behavior: player.isStill ? 'instant' : 'smooth' });
+}
+
+/** Returns the button that replaces Continue while the next moves are already known. */
+function replayButton(): MoveButton | undefined {
+  if (isCued) return { label: 'Play the replay', onpress: playReplay };
+  return givenWin && { label: 'Skip to the end', onpress: () => player.seek(player.length) };
+}
+
+function playReplay(): void {
+  player.play();
+  showPanel();
 }
 
 function startOver(): void {
   history.replaceState(history.state, '', location.pathname + location.search);
-  hasEarnedWin = false;
   player.reset();
 }
 
@@ -95,7 +107,6 @@ function showResult(): void {
 
 /** Scrolls to the figure first, because a figure plays only while it is visible. */
 async function playSolution(): Promise<void> {
-  hasEarnedWin = false;
   player.replace(
     { ...scriptOf(player.scenario), actions: challenge.solution.moves },
     'solution',
@@ -110,9 +121,34 @@ async function playSolution(): Promise<void> {
 </script>
 
 <div class="challenge" data-challenge={id} bind:this={root}>
-  <Figure {player} {question} stageHeight="22rem" source={false} actions={() => buttons}>
+  <Figure {player} {question} stageHeight="18rem" source={false} actions="none">
     {#snippet stage()}<BankMap {player} onmove={makeMove} />{/snippet}
+    {#snippet controls()}
+      <div class="panel" bind:this={panel}>
+        <Moves
+          {challenge}
+          {buttons}
+          instruction={instructionFor(player.state)}
+          isHidden={win !== undefined}
+        />
+        {#if win}
+          <Win
+            {win}
+            isGiven={givenWin !== undefined}
+            onresult={showResult}
+            onstartover={startOver}
+          />
+        {/if}
+      </div>
+    {/snippet}
   </Figure>
+  <p class="sr-only" role="status">
+    {#if win}
+      Goal reached. Expected balances: {balancesText(win.expected)}. Actual balances: {balancesText(
+        win.balances,
+      )}.
+    {/if}
+  </p>
   {#if win}
     <section class="result not-content" aria-label="Result" tabindex="-1">
       {#key winningMoves}
@@ -127,51 +163,73 @@ async function playSolution(): Promise<void> {
     {#if progress.of(progressId).solved}
       <p class="verdict" data-verdict="right">You have won this challenge.</p>
     {/if}
-    <Hints id={progressId} hints={challenge.hints}>
-      {#snippet solution()}
+    {#if progress.of(progressId).hints >= challenge.hints.length}
+      <details class="hint">
+        <summary>Show a solution</summary>
         <p>{challenge.solution.text}</p>
-        <button class="action" type="button" onclick={playSolution}>Play it in the figure</button>
-      {/snippet}
-    </Hints>
+        <p>
+          <button class="action" type="button" onclick={playSolution}>Play it in the figure</button>
+        </p>
+      </details>
+    {/if}
   </div>
 </div>
 
 <style>
-.challenge {
-  container: challenge / inline-size;
-}
-
-.challenge > :global(.figure) {
-  margin-block: 0;
-}
-
-/* Equal columns keep every button in place when a label changes. */
-.challenge > :global(.figure > .figure-actions) {
+/* The moves and the win share one cell, so a win does not change the figure's height. */
+.panel {
   display: grid;
-  grid-template-columns: 1fr 1fr;
+  grid-template-columns: minmax(0, 1fr);
+  width: 100%;
 }
 
-/* On a wide screen, the moves are next to the map, so that both fit below the page's title. */
-@container challenge (width >= 48rem) {
-  .challenge > :global(.figure) {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 13.5rem;
+.panel > :global(*) {
+  grid-area: 1 / 1;
+}
+
+/* The playback controls are never pinned (tall.css), because they would cover the hint. */
+.challenge > :global(.figure[data-tall] :is(.figure-caption, .figure-controls.figure-controls)) {
+  position: relative;
+  bottom: auto;
+  margin-block-start: 0;
+}
+
+.challenge > :global(.figure[data-tall] :is(.figure-stage, .figure-actions) *) {
+  scroll-margin-bottom: 0;
+}
+
+.challenge > :global(.figure .figure-room) {
+  display: none;
+}
+
+/* The side column is wider than in a chapter, because it has three buttons in each row. */
+@container opening (width >= 58rem) {
+  .challenge.challenge :global(.figure:has(> .figure-side)) {
+    grid-template-columns: minmax(0, 1fr) 23.5rem;
   }
 
-  .challenge > :global(.figure > *) {
-    grid-column: 1 / -1;
+  .challenge.challenge :global(.figure-side > .figure-caption) {
+    min-height: calc(4 * 1.45em + var(--space-4) + var(--space-2));
   }
 
-  .challenge > :global(.figure > .figure-stage) {
-    grid-area: 2 / 1;
+  .panel {
+    --move-gap: var(--space-2);
+    --move-height: 3.25rem;
   }
 
-  .challenge > :global(.figure > .figure-actions) {
-    grid-area: 2 / 2;
-    grid-template-columns: 1fr;
+  .challenge :global(.figure-view) {
     align-content: center;
-    padding-block: var(--space-2);
-    padding-inline-start: 0;
+  }
+}
+
+/* On a phone, the goal, the map, the caption, the moves and the hint share one screen. */
+@container opening (width < 30rem) {
+  .challenge :global(:is(.figure-stage, .figure-actions)) {
+    padding: var(--space-2);
+  }
+
+  .challenge :global(.figure-actions) {
+    padding-block: 0 var(--space-1);
   }
 }
 

@@ -28,7 +28,7 @@ const screen = $derived.by(() => {
   return balances
     ? {
         call: `Bob has $${balances[BOB] ?? 0}`,
-        stage: summary ?? `total $${totalOf(balances)}`,
+        stage: summary ?? (isGood ? 'correct' : `total $${totalOf(balances)}`),
         tone,
       }
     : { call, stage: OUTCOMES[outcome], tone };

@@ -1,28 +1,22 @@
 <script lang="ts">
 // The inside of a server: the transfers in a coordinator's log, or a storage server's balances.
+// Screen readers get a coordinator's contents from its description (holdings-text.ts).
+import { loggedText } from './holdings-text.ts';
 import { AMOUNTS, OWNERS } from './moves.ts';
 import { type BankState, isClockStopped, serverIn } from './state.ts';
 
 let { bank, node }: { bank: BankState; node: number } = $props();
 
 const TRANSFERS_SHOWN = 3;
-const PLACES = { volatile: 'in memory', durable: 'on disk', lost: 'lost' };
 
 const server = $derived(serverIn(bank, node));
 const balances = $derived(bank.stores[node]);
 const transfers = $derived(bank.logs[node]?.slice(-TRANSFERS_SHOWN) ?? []);
-const outage = $derived(
-  bank.moves.findLast(
-    (move) =>
-      move.do === 'blackout' ||
-      ((move.do === 'kill' || move.do === 'unplug') && move.node === node),
-  ),
-);
 const role = $derived(
   server.machine === 'up'
     ? server.role.replace('pre-', '')
-    : outage?.do === 'kill'
-      ? 'killed'
+    : bank.killed.includes(node)
+      ? 'no process'
       : 'down',
 );
 const dollars = (balance: number | undefined): string =>
@@ -45,17 +39,14 @@ const dollars = (balance: number | undefined): string =>
     </tbody>
   </table>
 {:else}
-  <div class="coordinator">
+  <div class="coordinator" aria-hidden="true">
     {#if isClockStopped(bank, node)}<b class="ui-bad">clock stopped</b>{:else}<span>
         {role}
       </span>{/if}
     <div class="log">
-      {#each transfers as { payer, storage, isVoid }, place (place)}
-        <span
-          data-storage={storage}
-          class:void={isVoid}
-          title="{OWNERS[payer]}’s transfer, {isVoid ? 'not applied' : PLACES[storage]}"
-        >
+      {#each transfers as transfer, place (place)}
+        {@const { payer, storage, isVoid } = transfer}
+        <span data-storage={storage} class:void={isVoid} title={loggedText(transfer)}>
           ${AMOUNTS.get(payer)}
         </span>
       {:else}
@@ -119,6 +110,7 @@ b,
 b {
   font-weight: 600;
   letter-spacing: -0.03em;
+  word-spacing: 0.15em;
 }
 
 .log {

@@ -108,7 +108,7 @@ const share = (): void => void navigator.share({ text: headline, url }).catch(()
   <Figure
     {player}
     question="Where does the safeguard save the bank?"
-    stageHeight="22rem"
+    stageHeight="18rem"
     source={false}
     isRecording
     actions={() => [

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The summary of a win, which the reader can save as an image.
+import Balances from './Balances.svelte';
 import { type Challenge, headlineOf } from './challenges.ts';
 import { anomalyText } from './check-story.ts';
-import { MOVES, OWNERS } from './moves.ts';
+import { MOVES } from './moves.ts';
 import type { Finding } from './state.ts';
 
 let { challenge, win }: { challenge: Challenge; win: Finding } = $props();
@@ -37,14 +38,7 @@ const skipped = $derived(Math.max(moves.length - MOVES_SHOWN, 0));
       {/each}
     </ol>
     <div class="ui-stack">
-      <dl>
-        {#each win.balances as balance, account (account)}
-          <div>
-            <dt>{OWNERS[account]}</dt>
-            <dd>${balance}</dd>
-          </div>
-        {/each}
-      </dl>
+      <Balances {win} />
       <b class="ui-bad">{anomalyText(win.anomaly, win.balances)}</b>
     </div>
   </div>
@@ -80,23 +74,5 @@ ol {
 li::marker {
   font-weight: 600;
   color: var(--accent);
-}
-
-dl {
-  display: flex;
-  gap: var(--space-2);
-  text-align: center;
-}
-
-dl div {
-  flex: 1;
-  padding-block: var(--space-1);
-  background: var(--band);
-}
-
-dd {
-  font-size: 1.5rem;
-  font-weight: 600;
-  line-height: 1.2;
 }
 </style>

@@ -32,24 +32,46 @@ export const totalOf = (balances: readonly number[]): number =>
 
 /** Returns the anomalies in the result of a check. */
 export function audit(check: Request, requests: readonly Request[]): Anomaly[] {
-  const { balances, beganAt, endedAt = beganAt } = check;
+  const { balances } = check;
   if (check.account !== BOB || balances === undefined) return [];
   const surplus = totalOf(balances) - TOTAL;
   const anomalies: Anomaly[] = [];
   let isAltered = surplus !== 0;
   for (const [payer, each] of AMOUNTS) {
     const paid = OPENING_BALANCE - (balances[payer] ?? 0);
-    const payments = requests.filter((one) => one.account === payer && one.beganAt < endedAt);
-    const possible = payments.filter(
-      ({ outcome }) => outcome !== 'declined' && outcome !== 'failed',
-    );
-    const certain = payments.filter(
-      (one) => one.outcome === 'confirmed' && (one.endedAt ?? beganAt) < beganAt,
-    );
-    const [least, most] = [certain.length * each, possible.length * each];
+    const [least, most] = paidBounds(payer, check, requests);
     if (paid % each !== 0) isAltered = true;
     else if (paid < least) anomalies.push({ kind: 'missing', amount: least - paid, payer });
     else if (paid > most) anomalies.push({ kind: 'repeated', amount: paid - most, payer });
   }
   return isAltered ? [{ kind: 'altered', amount: surplus }, ...anomalies] : anomalies;
+}
+
+/** Returns the correct balances that are closest to the result of a check. */
+export function expectedBalances(check: Request, requests: readonly Request[]): number[] {
+  const payments = OWNERS.map((_, account) => {
+    const each = AMOUNTS.get(account);
+    if (each === undefined) return 0;
+    const [least, most] = paidBounds(account, check, requests);
+    const paid = OPENING_BALANCE - (check.balances?.[account] ?? OPENING_BALANCE);
+    return Math.min(Math.max(Math.round(paid / each) * each, least), most);
+  });
+  return payments.map(
+    (paid, account) => OPENING_BALANCE + (account === BOB ? totalOf(payments) : -paid),
+  );
+}
+
+/** Returns the least and the most that a check may find a payer to have paid. */
+function paidBounds(
+  payer: number,
+  { beganAt, endedAt = beganAt }: Request,
+  requests: readonly Request[],
+): [least: number, most: number] {
+  const each = AMOUNTS.get(payer) ?? 0;
+  const payments = requests.filter((one) => one.account === payer && one.beganAt < endedAt);
+  const possible = payments.filter(({ outcome }) => outcome !== 'declined' && outcome !== 'failed');
+  const certain = payments.filter(
+    (one) => one.outcome === 'confirmed' && (one.endedAt ?? beganAt) < beganAt,
+  );
+  return [certain.length * each, possible.length * each];
 }

@@ -21,6 +21,8 @@ import {
   accountOf,
   BOB,
   CLUSTER,
+  type Fault,
+  isFault,
   laptopOf,
   type Move,
   NODES,
@@ -61,6 +63,14 @@ const NEVER_TICKS = ms(3_600_000);
 /** A stopped clock runs at a millionth of its rate, because its timers need a finite deadline. */
 const STOPPED_PPM = -999_999;
 
+/** Bob's laptop picks a replica at random, and avoids one that has failed until a probe succeeds. */
+const CHECK_REPEATS_MAX = 12;
+
+/** A page without entries has 42 bytes, and a page with the three balances has about 150. */
+const EMPTY_PAGE_BYTES_MAX = 64;
+
+const SUM = { run: 'sum', accounts: OWNERS.length };
+
 const OPTIONS: DatabaseOptions = {
   ...CLUSTER,
   network: { latency: [[1, ms(NETWORK_MS), ms(NETWORK_MS)]] },
@@ -84,6 +94,9 @@ export class Bank {
   readonly #watched = new Map<number, { payer: number; isConfirmation: boolean }>();
   /** The laptops whose requests have reached a new stage in this turn. */
   readonly #advanced = new Set<number>();
+  /** The storage server that last sent Bob the balances, and the repeats that his check has left. */
+  #replica = 0;
+  #repeatsLeft = 0;
 
   /** Opens the accounts with every safeguard on, and then turns `off` off. */
   constructor(context: Context<BankEvent>, off: Safeguard | undefined) {
@@ -118,16 +131,21 @@ export class Bank {
 
   apply(move: Move): void {
     this.#emit(0, { type: 'bank.move', move });
-    if (move.do === 'wait') this.#run(NODES.clients);
-    else if (move.do === 'check') this.#request(BOB, { run: 'sum', accounts: OWNERS.length });
-    else if (move.do === 'pay') {
-      const { account: from } = move;
-      this.#request(from, { run: 'transfer', from, to: BOB, amount: AMOUNTS.get(from) });
-    } else {
+    if (isFault(move)) {
       this.#inject(move);
       this.#observe();
       for (const server of SERVERS) this.#inspector.inspect(server);
+      return;
     }
+    if (move.do === 'wait') this.#run(NODES.clients);
+    else if (move.do === 'check') {
+      this.#repeatsLeft = move.repeats ? CHECK_REPEATS_MAX : 0;
+      this.#request(BOB, SUM);
+    } else {
+      const { account: from } = move;
+      this.#request(from, { run: 'transfer', from, to: BOB, amount: AMOUNTS.get(from) });
+    }
+    this.#repeatCheck();
   }
 
   /** Every laptop also commits once, so that it knows the leader and has a session. */
@@ -138,10 +156,7 @@ export class Bank {
     world.act({ do: 'command', node: laptopOf(BOB), command: open });
     world.run(ms(500));
     for (const node of NODES.clients)
-      for (const command of [
-        { run: 'put', key: `customer/${node}`, value: 'new' },
-        { run: 'sum', accounts: OWNERS.length },
-      ])
+      for (const command of [{ run: 'put', key: `customer/${node}`, value: 'new' }, SUM])
         world.act({ do: 'command', node, command });
     world.run(ms(1_200));
   }
@@ -154,7 +169,17 @@ export class Bank {
     this.#run([node]);
   }
 
-  #inject(move: Exclude<Move, { do: 'wait' | 'check' | 'pay' }>): void {
+  /** Repeats a finished check that missed a damaged replica, so that a win does not need luck. */
+  #repeatCheck(): void {
+    while (this.#repeatsLeft > 0 && !this.#busy.has(laptopOf(BOB))) {
+      const damaged = this.#inspector.damagedReplicas();
+      const hasMissed = damaged.length > 0 && !damaged.includes(this.#replica);
+      this.#repeatsLeft = hasMissed ? this.#repeatsLeft - 1 : 0;
+      if (hasMissed) this.#request(BOB, SUM);
+    }
+  }
+
+  #inject(move: Fault): void {
     const world = this.#world;
     if (move.do === 'kill') this.#kill(move.node);
     else if (move.do === 'unplug') this.#unplug(move.node);
@@ -230,6 +255,7 @@ export class Bank {
         this.#inspector.inspect(server);
     for (const { event, node } of entries) {
       if (event.type === 'net.send') this.#observeMessage(event.message);
+      if (event.type === 'net.send' && isPageForBob(event)) this.#replica = event.from;
       const dropped = event.type === 'net.drop' && this.#watched.get(event.message);
       if (dropped) this.#emit(node, { type: 'bank.drop', ...dropped });
       if (event.type !== 'transaction.end' || event.outcome === 'conflict') continue;
@@ -267,6 +293,11 @@ export class Bank {
     this.#context.stamp(node, this.simulator.nowTicks);
     this.#context.trace(event);
   }
+}
+
+/** True if a message carries the balances to Bob, and is not the empty response to a probe. */
+export function isPageForBob(sent: Extract<BankEvent, { type: 'net.send' }>): boolean {
+  return sent.name === 'page' && sent.to === laptopOf(BOB) && sent.sizeBytes > EMPTY_PAGE_BYTES_MAX;
 }
 
 /** Returns the servers to which a server has a cable. */

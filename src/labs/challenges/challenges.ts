@@ -2,7 +2,8 @@
 
 import type { Safeguard } from '../../kit/engine.ts';
 import type { Anomaly } from './audit.ts';
-import { counted, type Move } from './moves.ts';
+import type { FaultButton } from './buttons.ts';
+import { ANN_PAYS, CHECK, CY_PAYS, counted, type Move, REPAIR, WAIT } from './moves.ts';
 import type { Finding } from './state.ts';
 
 export interface Challenge {
@@ -19,7 +20,11 @@ export interface Challenge {
   readonly anomaly: Anomaly['kind'];
   /** Completes "I … by turning off fsync". */
   readonly feat: (amount: number) => string;
+  /** The faults that have buttons. The servers' menus have all the others. */
+  readonly faults: readonly [FaultButton, FaultButton, FaultButton];
+  /** Each fits beside the buttons on a phone, and the last one gives the moves. */
   readonly hints: readonly string[];
+  /** Its first move is the one that the challenge suggests. */
   readonly solution: { readonly text: string; readonly moves: readonly Move[] };
   readonly chapter: { readonly title: string; readonly page: string };
   /** The equivalent setting of a real product, and the page of its manual that documents it. */
@@ -31,11 +36,7 @@ export interface Challenge {
   };
 }
 
-const [A, S1, S2, ANNS_LAPTOP] = [1, 11, 12, 100];
-const ANN_PAYS: Move = { do: 'pay', account: 0 };
-const CY_PAYS: Move = { do: 'pay', account: 2 };
-const WAIT: Move = { do: 'wait' };
-const CHECK: Move = { do: 'check' };
+const [A, S1, ANNS_LAPTOP] = [1, 11, 100];
 
 const changed = (amount: number): string =>
   amount === 0
@@ -52,10 +53,11 @@ export const CHALLENGES: readonly Challenge[] = [
     opening: 'The leader no longer checks whether the balances that a transfer read have changed.',
     anomaly: 'altered',
     feat: changed,
+    faults: ['kill', 'isolate', 'blackout'],
     hints: [
-      'No server has to fail. A transfer reads two balances, computes new ones and commits them later.',
-      'Both payments write Bob’s balance. What if both of them read it before either one commits?',
-      'Let Ann pay. Before you continue, let Cy pay too. Check the balances after both have finished.',
+      'No server has to fail. A transfer reads two balances, and commits the new ones later.',
+      'Both payments write Bob’s balance. What if both read it before either one commits?',
+      'Let Ann pay, and let Cy pay before you continue. Check the balances when both have finished.',
     ],
     solution: {
       text: 'Both transfers read $100 for Bob. Ann’s sets his balance to $130, and Cy’s overwrites it with $120. Ann has paid $30 that no account received.',
@@ -79,14 +81,15 @@ export const CHALLENGES: readonly Challenge[] = [
     opening: 'The servers no longer wait for their disks before they acknowledge a write.',
     anomaly: 'missing',
     feat: (amount) => `lost $${amount}`,
+    faults: ['kill', 'unplug', 'blackout'],
     hints: [
-      'Let Ann pay, and continue until she sees the confirmation. A dashed outline means that a copy of her transfer is only in memory.',
-      'A killed process loses nothing, because the operating system still has its writes. One server without power is not enough either, because the others have copies.',
+      'Let Ann pay, and continue until it is confirmed. A dashed $30 is only in memory.',
+      'Memory is lost only with the power, and any server that keeps its power keeps a copy.',
       'After Ann has her confirmation, cut all power. Then repair all and check the balances.',
     ],
     solution: {
       text: 'All five servers have Ann’s transfer, but only in memory. Replicas do not help when they lose power together, as servers in one rack or building do.',
-      moves: [ANN_PAYS, WAIT, WAIT, { do: 'blackout' }, { do: 'repair' }, CHECK],
+      moves: [ANN_PAYS, WAIT, WAIT, { do: 'blackout' }, REPAIR, CHECK],
     },
     chapter: { title: 'Acknowledged writes', page: 'durability/acknowledged-writes/' },
     product: {
@@ -102,15 +105,16 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Skip the majority',
     safeguard: 'majority',
     name: 'majority commits',
-    goal: 'lose a confirmed transfer without losing a disk',
+    goal: 'lose a transfer that is on disk',
     opening:
       'The leader confirms a transfer once its own disk has it, and replicates it afterward.',
     anomaly: 'missing',
     feat: (amount) => `lost $${amount}`,
+    faults: ['kill', 'isolate', 'cable'],
     hints: [
-      'Let Ann pay and continue once. Which coordinators have her transfer when the leader confirms it?',
-      'A new leader knows only its own log. Keep the transfer from reaching B and C, but let the confirmation reach Ann.',
-      'Let Ann pay, then select A and isolate it. Continue until Ann sees the confirmation, and check the balances.',
+      'Let Ann pay and continue once. Which logs have her $30 when the leader confirms it?',
+      'The confirmation must reach Ann, but the copies of her $30 must not reach B and C.',
+      'Let Ann pay, and isolate the leader. Continue until it is confirmed, and check the balances.',
     ],
     solution: {
       text: 'A confirms a transfer that only its own log has. B and C elect a leader without it, and the bank continues from that leader’s log.',
@@ -134,18 +138,18 @@ export const CHALLENGES: readonly Challenge[] = [
     opening: 'The leader no longer recognizes a commit that a laptop sends for the second time.',
     anomaly: 'repeated',
     feat: (amount) => `overcharged a customer by $${amount}`,
+    faults: ['kill', 'isolate', 'cable'],
     hints: [
-      'A laptop that gets no response sends its commit again. It cannot tell whether the request or the response was lost.',
-      'Losing the commit does no harm. Lose the confirmation instead.',
-      'Let Ann pay and continue once. While the confirmation is on the way, cut the cable between A and Ann’s laptop. Then repair all, continue until Ann has finished, and check the balances.',
+      'A laptop that gets no response sends its commit again, even if the first one succeeded.',
+      'Losing the commit does no harm. Lose the confirmation, and then let the retry through.',
+      'Let Ann pay, and continue once. Cut Ann’s cable, repair all, continue to the end and check.',
     ],
     solution: {
       text: 'The transfer commits, but its confirmation is lost. The retry conflicts with the first copy, so the laptop concludes that the transfer failed and runs it again.',
       moves: [
         ...[ANN_PAYS, WAIT],
         { do: 'cable', from: A, to: ANNS_LAPTOP, isCut: true },
-        { do: 'repair' },
-        ...[WAIT, WAIT, WAIT, CHECK],
+        ...[REPAIR, WAIT, WAIT, WAIT, CHECK],
       ],
     },
     chapter: { title: 'Log replication', page: 'distribution/replication/#client-retries' },
@@ -166,18 +170,20 @@ export const CHALLENGES: readonly Challenge[] = [
       'The leader no longer asks a majority whether it is still the leader before it serves a read.',
     anomaly: 'missing',
     feat: (amount) => `hid $${amount} from its owner`,
+    faults: ['isolate', 'clock', 'cable'],
     hints: [
-      'You need two leaders at once: a new one that commits Ann’s transfer, and an old one that Bob still asks.',
-      'An isolated leader steps down when its clock shows that it has heard from no majority. Ann must also be kept away from the old leader, which cannot commit.',
-      'Select A. Stop its clock, isolate it, and cut its cable to Ann’s laptop. Let Ann pay, continue until she has the confirmation, and check the balances.',
+      'You need two leaders: a new one that confirms Ann’s $30, and an old one that Bob still asks.',
+      'A leader steps down if it hears of an election or times out. Ann must not reach the old one.',
+      'Stop the leader’s clock, isolate it and cut Ann’s cable. Let Ann pay, continue twice and check.',
     ],
     solution: {
       text: 'A never notices that it has been replaced. Ann’s transfer commits under the new leader, but Bob still asks A, which gives him a version from before the transfer.',
       moves: [
+        ANN_PAYS,
         { do: 'clock', node: A, isStopped: true },
         { do: 'isolate', node: A },
         { do: 'cable', from: A, to: ANNS_LAPTOP, isCut: true },
-        ...[ANN_PAYS, WAIT, WAIT, CHECK],
+        ...[WAIT, WAIT, CHECK],
       ],
     },
     chapter: { title: 'Linearizability', page: 'distribution/linearizability/' },
@@ -194,24 +200,19 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Flip a bit',
     safeguard: 'checksums',
     name: 'checksums',
-    goal: 'change a balance by flipping one bit',
+    goal: 'change a balance with one bit flip',
     opening: 'The storage servers no longer verify the checksums of the records on their disks.',
     anomaly: 'altered',
     feat: changed,
+    faults: ['flip', 'unplugStorage', 'kill'],
     hints: [
-      'Select a storage server to flip a bit on its disk. Compare its two columns afterward.',
-      'A running server serves reads from memory, and loads its disk only when it starts. A laptop may also read from the other replica.',
-      'Flip a bit on S1. Pull its plug and start it again. Then pull the plug of S2, and check the balances.',
+      'Flip a bit, and compare the two columns of S1. Which one does a check read?',
+      'A storage server serves reads from memory, and loads its disk only when it starts.',
+      'Flip a bit on S1, and pull its plug. Then repair all and check the balances.',
     ],
     solution: {
       text: 'The digits 1 and 0 differ in one bit. S1 loads the damaged record when it restarts, and serves it as Bob’s balance.',
-      moves: [
-        { do: 'flip', node: S1, account: 1 },
-        { do: 'unplug', node: S1 },
-        { do: 'start', node: S1 },
-        { do: 'unplug', node: S2 },
-        CHECK,
-      ],
+      moves: [{ do: 'flip', node: S1, account: 1 }, { do: 'unplug', node: S1 }, REPAIR, CHECK],
     },
     chapter: { title: 'The write-ahead log', page: 'durability/log-bytes/' },
     product: {

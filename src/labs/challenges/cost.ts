@@ -9,10 +9,8 @@ import {
   TICKS_PER_MS,
 } from '../../kit/engine.ts';
 import { NETWORK_MS, SYNC_MS } from './bank.ts';
-import { type Move, NODES } from './moves.ts';
+import { ANN_PAYS, CHECK, CY_PAYS, type Move, NODES } from './moves.ts';
 import { Rehearsal } from './rehearsal.ts';
-
-const ANN_PAYS: Move = { do: 'pay', account: 0 };
 
 /** Returns the simulated time that requests take, with the safeguard on and with it off. */
 function durationsMs(safeguard: Safeguard, ...moves: Move[]): [on: number, off: number] {
@@ -29,7 +27,7 @@ function durationsMs(safeguard: Safeguard, ...moves: Move[]): [on: number, off: 
 
 const COSTS: Readonly<Record<Safeguard, () => string>> = {
   'conflict detection'() {
-    const [on, off] = durationsMs('conflict detection', ANN_PAYS, { do: 'pay', account: 2 });
+    const [on, off] = durationsMs('conflict detection', ANN_PAYS, CY_PAYS);
     return `Two overlapping transfers take ${on} ms instead of ${off} ms, because one of them runs twice. Transfers that share no account are not delayed.`;
   },
   sync() {
@@ -47,7 +45,7 @@ const COSTS: Readonly<Record<Safeguard, () => string>> = {
     return `It adds ${on - off} ms to a transfer. The cost is memory: each coordinator remembers its last decision for each client session, of which this cluster has ${sessions}.`;
   },
   'leadership check'() {
-    const [on, off] = durationsMs('leadership check', { do: 'check' });
+    const [on, off] = durationsMs('leadership check', CHECK);
     return `A check of the balances takes ${on} ms instead of ${off} ms, because the leader first needs a round trip to a follower.`;
   },
   checksums() {

@@ -1,30 +1,26 @@
 // The sentences for the moves that inject and repair faults.
 
 import { capitalize } from '../../kit/ui/format.ts';
-import { type Move, NODES, nameOf, ownerOf } from './moves.ts';
+import { type Fault, NODES, nameOf, ownerOf } from './moves.ts';
 import { type BankState, isClockStopped, isDown } from './state.ts';
 
-export function faultText(
-  move: Exclude<Move, { do: 'pay' | 'check' | 'wait' }>,
-  before: BankState,
-  after: BankState,
-): string {
+export function faultText(move: Fault, before: BankState, after: BankState): string {
   const name = 'node' in move ? nameOf(move.node) : '';
   const isLost = (node: number): boolean =>
     !isDown(before, node) && (after.logs[node] ?? []).some(({ storage }) => storage === 'lost');
   const isBusy = before.requests.some(({ outcome }) => outcome === 'pending');
-  const sent = isBusy ? ' Messages that are already on the cables will still arrive.' : '';
+  const sent = isBusy ? ' Messages that it has already sent will still arrive.' : '';
   switch (move.do) {
     case 'kill':
-      return `${name}’s process dies, but its machine keeps running, so its files lose nothing.${sent}`;
+      return `${name}’s process dies. Its machine still has power, and saves its files to disk.${sent}`;
     case 'unplug':
       return isLost(move.node)
         ? `${name} loses power, and with it the part of its log that was not on disk.${sent}`
         : `${name} loses power. Only the contents of its disk remain.${sent}`;
     case 'blackout':
       return NODES.coordinators.some(isLost)
-        ? `Every server loses power, and with it the transfers that were not on disk.${sent}`
-        : `Every server loses power. Only the contents of the disks remain.${sent}`;
+        ? 'Every server loses power, and with it the transfers that were not on disk.'
+        : 'Every server loses power. Only the contents of the disks remain.';
     case 'start':
       return NODES.storage.includes(move.node)
         ? `${name} starts, and loads its balances from its disk into its memory.`

@@ -37,6 +37,11 @@ export interface StoredBalance {
   readonly isFlipped: boolean;
 }
 
+/** True if a storage server has loaded a flipped bit from its disk. */
+export function hasLoadedFlip(balances: readonly StoredBalance[] = []): boolean {
+  return balances.some(({ isFlipped, inMemory, onDisk }) => isFlipped && inMemory === onDisk);
+}
+
 export type HoldingsEvent =
   | { readonly type: 'bank.log'; readonly transfers: readonly LoggedTransfer[] }
   | { readonly type: 'bank.balances'; readonly balances: readonly StoredBalance[] };
@@ -92,6 +97,14 @@ export class Inspector {
   /** A coordinator that is down or still starting keeps its last report. */
   inspect(node: number): void {
     this.#report(node, NODES.storage.includes(node) ? this.#balances(node) : this.#log(node));
+  }
+
+  /** Returns the storage servers that would serve a flipped bit. */
+  damagedReplicas(): number[] {
+    return NODES.storage.filter((node) => {
+      const last = this.#reported.get(node);
+      return last?.type === 'bank.balances' && hasLoadedFlip(last.balances);
+    });
   }
 
   losePower(node: number): void {

@@ -1,11 +1,11 @@
-// The cast of the challenges, and the moves that a reader can make. Every challenge has the same.
+// The cast of the challenges, and the moves that a reader can make in any of them.
 //
 // A fault takes no simulated time, so faults can be combined without hurry. Only a customer's
 // request and `wait` run the clock, and they stop it again at the next stage of a request (bank.ts).
 
 import { machineName } from '../../kit/draw/cluster/names.ts';
 import { databaseNodes, FIRST_CLIENT } from '../../kit/engine.ts';
-import { actionSetOf, boolean, oneOf } from '../../kit/play/action-schema.ts';
+import { actionSetOf, boolean, oneOf, optional } from '../../kit/play/action-schema.ts';
 
 export const CLUSTER = { coordinators: 3, storage: 2, clients: 3 } as const;
 export const NODES = databaseNodes(CLUSTER);
@@ -14,6 +14,7 @@ export const SERVERS: readonly number[] = [...NODES.coordinators, ...NODES.stora
 /** The owners of accounts 0, 1 and 2. Each has a laptop: client 100, 101 or 102. */
 export const OWNERS = ['Ann', 'Bob', 'Cy'] as const;
 export const OPENING_BALANCE = 100;
+export const ANN = 0;
 /** Bob receives every payment, and checks the balances. */
 export const BOB = 1;
 /** The amount that each payer sends to Bob, by account. */
@@ -24,7 +25,8 @@ export const AMOUNTS: ReadonlyMap<number, number> = new Map([
 
 export type Move =
   | { readonly do: 'pay'; readonly account: number }
-  | { readonly do: 'check' }
+  /** With `repeats`, Bob checks again while his laptop happens to miss a damaged replica. */
+  | { readonly do: 'check'; readonly repeats?: boolean }
   | { readonly do: 'wait' }
   /** Ends a server's process. Its machine keeps running. */
   | { readonly do: 'kill'; readonly node: number }
@@ -40,6 +42,19 @@ export type Move =
   | { readonly do: 'flip'; readonly node: number; readonly account: number }
   /** Starts every server and clock, and reconnects every cable. */
   | { readonly do: 'repair' };
+
+export type Fault = Exclude<Move, { do: 'pay' | 'check' | 'wait' }>;
+
+export const ANN_PAYS: Move = { do: 'pay', account: ANN };
+export const CY_PAYS: Move = { do: 'pay', account: 2 };
+export const CHECK: Move = { do: 'check', repeats: true };
+export const WAIT: Move = { do: 'wait' };
+export const REPAIR: Move = { do: 'repair' };
+
+/** True for the moves that inject or repair a fault, which take no simulated time. */
+export function isFault(move: Move): move is Fault {
+  return move.do !== 'pay' && move.do !== 'check' && move.do !== 'wait';
+}
 
 export const laptopOf = (account: number): number => FIRST_CLIENT + account;
 export const accountOf = (laptop: number): number => laptop - FIRST_CLIENT;
@@ -68,7 +83,7 @@ export const MOVES = actionSetOf<Move>({
     label: ({ account }) => `${ownerOf(account)} pays Bob $${AMOUNTS.get(account)}`,
     fields: { account: oneOf([...AMOUNTS.keys()]) },
   },
-  check: 'Check the balances',
+  check: { label: 'Check the balances', fields: { repeats: optional(boolean) } },
   wait: 'Continue',
   kill: { label: ({ node }) => `Kill ${nameOf(node)}`, fields: SERVER },
   unplug: { label: ({ node }) => `Pull ${nameOf(node)}’s plug`, fields: SERVER },

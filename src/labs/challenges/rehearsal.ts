@@ -2,7 +2,7 @@
 
 import type { Safeguard, World } from '../../kit/engine.ts';
 import { Bank, type BankEvent, SEED } from './bank.ts';
-import type { Move } from './moves.ts';
+import { type Move, WAIT } from './moves.ts';
 import { type BankState, projectBank, UNOPENED } from './state.ts';
 
 /** Enough turns for a request to pass all of its stages twice. */
@@ -39,7 +39,7 @@ export class Rehearsal {
   /** Continues until every request has ended, or until a whole turn passes without progress. */
   finish(): void {
     for (let turn = 0; turn < TURNS_MAX && this.isBusy; turn++) {
-      this.run({ do: 'wait' });
+      this.run(WAIT);
       if (this.state.isStalled) return;
     }
   }

@@ -2,7 +2,7 @@
 
 import type { Safeguard } from '../../kit/engine.ts';
 import type { Challenge } from './challenges.ts';
-import { BOB, laptopOf, type Move, nameOf, partOf, transferOf } from './moves.ts';
+import { BOB, CHECK, laptopOf, type Move, nameOf, partOf, REPAIR, transferOf } from './moves.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { type BankScenario, bankScenario } from './scenario.ts';
 import { type BankState, holdersOf, isDeposed, needsRepair, projectBank } from './state.ts';
@@ -58,7 +58,7 @@ export function replayOf({ id, safeguard, name }: Challenge, moves: readonly Mov
   rehearsal.run(...moves);
   let balances = finalBalances(rehearsal);
   const wasRepaired = balances === undefined && needsRepair(rehearsal.state);
-  if (wasRepaired) rehearsal.run({ do: 'repair' });
+  if (wasRepaired) rehearsal.run(REPAIR);
   balances ??= finalBalances(rehearsal) ?? finalBalances(rehearsal);
 
   const plain = bankScenario(`keep-${id}`, undefined, `The same moves, with ${name} on.`);
@@ -93,7 +93,7 @@ function finalBalances(rehearsal: Rehearsal): readonly number[] | undefined {
     rehearsal.state.requests.toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0)).at(-1)
       ?.balances;
   rehearsal.finish();
-  if (!rehearsal.isBusy && lastResult() === undefined) rehearsal.run({ do: 'check' });
+  if (!rehearsal.isBusy && lastResult() === undefined) rehearsal.run(CHECK);
   return rehearsal.isBusy ? undefined : lastResult();
 }
 

@@ -5,15 +5,16 @@ import { type DatabaseState, databaseProjection } from '../../kit/worlds/databas
 import type { DatabaseWorldEvent } from '../../kit/worlds/database/world.ts';
 import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
-import { type Anomaly, audit, type Request } from './audit.ts';
-import type { BankEvent } from './bank.ts';
+import { type Anomaly, audit, expectedBalances, type Request } from './audit.ts';
+import { type BankEvent, isPageForBob, peersOf } from './bank.ts';
 import type { LoggedTransfer, StoredBalance } from './holdings.ts';
-import { accountOf, BOB, laptopOf, type Move, NODES, SERVERS } from './moves.ts';
+import { accountOf, BOB, type Move, NODES, SERVERS } from './moves.ts';
 
 /** A wrong result that a customer has seen, and the moves that led to it. */
 export interface Finding {
   readonly anomaly: Anomaly;
   readonly balances: readonly number[];
+  readonly expected: readonly number[];
   readonly moves: readonly Move[];
 }
 
@@ -29,8 +30,14 @@ export interface BankState {
   readonly findings: readonly Finding[];
   /** Set if the last move ran the clock for a whole turn, and no request reached a new stage. */
   readonly isStalled: boolean;
-  /** The coordinator and the storage server that last responded to Bob. */
-  readonly sources: { readonly coordinator: number; readonly storage: number };
+  /** The storage server that last sent Bob the balances. */
+  readonly replica: number;
+  /** The coordinator from which each laptop last got a version, or to which it last sent a commit, by node ID. */
+  readonly contacts: Readonly<Record<number, number>>;
+  /** The servers whose process was killed, and whose machine still has power. */
+  readonly killed: readonly number[];
+  /** The events from which a result is explained (survival.ts), oldest first. */
+  readonly journal: readonly Recorded<BankEvent>[];
 }
 
 const database = databaseProjection(NODES);
@@ -44,22 +51,39 @@ export const UNOPENED: BankState = {
   stages: {},
   findings: [],
   isStalled: false,
-  sources: { coordinator: 0, storage: 0 },
+  replica: 0,
+  contacts: {},
+  killed: [],
+  journal: [],
 };
 
 export function projectBank(before: BankState, entry: Recorded<BankEvent>): BankState {
+  const state = projectEvent(before, entry);
+  return isNotable(entry, before) ? { ...state, journal: [...state.journal, entry] } : state;
+}
+
+/** The journal has the challenge's own events, and those in which a leader's term of office ends. */
+function isNotable({ event, node }: Recorded<BankEvent>, before: BankState): boolean {
+  if (event.type === 'raft.role' || event.type === 'node.crash')
+    return leadersIn(before).includes(node);
+  return event.type.startsWith('bank.') && event.type !== 'bank.pause';
+}
+
+function projectEvent(before: BankState, entry: Recorded<BankEvent>): BankState {
   const { event, node, index } = entry;
   switch (event.type) {
     case 'bank.open':
-      return { ...before, requests: [], findings: [] };
+      return { ...before, requests: [], findings: [], journal: [] };
     case 'bank.move':
-      return { ...before, moves: [...before.moves, event.move], isStalled: false };
+      return withMove(before, event.move);
     case 'bank.log':
       return { ...before, logs: { ...before.logs, [node]: event.transfers } };
     case 'bank.balances':
       return { ...before, stores: { ...before.stores, [node]: event.balances } };
-    case 'bank.commit':
-      return withStage(before, event.payer, event.isRetry ? 'retrying' : 'committing');
+    case 'bank.commit': {
+      const stage = event.isRetry ? 'retrying' : 'committing';
+      return withStage(withContact(before, node, event.to), event.payer, stage);
+    }
     case 'bank.pause':
       return { ...before, isStalled: !event.isAtStage };
     case 'bank.decision':
@@ -67,10 +91,15 @@ export function projectBank(before: BankState, entry: Recorded<BankEvent>): Bank
       return before;
   }
   const state = { ...before, database: database.project(before.database, { ...entry, event }) };
-  if (event.type === 'net.deliver' && event.to === laptopOf(BOB)) {
-    const role = NODES.storage.includes(event.from) ? 'storage' : 'coordinator';
-    return { ...state, sources: { ...state.sources, [role]: event.from } };
+  if (event.type === 'net.send' && isPageForBob(event)) return { ...state, replica: event.from };
+  if (event.type === 'transaction.version') {
+    const begun = state.database.cluster.network.messages.findLast(
+      ({ name, to, fate }) => name === 'begun' && to === node && fate === 'delivered',
+    );
+    return begun ? withContact(state, node, begun.from) : state;
   }
+  if (event.type === 'node.start')
+    return { ...state, killed: state.killed.filter((one) => one !== node) };
   if (event.type === 'transaction.begin') return withRequest(state, accountOf(node), index);
   return event.type === 'transaction.end'
     ? withResult(state, accountOf(node), index, event)
@@ -107,6 +136,24 @@ export function leadersIn({ database }: BankState): number[] {
   return leadersOf(database.cluster).map(({ id }) => id);
 }
 
+/** Returns the coordinator that a laptop uses or, if that one no longer leads, will find. */
+export function leaderFor(state: BankState, laptop: number): number | undefined {
+  const leaders = leadersIn(state);
+  return leaders.find((node) => node === state.contacts[laptop]) ?? leaders[0];
+}
+
+export function reaches(state: BankState, from: number, to: number): boolean {
+  return !isDown(state, to) && !isCut(state, from, to);
+}
+
+export function hasMajority(state: BankState, node: number): boolean {
+  return NODES.coordinators.some((peer) => peer !== node && reaches(state, node, peer));
+}
+
+export function isIsolated(state: BankState, node: number): boolean {
+  return peersOf(node).every((peer) => isCut(state, node, peer));
+}
+
 /** True if a coordinator acts as the leader although a newer election has been held. */
 export function isDeposed(state: BankState, node: number): boolean {
   const { role, term } = serverIn(state, node);
@@ -120,6 +167,22 @@ export function holdersOf({ logs }: BankState, attempt: number): number[] {
       .filter((one) => one.attempt === attempt && one.storage !== 'lost')
       .map(() => node),
   );
+}
+
+function withMove(before: BankState, move: Move): BankState {
+  const state = { ...before, moves: [...before.moves, move], isStalled: false };
+  if (move.do === 'blackout') return { ...state, killed: [] };
+  if (move.do === 'unplug')
+    return { ...state, killed: state.killed.filter((node) => node !== move.node) };
+  if (move.do !== 'kill' || isDown(state, move.node)) return state;
+  // The machine of a killed process writes its cache back, so every entry reaches the disk.
+  const log = state.logs[move.node]?.map((one) => ({ ...one, storage: 'durable' as const }));
+  const logs = log ? { ...state.logs, [move.node]: log } : state.logs;
+  return { ...state, logs, killed: [...state.killed, move.node] };
+}
+
+function withContact(state: BankState, laptop: number, coordinator: number): BankState {
+  return { ...state, contacts: { ...state.contacts, [laptop]: coordinator } };
 }
 
 function withStage(state: BankState, account: number, stage: BankState['stages'][0]): BankState {
@@ -155,6 +218,7 @@ function withResult(
   const found = audit(ended, requests).map((anomaly) => ({
     anomaly,
     balances,
+    expected: expectedBalances(ended, requests),
     moves: state.moves,
   }));
   return { ...state, requests, findings: [...state.findings, ...found] };

@@ -1,17 +1,19 @@
-// Narrates a move in steps. The sentences describe the state of the run, and do not depend on the
-// safeguard that is off.
+// Narrates a move in steps. The sentences describe the state of the run. Only the reason for a
+// correct check (survival.ts) depends on the safeguard that is off.
 
 import type { Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
+import { audit, type Request } from './audit.ts';
 import type { BankEvent } from './bank.ts';
-import { checkText, nearMissStep } from './check-story.ts';
+import { anomalyText, balancesText } from './check-story.ts';
 import { faultText } from './fault-story.ts';
 import {
   AMOUNTS,
   accountOf,
   BOB,
+  isFault,
   laptopOf,
   MOVES,
   type Move,
@@ -23,12 +25,14 @@ import {
 } from './moves.ts';
 import {
   type BankState,
+  hasMajority,
   holdersOf,
-  isCut,
   isDeposed,
   isDown,
+  leaderFor,
   leadersIn,
   pendingRequest,
+  reaches,
   serverIn,
 } from './state.ts';
 
@@ -65,19 +69,32 @@ export const BANK_EVENTS: Omit<Descriptions<OwnEvent, BankState>, 'bank.open'> =
 /** @param special a step that replaces the ordinary step of its event, and is never omitted */
 export function narrateMove(passage: BankPassage, special?: StepDraft): StepDrafts {
   const { action: move, before, after } = passage;
-  const stepAt = (entry: Entry) =>
-    entry === special?.at ? { ...special, weight: STAGE + 1 } : eventStep(entry, passage);
+  const [first, ...repeats] = checksIn(passage);
+  const stepAt = (entry: Entry): WeightedStep | undefined => {
+    if (entry === special?.at) return { ...special, weight: STAGE + 1 };
+    if (entry === first && repeats.length > 0) return missStep(passage.stateAfter(entry));
+    return repeats.slice(0, -1).includes(entry) ? undefined : eventStep(entry, passage);
+  };
   const steps = keySteps(passage, stepAt);
-  if (move.do !== 'pay' && move.do !== 'check' && move.do !== 'wait') {
+  if (isFault(move)) {
     const focus = 'node' in move ? partOf(move.node) : undefined;
     const caption = faultText(move, before, after);
     const firstEffect = (steps[0]?.at as Entry | undefined)?.index ?? passage.end;
     return [{ caption, focus, at: firstEffect, motionMs: 0 }, ...steps];
   }
   // If the clock stopped at a stage, the step for that stage is the result.
-  const isAtStage = passage.find('bank.pause')?.event.isAtStage;
-  const hasChecked = passage.find('transaction.end', ({ node }) => node === laptopOf(BOB));
-  return [...steps, isAtStage ? hasChecked && nearMissStep(after) : statusStep(after)];
+  return [...steps, after.isStalled && statusStep(after)];
+}
+
+/** Returns the events in which a check of the balances ends. */
+export function checksIn(passage: BankPassage): Entry[] {
+  return passage.all('transaction.end').filter(({ node }) => node === laptopOf(BOB));
+}
+
+/** The step for a check that Bob repeats. */
+function missStep({ replica }: BankState): WeightedStep {
+  const caption = `Bob’s laptop picks either replica, and it got ${nameOf(replica)}, which is intact. Bob checks again.`;
+  return { weight: STAGE, caption, focus: partOf(replica) };
 }
 
 /** Returns the step for a notable event. */
@@ -107,7 +124,7 @@ function requestStep(entry: Entry, passage: BankPassage): WeightedStep | undefin
       return described(2, laptopOf(event.payer));
     case 'transaction.version': {
       const state = passage.stateAfter(entry);
-      const { coordinator } = state.sources;
+      const coordinator = state.contacts[node] ?? 0;
       if (node !== laptopOf(BOB) || !isDeposed(state, coordinator)) return undefined;
       const caption = `Bob asks ${nameOf(coordinator)}, which does not know that it has been replaced. It sends him to the newest version that it knows.`;
       return { weight: 2, caption, focus: partOf(coordinator) };
@@ -195,10 +212,17 @@ function resultText(account: number, state: BankState): string {
   if (request?.outcome === 'confirmed')
     return `${owner} sees the confirmation. The bank has now promised that Bob has the $${AMOUNTS.get(account)}.`;
   if (request?.outcome === 'declined')
-    return `${owner} does not have enough money for this transfer.`;
+    return `${owner} does not have enough money for this transfer. Start over to refill the accounts.`;
   return request?.outcome === 'unknown'
     ? `${owner}’s laptop gives up, without knowing whether the transfer happened. The bank has promised nothing.`
     : `${owner}’s laptop gives up after ten seconds without a response.`;
+}
+
+function checkText(check: Request, { requests, replica }: BankState): string {
+  const { balances = [] } = check;
+  const [anomaly] = audit(check, requests);
+  const verdict = anomaly ? anomalyText(anomaly, balances) : 'That result is correct.';
+  return `Bob reads ${balancesText(balances) || 'no accounts'} from ${nameOf(replica)}. ${verdict}`;
 }
 
 /** Explains why a request is still pending after a whole turn. */
@@ -216,25 +240,18 @@ function statusStep(state: BankState): StepDraft {
 }
 
 function obstacleText(laptop: number, state: BankState): string {
-  const { coordinators, storage } = NODES;
-  const leaders = leadersIn(state);
-  const reaches = (from: number, to: number): boolean =>
-    !isDown(state, to) && !isCut(state, from, to);
-  const hasMajority = (node: number): boolean =>
-    coordinators.some((peer) => peer !== node && reaches(node, peer));
-  const stranded = leaders.find((node) => !hasMajority(node) && reaches(laptop, node));
-  const leader = leaders.find(hasMajority);
-  if (stranded !== undefined)
-    return `It keeps asking ${nameOf(stranded)}, which acts as the leader but cannot reach a majority.`;
-  if (coordinators.filter((node) => !isDown(state, node)).length < 2)
+  const leader = leaderFor(state, laptop);
+  if (NODES.coordinators.filter((node) => !isDown(state, node)).length < 2)
     return 'Fewer than two coordinators are running, so there can be no leader.';
   if (leader === undefined)
     return 'There is no leader, and an election needs two connected coordinators.';
-  if (!reaches(laptop, leader))
+  if (!reaches(state, laptop, leader))
     return `It keeps retrying, but its cable to the leader, ${nameOf(leader)}, is cut.`;
+  if (!hasMajority(state, leader))
+    return `It keeps asking ${nameOf(leader)}, which still responds as the leader but cannot commit without a majority.`;
   const isServing = (node: number): boolean =>
-    reaches(leader, node) && state.stores[node]?.[BOB]?.inMemory !== undefined;
-  return storage.some(isServing)
+    reaches(state, leader, node) && state.stores[node]?.[BOB]?.inMemory !== undefined;
+  return NODES.storage.some(isServing)
     ? 'Continue to give it more time.'
     : 'No storage server that has the balances is running and connected to the leader.';
 }

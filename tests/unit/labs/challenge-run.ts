@@ -4,7 +4,9 @@ import { Fold } from '../../../engine/index.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
+import type { Challenge } from '../../../src/labs/challenges/challenges.ts';
 import type { Move } from '../../../src/labs/challenges/moves.ts';
+import { suggestedMoves } from '../../../src/labs/challenges/routine.ts';
 import type { BankScenario } from '../../../src/labs/challenges/scenario.ts';
 
 function narrated(scenario: BankScenario, actions: readonly Move[]) {
@@ -22,4 +24,12 @@ export function rescueOf(scenario: BankScenario) {
 export function lastSentence(scenario: BankScenario, actions: readonly Move[]): string {
   const { narration, entries } = narrated(scenario, actions);
   return captionText(narration.endingAt(entries.length)?.caption ?? []);
+}
+
+export function suggestionsAfter(challenge: Challenge, moves: readonly Move[]): readonly Move[] {
+  const search = suggestedMoves(challenge, moves);
+  for (;;) {
+    const { done, value } = search.next();
+    if (done) return value;
+  }
 }

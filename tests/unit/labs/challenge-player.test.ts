@@ -1,0 +1,56 @@
+// The replay of a shared win, played on a simulated clock.
+
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../src/kit/play/history.ts';
+import {
+  CHALLENGES,
+  type Challenge,
+  challengeOf,
+} from '../../../src/labs/challenges/challenges.ts';
+import { CHECK, type Move, WAIT } from '../../../src/labs/challenges/moves.ts';
+import { ChallengePlayer } from '../../../src/labs/challenges/player.svelte.ts';
+
+const FRAME_MS = 16;
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+/** Opens the moves as a link does, and plays them to the end. */
+function replay(challenge: Challenge, actions: readonly Move[]) {
+  let nowMs = 0;
+  const frames: FrameRequestCallback[] = [];
+  vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const player = new ChallengePlayer(challenge);
+  player.visit({ ...scriptOf(player.scenario), actions }, 1);
+  const sentences = player.sentencesAhead();
+  player.play();
+  while (player.playing) {
+    nowMs += FRAME_MS;
+    frames.shift()!(nowMs);
+  }
+  return { player, sentences, playedMs: nowMs };
+}
+
+describe('a shared win', { tags: 'extended' }, () => {
+  test.each(CHALLENGES)('$id: has one step for each move, and takes under 20 s', (challenge) => {
+    const { player, sentences, playedMs } = replay(challenge, challenge.solution.moves);
+    expect(sentences).toHaveLength(challenge.solution.moves.length);
+    expect(sentences.at(-1)).toMatch(/^Bob reads/);
+    checkSteps(player.scenario, player.run);
+    expect(player.win).toBeDefined();
+    expect(player.hasEarnedWin).toBe(false);
+    expect(playedMs).toBeLessThan(20_000);
+  });
+
+  test('takes under 20 s however many moves it has', () => {
+    const challenge = challengeOf('fsync');
+    const detour = Array.from({ length: 10 }, () => [CHECK, WAIT]).flat();
+    const { player, playedMs } = replay(challenge, [...detour, ...challenge.solution.moves]);
+    expect(player.win).toBeDefined();
+    expect(playedMs).toBeLessThan(20_000);
+  });
+});
