@@ -5,6 +5,7 @@
 //
 // `--scene-height` and `--scene-height-wide` set its height on a narrow and a wide figure, and
 // `--server-width`, `--server-height`, `--client-width` and `--client-height` the size of its nodes.
+// With `--label-layer: 0`, the messages of a ring pass behind its servers.
 //
 // Elements that appear and disappear during playback have their own group. The site's style sheets
 // use sibling selectors (`* + *`), so inserting an element restyles all of its siblings.
@@ -296,7 +297,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 
 /* On a phone, a label is wider than the gap between two servers of a ring. */
 .ring .message:not(.dot) {
-  z-index: 2;
+  z-index: var(--label-layer, 2);
 }
 
 .dot {

@@ -61,7 +61,7 @@ function itemsOf(node: number): MenuItem[] {
 }
 </script>
 
-<div class="machine-map" class:has-menu={selected !== undefined}>
+<div class="machine-map" class:is-crowded={serverCount > 3} class:has-menu={selected !== undefined}>
   <RaftCluster
     view={raftViewOf(view, labelsAll)}
     nowTicks={atTicks}
@@ -102,6 +102,11 @@ function itemsOf(node: number): MenuItem[] {
   --scene-height-wide: 23rem;
 
   padding-block-end: var(--space-3);
+}
+
+/* The names of the reader's messages are long enough to hide a server of a larger ring. */
+.is-crowded {
+  --label-layer: 0;
 }
 
 /* The menu may extend over the caption. */
