@@ -182,7 +182,9 @@ const label = $derived(
 }
 
 .miss b {
-  padding: 1px 2px;
+  padding: 1px 4px;
+  text-align: center;
+  white-space: normal;
   color: var(--on-solid);
   background: var(--c-current);
   border-radius: var(--radius);
@@ -200,10 +202,15 @@ const label = $derived(
 .entry[data-concept='lost'] > * {
   padding-inline: 0;
   font-weight: 400;
+  background: none;
 }
 
 .copied {
   background: none;
+}
+
+.tombstone b {
+  font-weight: 400;
 }
 
 .tombstone:not([data-concept]) {
@@ -216,6 +223,10 @@ const label = $derived(
   .entry {
     flex-direction: column;
     align-items: center;
+  }
+
+  .miss b {
+    width: min-content;
   }
 }
 </style>

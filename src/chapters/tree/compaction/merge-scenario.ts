@@ -91,7 +91,7 @@ function narrateRead({ after: { checks }, end }: MergePassage): StepDrafts {
     {
       until: end,
       motionMs: checks.length * CHECK_MS,
-      focus: 'before',
+      focus: `key-${READ_KEY}`,
       caption: sentence`The read checks one table after another for ${code(READ_KEY)}, starting with the newest.`,
     },
     {

@@ -39,6 +39,7 @@ function flipFor(level: number): 'heads' | 'tails' | undefined {
 }
 
 .key {
+  margin-inline-start: var(--space-1);
   padding: 0 var(--space-1);
   font-size: var(--text-h3);
 }

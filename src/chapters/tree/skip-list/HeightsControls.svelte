@@ -17,7 +17,7 @@ const PRESETS = [
   [String(LEVELS).repeat(KEYS.length), 'All tall'],
 ] as const;
 
-let key = $state('m');
+let key = $state('w');
 /** A counter that seeds the next coin flips. */
 let flips = 1;
 
