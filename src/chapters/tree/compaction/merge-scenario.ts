@@ -101,7 +101,7 @@ function narrateRead({ after: { checks }, end }: MergePassage): StepDrafts {
   ];
 }
 
-/** The first key has been overwritten and the second deleted, so each gets a step of its own. */
+/** The first key has been overwritten and the second deleted, so each gets a separate step. */
 function narrateMerge(passage: MergePassage): StepDrafts {
   const keys = passage.all('merge.key');
   const [examples, others] = [keys.slice(0, 2), keys.slice(2)];

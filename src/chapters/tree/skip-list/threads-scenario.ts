@@ -111,7 +111,7 @@ function isFailedSwap({ event }: Recorded<ThreadsEvent>): boolean {
   return event.type === 'thread.step' && event.op === 'cas' && !event.succeeded;
 }
 
-/** Each action is one atomic operation, so each event is a step of its own. */
+/** Each action is one atomic operation, so each event is a separate step. */
 function narrate(passage: Passage<ThreadsAction, ThreadsState, ThreadsEvent>): StepDrafts {
   if (passage.entries.length === 0) return [{ caption: 'This thread has already finished.' }];
   return passage.entries.map((at) =>

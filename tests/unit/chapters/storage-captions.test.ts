@@ -1,0 +1,46 @@
+// Tests that the sentences of the storage chapters' opening figures never run ahead of the drawing.
+
+import { expect, test } from 'vitest';
+import { NOT_YET } from '../../../src/chapters/durability/group-commit/projection.ts';
+import { groupCommit, loadUnder } from '../../../src/chapters/durability/group-commit/scenario.ts';
+import { crash } from '../../../src/chapters/durability/recovery/commands.ts';
+import { crashAnywhere } from '../../../src/chapters/durability/recovery/scenario.ts';
+import { order } from '../../../src/chapters/memory/order/scenario.ts';
+import { manifest } from '../../../src/chapters/tree/manifest/scenario.ts';
+import { tablesOf } from '../../../src/chapters/tree/manifest/view.ts';
+import { memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
+import { framesOf, stateUnder } from './frames.ts';
+import { eventCaptions } from './sentences.ts';
+
+test('the disk is busy for as long as the sentence says so', () => {
+  const frames = framesOf(groupCommit, (player) => player.actInstead(loadUnder({}, {})));
+  const busy = frames.filter(({ sentence }) => sentence.startsWith('While the disk is busy'));
+  expect(new Set(busy.map(({ state }) => state.syncs.at(-1)?.doneTicks))).toEqual(
+    new Set([NOT_YET]),
+  );
+});
+
+test('the power is back before recovery is said to restore writes', () => {
+  expect(stateUnder(framesOf(crashAnywhere, crash), /restores/).store.files.power).not.toBe('off');
+});
+
+test('a flush’s entries are drawn in the table when the sentence counts them', () => {
+  const frames = framesOf(memtable, (player) => player.act({ do: 'flush' }));
+  expect(stateUnder(frames, /A flush writes 5 of/).tables[0]?.rows).toHaveLength(5);
+});
+
+test('the manifest figure names only files that it draws', () => {
+  const crashed = framesOf(manifest, (player) => player.act({ do: 'crash', when: 'after' }));
+  expect(tablesOf(stateUnder(crashed, /table 9/))).toContainEqual({ number: 9, role: 'new' });
+  const added = framesOf(
+    manifest,
+    (player) => player.act({ do: 'crash', when: 'after' }),
+    (player) => player.act({ do: 'fill' }),
+  );
+  expect(tablesOf(stateUnder(added, /table 12/))).toContainEqual({ number: 12, role: 'new' });
+  expect(added.filter(({ sentence }) => sentence.includes('superblock'))).toEqual([]);
+});
+
+test('the chapter on order does not use the term “memtable”, which a later chapter defines', () => {
+  expect(eventCaptions(order).filter((caption) => /memtable/i.test(caption))).toEqual([]);
+});
