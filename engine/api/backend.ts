@@ -220,6 +220,8 @@ export interface Administration {
   /** @throws FERRIS_UNSUPPORTED unless the store runs in this thread */
   checkpoint(target: FilesSource): Promise<CheckpointReport>;
   verify(): Promise<VerifyReport>;
+  /** Returns a copy of one of the store's files. @throws FERRIS_NOT_FOUND */
+  readFile(name: string): Promise<Uint8Array<ArrayBuffer>>;
 }
 
 /** A name for each parameter of each method. The compiler reports a missing method or name. */
@@ -245,6 +247,7 @@ export const ADMIN_CALLS: ParameterNames<Administration> = {
   closeBackup: ['id'],
   checkpoint: ['target'],
   verify: [],
+  readFile: ['name'],
 };
 
 /** Builds an `Administration` from a function that returns the method for each name. */

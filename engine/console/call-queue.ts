@@ -3,31 +3,86 @@
 //
 //     put  put  put{sync: none}  scan  put       consecutive writes with one sync mode overlap;
 //     ────────  ───────────────  ────  ───       any other call waits for all earlier calls
+//
+// A call from the function of `transact` would therefore wait for the transaction, which waits for
+// the call. JavaScript does not reveal a caller, so the function's source text identifies such calls.
 
 import { FerrisConsole } from './console.ts';
+import type { FindFigures } from './figure/page-figure.ts';
+import { nestedCall, nestedRemedy, type Subject, unknownCall } from './mistakes.ts';
+import { membersOf, presentCall } from './present.ts';
 
 type Calls = Readonly<Record<string, (...given: unknown[]) => Promise<unknown>>>;
 
 const WRITES = ['put', 'delete', 'deleteRange', 'merge', 'batch'];
+/** A call that a transaction function blocks for this long prints a warning. */
+const BLOCKED_MS = 300;
 
 export class ConsoleCalls {
-  readonly #console = new FerrisConsole() as unknown as Calls;
+  readonly #console: Calls;
+  readonly #subject: Subject;
   /** The sync mode of the current group of writes, or undefined after any other call. */
   #groupMode: string | undefined;
   /** Resolves when the current group may start. Never rejects. */
   #groupStart: Promise<unknown> = Promise.resolve();
   /** Resolves when all calls so far have settled. Never rejects. */
   #all: Promise<unknown> = this.#groupStart;
+  /** The transaction function that is running, if any. */
+  #running: { readonly source: string } | undefined;
+
+  /** @param findFigures lists the figures on the page */
+  constructor(findFigures?: FindFigures) {
+    const ferrisdb = new FerrisConsole(findFigures);
+    this.#console = ferrisdb as unknown as Calls;
+    this.#subject = { name: 'ferrisdb', topic: 'ferrisdb', members: membersOf(ferrisdb) };
+  }
+
+  /** Like `call`, but presents the result to a person; see present.ts. */
+  enter(name: string, given: readonly unknown[], isAwaited: () => boolean): Promise<unknown> {
+    return presentCall(this.#subject, name, given, this.call(name, given), isAwaited);
+  }
 
   call(name: string, given: readonly unknown[]): Promise<unknown> {
+    if (!this.#subject.members.includes(name))
+      return Promise.reject(unknownCall(this.#subject, name));
+    if (this.#running?.source.includes(`ferrisdb.${name}`)) return Promise.reject(nestedCall(name));
+    if (this.#running) this.#warnIfBlocked(name);
     const options = given.at(-1) as { sync?: unknown } | null | undefined;
     const mode = WRITES.includes(name) ? `sync ${String(options?.sync)}` : undefined;
     if (mode === undefined || mode !== this.#groupMode) this.#groupStart = this.#all;
     this.#groupMode = mode;
-    const result = this.#groupStart.then(() => this.#console[name]?.(...given));
+    const passed = name === 'transact' ? [this.#tracked(given[0]), ...given.slice(1)] : given;
+    const result = this.#groupStart.then(() => this.#console[name]?.(...passed));
     // A watch waits for a later write, so later calls must not wait for the watch.
     if (name === 'watch') return result;
-    this.#all = Promise.allSettled([this.#all, result]).then(() => undefined);
+    this.#all = Promise.allSettled([this.#all, result]).then(() => {
+      // A function that has exceeded its time limit may never return.
+      if (name === 'transact') this.#running = undefined;
+    });
     return result;
+  }
+
+  /** Wraps a transaction function, so that `#running` is set while it runs. */
+  #tracked(run: unknown): unknown {
+    if (typeof run !== 'function') return run;
+    return async (tx: unknown) => {
+      const running = { source: String(run) };
+      this.#running = running;
+      try {
+        return await run(tx);
+      } finally {
+        if (this.#running === running) this.#running = undefined;
+      }
+    };
+  }
+
+  /** The call may come from the keyboard, or from a helper of the transaction function. */
+  #warnIfBlocked(name: string): void {
+    const running = this.#running;
+    setTimeout(() => {
+      if (this.#running !== running) return;
+      const remedy = `If its function made this call, ${nestedRemedy(name)}.`;
+      console.warn(`ferrisdb.${name} is waiting for transact to end. ${remedy}`);
+    }, BLOCKED_MS);
   }
 }

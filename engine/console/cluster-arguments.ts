@@ -8,6 +8,7 @@ import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { FIRST_STORAGE } from '../sim/database/database-world.ts';
 import type { NodeView } from '../sim/world.ts';
 import { parseCall } from '../teaching/raft-kv/calls.ts';
+import { invalid } from './messages.ts';
 import { isLinkWord } from './share-link.ts';
 
 /** The most virtual time that one `run` call may simulate. */
@@ -20,7 +21,7 @@ const NODES_MAX = 7;
 export type Server = NodeId | string;
 
 /** The fields of a simulator action that hold node IDs. */
-const NODE_FIELDS = ['node', 'peer', 'from', 'to', 'groups'];
+const NODE_FIELDS = ['node', 'peer', 'from', 'to', 'groups', 'between'];
 
 /** Validates the number of servers in a cluster. @throws FERRIS_INVALID_ARGUMENT */
 export function checkNodes(nodes: unknown): number {
@@ -36,8 +37,21 @@ export function checkSeed(seed: unknown): number {
 }
 
 /** Returns the name that figures show for a server: A, B, C, or S1, S2 for storage servers. */
-function nameOf(node: NodeId): string {
+export function nameOf(node: NodeId): string {
+  if (node < 1 || node >= FIRST_CLIENT) return String(node);
   return node < FIRST_STORAGE ? String.fromCharCode(64 + node) : `S${node - FIRST_STORAGE + 1}`;
+}
+
+/** Returns the node ID for a server's name, and any other string unchanged. */
+export function nodeNamed(name: string): NodeId | string {
+  for (let node = 1; node < FIRST_CLIENT; node++)
+    if (nameOf(node) === name.toUpperCase()) return node;
+  return name;
+}
+
+/** Keys the rows of a table by the names of their servers. */
+export function byName<R extends { readonly node: NodeId }>(rows: readonly R[]): Record<string, R> {
+  return Object.fromEntries(rows.map((row) => [nameOf(row.node), row]));
 }
 
 /** Returns the node ID of a server, given its ID or name. @throws FERRIS_INVALID_ARGUMENT */
@@ -49,7 +63,7 @@ export function checkServer(servers: readonly NodeId[], node: unknown): NodeId {
     throw invalid('there is no server 0, which means no leader; advance time with run(1000)');
   const names = servers.map((id) => `"${nameOf(id)}"`).join(', ');
   throw invalid(
-    `there is no server ${shown(node)}; the servers are ${servers.join(', ')}, or by name ${names}`,
+    `there is no server ${shown(node)}; the servers are ${names}, or by node ID ${servers.join(', ')}`,
   );
 }
 
@@ -62,12 +76,12 @@ export function checkGroups(
   given: readonly (readonly Server[])[],
 ): readonly (readonly NodeId[])[] {
   if (given.length === 0 || !given.every(Array.isArray))
-    throw invalid('partition takes groups of servers: partition([1, 2], [3, 4, 5])');
+    throw invalid('partition takes groups of servers: partition(["A"], ["B", "C"])');
   const groups = given.map((group) => group.map((node) => checkServer(servers, node)));
   const named = groups.flat();
   const twice = named.find((node, index) => named.indexOf(node) !== index);
   if (twice !== undefined)
-    throw invalid(`server ${twice} is listed twice; a server can be in only one group`);
+    throw invalid(`server ${nameOf(twice)} is listed twice; a server can be in only one group`);
   return groups.length > 1 ? groups : [...groups, servers.filter((id) => !named.includes(id))];
 }
 
@@ -123,9 +137,10 @@ export function checkSurvival(given: unknown): Survival | undefined {
 
 /** Validates a simulator action and the node that it targets. @throws FERRIS_INVALID_ARGUMENT */
 export function checkAction(nodes: readonly NodeId[], given: unknown): WorldAction {
-  const action = parseWorldAction(withNodeIds(nodes, given));
+  const servers = nodes.filter((id) => id < FIRST_CLIENT);
+  const action = parseWorldAction(withNodeIds(given, (name) => checkServer(servers, name)));
   if (action === undefined) {
-    const example = "{ do: 'clock', node: 1, ratePpm: 50000 }";
+    const example = "{ do: 'clock', node: 'A', ratePpm: 50000 }";
     throw invalid(
       `act takes an action such as ${example}; see engine/sim/actions.ts for the full list`,
     );
@@ -138,12 +153,11 @@ export function checkAction(nodes: readonly NodeId[], given: unknown): WorldActi
 }
 
 /** Replaces the server names in an unvalidated action with node IDs. */
-function withNodeIds(nodes: readonly NodeId[], given: unknown): unknown {
+export function withNodeIds(given: unknown, nodeOf: (name: string) => unknown): unknown {
   if (typeof given !== 'object' || given === null) return given;
-  const servers = nodes.filter((id) => id < FIRST_CLIENT);
   const resolve = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(resolve);
-    return typeof value === 'string' ? checkServer(servers, value) : value;
+    return typeof value === 'string' ? nodeOf(value) : value;
   };
   return Object.fromEntries(
     Object.entries(given).map(([field, value]) => [
@@ -157,8 +171,4 @@ function withNodeIds(nodes: readonly NodeId[], given: unknown): unknown {
 function shown(given: unknown): string {
   if (typeof given === 'string') return JSON.stringify(given.slice(0, 40));
   return typeof given === 'number' ? String(given) : describeType(given);
-}
-
-function invalid(message: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -22,6 +22,7 @@ import type { WorldEvent } from '../trace/events.ts';
 import { printEvent } from '../trace/print.ts';
 import { type Recorded, Recorder } from '../trace/recorder.ts';
 import {
+  byName,
   checkAction,
   checkClient,
   checkGroups,
@@ -32,9 +33,20 @@ import {
   checkServer,
   checkSurvival,
   checkText,
+  nameOf,
   RUN_MS_MAX,
   type Server,
 } from './cluster-arguments.ts';
+import { printHelp } from './help.ts';
+import {
+  type DumpOptions,
+  type FileCopy,
+  type FileRow,
+  filesOfDisk,
+  findFile,
+  printDump,
+  printFiles,
+} from './print-files.ts';
 import { shareLink } from './share-link.ts';
 
 export interface ClusterConsoleOptions {
@@ -190,14 +202,15 @@ export class ClusterConsole {
 
   /** Returns the node that considers itself leader in the highest term, or 0 if there is none. */
   leader(): number {
-    const leading = this.#statuses().filter(({ role }) => role === 'leader');
-    return leading.sort((a, b) => b.term - a.term)[0]?.node ?? 0;
+    const { node = 0 } = this.#leading() ?? {};
+    console.info(node === 0 ? 'There is no leader.' : `${nameOf(node)} (node ID ${node}) leads.`);
+    return node;
   }
 
   /** Prints the status of each server as a table and returns the rows. */
   status(): NodeStatus[] {
     const rows = this.#statuses();
-    console.table(rows);
+    console.table(byName(rows));
     return rows;
   }
 
@@ -233,8 +246,26 @@ export class ClusterConsole {
     return `${this.#siteUrl}${PAGE}${shareLink(`world-${this.#servers.length}`, { ...history, cursor })}`;
   }
 
+  /** Prints and returns the files on a server's disk. */
+  files(server: Server): FileRow[] {
+    return printFiles(this.#filesOf(server));
+  }
+
+  /** Prints the bytes of the file with this name, or of the last one whose name contains it. */
+  dump(server: Server, name: string, options?: DumpOptions): void {
+    printDump(findFile(this.#filesOf(server), name), options);
+  }
+
+  help(): void {
+    printHelp('c');
+  }
+
   toString(): string {
     return this.#summary();
+  }
+
+  #filesOf(server: Server): FileCopy[] {
+    return filesOfDisk(this.#world.node(checkServer(this.#servers, server)).disk);
   }
 
   #call(action: RecordedAction, command: object): CallResult {
@@ -266,6 +297,11 @@ export class ClusterConsole {
     if (this.#isWatched) console.log(lineOf(this.#recorder.entries.at(-1) as Recorded<WorldEvent>));
   }
 
+  #leading(): NodeStatus | undefined {
+    const leaders = this.#statuses().filter(({ role }) => role === 'leader');
+    return leaders.sort((a, b) => b.term - a.term)[0];
+  }
+
   #statuses(): NodeStatus[] {
     return this.#servers.map((node) => {
       const { state, program } = this.#world.node(node);
@@ -280,17 +316,16 @@ export class ClusterConsole {
     return this.#recorder.entries.slice(from).map(lineOf);
   }
 
-  /** Summarizes the state, as in `1200 ms: 3 leads in term 2; 1 is down`. */
+  /** Summarizes the state, as in `1200 ms: C leads in term 2; A is down`. */
   #summary(): string {
     const { violation } = this.#world;
     if (violation) return `${violation.invariant} was violated: ${violation.message}`;
-    const leader = this.leader();
-    const { term } = this.#statuses().find(({ node }) => node === leader) ?? { term: 0 };
+    const leader = this.#leading();
     const unavailable = this.#statuses().filter(({ state }) => state !== 'up');
-    const leads = leader === 0 ? 'no leader' : `${leader} leads in term ${term}`;
+    const leads = leader ? `${nameOf(leader.node)} leads in term ${leader.term}` : 'no leader';
     return [
       `${this.nowMs} ms: ${leads}`,
-      ...unavailable.map(({ node, state }) => `${node} is ${state}`),
+      ...unavailable.map(({ node, state }) => `${nameOf(node)} is ${state}`),
     ].join('; ');
   }
 }
@@ -306,7 +341,7 @@ interface RecordedAction {
 }
 
 type CallResult = Pick<Extract<WorldEvent, { type: 'client.return' }>, 'outcome' | 'value'>;
-/** Formats an event, as in `  812.4 ms  3  raft.vote ...`. */
+/** Formats an event, as in `  812.4 ms  C  raft.vote ...`. */
 function lineOf({ timeTicks, node, event }: Recorded<WorldEvent>): string {
-  return `${(timeTicks / TICKS_PER_MS).toFixed(1).padStart(8)} ms  ${node}  ${printEvent(event)}`;
+  return `${(timeTicks / TICKS_PER_MS).toFixed(1).padStart(8)} ms  ${nameOf(node)}  ${printEvent(event)}`;
 }

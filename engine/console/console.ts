@@ -10,12 +10,11 @@
 // the seed determines whether unsynced data is kept, lost or torn.
 
 import { type KnownOptions, optionsOf } from '../api/arguments.ts';
-import type { Database, Properties, PutOptions, WriteOptions } from '../api/database.ts';
+import { Database, type Properties, type PutOptions, type WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
 import { open } from '../api/open.ts';
 import type { BatchOperation, KeyRange, Operand } from '../api/operations.ts';
 import type { DatabaseSnapshot } from '../api/reader.ts';
-import type { ScanOptions } from '../api/scan.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import type { WatchOptions } from '../api/watch.ts';
@@ -38,6 +37,18 @@ import {
   type DatabaseConsoleOptions,
   DISTRIBUTED_OPTIONS,
 } from './database-console.ts';
+import {
+  connectFigure,
+  type FigureConsole,
+  type FigureRow,
+  printFigures,
+} from './figure/figure-console.ts';
+import type { FindFigures } from './figure/page-figure.ts';
+import { printHelp, siteUrl } from './help.ts';
+import { count, printTable } from './messages.ts';
+import { getText, printScan, type ScanArgument } from './print-entries.ts';
+import { type DumpOptions, type FileRow, findFile, printDump, printFiles } from './print-files.ts';
+import type { SqlConsole } from './sql-console.ts';
 
 export interface ConsoleOpenOptions {
   /** The name of the database. Default 'console'. */
@@ -82,11 +93,23 @@ export class FerrisConsole {
   #options: ConsoleOpenOptions = {};
   #simulated: FaultySource | undefined;
   #opening: Promise<TextDatabase> | undefined;
+  #sql: SqlConsole | undefined;
+  readonly #findFigures: FindFigures;
+
+  /** @param findFigures lists the figures on the page */
+  constructor(findFigures: FindFigures = async () => []) {
+    this.#findFigures = findFigures;
+  }
+
+  /** Prints an example of every call, or those of 'figure', 'cluster' or 'distributed'. */
+  async help(topic?: string): Promise<void> {
+    printHelp(topic);
+  }
 
   /** Opens a database for later calls, by name or with options. Closes the current one first. */
   async open(options?: ConsoleOpenOptions | string): Promise<TextDatabase> {
     const given = typeof options === 'string' ? { name: options } : options;
-    await this.close();
+    await this.#close();
     const previousOptions = this.#options;
     const previousSimulated = this.#simulated;
     try {
@@ -111,10 +134,7 @@ export class FerrisConsole {
 
   /** Returns the value of a key as a string. */
   async get(key: BytesLike): Promise<string | undefined> {
-    const value = await (await this.#database()).get(key);
-    if (value?.includes('\0'))
-      console.info('This value is not text. Use getNumber to read a counter written by add.');
-    return value;
+    return getText(await this.#database(), key);
   }
 
   /** Returns the value of a key as an integer, in the format that `add` uses. */
@@ -195,47 +215,69 @@ export class FerrisConsole {
   }
 
   /** Prints and returns the entries in a range or with a string prefix. Default: all entries. */
-  async scan(options?: ScanOptions<'utf8'> | string): Promise<[string, string][]> {
-    const given = typeof options === 'string' ? { prefix: options } : options;
-    const entries = await (await this.#database()).scan(given).all();
-    console.table(entries.map(([key, value]) => ({ key, value })));
-    return entries;
+  async scan(options?: ScanArgument): Promise<[string, string][]> {
+    return printScan(await this.#database(), options);
   }
 
   /**
    * Runs SQL, and prints and returns the rows of the last statement:
    * `await ferrisdb.sql('SELECT * FROM users WHERE id = ?', [7])`. It also works as a template tag.
-   * The first call loads the SQL layer.
+   * A transaction can span calls. The first call loads the SQL layer.
    */
   async sql(text: string | TemplateStringsArray, ...values: unknown[]): Promise<ResultRow[]> {
-    const [database, { runSql }] = await Promise.all([
-      this.#database(),
-      import('./sql-console.ts'),
-    ]);
-    return runSql(database, text, values);
+    const [database, layer] = await Promise.all([this.#database(), import('./sql-console.ts')]);
+    this.#sql ??= new layer.SqlConsole(database);
+    return this.#sql.run(text, values);
   }
 
   async flush(): Promise<void> {
-    await (await this.#database()).flush();
+    const database = await this.#database();
+    await database.flush();
+    console.info(`The memtable is empty. ${await tablesText(database)}`);
   }
 
   /** Compacts a range (default: all keys): `await ferrisdb.compact({ prefix: 'order' })`. */
   async compact(range?: KeyRange): Promise<void> {
-    await (await this.#database()).compact(range);
+    const database = await this.#database();
+    await database.compact(range);
+    console.info(`The compaction has finished. ${await tablesText(database)}`);
   }
 
   /** Prints the size of each level and returns the database's properties. */
   async properties(): Promise<Properties> {
     const properties = await (await this.#database()).properties();
-    console.table(properties.levels.filter(({ tables }) => tables > 0));
+    const levels = properties.levels.filter(({ tables }) => tables > 0);
+    printTable(levels, 'There are no sorted tables yet. ferrisdb.flush() writes one.');
     return properties;
   }
 
   /** Verifies every file and reports any problems. */
   async verify(): Promise<VerifyReport> {
     const report = await (await this.#database()).verify();
-    console.table(report.files);
+    printTable(report.files, 'There are no files.');
+    console.info(
+      report.problems.map(({ message }) => message).join('\n') || 'No damage was found.',
+    );
     return report;
+  }
+
+  /** Prints and returns the database's files. */
+  async files(): Promise<FileRow[]> {
+    const { admin } = Database.backendOf(await this.#database());
+    const copies = [];
+    for (const { name } of (await admin.verify()).files) {
+      // A compaction may have deleted the file since it was listed.
+      const bytes = await admin.readFile(name).catch(unlessNotFound);
+      if (bytes !== undefined) copies.push({ name, bytes });
+    }
+    return printFiles(copies);
+  }
+
+  /** Prints the bytes of the file with this name, or of the last one whose name contains it. */
+  async dump(part: string, options?: DumpOptions): Promise<void> {
+    const { admin } = Database.backendOf(await this.#database());
+    const { name } = findFile((await admin.verify()).files, part);
+    printDump({ name, bytes: await admin.readFile(name) }, options);
   }
 
   async stats(): Promise<StoreStats> {
@@ -247,6 +289,7 @@ export class FerrisConsole {
   /** Crashes and reopens the database, and reports how many writes were recovered and lost. */
   async crash(): Promise<CrashReport> {
     const database = await this.#database();
+    await this.#closeSql();
     const { lastSequence: written } = await database.stats();
     const isOwner = database.runsIn !== 'another tab';
     this.#simulated?.disk.powerCut();
@@ -261,7 +304,7 @@ export class FerrisConsole {
       ? 'The store was killed'
       : 'Only the connection was killed, because the store runs in another tab';
     console.info(`${this.#simulated ? 'The power was cut' : killed}. ${sum(report)}`);
-    console.table(logs.map(logRow));
+    if (logs.length > 0) console.table(logs.map(logRow));
     return report;
   }
 
@@ -272,9 +315,9 @@ export class FerrisConsole {
   async cluster(options?: ClusterConsoleOptions | number): Promise<ClusterConsole> {
     const sized = typeof options === 'number' ? { nodes: options } : options;
     const given = optionsOf('cluster', sized, CLUSTER_OPTIONS);
-    const cluster = new ClusterConsole(given, siteOf(import.meta.url));
+    const cluster = new ClusterConsole(given, siteUrl());
     console.info(
-      `${given.nodes ?? 5} servers are running. Try run(1000), put("crab", "orange"), leader(), crash(leader()), status(), link().`,
+      `${given.nodes ?? 5} servers are running. Try c.run(1000), c.put("crab", "orange"), c.crash(c.leader()), c.status() or c.help().`,
     );
     return cluster;
   }
@@ -285,14 +328,36 @@ export class FerrisConsole {
    */
   async distributed(options?: DatabaseConsoleOptions): Promise<DatabaseConsole> {
     const given = optionsOf('distributed', options, DISTRIBUTED_OPTIONS);
-    const database = new DatabaseConsole(given, siteOf(import.meta.url));
+    const database = new DatabaseConsole(given, siteUrl());
     console.info(
-      'Three coordinators (1 to 3) and storage servers (from 11) are running, with 4 accounts of 100. Try transfer(0, 1, 30), crash(11), sum(), status(), link().',
+      'Three coordinators (A, B, C) and storage servers (S1, S2, …) are running, with 4 accounts of 100. Try d.transfer(0, 1, 30), d.crash("S1"), d.sum(), d.status() or d.help().',
     );
     return database;
   }
 
+  /** Prints and returns the figures on the page. */
+  async figures(): Promise<FigureRow[]> {
+    return printFigures(await this.#findFigures());
+  }
+
+  /** Connects to the figure with this number or ID. Default: the figure in view. */
+  async figure(which?: number | string): Promise<FigureConsole> {
+    return connectFigure(await this.#findFigures(), which);
+  }
+
   async close(): Promise<void> {
+    await this.#close();
+    console.info('The database is closed. The next call reopens it.');
+  }
+
+  async #closeSql(): Promise<void> {
+    const sql = this.#sql;
+    this.#sql = undefined;
+    await sql?.close();
+  }
+
+  async #close(): Promise<void> {
+    if (this.#sql) await this.#closeSql();
     const opening = this.#opening;
     this.#opening = undefined;
     const database = await opening?.catch(() => undefined);
@@ -307,6 +372,8 @@ export class FerrisConsole {
   }
 
   #acknowledgment(options?: WriteOptions): Acknowledgment {
+    if (this.#sql?.inTransaction)
+      console.info('This write is not part of the open SQL transaction.');
     const sync = options?.sync ?? this.#options.sync ?? 'full';
     return sync === 'full' ? 'durable' : 'not durable yet';
   }
@@ -359,9 +426,15 @@ const STORAGE_NAMES: Record<FilesKind, string> = {
   cluster: 'its storage servers',
 };
 
-/** Returns the site's base URL: the module's directory, without any `_astro/…/` suffix. */
-function siteOf(module: string): string {
-  return module.replace(/(_astro\/[^/]+\/)?[^/]*$/, '');
+async function tablesText(database: TextDatabase): Promise<string> {
+  const { levels } = await database.stats();
+  const tables = levels.reduce((total, level) => total + level.tables, 0);
+  return `The database has ${count(tables, 'sorted table')}; ferrisdb.files() lists its files.`;
+}
+
+function unlessNotFound(error: unknown): undefined {
+  if (isFerrisError(error, 'FERRIS_NOT_FOUND')) return undefined;
+  throw error;
 }
 
 function greet(database: TextDatabase): void {
@@ -390,8 +463,4 @@ function sum({ written, recovered, lost }: CrashReport): string {
 
 function logRow({ fileName, verdict, records, endBytes, droppedBytes }: LogReport) {
   return { log: fileName, verdict, records, endBytes, droppedBytes };
-}
-
-function count(amount: number, what: string): string {
-  return `${amount} ${what}${amount === 1 ? '' : 's'}`;
 }

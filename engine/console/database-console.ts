@@ -13,7 +13,6 @@
 import type { KnownOptions } from '../api/arguments.ts';
 import type { Database, PutOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
-import type { ScanOptions } from '../api/scan.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import { text } from '../base/bytes.ts';
@@ -33,6 +32,7 @@ import type { ProgramCall } from '../sim/workload/programs.ts';
 import type { WorldEvent } from '../trace/events.ts';
 import { ActionLog } from './action-log.ts';
 import {
+  byName,
   checkAction,
   checkGroups,
   checkMs,
@@ -40,8 +40,21 @@ import {
   checkServer,
   checkSurvival,
   checkText,
+  nameOf,
   type Server,
 } from './cluster-arguments.ts';
+import { printHelp } from './help.ts';
+import { invalid } from './messages.ts';
+import { getText, printScan, type ScanArgument } from './print-entries.ts';
+import {
+  type DumpOptions,
+  type FileCopy,
+  type FileRow,
+  filesOfDisk,
+  findFile,
+  printDump,
+  printFiles,
+} from './print-files.ts';
 import { LINK_EVENTS_MAX, shareLink } from './share-link.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
@@ -151,17 +164,12 @@ export class DatabaseConsole {
 
   /** Returns the value of a key as a string. */
   get(key: BytesLike): Promise<string | undefined> {
-    return this.#inOrder(() => this.db.get(key));
+    return this.#inOrder(() => getText(this.db, key));
   }
 
   /** Prints and returns the entries in a range. A string argument is a prefix. */
-  scan(options?: ScanOptions<'utf8'> | string): Promise<[string, string][]> {
-    return this.#inOrder(async () => {
-      const given = typeof options === 'string' ? { prefix: options } : options;
-      const entries = await this.db.scan(given).all();
-      console.table(entries.map(([key, value]) => ({ key, value })));
-      return entries;
-    });
+  scan(options?: ScanArgument): Promise<[string, string][]> {
+    return this.#inOrder(() => printScan(this.db, options));
   }
 
   /** See `Database.transact`. */
@@ -252,15 +260,21 @@ export class DatabaseConsole {
   /** Prints the ranges and servers as tables and returns the rows. */
   status(): { readonly ranges: readonly RangeRow[]; readonly servers: readonly ServerRow[] } {
     const rows = { ranges: this.#ranges(), servers: this.#servers.map((node) => this.#row(node)) };
-    console.table(rows.ranges);
-    console.table(rows.servers);
+    const named = (ids: string): string => ids.replace(/\d+/g, (id) => nameOf(Number(id)));
+    console.table(
+      rows.ranges.map(({ from, to, copies }) => ({ from, to, replicas: named(copies) })),
+    );
+    console.table(byName(rows.servers));
     return rows;
   }
 
   /** Prints and returns the metrics of each running node, with one table per role. */
   metrics(): DatabaseMetrics {
     const metrics = databaseMetrics(this.#cluster.world);
-    for (const nodes of Object.values(metrics)) console.table(nodes);
+    for (const nodes of Object.values(metrics)) {
+      const named = Object.entries(nodes).map(([node, row]) => [nameOf(Number(node)), row]);
+      console.table(Object.fromEntries(named));
+    }
     return metrics;
   }
 
@@ -288,8 +302,26 @@ export class DatabaseConsole {
     return `${this.#siteUrl}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;
   }
 
+  /** Prints and returns the files on a server's disk. */
+  files(server: Server): FileRow[] {
+    return printFiles(this.#filesOf(server));
+  }
+
+  /** Prints the bytes of the file with this name, or of the last one whose name contains it. */
+  dump(server: Server, name: string, options?: DumpOptions): void {
+    printDump(findFile(this.#filesOf(server), name), options);
+  }
+
+  help(): void {
+    printHelp('d');
+  }
+
   toString(): string {
     return this.#summary();
+  }
+
+  #filesOf(server: Server): FileCopy[] {
+    return filesOfDisk(this.#cluster.world.node(checkServer(this.#servers, server)).disk);
   }
 
   /** Runs calls in the order in which they were typed, so that they work without `await`. */
@@ -354,7 +386,7 @@ export class DatabaseConsole {
     return { node, role: 'storage', state, version: applied };
   }
 
-  /** Summarizes the state, as in `1200 ms: version 14, 1 range; 11 is down`. */
+  /** Summarizes the state, as in `1200 ms: version 14, 1 range; S1 is down`. */
   #summary(): string {
     const { world } = this.#cluster;
     const { violation } = world;
@@ -365,7 +397,7 @@ export class DatabaseConsole {
     const noun = ranges.length === 1 ? 'range' : 'ranges';
     return [
       `${world.nowMs} ms: version ${version}, ${ranges.length} ${noun}`,
-      ...unavailable.map((node) => `${node} is ${world.node(node).state}`),
+      ...unavailable.map((node) => `${nameOf(node)} is ${world.node(node).state}`),
     ].join('; ');
   }
 }
@@ -384,8 +416,4 @@ function isOwnCode(action: WorldAction): boolean {
     action.do === 'command' &&
     !['inspect', undefined].includes((action.command as ExternalCommand).ask)
   );
-}
-
-function invalid(message: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -12,6 +12,7 @@
 // 4. Once a sync of a file has failed, all later syncs of it fail too (rule 7 in files.ts).
 
 import { FerrisError } from '../base/errors.ts';
+import { announce } from '../trace/systems.ts';
 import { checkFileName } from './file-name.ts';
 import type { File, Files } from './files.ts';
 
@@ -37,6 +38,10 @@ export abstract class Directory<F extends StoredFile> implements Files {
   readonly #handles = new Map<F, Set<Handle>>();
   readonly #failedSyncs = new WeakSet<StoredFile>();
   #closed = false;
+
+  constructor() {
+    announce('disk', this);
+  }
 
   /** Creates an empty file. The name is valid and unused. */
   protected abstract make(name: string): F;

@@ -31,6 +31,7 @@
 
 import { FerrisError } from '../base/errors.ts';
 import { Health } from '../env/health.ts';
+import { announce } from '../trace/systems.ts';
 import { Background, type Pressure } from './background.ts';
 import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
@@ -106,7 +107,9 @@ export class Store {
    */
   static open(options: StoreOptions): Store {
     const settings = settingsOf(options);
+    announce('store files', settings.files);
     const store = new Store(settings, recoverStore(settings));
+    announce('store', store);
     try {
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
       if (store.report.lostDurableData) store.#flusher.retireLogs();

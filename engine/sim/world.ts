@@ -21,6 +21,7 @@
 import { FerrisError } from '../base/errors.ts';
 import { type NodeId, type RunningProgram, TICKS_PER_MS } from '../env/program.ts';
 import type { FaultyFiles } from '../env/simulated/files-faulty.ts';
+import { announce } from '../trace/systems.ts';
 import type { WorldAction } from './actions.ts';
 import type { NodeClock } from './clock.ts';
 import { type DiskOptions, NodeDisk } from './disk.ts';
@@ -114,6 +115,7 @@ export class World {
     this.#network = new Network(kernel, ids, options.network, options.describe);
     this.#flaps = new Flaps(kernel, this.#network);
     this.#machines = options.nodes.map((node, index) => this.#machine(node, index));
+    announce('cluster', this);
     for (const machine of this.#machines) machine.start();
   }
 

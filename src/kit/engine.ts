@@ -3,6 +3,12 @@
 //
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
+export type {
+  FigureControl,
+  FigureHandle,
+  FigureSystem,
+  PageFigure,
+} from '../../engine/console/figure/page-figure.ts';
 export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
 export * from '../../engine/index.ts';
@@ -17,3 +23,4 @@ export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processo
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
+export { observeSystems } from '../../engine/trace/systems.ts';

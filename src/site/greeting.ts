@@ -2,14 +2,14 @@
 export const greeting = `%cFerrisDB%c runs in this page. Try:
 
   ferrisdb.put("crab", "orange")
-  ferrisdb.scan()
   ferrisdb.crash()    // what survived?
+  ferrisdb.scan()
 
-Or five servers, in virtual time:
+Or read and control the figure in view:
 
-  c = await ferrisdb.cluster({ nodes: 5, seed: 7 })
+  f = await ferrisdb.figure()
 
-Or the whole distributed database:
+For SQL, transactions, files, engine events, clusters and the manual:
 
-  d = await ferrisdb.distributed({ storage: 5 })
+  ferrisdb.help()
 `;

@@ -86,9 +86,9 @@ test('a cluster can be run, crashed and read, and reports its status', {
   });
   const { leader, ran, crashed } = seen as { leader: number; ran: string; crashed: string };
   expect(seen).toMatchObject({ put: 'ok', rows: 5, got: 'orange' });
-  expect(ran).toMatch(new RegExp(`^1000 ms: ${leader} leads in term \\d+$`));
-  expect(crashed).toMatch(new RegExp(`^[\\d.]+ ms: no leader; ${leader} is down$`));
-  expect(said[0]).toMatch(/^5 servers are running\. Try run\(1000\), /);
+  expect(ran).toMatch(new RegExp(`^1000 ms: ${'ABCDE'[leader - 1]} leads in term \\d+$`));
+  expect(crashed).toMatch(new RegExp(`^[\\d.]+ ms: no leader; ${'ABCDE'[leader - 1]} is down$`));
+  expect(said[0]).toMatch(/^5 servers are running\. Try c\.run\(1000\), /);
 });
 
 test('a page that never uses the console loads under a kilobyte for it', async ({ page }) => {
@@ -124,10 +124,10 @@ test('the greeting shows five lines to try', async ({ page }) => {
   const said = await consoleOf(page, () => page.goto('contribute/look/'));
   expect(said.join('\n').match(/ferrisdb\.\w+\(/g)).toEqual([
     'ferrisdb.put(',
-    'ferrisdb.scan(',
     'ferrisdb.crash(',
-    'ferrisdb.cluster(',
-    'ferrisdb.distributed(',
+    'ferrisdb.scan(',
+    'ferrisdb.figure(',
+    'ferrisdb.help(',
   ]);
 });
 

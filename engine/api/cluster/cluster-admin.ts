@@ -57,6 +57,7 @@ export class ClusterAdmin implements Administration {
   readonly stats = (): Promise<never> => Promise.reject(unsupported('stats'));
   readonly latencies = (): Promise<never> => Promise.reject(unsupported('latencies'));
   readonly checkpoint = (): Promise<never> => Promise.reject(unsupported('checkpoint'));
+  readonly readFile = (): Promise<never> => Promise.reject(unsupported('readFile'));
 
   async beginImport(): Promise<ImportId> {
     this.#data.assertOpen();

@@ -12,6 +12,7 @@
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
 import type { Files, FilesSource } from '../../env/files.ts';
+import { readWholeFile } from '../../env/read-file.ts';
 import { BackupFiles, type CheckpointReport, checkpoint } from '../../lsm/backup.ts';
 import { Ingest } from '../../lsm/ingest.ts';
 import type { Tuning, TuningOptions } from '../../lsm/options.ts';
@@ -165,6 +166,12 @@ export class LocalAdmin implements Administration {
     } finally {
       pinned.release();
     }
+  }
+
+  async readFile(name: string): Promise<Uint8Array<ArrayBuffer>> {
+    await this.#driver.applied();
+    this.#usable();
+    return readWholeFile(this.#files, name);
   }
 
   /** Ends the open backups and imports. */

@@ -29,6 +29,7 @@ import { copyOf, equalBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Murmur3 } from '../../base/murmur3.ts';
 import type { Trace } from '../../trace/events.ts';
+import { announce } from '../../trace/systems.ts';
 
 const BUCKETS = 8;
 const BUCKETS_MAX = 1 << 30;
@@ -84,6 +85,7 @@ export class HashTable {
     this.#buckets = new Array<Link | undefined>(buckets).fill(undefined);
     this.#loadMax = loadMax;
     this.#trace = trace;
+    announce('hash table', this);
   }
 
   /** The number of keys. */

@@ -33,6 +33,8 @@ export interface ActionSet<A extends AnyAction> {
   parse(given: unknown): A | undefined;
   /** Returns a short label for the action's button and for the branch that it starts. */
   label(action: A): string;
+  /** The guards of each action's fields, if the actions come from a table. */
+  readonly fields?: Readonly<Record<string, Readonly<Record<string, Guard<unknown>>>>>;
 }
 
 export function actionSetOf<A extends AnyAction>(table: ActionTable<A>): ActionSet<A> {
@@ -42,8 +44,10 @@ export function actionSetOf<A extends AnyAction>(table: ActionTable<A>): ActionS
     name,
     { ...(name === 'cut' && CUT), ...(typeof row === 'object' && row.fields) },
   ]);
+  const fields = Object.fromEntries(schema);
   return {
-    parse: actionParser<A>(Object.fromEntries(schema)),
+    fields,
+    parse: actionParser<A>(fields),
     label(action) {
       const row = rows[action.do] ?? action.do;
       const label = typeof row === 'string' ? row : row.label;

@@ -4,6 +4,7 @@
 // 2. A seek only shows a cached frame. `settle` then moves the run there, which may be slow.
 // 3. After a rewind, playback repeats the later actions. A new action replaces them.
 
+import type { LiveAccess } from '../console/live-access.ts';
 import { CaptionPacer } from './caption-pacer.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 
@@ -41,6 +42,8 @@ export interface LiveSource {
   /** Resolves when the run has started, and every `open` and `moveTo` has finished. */
   settle(): Promise<void>;
   destroy(): void;
+  /** Loads what the browser console needs to read and change the run. */
+  access?(): Promise<LiveAccess>;
 }
 
 /** A longer gap between frames slows playback down, so that a slow device can keep up. */

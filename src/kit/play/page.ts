@@ -4,7 +4,8 @@
 // - shows one figure without its page, for an embed or a stop of the tour;
 // - acknowledges clicks on figures that are still loading, and replays them after hydration;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
-// - makes scrollable tables and code blocks reachable by keyboard.
+// - makes scrollable tables and code blocks reachable by keyboard;
+// - lets the browser console find the figures.
 
 import { figureOfLink, replacementNotice, reveal } from './link-figure.ts';
 
@@ -115,6 +116,9 @@ if (document.documentElement.hasAttribute('data-alone'))
     ({ showAlone }) => showAlone(),
     () => document.documentElement.removeAttribute('data-alone'),
   );
+Object.assign(window, {
+  ferrisFigures: async () => (await import('../console/page-figures.ts')).pageFigures(),
+});
 scrollToShared();
 makeScrollableFocusable();
 addEventListener('resize', makeScrollableFocusable);

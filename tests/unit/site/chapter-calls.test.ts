@@ -87,6 +87,7 @@ test.each([
 
 test('in the slow disk sample, the leader persists the entry last', async () => {
   const outputs = await run(`${read('content/docs/distribution/replication.mdx')}\n\`c.leader()\``);
-  const [events = [], [leader] = []] = outputs.slice(-2);
+  const [events = [], [sentence = ''] = []] = outputs.slice(-2);
+  const [leader] = sentence.split(' ');
   expect(events[0]?.split('\n').at(-1)).toMatch(new RegExp(`ms +${leader} +raft.persisted`));
 });

@@ -43,7 +43,7 @@ test.each([
   ['a = 1\nb = await f()', false],
 ])('%j: %s', (code, isTaken) => expect(safariTakes(code)).toBe(isTaken));
 
-const isForConsole = (code: string) => /\bferrisdb\.\w+\(|^[cd]\.\w+\(|^table = /m.test(code);
+const isForConsole = (code: string) => /\bferrisdb\.\w+\(|^[cdf]\.\w+\(|^table = /m.test(code);
 
 /** Returns every block and inline sample for the console, with its location. */
 function samples(): [place: string, code: string][] {

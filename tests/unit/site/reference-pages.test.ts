@@ -6,6 +6,7 @@ import { ERROR_CODES, type ErrorCode, FerrisError } from '../../../engine/base/e
 import { CLUSTER_OPTIONS, ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { FerrisConsole } from '../../../engine/console/console.ts';
 import { DatabaseConsole, DISTRIBUTED_OPTIONS } from '../../../engine/console/database-console.ts';
+import { FigureConsole } from '../../../engine/console/figure/figure-console.ts';
 import { LevelError, toLevelError } from '../../../engine/level/errors.ts';
 import { SURVIVALS } from '../../../engine/sim/actions.ts';
 
@@ -29,11 +30,12 @@ function members({ prototype }: { prototype: object }, ...others: string[]): str
   return [...names, ...others].sort();
 }
 
-test('the console page lists every member of the three consoles', () => {
+test('the console page lists every member of the consoles', () => {
   const faults = 'Time and faults';
   expect(documented('The embedded database')).toEqual(members(FerrisConsole, 'load'));
   expect(documented('The Raft cluster', faults)).toEqual(members(ClusterConsole));
   expect(documented('The distributed database', faults)).toEqual(members(DatabaseConsole, 'db'));
+  expect(documented('The figure on the page')).toEqual(members(FigureConsole));
 });
 
 test('the console page names every option of the simulations', () => {

@@ -1,6 +1,7 @@
 // The source of the live cluster's frames: a run in the page, and the branches that the reader has
 // left. The run moves backward by replaying its history in a new run.
 
+import type { LiveAccess } from '../../../kit/console/live-access.ts';
 import type { LiveSource } from '../../../kit/play/live-player.svelte.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { actionName } from '../view/faults.ts';
@@ -86,6 +87,10 @@ export class DatabaseSource implements LiveSource {
 
   destroy(): void {
     this.#replay = undefined;
+  }
+
+  async access(): Promise<LiveAccess> {
+    return (await import('./console-access.ts')).accessTo(() => this.run);
   }
 
   #keepBranch(others: readonly LiveMoment[]): void {

@@ -70,7 +70,10 @@ function decode(fragment: string, parse: DatabaseScenario['parse']): Opened<Data
 }
 
 /** Only `run` may advance time, so that the length limit holds. */
-function parseAction(given: unknown, { opening, replay }: LiveSetup): DatabaseAction | undefined {
+export function parseAction(
+  given: unknown,
+  { opening, replay }: LiveSetup,
+): DatabaseAction | undefined {
   const { do: verb, ticks } = given as { readonly do: string; readonly ticks?: number };
   if (verb === 'run')
     return Number.isSafeInteger(ticks) && Number(ticks) >= 0

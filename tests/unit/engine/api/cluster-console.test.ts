@@ -8,12 +8,12 @@ describe('ferrisdb.cluster', () => {
   test('elects a leader, accepts writes, and keeps accepting them after losing the leader', () => {
     const cluster = new ClusterConsole({ nodes: 5, seed: 7 }, HOME);
     expect(cluster.leader()).toBe(0);
-    expect(cluster.run(1000)).toMatch(/^1000 ms: [1-5] leads in term \d+$/);
+    expect(cluster.run(1000)).toMatch(/^1000 ms: [A-E] leads in term \d+$/);
     const first = cluster.leader();
     expect(cluster.put('crab', 'orange')).toBe('ok');
     expect(cluster.get('crab')).toBe('orange');
     expect(cluster.get('lobster')).toBe(null);
-    expect(cluster.crash(first)).toContain(`${first} is down`);
+    expect(cluster.crash(first)).toContain(`${'ABCDE'[first - 1]} is down`);
     cluster.run(1000);
     expect(cluster.leader()).not.toBe(first);
     expect(cluster.get('crab')).toBe('orange');
@@ -73,7 +73,7 @@ describe('ferrisdb.cluster', () => {
   test('step reports the next event, and events prints past events', () => {
     const info = vi.spyOn(console, 'info').mockReturnValue(undefined);
     const cluster = new ClusterConsole({}, HOME);
-    expect(cluster.step()).toMatch(/ ms {2}\d+ {2}\S+/);
+    expect(cluster.step()).toMatch(/ ms {2}\w+ {2}\S+/);
     cluster.run(1000);
     const votes = cluster.events('raft.vote');
     expect(votes.length).toBeGreaterThan(0);

@@ -96,7 +96,7 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
     "get('visits'), a number",
     async (f) => [await f['add']!('visits', 2), await f['get']!('visits')],
     [2n, '\x02\0\0\0\0\0\0\0'],
-    'This value is not text. Use getNumber to read a counter written by add.',
+    'This value is not text: 2 (counter).',
   ],
   [
     "getNumber('visits')",
@@ -157,10 +157,10 @@ const isNoValue = (kind: string) =>
   refused(`a value must be a string, as in put("crab", "orange"), not ${kind}`);
 const none = (shown: string) =>
   refused(
-    `there is no server ${shown}; the servers are 1, 2, 3, 4, 5, or by name "A", "B", "C", "D", "E"`,
+    `there is no server ${shown}; the servers are "A", "B", "C", "D", "E", or by node ID 1, 2, 3, 4, 5`,
   );
 const noAction = refused(
-  "act takes an action such as { do: 'clock', node: 1, ratePpm: 50000 }; see engine/sim/actions.ts for the full list",
+  "act takes an action such as { do: 'clock', node: 'A', ratePpm: 50000 }; see engine/sim/actions.ts for the full list",
 );
 
 const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answer: Answer][] = [
@@ -195,12 +195,12 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   [
     'partition([1], [1, 2])',
     (c) => c['partition']!([1], [1, 2]),
-    refused('server 1 is listed twice; a server can be in only one group'),
+    refused('server A is listed twice; a server can be in only one group'),
   ],
   [
     'partition(1, 2)',
     (c) => c['partition']!(1, 2),
-    refused('partition takes groups of servers: partition([1, 2], [3, 4, 5])'),
+    refused('partition takes groups of servers: partition(["A"], ["B", "C"])'),
   ],
   ["act({ do: 'nonsense' })", (c) => c['act']!({ do: 'nonsense' }), noAction],
   ['act()', (c) => c['act']!(), noAction],

@@ -16,7 +16,7 @@ test('transfers preserve the total balance while servers crash', async () => {
   expect(d.transfer(0, 1, 30)).toBe('transferred');
   expect(d.transfer(0, 1, 80)).toBe('refused');
   for (const node of [11, 2]) {
-    expect(d.crash(node)).toContain(`${node} is down`);
+    expect(d.crash(node)).toContain(`${node === 11 ? 'S1' : 'B'} is down`);
     expect(d.transfer(1, 2, 10)).toBe('transferred');
     expect(d.sum()).toBe('400');
   }
@@ -115,8 +115,8 @@ test('/system reports the range map, members and health, and the run can still b
 test.each([
   ['transfer(0, 9, 1)', () => d.transfer(0, 9, 1), 'two accounts, 0 to 3'],
   ['transfer()', () => d.transfer(...([] as unknown as [number, number, number])), 'transfer(0, 1'],
-  ['crash(99)', () => d.crash(99), 'there is no server 99; the servers are 1, 2, 3, 11'],
-  ["crash('S9')", () => d.crash('S9'), 'or by name "A", "B", "C", "S1"'],
+  ['crash(99)', () => d.crash(99), 'or by node ID 1, 2, 3, 11'],
+  ["crash('S9')", () => d.crash('S9'), 'the servers are "A", "B", "C", "S1"'],
   ['a server twice', () => d.partition(['A'], [1]), 'listed twice'],
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
   ['split(2)', () => d.split(2 as never), 'a key must be a string'],

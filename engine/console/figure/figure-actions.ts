@@ -1,0 +1,122 @@
+// Lists a figure's actions, and finds the one that the reader has named.
+
+import { FerrisError } from '../../base/errors.ts';
+import { TICKS_PER_MS } from '../../env/program.ts';
+import { FIRST_CLIENT } from '../../sim/cluster-world.ts';
+import { nodeNamed, withNodeIds } from '../cluster-arguments.ts';
+import { invalid } from '../messages.ts';
+import type { FigureControl, FigureHandle } from './page-figure.ts';
+
+/** One row of the `actions` table. */
+export interface ActionRow {
+  readonly label: string;
+  /** The argument of `act` that has the same effect, as code. */
+  readonly action?: string;
+  readonly unavailable?: string;
+}
+
+/** The virtual time that follows an action on a cluster, so that its effect is visible. */
+const FOR_TICKS = 400 * TICKS_PER_MS;
+
+/** The simulator has too many actions for a table. These are listed if a figure accepts them. */
+const CLUSTER_SAMPLES: readonly object[] = [
+  ...['crash', 'restart', 'pause', 'resume', 'isolate'].map((verb) => ({ do: verb, node: 'A' })),
+  { do: 'heal' },
+  { do: 'run', ticks: FOR_TICKS },
+  { do: 'put', client: FIRST_CLIENT, key: 'crab', value: 'orange' },
+  { do: 'command', node: FIRST_CLIENT, command: { run: 'put', key: 'crab', value: 'orange' } },
+];
+
+export function actionRows(figure: FigureHandle): ActionRow[] {
+  return figure.controls().map(({ label, action, unavailable }) => ({
+    label,
+    ...(action && { action: codeOf(action) }),
+    ...(unavailable && { unavailable }),
+  }));
+}
+
+/** Returns the forms of the actions that `act` accepts as objects. */
+export function actionForms(figure: FigureHandle): string[] {
+  const { fields } = figure;
+  if (fields !== undefined) return Object.keys(fields).map((verb) => formOf(figure, verb));
+  const accepted = CLUSTER_SAMPLES.filter((sample) => parse(figure, sample) !== undefined);
+  // A Raft client has `put`, and accepts no such command.
+  const hasPut = accepted.some((sample) => 'client' in sample);
+  return accepted.filter((sample) => !(hasPut && 'command' in sample)).map(codeOf);
+}
+
+function formOf({ fields }: FigureHandle, verb: string): string {
+  const required = Object.entries(fields?.[verb] ?? {}).filter(
+    ([, isValid]) => !isValid(undefined),
+  );
+  return `{ ${[`do: '${verb}'`, ...required.map(([name]) => `${name}: …`)].join(', ')} }`;
+}
+
+/**
+ * Returns the control for a number in the list, a label or part of one, or an action.
+ * @throws FERRIS_INVALID_ARGUMENT; FERRIS_UNSUPPORTED if it is unavailable at this step
+ */
+export function findControl(figure: FigureHandle, given: unknown): FigureControl {
+  const isAction = typeof given === 'object' && given !== null;
+  const control = isAction ? controlForAction(figure, given) : namedControl(figure, given);
+  if (control.unavailable === undefined) return control;
+  const message = `"${control.label}" is unavailable at this step. ${control.unavailable} Choose another of f.actions(), or move with f.seek`;
+  throw new FerrisError('FERRIS_UNSUPPORTED', message);
+}
+
+function namedControl(figure: FigureHandle, given: unknown): FigureControl {
+  const controls = figure.controls();
+  const typed = typeof given === 'string' ? folded(given) : '';
+  const matching = controls.filter(({ label }) => typed !== '' && folded(label).includes(typed));
+  const found =
+    (typeof given === 'number' ? controls[given - 1] : undefined) ??
+    matching.find(({ label }) => folded(label) === typed) ??
+    (matching.length === 1 ? matching[0] : parse(figure, { do: given }));
+  if (found !== undefined) return found;
+  const choices = (matching.length > 1 ? matching : controls).map(({ label }) => label);
+  const calls = choices.map((label) => `f.act(${JSON.stringify(label)})`).join(', ');
+  const problem = matching.length > 1 ? 'several actions match' : 'there is no such action';
+  throw invalid(`${problem}; type ${calls || 'f.actions()'}`);
+}
+
+/** Labels have typographic apostrophes, which are hard to type. */
+function folded(label: string): string {
+  return label.trim().toLowerCase().replaceAll('’', "'");
+}
+
+function controlForAction(figure: FigureHandle, given: object): FigureControl {
+  const control = parse(figure, given);
+  if (control !== undefined) return control;
+  const values = withNodeIds(given, nodeNamed) as Record<string, unknown>;
+  const verb = String(values['do']);
+  const fields = figure.fields && Object.hasOwn(figure.fields, verb) ? figure.fields[verb] : {};
+  const [wrong] =
+    Object.entries(fields ?? {}).find(([name, isValid]) => !isValid(values[name])) ?? [];
+  if (wrong === undefined)
+    throw invalid(`this figure has no such action; f.act takes ${actionForms(figure).join(', ')}`);
+  const sample = figure.controls().find(({ action }) => Reflect.get(action ?? {}, 'do') === verb);
+  const form = sample?.action ? codeOf(sample.action) : formOf(figure, verb);
+  throw invalid(
+    `the field "${wrong}" is missing or has a value that this figure does not accept; type f.act(${form})`,
+  );
+}
+
+/** Accepts the names of servers, and adds time after an action if the figure supports that. */
+function parse(figure: FigureHandle, given: object): FigureControl | undefined {
+  const isTimed = 'forTicks' in given || 'ticks' in given;
+  for (const action of [given, withNodeIds(given, nodeNamed) as object]) {
+    const timed = isTimed ? undefined : figure.controlFor({ ...action, forTicks: FOR_TICKS });
+    const control = timed ?? figure.controlFor(action);
+    if (control !== undefined) return control;
+  }
+  return undefined;
+}
+
+/** Formats an action as JavaScript. */
+function codeOf(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(codeOf).join(', ')}]`;
+  if (typeof value === 'string' && /^[\w /.-]*$/.test(value)) return `'${value}'`;
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return `{ ${fields.map(([name, field]) => `${name}: ${codeOf(field)}`).join(', ')} }`;
+}

@@ -1,0 +1,151 @@
+// Presents the results of calls to a person at the console.
+//
+// 1. The result of a promise that is not awaited is printed, unless its call prints it anyway.
+// 2. A returned object, such as a database or a cluster, is replaced by a facade. The facade
+//    previews as a description instead of private fields, and presents its own results in turn.
+
+import { isThenable } from '../api/arguments.ts';
+import { Database } from '../api/database.ts';
+import { DatabaseSnapshot } from '../api/reader.ts';
+import { EntryScan } from '../api/scan.ts';
+import { ClusterConsole } from './cluster-console.ts';
+import { DatabaseConsole } from './database-console.ts';
+import { FigureConsole } from './figure/figure-console.ts';
+import type { Topic } from './help.ts';
+import { type Subject, unknownCall, withRemedy } from './mistakes.ts';
+import { isText } from './print-entries.ts';
+
+/** The asynchronous calls of the consoles that print their own results. */
+const PRINTING =
+  /^(scan|sql|stats|properties|verify|crash|files|dump|help|flush|compact|close|system|actions|figures?|cluster|distributed|open)$/;
+
+/** What an undefined result means. */
+const NO_RESULT: Readonly<Record<string, string>> = {
+  get: 'The key does not exist.',
+  getNumber: 'The key does not exist.',
+  transact: 'Committed.',
+  watch: 'The watched key has changed.',
+};
+
+/** Promises and serializers look for these, so they must stay undefined. */
+const PROBED = ['then', 'toJSON'];
+
+interface Kind {
+  readonly name: string;
+  readonly topic?: Topic;
+  readonly about: string;
+}
+
+function kindOf(value: unknown): Kind | undefined {
+  if (value instanceof ClusterConsole)
+    return { name: 'c', topic: 'c', about: 'A simulated Raft cluster. See its help().' };
+  if (value instanceof DatabaseConsole)
+    return { name: 'd', topic: 'd', about: 'A simulated distributed database. See its help().' };
+  if (value instanceof FigureConsole)
+    return { name: 'f', topic: 'f', about: FigureConsole.questionOf(value) };
+  if (value instanceof Database)
+    return { name: 'db', about: `The database "${value.name}", in ${value.runsIn}.` };
+  if (value instanceof DatabaseSnapshot)
+    return { name: 'snapshot', about: 'A snapshot, with get, scan and release.' };
+  if (value instanceof EntryScan)
+    return { name: 'scan', about: 'A scan. Call its all() to read the entries.' };
+  return undefined;
+}
+
+/** Returns the public members of an object, including inherited ones. */
+export function membersOf(object: object): string[] {
+  const names = new Set<string>();
+  for (let at = object; at !== Object.prototype; at = Object.getPrototypeOf(at))
+    for (const name of Object.getOwnPropertyNames(at)) names.add(name);
+  return [...names].filter((name) => name !== 'constructor' && name !== 'self');
+}
+
+/** Presents the outcome of an asynchronous call. */
+export async function presentCall(
+  subject: Subject,
+  call: string,
+  given: readonly unknown[],
+  outcome: PromiseLike<unknown>,
+  isAwaited: () => boolean,
+): Promise<unknown> {
+  try {
+    // `await` subscribes to a promise one microtask after the call, so this must take longer.
+    const result = await outcome.then(facadeOf);
+    if (!isAwaited() && !(subject.topic && PRINTING.test(call))) print(call, result);
+    return result;
+  } catch (error) {
+    throw withRemedy(error, subject, call, given);
+  }
+}
+
+function print(call: string, result: unknown): void {
+  if (result === undefined) console.info(NO_RESULT[call] ?? 'Done.');
+  else if (result === '') console.info('The value is an empty string.');
+  // `get` has already printed a value that is not text.
+  else if (typeof result !== 'string' || call !== 'get' || isText(result)) console.info(result);
+}
+
+/** A promise that records whether its result is used. */
+class Answer extends Promise<unknown> {
+  isAwaited = false;
+
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise;
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: this is a promise
+  override then<A, B>(
+    onResult?: ((value: unknown) => A | PromiseLike<A>) | null,
+    onError?: ((error: unknown) => B | PromiseLike<B>) | null,
+  ): Promise<A | B> {
+    this.isAwaited = true;
+    return super.then(onResult, onError);
+  }
+}
+
+/**
+ * Returns a facade for one of the console's objects, and any other value unchanged.
+ *
+ *     facade { about } ──> forwarding members ──> unknown calls ──> the class, for `instanceof`
+ */
+function facadeOf(value: unknown): unknown {
+  const kind = kindOf(value);
+  if (kind === undefined) return value;
+  const target = value as Record<string | symbol, unknown>;
+  const subject = { ...kind, members: membersOf(target) };
+  const fallback = new Proxy(Object.create(Object.getPrototypeOf(target)), {
+    get(_, name) {
+      const member = target[name];
+      if (typeof member === 'function' && name !== 'constructor') return member.bind(target);
+      if (typeof name === 'symbol' || name in target || PROBED.includes(name)) return member;
+      return () => {
+        throw unknownCall(subject, name);
+      };
+    },
+  });
+  const members: PropertyDescriptorMap = {
+    constructor: { value: target.constructor },
+    [Symbol.toStringTag]: { value: target.constructor.name },
+  };
+  for (const name of subject.members)
+    members[name] =
+      typeof target[name] === 'function'
+        ? { value: (...given: unknown[]) => forward(subject, target, name, given), writable: true }
+        : { get: () => facadeOf(target[name]) };
+  return Object.create(Object.create(fallback, members), {
+    about: { value: kind.about, enumerable: true },
+  });
+}
+
+function forward(subject: Subject, target: object, call: string, given: unknown[]): unknown {
+  try {
+    const result: unknown = Reflect.apply(Reflect.get(target, call), target, given);
+    if (!isThenable(result)) return facadeOf(result);
+    const answer: Answer = new Answer((resolve) =>
+      resolve(presentCall(subject, call, given, result, () => answer.isAwaited)),
+    );
+    return answer;
+  } catch (error) {
+    throw withRemedy(error, subject, call, given);
+  }
+}

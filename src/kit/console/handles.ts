@@ -1,0 +1,123 @@
+// Connects the browser console to the two kinds of player.
+
+import type { FigureControl, FigureHandle } from '../engine.ts';
+import { captionText } from '../play/caption.ts';
+import type { LivePlayer } from '../play/live-player.svelte.ts';
+import type { AnyPlayer } from '../play/player.svelte.ts';
+import type { AnyAction } from '../play/scenario.ts';
+import { inspectAt } from './inspect-at.ts';
+
+/** The parts of a figure that only its elements have. */
+export interface FigureView {
+  /** The buttons and settings on display. */
+  controls(): FigureControl[];
+  readonly caption: string;
+  /** False while the figure is hidden, because time then stands still. */
+  readonly isVisible: boolean;
+  /** Scrolls to the figure, unless it is in view. */
+  reveal(): void;
+  /** Returns the share link with this fragment, if the figure has share links. */
+  link(fragmentOf: (id: string) => string): string | undefined;
+}
+
+const POLL_MS = 50;
+const SECOND_TICKS = 1_000_000;
+
+/** Also lets Svelte update the elements. */
+export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, POLL_MS));
+
+export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
+  const controlOf = (action: AnyAction, label = player.scenario.label(action)): FigureControl => {
+    const json = JSON.stringify(action);
+    const button = player.buttons.find((one) => JSON.stringify(one.action) === json);
+    const press = (): void => {
+      view.reveal();
+      void player.act(action);
+    };
+    return { label, action, unavailable: button?.unavailable ?? player.ended, press };
+  };
+  return {
+    get position() {
+      return `event ${player.cursor} of ${player.length}`;
+    },
+    get isPlaying() {
+      return player.playing;
+    },
+    get caption() {
+      return captionText(player.caption);
+    },
+    get state() {
+      return player.state;
+    },
+    get fields() {
+      return player.scenario.fields;
+    },
+    controls() {
+      const own = player.buttons.map(({ action, label }) => controlOf(action, label));
+      const shown = view.controls().map((control) => ({
+        ...control,
+        action: own.find(({ label }) => label === control.label)?.action,
+      }));
+      return [...shown, ...own.filter(({ label }) => !shown.some((one) => one.label === label))];
+    },
+    controlFor(given) {
+      const action = player.scenario.parse(given);
+      return action && controlOf(action);
+    },
+    async played() {
+      do await pause();
+      while ((player.playing || player.isPreloading) && view.isVisible);
+    },
+    async seek(cursor) {
+      player.seek(cursor);
+      await pause();
+    },
+    inspect: async (read) => inspectAt(player.scenario, player.run, player.cursor, read),
+    link: () => view.link((id) => player.share(id)),
+  };
+}
+
+/** A live run is too long to replay for every read, so the console reads the run itself. */
+export async function liveHandleOf(player: LivePlayer, view: FigureView): Promise<FigureHandle> {
+  const access = await player.source.access?.();
+  return {
+    get position() {
+      return `${(player.frame.atTicks / SECOND_TICKS).toFixed(2)} s`;
+    },
+    get isPlaying() {
+      return player.playing;
+    },
+    get caption() {
+      return view.caption;
+    },
+    get state() {
+      return player.frame;
+    },
+    fields: undefined,
+    controls: () => view.controls(),
+    controlFor(given) {
+      const action = access?.parse(given);
+      if (access === undefined || action === undefined) return undefined;
+      const press = (): void => {
+        view.reveal();
+        void player.act(action as never);
+      };
+      return { label: access.label(action), action, press };
+    },
+    async played() {
+      await player.settle();
+      await pause();
+    },
+    async seek(cursor) {
+      player.seek(Math.trunc(cursor));
+      await player.settle();
+      await pause();
+    },
+    async inspect(read) {
+      await player.settle();
+      const system = access?.simulator;
+      return read(system ? [{ kind: 'cluster', system, action: -1, isLive: true }] : []);
+    },
+    link: () => access?.link(player.frame.atTicks),
+  };
+}
