@@ -186,6 +186,46 @@ test('on a simulated disk an unsynced write is lost, and the crash says so', {
   expect(await crash(), 'the seed has the same luck again').toEqual(first);
 });
 
+test('a figure that has not loaded is read, played and shared', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('contribute/figures/');
+  const typed = (code: string) => page.evaluate(`(async () => ${code})()`);
+  await typed('void (f = await ferrisdb.figure("first-flush"))');
+  expect(await typed('(await f.scan()).length')).toBeGreaterThan(0);
+  const tables = '(await f.files()).filter(({ name }) => name.endsWith(".sst")).length';
+  expect(await typed(tables)).toBe(0);
+  const caption = await typed('f.act("flush")');
+  await expect(page.locator('.figure-caption').first()).toContainText(caption as string);
+  expect(await typed(tables)).toBe(1);
+  const link = (await typed('f.link()')) as string;
+  await page.goto('about:blank');
+  await page.goto(link);
+  await typed('void (f = await ferrisdb.figure("first-flush"))');
+  expect(await typed(tables)).toBe(1);
+});
+
+test('the live cluster is read and controlled', { tag: '@long' }, async ({ page }) => {
+  await page.goto('lab/database/');
+  const typed = (code: string) => page.evaluate(`(async () => ${code})()`);
+  await typed('void (f = await ferrisdb.figure())');
+  expect(await typed('f.get("account/0000")')).toMatch(/^\d+ /);
+  await typed('f.act({ do: "crash", node: "S1" })');
+  await expect(typed('f.server("S1").scan()')).rejects.toThrow('S1 is down');
+});
+
+test('a worker’s log is dumped, and mistakes are answered', { tag: '@long' }, async ({ page }) => {
+  await page.goto('contribute/look/');
+  const said = await consoleOf(page, () =>
+    page.evaluate('ferrisdb.put("crab", "orange"), ferrisdb.dump("wal")'),
+  );
+  expect(said.join('\n')).toMatch(/63 72 61 62 +key +"crab"/);
+  await expect(page.evaluate('ferrisdb.set("a", "1")')).rejects.toThrow('try ferrisdb.put(');
+  await expect(page.evaluate('ferrisdb.cluster().run()')).rejects.toThrow(
+    'x = await ferrisdb.cluster()',
+  );
+});
+
 test('any page imports the module, and its types are served beside it', async ({ page }) => {
   await page.goto('contribute/look/');
   const address = new URL('../../ferrisdb.js', page.url()).href;

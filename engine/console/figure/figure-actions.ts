@@ -45,11 +45,13 @@ export function actionForms(figure: FigureHandle): string[] {
   return accepted.filter((sample) => !(hasPut && 'command' in sample)).map(codeOf);
 }
 
-function formOf({ fields }: FigureHandle, verb: string): string {
-  const required = Object.entries(fields?.[verb] ?? {}).filter(
-    ([, isValid]) => !isValid(undefined),
-  );
-  return `{ ${[`do: '${verb}'`, ...required.map(([name]) => `${name}: …`)].join(', ')} }`;
+function formOf({ fields, samples }: FigureHandle, verb: string): string {
+  const sample = samples.find((action) => Reflect.get(action, 'do') === verb);
+  if (sample !== undefined) return codeOf(sample);
+  const required = Object.entries(fields?.[verb] ?? {})
+    .filter(([, isValid]) => !isValid(undefined))
+    .map(([name, { values }]) => `${name}: ${values ? codeOf(values[0]) : '…'}`);
+  return `{ ${[`do: '${verb}'`, ...required].join(', ')} }`;
 }
 
 /**
@@ -90,15 +92,16 @@ function controlForAction(figure: FigureHandle, given: object): FigureControl {
   const values = withNodeIds(given, nodeNamed) as Record<string, unknown>;
   const verb = String(values['do']);
   const fields = figure.fields && Object.hasOwn(figure.fields, verb) ? figure.fields[verb] : {};
-  const [wrong] =
-    Object.entries(fields ?? {}).find(([name, isValid]) => !isValid(values[name])) ?? [];
-  if (wrong === undefined)
-    throw invalid(`this figure has no such action; f.act takes ${actionForms(figure).join(', ')}`);
-  const sample = figure.controls().find(({ action }) => Reflect.get(action ?? {}, 'do') === verb);
-  const form = sample?.action ? codeOf(sample.action) : formOf(figure, verb);
-  throw invalid(
-    `the field "${wrong}" is missing or has a value that this figure does not accept; type f.act(${form})`,
-  );
+  const [name, guard] =
+    Object.entries(fields ?? {}).find(([field, isValid]) => !isValid(values[field])) ?? [];
+  if (name === undefined) {
+    const forms = actionForms(figure).join(', ') || 'a label from f.actions()';
+    throw invalid(`this figure has no such action; f.act takes ${forms}`);
+  }
+  const problem = guard?.values
+    ? `must be one of ${guard.values.map(codeOf).join(', ')}`
+    : 'is missing, or has a value that this figure does not accept';
+  throw invalid(`the field "${name}" ${problem}; for example, f.act(${formOf(figure, verb)})`);
 }
 
 /** Accepts the names of servers, and adds time after an action if the figure supports that. */

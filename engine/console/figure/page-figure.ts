@@ -37,10 +37,11 @@ export interface FigureControl {
   press(): void;
 }
 
-/** The fields of each type of action, with their validators. */
-export type ActionFields = Readonly<
-  Record<string, Readonly<Record<string, (value: unknown) => boolean>>>
->;
+/** Validates a field of an action. It has `values` if it accepts only those. */
+export type FieldGuard = ((value: unknown) => boolean) & { readonly values?: readonly unknown[] };
+
+/** The fields of each type of action. */
+export type ActionFields = Readonly<Record<string, Readonly<Record<string, FieldGuard>>>>;
 
 export interface FigureHandle {
   /** The position on display, such as `event 5 of 20`. */
@@ -52,6 +53,8 @@ export interface FigureHandle {
   readonly state: unknown;
   /** Undefined if the figure has no table of its actions. */
   readonly fields: ActionFields | undefined;
+  /** Valid actions, which serve as examples. */
+  readonly samples: readonly object[];
   controls(): readonly FigureControl[];
   /** Returns a control that applies an action, or undefined if the action is invalid. */
   controlFor(given: unknown): FigureControl | undefined;

@@ -52,6 +52,9 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     get fields() {
       return player.scenario.fields;
     },
+    get samples() {
+      return [...player.buttons.map(({ action }) => action), ...player.run.history.actions];
+    },
     controls() {
       const own = player.buttons.map(({ action, label }) => controlOf(action, label));
       const shown = view.controls().map((control) => ({
@@ -94,6 +97,7 @@ export async function liveHandleOf(player: LivePlayer, view: FigureView): Promis
       return player.frame;
     },
     fields: undefined,
+    samples: [],
     controls: () => view.controls(),
     controlFor(given) {
       const action = access?.parse(given);

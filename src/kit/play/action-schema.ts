@@ -87,7 +87,8 @@ export function matching(pattern: RegExp): Guard<string> {
 }
 
 export function oneOf<const T>(values: readonly T[]): Guard<T> {
-  return (value): value is T => values.includes(value as T);
+  // The browser console lists the values.
+  return Object.assign((value: unknown): value is T => values.includes(value as T), { values });
 }
 
 export function optional<T>(isValid: Guard<T>): Guard<T | undefined> {

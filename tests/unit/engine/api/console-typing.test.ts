@@ -59,7 +59,7 @@ describe('output', () => {
     await enter('d = await ferrisdb.distributed()');
     const typed = "d.put('a', '2'), d.get('a')";
     expect(await unawaited(enter, typed, "d.get('a')")).toBe('durable\n2');
-    expect(await unawaited(enter, "d.db.has('a')", "d.db.put('b', '')")).toBe('true');
+    expect(await unawaited(enter, "d.db.has('a')", "d.put('b', await d.get('a'))")).toBe('true');
   });
 
   test('a returned object describes itself, and is still an instance of its class', async () => {

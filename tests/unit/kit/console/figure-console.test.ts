@@ -11,6 +11,8 @@ import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
 import * as stores from '../../../../src/kit/worlds/store/world.ts';
 import { CHALLENGES } from '../../../../src/labs/challenges/challenges.ts';
 import { challengeScenario } from '../../../../src/labs/challenges/scenario.ts';
+import { LiveRun } from '../../../../src/labs/live/run/live-run.ts';
+import { SANDBOX } from '../../../../src/labs/live/run/sandbox.ts';
 import { scenarios } from '../../../../src/site/scenarios.ts';
 import { type Enter, openConsole, pageFigure } from '../../../console-session.ts';
 
@@ -91,7 +93,9 @@ describe('a store', () => {
 describe('a cluster', () => {
   const RUN = { do: 'run', ticks: 600_000 } as const;
 
-  test('of Raft servers is read from the newest replica, or from one server', async () => {
+  test('of Raft servers is read from the newest replica, or from one server', {
+    tags: 'extended',
+  }, async () => {
     const [enter] = await connect(clusterScenario({ id: 'raft', script: [RUN] }));
     await enter("f.act({ do: 'isolate', node: 'A' })");
     await enter("f.act('run')");
@@ -150,4 +154,18 @@ test('a figure without a database says so, and returns its state', async () => {
   expect(await resultOf(enter('Object.keys(await f.state()).join()'))).toBe(
     `'${Object.keys(player.state)}'`,
   );
+});
+
+test('a live run is read from its disks, and continues unchanged', { tags: 'extended' }, () => {
+  const [read, unread] = [new LiveRun(SANDBOX), new LiveRun(SANDBOX)];
+  for (const run of [read, unread]) run.advance(500_000);
+  const system = read.world.simulator;
+  const contentsOf = (isLive: boolean) =>
+    databasesOf([{ kind: 'cluster', system, action: -1, isLive }])[0]?.read();
+  expect(contentsOf(true)?.entries.length).toBeGreaterThan(0);
+  const calls = ({ world: { simulator } }: LiveRun) =>
+    simulator.nodes.map((node) => simulator.node(node).disk.calls);
+  for (const run of [read, unread]) run.advance(500_000);
+  expect([read.entries, calls(read)]).toEqual([unread.entries, calls(unread)]);
+  expect(contentsOf(true), 'the disks have what the stores have').toEqual(contentsOf(false));
 });
