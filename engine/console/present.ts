@@ -19,7 +19,7 @@ import { isText } from './print-entries.ts';
 const PRINTING =
   /^(scan|sql|stats|properties|verify|crash|files|dump|help|flush|compact|close|system|actions|figures?|cluster|distributed|open)$/;
 
-/** What an undefined result means. */
+/** The meaning of an undefined result, by call. */
 const NO_RESULT: Readonly<Record<string, string>> = {
   get: 'The key does not exist.',
   getNumber: 'The key does not exist.',

@@ -14,7 +14,7 @@ import type { FileCopy } from '../print-files.ts';
 /** The entries of a database. */
 export interface Contents {
   readonly entries: readonly Entry[];
-  /** Where they were read, such as `Server C (leader, applied index 5)`. */
+  /** The source of the entries, such as `Server C (leader, applied index 5)`. */
   readonly origin: string;
   /** The reasons that the entries may differ from what the reader expects. */
   readonly caveats?: readonly string[];

@@ -1,6 +1,7 @@
 // Decides which of a figure's systems are its databases, and copies their entries and files.
 //
-// 1. A figure's databases are its clusters, or else its stores, hash tables or disks.
+// 1. A figure's databases are its clusters or its stores, whichever it created first, because a
+//    later store belongs to a server. Without either, they are its hash tables or its disk.
 // 2. A figure often replaces its database, as in a restart. Only those that the latest action
 //    created count. A store that was closed counts only if no other is left.
 
@@ -28,7 +29,7 @@ export function databasesOf(systems: readonly FigureSystem[], server?: unknown):
   const ofKind = (kind: SystemKind) => latest(systems.filter((one) => one.kind === kind));
   const openings = openingsOf(systems);
   const clusters = ofKind('cluster');
-  if (clusters.length > 0) {
+  if (systems.find(({ kind }) => kind === 'cluster' || kind === 'store')?.kind === 'cluster') {
     const storeOn = (disk: Files) => openings.findLast(({ files }) => files === disk)?.store;
     return clusters.map(({ system, isLive = false, shownTicks }) =>
       clusterDatabase({ world: system as World, isLive, shownTicks, storeOn }, server),

@@ -1,4 +1,4 @@
-// What the console needs from the figures on a page. The site implements these interfaces, so the
+// The interfaces through which the console uses a page's figures. The site implements them, so the
 // engine does not import the site.
 
 import type { SystemKind } from '../../trace/systems.ts';

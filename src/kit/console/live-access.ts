@@ -1,4 +1,4 @@
-// What a live cluster provides to the browser console.
+// The interface through which the browser console uses a live cluster.
 
 import type { World } from '../engine.ts';
 import type { AnyAction } from '../play/action.ts';
