@@ -83,7 +83,8 @@ export function narrateMove(passage: BankPassage, special?: StepDraft): StepDraf
     return [{ caption, focus, at: firstEffect, motionMs: 0 }, ...steps];
   }
   // If the clock stopped at a stage, the step for that stage is the result.
-  return [...steps, after.isStalled && statusStep(after)];
+  const isAtStage = passage.all('bank.pause').at(-1)?.event.isAtStage;
+  return [...steps, !isAtStage && statusStep(after)];
 }
 
 /** Returns the events in which a check of the balances ends. */

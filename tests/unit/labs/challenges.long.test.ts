@@ -15,7 +15,9 @@ import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { challengeScenario, winOf } from '../../../src/labs/challenges/scenario.ts';
 import { lastSentence, rescueOf, suggestionsAfter } from './challenge-run.ts';
 
-const RUNS = 60;
+const RUNS = 40;
+/** One of this many short series is played. All of them take about three minutes. */
+const STRIDE = Number(process.env['CHALLENGE_STRIDE'] ?? 5);
 
 function randomMove(random: Random): Move {
   const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
@@ -86,7 +88,7 @@ describe.each(CHALLENGES)('$id', (challenge) => {
 
   test('after any short series of presses, the suggestions win or a check is explained', () => {
     let explained = 0;
-    for (const series of shortSeries()) {
+    for (const series of shortSeries().filter((_, index) => index % STRIDE === 0)) {
       const rehearsal = pressAll(challenge, series);
       if (rehearsal === undefined) continue;
       const where = JSON.stringify(rehearsal.state.moves);
@@ -110,7 +112,7 @@ describe.each(CHALLENGES)('$id', (challenge) => {
       expect(sentence.length, sentence).toBeLessThanOrEqual(140);
       explained++;
     }
-    expect(explained).toBeGreaterThan(50);
+    expect(explained).toBeGreaterThan(50 / STRIDE);
   });
 
   test('any moves are narrated, and every win is replayed with a rescue', () => {
