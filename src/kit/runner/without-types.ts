@@ -42,7 +42,7 @@ export function withoutTypes(code: string, visit: Visit = () => {}): Read {
 /**
  * Falls back to the JavaScript parser, since the TypeScript one rejects a function named `assert`.
  */
-function parse(code: string): Node {
+export function parse(code: string): Node {
   const options = { sourceType: 'module', ecmaVersion: 'latest' } as const;
   try {
     return TypeScriptParser.parse(code, options);

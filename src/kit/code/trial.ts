@@ -1,0 +1,56 @@
+// Trials. A trial makes a chapter's quoted function editable. It tells the search (search.ts) which
+// histories of the chapter's opening figure to try on the edited engine, and how to judge a run.
+//
+// A chapter declares its trial in `trial.ts`, beside its scenario. Only the sandbox imports it.
+
+import type { Random } from '../engine.ts';
+import type { Run } from '../play/history.ts';
+import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
+import type { SymbolName } from './symbols.ts';
+
+/** An edit that the reader can apply with one press. */
+export interface Experiment {
+  /** The button's text, such as "Grant a second vote". */
+  readonly label: string;
+  /** The name of a mutant (scripts/mutants/), whose edits must all lie within the function. */
+  readonly mutant: string;
+}
+
+/** One step of a failure's replay. */
+export interface Finding {
+  /** The number of events after which the sentence is true. */
+  readonly cursor: number;
+  /** At most 140 characters. */
+  readonly sentence: string;
+  /** The `data-part` names of the elements to outline. */
+  readonly focus?: readonly string[];
+}
+
+export interface Failure {
+  /** The first rule that the run broke, which may be invisible to a client. */
+  readonly broken: Finding;
+  /** The visible consequence, such as two leaders. Absent if the run ended before any. */
+  readonly harm?: Finding;
+}
+
+export interface Trial<W, A extends AnyAction, S, E extends AnyEvent> {
+  readonly scenario: Scenario<W, A, S, E>;
+  /** The function that the reader can edit, which the chapter quotes. */
+  readonly editable: SymbolName;
+  readonly experiments: readonly Experiment[];
+  /** What the checkers verify, for the verdict when nothing fails: "at most one leader per term". */
+  readonly checks: string;
+  /** Returns the history of the search's `attempt`-th run, counting from 0. */
+  candidate(
+    attempt: number,
+    random: Random,
+  ): { readonly seed: number; readonly actions: readonly A[] };
+  /**
+   * Applies the project's checkers to any run of the scenario. It must find nothing in a run of a
+   * correct engine, however that engine is written.
+   */
+  check(run: Run<A, E>): Failure | undefined;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: a trial is invariant in its scenario's types
+export type AnyTrial = Trial<any, any, any, any>;
