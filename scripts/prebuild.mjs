@@ -7,17 +7,20 @@
 //   types      the library's type declarations, in public/
 //   reference  the API reference, in content/docs/reference/
 //   workers    the figures' workers, which src/site/build/workers.mjs reads from the cache
+//   code       the instrumented engine, which src/site/build/instrumented-engine.mjs reads likewise
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cachedBuild, ROOT, readInputs } from './cached-build.ts';
+import { INSTRUMENTED_LIST, instrumentedFiles } from './instrumented-files.mjs';
 
 const COMMON_INPUTS = ['engine', 'scripts', 'package.json', 'tsconfig.json'];
 
 /**
  * @typedef {object} Part
  * @property {string[]} inputs
+ * @property {() => [string, Uint8Array][]} [derived] further inputs, which are not files
  * @property {string[]} command the arguments of Node
  * @property {string} directory where the command writes
  * @type {Record<string, Part>}
@@ -43,12 +46,18 @@ const PARTS = {
     command: ['scripts/build-workers.mjs'],
     directory: 'dist',
   },
+  code: {
+    inputs: ['src/chapters', 'src/kit', 'src/labs/challenges'],
+    derived: () => [[INSTRUMENTED_LIST, Buffer.from(JSON.stringify(instrumentedFiles(ROOT)))]],
+    command: ['scripts/build-code.mjs'],
+    directory: 'dist',
+  },
 };
 
 /** Returns the paths and contents of a part's files. @param {keyof typeof PARTS} name */
 export function prebuilt(name) {
-  const { inputs, command, directory } = PARTS[name];
-  const sources = readInputs(ROOT, [...COMMON_INPUTS, ...inputs]);
+  const { inputs, derived, command, directory } = PARTS[name];
+  const sources = [...readInputs(ROOT, [...COMMON_INPUTS, ...inputs]), ...(derived?.() ?? [])];
   const cached = cachedBuild(name, sources, (cwd, output) => {
     mkdirSync(join(cwd, directory), { recursive: true });
     execFileSync(process.execPath, command, { cwd, stdio: 'inherit' });
@@ -67,4 +76,5 @@ function install(path, contents) {
 if (import.meta.main)
   for (const name of process.argv.slice(2))
     for (const [path, contents] of prebuilt(name))
-      if (name !== 'workers') install(join(ROOT, PARTS[name].directory, path), contents);
+      if (PARTS[name].directory !== 'dist')
+        install(join(ROOT, PARTS[name].directory, path), contents);

@@ -44,7 +44,7 @@ switch (verb) {
   case 'build':
     await Promise.all([run(PREBUILD, 'library', 'types'), run(PREBUILD, 'reference')]);
     // Astro needs the workers only after it has compiled the pages.
-    await Promise.all([run(PREBUILD, 'workers'), run(ASTRO, 'build', ...options)]);
+    await Promise.all([run(PREBUILD, 'workers', 'code'), run(ASTRO, 'build', ...options)]);
     await run('scripts/check-links.mjs');
     if (!process.env.SITE_URL)
       console.log(

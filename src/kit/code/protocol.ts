@@ -41,6 +41,17 @@ export interface EditError {
   readonly line?: number;
 }
 
+/** The reason that `openEngine` rejects an edit that cannot be loaded. */
+export class EditRejected extends Error {
+  override readonly name = 'EditRejected';
+  readonly fault: EditError;
+
+  constructor(fault: EditError) {
+    super(fault.message);
+    this.fault = fault;
+  }
+}
+
 /** The outcome of a search. `runs` counts the histories tried, excluding those of shrinking. */
 export type Verdict =
   | {

@@ -20,7 +20,8 @@ const NOTICE = `<!doctype html><meta name="color-scheme" content="light dark">
 const WAIT_MS = 1500;
 
 /** @param {string} part */
-const prebuild = (part) => promisify(execFile)(process.execPath, ['scripts/prebuild.mjs', part]);
+export const prebuild = (part) =>
+  promisify(execFile)(process.execPath, ['scripts/prebuild.mjs', part]);
 
 /** @returns {import('astro').AstroIntegration} */
 export function onDemand() {

@@ -1,6 +1,7 @@
 // Caches the results of load tests. A page fills the cache from a worker before it applies an
 // action. Node has no such worker, so the build and the tests measure on demand.
 
+import { isWatched } from '../../../kit/code/watch.ts';
 import { WorkerClient } from '../../../kit/play/worker-client.ts';
 import { type Measurement, measure, type Trial } from './trial.ts';
 
@@ -12,7 +13,7 @@ const worker = new WorkerClient<{ measure: typeof measure }>(
 
 export function resultOf(trial: Trial): Measurement {
   const key = JSON.stringify(trial);
-  const result = results.get(key) ?? measure(trial);
+  const result = (isWatched() ? undefined : results.get(key)) ?? measure(trial);
   results.set(key, result);
   return result;
 }

@@ -1,0 +1,178 @@
+// The sandbox's side of a `CodeEngine`: it runs, records and searches one scenario.
+
+import { type History, run } from '../play/history.ts';
+import { type AnyAction, type AnyScenario, scenariosIn } from '../play/scenario.ts';
+import { progressPoster, serveCalls } from '../play/worker-calls.ts';
+import { callsIn } from './calls.ts';
+import { exceptionOf } from './guard.ts';
+import type { instrumentEdit } from './instrument.ts';
+import { callCountOf, guard, replacements } from './probes.ts';
+import type { CheckedRun, EditError, FunctionSource, Verdict } from './protocol.ts';
+import { Recording } from './recording.ts';
+import { search } from './search.ts';
+import type { SymbolName } from './symbols.ts';
+import type { AnyTrial } from './trial.ts';
+import { watch } from './watch.ts';
+
+const SEARCH_MS_MAX = 8_000;
+/** A recording continues for this many events after its step, so that it serves later steps too. */
+const EVENTS_AHEAD = 1_000;
+const RECORDINGS_MAX = 6;
+
+/** Chooses a scenario and an edit. Modules are named as in the build's index. */
+export interface Setup {
+  readonly id: string;
+  /** The modules that export the scenario and its trial. */
+  readonly modules: readonly string[];
+  readonly edit?: {
+    readonly compiler: string;
+    /** The source of the function's file. */
+    readonly file: string;
+    readonly original: FunctionSource;
+    readonly text: string;
+  };
+}
+
+/** The number of runs of a search so far, or undefined for a mere sign of life. */
+export type Progress = number | undefined;
+
+interface Step {
+  readonly history: History<AnyAction>;
+  readonly first: number;
+  readonly end: number;
+  readonly preferred: SymbolName | undefined;
+}
+
+type Load = (module: string) => { trial?: AnyTrial; instrumentEdit?: typeof instrumentEdit };
+
+export type SessionCalls = ReturnType<typeof callsOf>;
+
+export function serve(setup: Setup, load: Load): void {
+  serveCalls(callsOf(setup, load));
+}
+
+/** The scenario is loaded by the first call, so that the watchdog covers its loading too. */
+function callsOf(setup: Setup, load: Load) {
+  let opened: Session | undefined;
+  const session = () => {
+    opened ??= new Session(setup, load);
+    return opened;
+  };
+  return {
+    open(): EditError | undefined {
+      try {
+        session();
+        return undefined;
+      } catch (thrown) {
+        if (!setup.edit) throw thrown;
+        return (thrown as Error)?.cause instanceof Object
+          ? ((thrown as Error).cause as EditError)
+          : (guard.fault ?? exceptionOf(thrown));
+      }
+    },
+    run: (history: History<AnyAction>) => session().run(history),
+    callsIn: (step: Step) => session().callsIn(step),
+    search: (history: History<AnyAction>) => session().search(history),
+  };
+}
+
+class Session {
+  readonly #scenario: AnyScenario;
+  readonly #trial: AnyTrial | undefined;
+  readonly #isEdited: boolean;
+  /** The latest first. */
+  #recordings: readonly { readonly key: string; readonly recording: Recording }[] = [];
+
+  constructor({ id, modules, edit }: Setup, load: Load) {
+    if (edit) {
+      const factory = load(edit.compiler).instrumentEdit?.(edit.file, edit.original, edit.text);
+      if (typeof factory !== 'string') throw new Error('invalid edit', { cause: factory });
+      replacements.set(edit.original.path, new Function(`'use strict'; return ${factory}`)());
+    }
+    const exported = modules.map(load);
+    this.#scenario = scenariosIn(exported.flatMap(Object.values).flat()).find(
+      (one) => one.id === id,
+    ) as AnyScenario;
+    this.#trial = exported.find(({ trial }) => trial)?.trial;
+    this.#isEdited = edit !== undefined;
+  }
+
+  run(history: History<AnyAction>): CheckedRun {
+    guard.reset();
+    const result = run(this.#scenario, history);
+    if (guard.fault) return { run: result, error: guard.fault };
+    const failure = this.#trial?.check(result);
+    if (failure) return { run: result, failure };
+    const hasThrown = this.#isEdited && result.error?.kind === 'threw';
+    return hasThrown ? { run: result, error: guard.blame(result.error.message) } : { run: result };
+  }
+
+  search(history: History<AnyAction>): Verdict {
+    const trial = this.#trial;
+    if (!trial) throw new Error(`scenario ${this.#scenario.id} has no trial`);
+    const post = progressPoster<Progress>();
+    const endMs = performance.now() + SEARCH_MS_MAX;
+    const callsBefore = callCountOf(trial.editable);
+    const verdict = search(trial, history, {
+      runOnce: (candidate) => {
+        post(undefined);
+        return this.run(candidate);
+      },
+      isOutOfTime: () => performance.now() > endMs,
+      onprogress: post,
+    });
+    const calls = callCountOf(trial.editable) - callsBefore;
+    return verdict.kind === 'nothing found' ? { ...verdict, calls } : verdict;
+  }
+
+  callsIn({ history, first: from, end, preferred }: Step) {
+    if (end <= 0) return [];
+    const first = Math.min(from, end - 1); // a step without events shows the last one again
+    const key = JSON.stringify([history, preferred?.path, preferred?.symbol]);
+    const covers = ({ first: start, end: limit, position }: Recording) =>
+      start <= first && end <= Math.min(limit, position.cursor);
+    const found = this.#recordings.find((one) => one.key === key && covers(one.recording));
+    const recording = found?.recording ?? new Recording(first, end + EVENTS_AHEAD, preferred);
+    if (!found) {
+      this.#record(history, recording, end);
+      this.#recordings = [{ key, recording }, ...this.#recordings].slice(0, RECORDINGS_MAX);
+    }
+    return callsIn(recording, first, end);
+  }
+
+  /** Replays the history up to the action that emits the `end`-th event. */
+  #record(history: History<AnyAction>, recording: Recording, end: number): void {
+    const scenario = this.#scenario;
+    const { position } = recording;
+    const watched: AnyScenario = {
+      ...scenario,
+      create: ({ seed, trace, stamp }) =>
+        scenario.create({
+          seed,
+          stamp(node, timeTicks) {
+            position.node = node;
+            stamp(node, timeTicks);
+          },
+          trace(event) {
+            if (!position.isMuted) position.cursor++;
+            try {
+              trace(event);
+            } catch (powerCut) {
+              position.isMuted = true;
+              throw powerCut;
+            }
+          },
+        }),
+      apply(world, action) {
+        position.isMuted = false;
+        if (position.cursor >= end) return undefined;
+        if (position.cursor <= recording.first) recording.frames.clear(); // of earlier actions
+        return scenario.apply(world, action);
+      },
+    };
+    guard.reset();
+    watch.recording = recording;
+    run(watched, history);
+    watch.recording = undefined;
+  }
+}
