@@ -85,7 +85,7 @@ function byScore(latestFirst: readonly Excerpt[], first: number, end: number): E
 }
 
 function callOf({ frame, marks }: Excerpt, first: number): Call {
-  const lines = new Set<number>();
+  const lines = new Set(marks.filter(({ kind }) => kind === 'value').map(lineOf));
   for (const mark of marks.filter(({ kind }) => kind === 'statement'))
     for (let line = lineOf(mark); line <= mark.lastLine; line++) lines.add(line);
   const { cursor, node } = marks.find((mark) => mark.cursor >= first) ?? (marks[0] as Mark);

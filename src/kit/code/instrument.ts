@@ -43,10 +43,10 @@ const LOOP = /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/;
 const STATEMENT = /^(?!Block|Empty|Try)\w+Statement$|^VariableDeclaration$/;
 const COMPARISON = /^(?:[=!]==?|[<>]=?)$/;
 /** Expressions whose value the reader can see in the source. */
-const CONSTANT = /^(?:undefined|[A-Z][A-Z\d_]+|-\d+)$/;
+const CONSTANT = /^(?:undefined|(?:Number\.)?[A-Z][A-Z\d_]+|-\d+)$/;
 /** Tracing and assertions take no part in a decision. */
 const BOOKKEEPING = /(?:^|[.#])(?:trace|assert)\w*$/;
-const EXPRESSION_LENGTH_MAX = 48;
+const EXPRESSION_LENGTH_MAX = 40;
 
 /** @param linker the specifier of probes.ts */
 export function instrument(path: string, source: string, linker: string): InstrumentedModule {
@@ -159,10 +159,15 @@ class Writer {
 
   /** @param isTested whether the node's value decides what runs next */
   #walk(node: AnyNode, scope: Scope | undefined, isTested = false): void {
+    const { type } = node;
+    if (type === 'TSEnumDeclaration' || (node['kind'] === 'get' && !scope)) return;
+    if (FUNCTION.test(type)) this.#walkFunction(node, scope);
+    else if (scope) this.#walkCode(node, scope, isTested);
+    else this.#walkChildren(node, scope);
+  }
+
+  #walkCode(node: AnyNode, scope: Scope, isTested: boolean): void {
     const { type, operator } = node;
-    if (FUNCTION.test(type)) return this.#walkFunction(node, scope);
-    if (type === 'TSEnumDeclaration' || (node['kind'] === 'get' && !this.#edit)) return;
-    if (!scope) return this.#walkChildren(node, scope);
     if (type === 'CallExpression' && BOOKKEEPING.test(this.#textOf(node['callee'] as AnyNode)))
       return;
     const isLogical = operator === '&&' || operator === '||' || operator === '!';
@@ -177,8 +182,7 @@ class Writer {
   #walkOperand(node: AnyNode, scope: Scope): void {
     const text = this.#textOf(node);
     const isShown = node.type !== 'Literal' && !CONSTANT.test(text) && !BOOKKEEPING.test(text);
-    const cut = `${text.slice(0, EXPRESSION_LENGTH_MAX - 1)}…`;
-    if (isShown) this.#observe(node, scope, text.length > EXPRESSION_LENGTH_MAX ? cut : text);
+    if (isShown) this.#observe(node, scope, abbreviated(text));
     this.#walk(node, scope);
   }
 
@@ -196,7 +200,10 @@ class Writer {
   #walkFunction(node: AnyNode, outer: Scope | undefined): void {
     const body = node['body'] as AnyNode;
     const owner = outer?.owner ?? this.#ownerAt(node.start);
-    if (!owner || body.type !== 'BlockStatement') return this.#walk(body, outer);
+    if (!owner || body.type !== 'BlockStatement') {
+      this.#walk(body, outer);
+      return;
+    }
     this.#used.add(owner);
     const depth = outer ? outer.depth + 1 : 0;
     const canPause = Boolean(node['generator'] || node['async']);
@@ -272,6 +279,14 @@ class Writer {
     if (node.type === 'TSAsExpression') return this.#textOf(node['expression'] as AnyNode);
     return this.#source.slice(node.start, node.end).replace(/\s+/g, ' ');
   }
+}
+
+/** A long call loses its arguments first. */
+function abbreviated(expression: string): string {
+  const fits = (text: string) => text.length <= EXPRESSION_LENGTH_MAX;
+  const withoutArguments = expression.replace(/(?<=\w)\(.+\)$/, '(…)');
+  const cut = `${expression.slice(0, EXPRESSION_LENGTH_MAX - 1)}…`;
+  return [expression, withoutArguments].find(fits) ?? cut;
 }
 
 /** Returns the end of the part of a statement that always runs: its nested statements may not. */
