@@ -61,7 +61,7 @@ function controlsOf(figure: Locator): Promise<(string | null)[]> {
     .evaluateAll((all: HTMLElement[]) =>
       all
         .filter((control) => control.tabIndex >= 0 && control.checkVisibility())
-        .filter((control) => !control.closest('.figure-tabs, .figure-controls, .figure-tools'))
+        .filter((control) => !control.closest('.figure-head, .figure-controls, .figure-tools'))
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
         .map((control) => control.ariaLabel ?? control.textContent),
     );

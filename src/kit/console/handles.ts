@@ -20,6 +20,7 @@ export interface FigureView {
   link(fragmentOf: (id: string) => string): string | undefined;
 }
 
+const EDITED = 'The console cannot read an edited engine. Press “Restore the original” first.';
 const POLL_MS = 50;
 const SECOND_TICKS = 1_000_000;
 
@@ -38,7 +39,7 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
   };
   return {
     get position() {
-      return `event ${player.cursor} of ${player.length}`;
+      return `event ${player.cursor} of ${player.length}${player.isEdited ? ', on an edited engine' : ''}`;
     },
     get isPlaying() {
       return player.playing;
@@ -75,8 +76,11 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
       player.seek(cursor);
       await pause();
     },
-    inspect: async (read) => inspectAt(player.scenario, player.run, player.cursor, read),
-    link: () => view.link((id) => player.share(id)),
+    async inspect(read) {
+      if (player.isEdited) throw new Error(EDITED);
+      return inspectAt(player.scenario, player.run, player.cursor, read);
+    },
+    link: () => (player.isEdited ? undefined : view.link((id) => player.share(id))),
   };
 }
 

@@ -12,7 +12,7 @@ type FigureElement = HTMLElement & { readonly ferrisFigure?: AnyPlayer | LivePla
 const FIGURES = '.figure:has([data-control="play"])';
 const CONTROLS = 'button.action, input[type="radio"]';
 /** The kit's own controls, which are not actions. */
-const FRAME = '[data-control], .figure-tools, .figure-note, .figure-controls';
+const FRAME = '[data-control], .figure-tools, .figure-code-panel, .figure-note, .figure-controls';
 /** Long enough to load a figure over a slow connection. */
 const LOAD_MS_MAX = 30_000;
 

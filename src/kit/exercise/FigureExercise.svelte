@@ -1,5 +1,5 @@
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
-// A HistoryExercise whose figure is the standard frame, without the engine's source.
+// A HistoryExercise whose figure is the standard frame.
 import type { ComponentProps } from 'svelte';
 import type { AnyAction, AnyEvent } from '../play/scenario.ts';
 import Figure from '../ui/Figure.svelte';
@@ -25,16 +25,6 @@ let {
 
 <HistoryExercise {...exercise}>
   {#snippet arena(player)}
-    <Figure
-      {player}
-      {question}
-      {stage}
-      {stageLabel}
-      {stageHeight}
-      {actions}
-      {controls}
-      {tabs}
-      source={false}
-    />
+    <Figure {player} {question} {stage} {stageLabel} {stageHeight} {actions} {controls} {tabs} />
   {/snippet}
 </HistoryExercise>

@@ -3,6 +3,7 @@
 // - scrolls to the figure named by a share link, or to the figure or page that replaces it;
 // - shows one figure without its page, for an embed or a stop of the tour;
 // - acknowledges clicks on figures that are still loading, and replays them after hydration;
+// - opens the editor of the opening figure for a button with `data-opens-code`;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
 // - makes scrollable tables and code blocks reachable by keyboard;
 // - lets the browser console find the figures.
@@ -87,6 +88,14 @@ function queueClick(event: MouseEvent): void {
   island?.addEventListener('astro:hydrate', press, { once: true });
 }
 
+function openEditor({ target }: MouseEvent): void {
+  if (!(target instanceof Element) || !target.closest('[data-opens-code]')) return;
+  const code = document.querySelector<HTMLElement>('.opening-figure .figure-code');
+  code?.setAttribute('data-edits', '');
+  code?.dispatchEvent(new Event('pointerover', { bubbles: true })); // starts a `client:use` island
+  code?.click();
+}
+
 /** Returns the vertical distance from a figure to viewport coordinate `y`. */
 function distancePx(figure: HTMLElement, y: number): number {
   const { top, bottom } = figure.getBoundingClientRect();
@@ -126,6 +135,7 @@ addEventListener('hashchange', scrollToShared);
 document.addEventListener('pointerdown', showPending, { passive: true });
 document.addEventListener('click', queueClick, true);
 document.addEventListener('click', followSameLink);
+document.addEventListener('click', openEditor);
 for (const type of ['pointerover', 'focusin'])
   document.addEventListener(type, (e) => highlight(e.target, true));
 for (const type of ['pointerout', 'focusout'])

@@ -6,6 +6,9 @@
 // `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
 // state is derived, so a seek is one assignment. The caption is that of a step during playback and
 // at the end of a step. Anywhere else, it is that of the current event.
+//
+// On an `EditedEngine`, a run arrives asynchronously. The commands that follow a change of history
+// are queued until it has arrived, so callers need not know which engine is in use.
 
 import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
@@ -28,6 +31,18 @@ const MANUAL_STEP_MS_MAX = 800;
 export interface Place<A extends AnyAction> {
   readonly branches: Branches<A>;
   readonly cursor: number;
+}
+
+/** An engine that the reader has edited (src/kit/code/panel/). */
+export interface EditedEngine<W, A extends AnyAction, S, E extends AnyEvent> {
+  /** A copy of the scenario that tolerates any events. */
+  readonly scenario: Scenario<W, A, S, E>;
+  /** Never rejects. */
+  run(history: History<A>): Promise<Run<A, E>>;
+  narrate(run: Run<A, E>, stateAt: (cursor: number) => S): Narration<W, A, S, E>;
+  marksOf(run: Run<A, E>): readonly Mark[];
+  /** Returns the index of the action at which a replay of the run starts. */
+  startOf(run: Run<A, E>): number;
 }
 
 /** A step in progress. */
@@ -58,18 +73,28 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   #pending: symbol | undefined = $state.raw();
   /** The progress or failure of that wait, which replaces the caption. */
   #notice: Caption | undefined = $state.raw();
+  #edited: EditedEngine<W, A, S, E> | undefined = $state.raw();
+  /** The position to which the player returns when it leaves the edited engine. */
+  #unedited: (Place<A> & { readonly run: Run<A, E> }) | undefined;
+  /** The commands that are waiting for a run of the edited engine. */
+  #queued: (() => void)[] | undefined = $state.raw();
 
+  readonly #rules = $derived.by(() => this.#edited?.scenario ?? this.scenario);
   readonly #fold = $derived.by(
-    () => new Fold(this.scenario.initial, this.scenario.project, this.#run.entries),
+    () => new Fold(this.scenario.initial, this.#rules.project, this.#run.entries),
   );
   readonly #state = $derived.by(() => this.#fold.at(this.#cursor));
   readonly #narration = $derived.by(() => {
     const fold = this.#fold;
-    return new Narration(this.scenario, this.#run, (cursor) => fold.at(cursor));
+    const stateAt = (cursor: number): S => fold.at(cursor);
+    return (
+      this.#edited?.narrate(this.#run, stateAt) ?? new Narration(this.scenario, this.#run, stateAt)
+    );
   });
   readonly #isPrompting = $derived.by(
     () =>
       this.scenario.prompt !== undefined &&
+      !this.#edited &&
       this.#narrated === 'cursor' &&
       this.#cursor === this.#openedAt &&
       isSame(this.#run.history, scriptOf(this.scenario)),
@@ -89,14 +114,17 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
       this.captionAt(this.#cursor),
   );
   readonly #ended = $derived.by(() =>
-    whyEnded(this.scenario, this.#run, this.#cursor, this.#state),
+    whyEnded(this.#rules, this.#run, this.#cursor, this.#state),
   );
   readonly #buttons = $derived.by(() => {
-    const buttons = this.scenario.buttons(this.#state);
+    const buttons = this.#rules.buttons(this.#state);
     const unavailable = this.#ended;
     return unavailable ? buttons.map((button) => ({ unavailable, ...button })) : buttons;
   });
-  readonly #marks = $derived.by(() => marksOf(this.#run));
+  readonly #marks = $derived.by(() => [
+    ...(this.#edited?.marksOf(this.#run) ?? []),
+    ...marksOf(this.#run),
+  ]);
 
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   #taken = 0;
@@ -153,7 +181,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     return this.#notice ?? this.#caption;
   }
   get isPreloading(): boolean {
-    return this.#pending !== undefined;
+    return this.#pending !== undefined || this.#queued !== undefined;
+  }
+  /** True while the caption asks for the first press. */
+  get isPrompting(): boolean {
+    return this.#isPrompting;
+  }
+  /** True while the run on display comes from an edited engine. */
+  get isEdited(): boolean {
+    return this.#edited !== undefined;
   }
   /** The step that the caption belongs to, if any. */
   get step(): Step | undefined {
@@ -164,6 +200,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const position = this.#position;
     const isUnfinished = typeof position === 'object' && this.#cursor < position.end;
     return isUnfinished ? position : this.#narration.after(position);
+  }
+  stepBefore(step: Step): Step | undefined {
+    return this.#narration.before(step);
   }
   /** Returns the steps from the current position to the end of the run. */
   stepsAhead(): Step[] {
@@ -220,6 +259,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
 
   /** Pauses and jumps to `cursor`. If `tween` is set, animates the transition. */
   seek(cursor: number, tween = false): void {
+    if (this.#queued?.push(() => this.seek(cursor, tween))) return;
     this.pause();
     this.#taken = 0;
     this.#narrate('cursor');
@@ -255,9 +295,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
   /** Plays to the end. At the end, replays the reader's last action, or else the whole script. */
   override play(): void {
+    if (this.#queued?.push(() => this.play())) return;
     this.#taken = 0;
     const step = this.#motion?.step ?? this.nextStep;
     if (step) this.#startPlaying(step);
+    else if (this.#edited) this.#playAction(this.#edited.startOf(this.#run));
     else if (isSame(this.#run.history, scriptOf(this.scenario))) this.#playAction(-1);
     else this.#playAction(this.#run.spans.length - 1);
   }
@@ -274,13 +316,14 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
    * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
    */
   act(action: A): Promise<void> | void {
+    if (this.#queued?.push(() => this.act(action))) return;
     const position = {
       cursor: this.#cursor,
       taken: this.#taken,
       isPlaying: this.playing,
       stateAt: (cursor: number) => this.#fold.at(cursor),
     };
-    const { at, branches } = press(this.scenario, this.#branches, this.#run, position, action);
+    const { at, branches } = press(this.#rules, this.#branches, this.#run, position, action);
     if (!branches) {
       if (!this.playing) this.seek(at, true);
       return;
@@ -296,7 +339,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
    * scenarios is immediately. Another press or a change of branch cancels the wait.
    */
   afterPreload(actions: readonly A[], proceed: () => void): Promise<void> | void {
-    if (!this.scenario.preload) return proceed();
+    if (!this.scenario.preload || this.#edited) return proceed();
     const pending = Symbol();
     this.#pending = pending;
     const finish = (error?: Error): void => {
@@ -323,6 +366,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
   /** Discards all branches, and returns to the script at the initial position. */
   reset(): void {
+    this.useOriginal();
     this.beginAttempt();
     this.#refusal = undefined;
     this.replace(scriptOf(this.scenario), 'script');
@@ -333,8 +377,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.pause();
     this.#showBranch(rootBranch(history, name), cursor);
   }
-  /** Returns the URL fragment for this history and cursor. @throws FERRIS_TOO_LARGE */
+  /** Returns the URL fragment for this history and cursor. @throws if no link can replay it */
   share(figure: string): string {
+    if (this.#edited) throw new Error('A link cannot carry an edit. Restore the original to share.');
     // Synchronous, because Safari denies clipboard access if a fetch follows the click.
     return shareLink(figure, { ...currentBranch(this.#branches).history, cursor: this.#cursor });
   }
@@ -344,11 +389,13 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const opened = decodeLink(fragment, this.scenario);
     this.#refusal = opened.ok ? undefined : opened.refusal;
     if (!opened.ok) return;
+    this.useOriginal();
     const { history, cursor } = opened.shared;
     await this.afterPreload(history.actions, () => this.visit(history, cursor));
   }
   /** Switches to the branch with this history, or replaces all branches if there is none. */
   visit(history: History<A>, cursor: number): void {
+    this.useOriginal();
     const known = this.#branches.list.find((branch) => isSame(branch.history, history));
     if (known) this.#showBranch(switchTo(this.#branches, known.id, this.#cursor), cursor);
     else
@@ -360,10 +407,26 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
   /** The branches and the cursor, for `restore`. */
   get place(): Place<A> {
-    return { branches: this.#branches, cursor: this.#cursor };
+    return this.#unedited ?? { branches: this.#branches, cursor: this.#cursor };
   }
   restore({ branches, cursor }: Place<A>): void {
+    this.useOriginal();
     this.#showBranch(branches, cursor);
+  }
+  /** Switches to an edited engine, and plays one of its runs. */
+  useEdited(engine: EditedEngine<W, A, S, E>, first: Run<A, E>): void {
+    this.#unedited ??= { ...this.place, run: this.#run };
+    this.#showBranch(rootBranch(first.history, 'edited'), 0, first);
+    this.#edited = engine;
+    this.#playAction(engine.startOf(first));
+  }
+  /** Returns to the engine as written, at the position that the reader had before any edit. */
+  useOriginal(): void {
+    if (!this.#unedited) return;
+    const { branches, cursor, run: earlier } = this.#unedited;
+    this.#showBranch(branches, cursor, earlier);
+    this.#edited = undefined;
+    this.#unedited = undefined;
   }
 
   get #position(): Step | number {
@@ -375,17 +438,38 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
   }
 
-  #showBranch(branches: Branches<A>, cursor: number): void {
+  /** @param known the run of the current branch, if the caller has it */
+  #showBranch(branches: Branches<A>, cursor: number, known?: Run<A, E>): void {
+    const { history } = currentBranch(branches);
+    const shown = known ?? (history === this.#run.history ? this.#run : undefined);
     this.#pending = undefined;
+    this.#queued = undefined;
     this.pause();
+    if (!shown && this.#edited) {
+      void this.#showWhenRun(branches, cursor, this.#edited.run(history));
+      return;
+    }
     this.#narrate('cursor');
     this.#taken = 0;
     this.#branches = branches;
     this.#previous = this.#state;
-    const { history } = currentBranch(branches);
-    if (history !== this.#run.history) this.#run = run(this.scenario, history);
+    this.#run = shown ?? run(this.scenario, history);
     this.#cursor = clamp(cursor, this.length);
     this.#t = 1;
+  }
+
+  /** Queues commands until the run arrives. Another change of branch cancels the wait. */
+  async #showWhenRun(
+    branches: Branches<A>,
+    cursor: number,
+    coming: Promise<Run<A, E>>,
+  ): Promise<void> {
+    const queued: (() => void)[] = [];
+    this.#queued = queued;
+    const arrived = await coming;
+    if (this.#queued !== queued) return;
+    this.#showBranch(branches, cursor, arrived);
+    for (const command of queued) command();
   }
 
   #moveTo(cursor: number, tween: boolean): void {
@@ -412,6 +496,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
 
   /** Plays the last action as the reader's press, which the next press follows. */
   #playPress(held?: Caption): void {
+    if (this.#queued?.push(() => this.#playPress(held))) return;
     this.#playAction(this.#run.spans.length - 1, held);
     this.#taken = Math.min((this.#run.spans.at(-1)?.first ?? this.length) + 1, this.length);
   }

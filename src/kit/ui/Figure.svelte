@@ -23,12 +23,13 @@ export interface FigureOverrides<P> {
 // the actions, and the playback controls (transport). The styles are in src/kit/styles/figure.css
 // and opening.css. For usage, see content/docs/contribute/figures.mdx.
 import '../styles/tall.css';
-import { onMount, tick } from 'svelte';
+import { onMount, tick, untrack } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
 import { captionText } from '../play/caption.ts';
 import Frame from './Frame.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
+import Icon from './Icon.svelte';
 import Lazy from './Lazy.svelte';
 import { followAddress } from '../play/follow-address.ts';
 import { clearLink, figureOfLink } from '../play/link-figure.ts';
@@ -56,8 +57,6 @@ interface Props {
   actions?: 'row' | 'none' | ((player: Player<W, A, S, E>, tab: string) => readonly Button<A>[]);
   /** Settings that follow the buttons, such as a RadioRow. */
   controls?: Snippet<[Player<W, A, S, E>, tab: string]> | undefined;
-  /** Whether the More panel can show the engine's source. */
-  source?: boolean;
   /** Set for a recorded run, which accepts no actions and cannot be shared as a link. */
   isRecording?: boolean;
   /** A player owned by the caller, with its own scenario. By default the figure creates one. */
@@ -74,7 +73,6 @@ let {
   tabs = [],
   actions = 'row',
   controls,
-  source = true,
   isRecording = false,
 }: Props = $props();
 
@@ -83,6 +81,11 @@ let root = $state() as HTMLElement;
 let ready = $state(false);
 let tab = $state('stage');
 let areToolsOpen = $state(false);
+let isCodeOpen = $state(false);
+/** Counts the requests for the editor from elsewhere on the page (see page.ts). */
+let editRequests = $state(0);
+/** Set while the state of an edited engine cannot be drawn. */
+let redraw: (() => void) | undefined = $state.raw();
 
 const allTabs = $derived([{ id: 'stage', label: stageLabel }, ...tabs]);
 const buttons = $derived(
@@ -112,7 +115,7 @@ $effect(() => {
 
 const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
-const isAtEnd = $derived(player.cursor === player.length && player.nextStep === undefined);
+const isAtEnd = $derived(player.nextStep === undefined);
 const transport: TransportParts = $derived({
   back: {
     control: 'back',
@@ -161,6 +164,25 @@ function startOver(): void {
   player.reset();
 }
 
+function toggleCode({ currentTarget }: { currentTarget: HTMLElement }): void {
+  const wantsEditor = currentTarget.hasAttribute('data-edits');
+  currentTarget.removeAttribute('data-edits');
+  isCodeOpen = wantsEditor || !isCodeOpen;
+  editRequests = wantsEditor ? editRequests + 1 : 0;
+}
+
+/** A drawing assumes a correct engine, so it may throw on the state of an edited one. */
+function onDrawingError(error: unknown, reset: () => void): void {
+  if (!player.isEdited) throw error;
+  redraw = reset;
+}
+$effect(() => {
+  void [player.state, tab];
+  const reset = untrack(() => redraw);
+  redraw = undefined;
+  reset?.();
+});
+
 async function onTabKey(event: KeyboardEvent): Promise<void> {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
   if (step === undefined || event.shiftKey) return;
@@ -186,6 +208,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   data-figure={id}
   data-width="full"
   data-preloading={player.isPreloading ? '' : undefined}
+  data-edited={player.isEdited ? '' : undefined}
   data-tall={isTall ? '' : undefined}
   style="--stage-height: {stageHeight}"
   bind:root
@@ -211,6 +234,11 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
         {/each}
       </div>
     {/if}
+    {#if !isRecording}
+      <button class="figure-code" type="button" aria-expanded={isCodeOpen} onclick={toggleCode}>
+        <Icon name={isCodeOpen ? 'close' : 'code'} size={18} />{isCodeOpen ? 'Close' : 'Code'}
+      </button>
+    {/if}
   {/snippet}
   <div class="figure-view">
     <div
@@ -219,7 +247,10 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
       role={tabs.length > 0 ? 'tabpanel' : undefined}
       aria-labelledby={tabs.length > 0 ? `${uid}-tab-${tab}` : undefined}
     >
-      {@render (shownTab?.body ?? stage)(player)}
+      <svelte:boundary onerror={onDrawingError}>
+        {@render (shownTab?.body ?? stage)(player)}
+      </svelte:boundary>
+      {#if redraw}<p>This view cannot draw the state that the edited engine reached.</p>{/if}
     </div>
   </div>
   <div class="figure-room"></div>
@@ -229,13 +260,21 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
       <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
     {/if}
   </div>
+  {#if isCodeOpen}
+    <div class="figure-code-panel">
+      <Lazy
+        load={() => import('../code/panel/CodePanel.svelte')}
+        props={{ player, figure: root, editRequests, onclose: () => (isCodeOpen = false) }}
+      />
+    </div>
+  {/if}
   <div class="figure-room"></div>
   {#snippet foot()}
     <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>
       {#if areToolsOpen}
         <Lazy
           load={() => import('./Tools.svelte')}
-          props={{ player, hasSource: source, onstartover: isRecording ? undefined : startOver }}
+          props={{ player, onstartover: isRecording ? undefined : startOver }}
         />
       {/if}
     </div>

@@ -11,6 +11,8 @@ export const icons = {
   pause: 'M6.5 5h4v14h-4zM13.5 5h4v14h-4z|',
   more: 'M3 10h4v4H3zM10 10h4v4h-4zM17 10h4v4h-4z|',
   share: '|M12 15V4M7 8.5l5-5 5 5M5 11v9h14v-9',
+  code: '|M8 6l-6 6 6 6M16 6l6 6-6 6',
+  close: '|M5 5l14 14M19 5L5 19',
   crash: 'M14 2L5.5 13.5h5L9 22l9.5-12.5h-5.5z|',
   restart: '|M5 12a7 7 0 1 0 2.5-5.4M7.5 2v5h5',
   reset: 'M3 4.5h3v15H3z|M21 6.5l-5.5 5.5 5.5 5.5M15 6.5L9.5 12l5.5 5.5',

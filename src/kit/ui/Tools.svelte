@@ -1,25 +1,15 @@
 <script lang="ts">
-// The panel that More opens below a figure: single events, speed, branches, the list of events and
-// the engine's source.
+// The panel that More opens below a figure: single events, speed, branches and the list of events.
 import EventList from '../draw/EventList.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import Lazy from './Lazy.svelte';
-import RadioRow from './RadioRow.svelte';
 
 interface Props {
   player: AnyPlayer;
-  hasSource: boolean;
   /** Absent for a recorded run, which has no branches. */
   onstartover: (() => void) | undefined;
 }
-let { player, hasSource, onstartover }: Props = $props();
-
-const VIEWS = [
-  ['events', 'Events'],
-  ['source', 'Source'],
-] as const;
-let view: (typeof VIEWS)[number][0] = $state('events');
+let { player, onstartover }: Props = $props();
 </script>
 
 <div class="ui-row">
@@ -64,14 +54,4 @@ let view: (typeof VIEWS)[number][0] = $state('events');
     <button class="action" type="button" onclick={onstartover}>Start over</button>
   </div>
 {/if}
-{#if hasSource}
-  <RadioRow label="Show" options={VIEWS} value={view} onchoose={(chosen) => (view = chosen)} />
-{/if}
-{#if view === 'events'}
-  <EventList {player} />
-{:else}
-  <Lazy
-    load={() => import('../draw/SourcePanel.svelte')}
-    props={{ type: player.entry?.event.type }}
-  />
-{/if}
+<EventList {player} />

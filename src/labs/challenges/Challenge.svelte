@@ -98,8 +98,10 @@ function startOver(): void {
   player.reset();
 }
 
-function showResult(): void {
-  root.querySelector<HTMLElement>('.figure-exit')?.click(); // full screen shows only the figure
+async function showResult(): Promise<void> {
+  // Full screen and the Code panel cover the page.
+  root.querySelector<HTMLElement>('.figure-exit, .figure-code[aria-expanded="true"]')?.click();
+  await tick();
   const result = root.querySelector<HTMLElement>('.result');
   result?.scrollIntoView({ block: 'start' });
   result?.focus({ preventScroll: true });
@@ -121,7 +123,7 @@ async function playSolution(): Promise<void> {
 </script>
 
 <div class="challenge" data-challenge={id} bind:this={root}>
-  <Figure {player} {question} stageHeight="18rem" source={false} actions="none">
+  <Figure {player} {question} stageHeight="18rem" actions="none">
     {#snippet stage()}<BankMap {player} onmove={makeMove} />{/snippet}
     {#snippet controls()}
       <div class="panel" bind:this={panel}>

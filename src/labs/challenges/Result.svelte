@@ -109,7 +109,6 @@ const share = (): void => void navigator.share({ text: headline, url }).catch(()
     {player}
     question="Where does the safeguard save the bank?"
     stageHeight="18rem"
-    source={false}
     isRecording
     actions={() => [
       { label: 'Replay all the moves', action: playAll },

@@ -77,7 +77,7 @@ async function showLoaded(loading: Promise<void>): Promise<void> {
 }
 </script>
 
-<Figure {player} question="What does a SQL statement do?" actions="none" source={false}>
+<Figure {player} question="What does a SQL statement do?" actions="none">
   {#snippet stage()}
     <div class="ui-columns" style:--gap="var(--space-4) var(--space-6)">
       <div class="ui-stack" style:--gap="var(--space-6)">

@@ -26,7 +26,6 @@ const STARTS = [
       kind,
       action: () => player.actInstead([action]),
     }))}
-  source={false}
 >
   {#snippet stage(player)}<CrashStage {player} />{/snippet}
 </Figure>

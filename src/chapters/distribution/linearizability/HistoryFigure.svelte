@@ -31,7 +31,6 @@ function buttonsOf(state: EditorState): ActionButton<EditorAction>[] {
   stageHeight="20rem"
   tabs={[{ id: 'edit', label: 'Edit', body: editTab }]}
   actions={({ state, buttons }, tab) => (tab === 'stage' ? buttonsOf(state) : buttons)}
-  source={false}
 >
   {#snippet stage({ state })}<SingleCopy {state} />{/snippet}
 </Figure>

@@ -5,11 +5,6 @@ import PulseScene from './PulseScene.svelte';
 import { messages } from './scenario.ts';
 </script>
 
-<Figure
-  scenario={messages}
-  question="If C goes silent, has it crashed?"
-  stageHeight="20rem"
-  source={false}
->
+<Figure scenario={messages} question="If C goes silent, has it crashed?" stageHeight="20rem">
   {#snippet stage({ state, nowTicks })}<PulseScene {state} {nowTicks} />{/snippet}
 </Figure>

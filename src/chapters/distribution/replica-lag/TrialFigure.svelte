@@ -44,12 +44,7 @@ let { story }: { story: keyof typeof FIGURES } = $props();
 const { scenario, question, setting, label, options } = $derived(FIGURES[story]);
 </script>
 
-<Figure
-  {scenario}
-  {question}
-  stageHeight={story === 'partition' ? '23rem' : '17rem'}
-  source={false}
->
+<Figure {scenario} {question} stageHeight={story === 'partition' ? '23rem' : '17rem'}>
   {#snippet stage({ state, nowTicks })}<Replicas view={state} {nowTicks} />{/snippet}
   {#snippet controls(player)}
     {@const settings = settingsIn(player.run.history.actions)}

@@ -51,7 +51,6 @@ const { scenario, chart, question } = $derived(FIGURES[compares]);
   stageLabel="Cluster"
   stageHeight="18rem"
   tabs={[{ id: 'profile', label: 'Busiest server', body: profile }]}
-  source={false}
 >
   {#snippet stage({ state })}<Throughput view={state} {chart} />{/snippet}
 </Figure>

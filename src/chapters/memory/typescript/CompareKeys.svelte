@@ -19,11 +19,7 @@ const cellsOf = (key: string, current: number | undefined) =>
   }));
 </script>
 
-<Figure
-  scenario={comparingKeys}
-  question="How does the same code look in your language?"
-  source={false}
->
+<Figure scenario={comparingKeys} question="How does the same code look in your language?">
   {#snippet stage({ state })}
     <div class="keys ui-center">
       {#each keysOf(state.pair) as key, index (index)}

@@ -37,7 +37,6 @@ const buttons = $derived([
   question="How does latency change as the load increases?"
   stageHeight="21rem"
   actions={() => buttons}
-  source={false}
 >
   {#snippet stage()}
     <div class="ui-columns">

@@ -16,7 +16,6 @@ import KeyForm from './KeyForm.svelte';
   scenario={onePut}
   question="When is a put acknowledged, and what happens afterward?"
   stageHeight="26rem"
-  source={false}
 >
   {#snippet stage(player)}
     <CopyMap state={player.state} />

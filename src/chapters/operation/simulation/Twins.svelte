@@ -27,7 +27,6 @@ function buttons(player: PlayerOf<typeof twins>) {
   question="Does the same seed give the same run?"
   stageHeight="23rem"
   actions={buttons}
-  source={false}
 >
   {#snippet stage(player)}
     <TwinsLanes {player} />

@@ -15,7 +15,6 @@ import DecisionStage from './DecisionStage.svelte';
   scenario={decisions}
   question="Change one decision. Which database is closest now?"
   stageHeight="24rem"
-  source={false}
 >
   {#snippet stage(player)}
     <DecisionStage {player} />

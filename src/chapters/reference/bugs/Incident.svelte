@@ -23,7 +23,6 @@ const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
         : { label: 'Replay step by step', action: () => player.seek(0) },
     ];
   }}
-  source={false}
 >
   {#snippet stage(player)}
     <div class="ui-columns">

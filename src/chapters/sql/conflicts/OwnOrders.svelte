@@ -24,7 +24,7 @@ const actions = () => [
 ];
 </script>
 
-<Figure {player} question="Can Ann and Bob both commit?" {actions} source={false}>
+<Figure {player} question="Can Ann and Bob both commit?" {actions}>
   {#snippet stage()}
     <Transactions {player} columns={['customer', 'total']} slots={SHOP.orders + 1} />
   {/snippet}

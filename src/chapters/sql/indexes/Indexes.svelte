@@ -30,7 +30,6 @@ function rerun(changed: Partial<QueryAction>): void {
   {player}
   question="Can the query use this index?"
   actions={() => [{ label, action: () => rerun({ index: nextIndex }) }]}
-  source={false}
 >
   {#snippet stage()}<IndexesStage {now} />{/snippet}
   {#snippet controls()}

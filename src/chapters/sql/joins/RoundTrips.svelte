@@ -15,7 +15,7 @@ import { LATENCY_TICKS } from './world.ts';
 const SPAN_TICKS = (ORDER_COUNT + 1) * 2 * LATENCY_TICKS;
 </script>
 
-<Figure scenario={roundTrips} question="How long does the page take to load?" source={false}>
+<Figure scenario={roundTrips} question="How long does the page take to load?">
   {#snippet stage({ state, nowTicks })}
     <div class="ui-stack">
       <Machines now={state} {nowTicks} />

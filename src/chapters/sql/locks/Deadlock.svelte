@@ -41,7 +41,6 @@ function buttonLabel(state: TransferState, transaction: number): string {
   question="Can both transfers finish?"
   stageHeight="18rem"
   actions="none"
-  source={false}
 >
   {#snippet stage(player)}
     <div class="stage">

@@ -21,7 +21,7 @@ const suggested = $derived(
 );
 </script>
 
-<Figure {player} question="Can a write corrupt a new index?" actions="none" source={false}>
+<Figure {player} question="Can a write corrupt a new index?" actions="none">
   {#snippet stage()}
     <div class="stage ui-stack ui-narrow">
       <Statement text={CREATE_INDEX} />

@@ -10,7 +10,7 @@ import { LARGE_SIZES, METHODS, ORDERS_AT_START } from './world.ts';
 const SIZES = [ORDERS_AT_START, ...LARGE_SIZES].map((count) => [count, grouped(count)] as const);
 </script>
 
-<Figure scenario={pagination} question="What does the next page cost?" source={false}>
+<Figure scenario={pagination} question="What does the next page cost?">
   {#snippet stage({ state })}
     <div class="ui-stack" style:--gap="var(--space-4)">
       {#each METHODS as method (method)}<Lane {method} {state} />{/each}

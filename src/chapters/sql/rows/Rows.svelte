@@ -7,7 +7,7 @@ import RowsStage from './RowsStage.svelte';
 import { firstInsert, rows } from './scenario.ts';
 </script>
 
-<Figure scenario={rows} question="Where does a row go?" stageHeight="24rem" source={false}>
+<Figure scenario={rows} question="Where does a row go?" stageHeight="24rem">
   {#snippet stage(player)}
     <RowsStage state={player.state} />
   {/snippet}

@@ -9,7 +9,6 @@ import { asOf } from './as-of-scenario.ts';
   scenario={asOf}
   question="What does a reader see if it started before the latest writes?"
   stageHeight="22rem"
-  source={false}
 >
   {#snippet stage(player)}
     <AsOfStage state={player.state} />

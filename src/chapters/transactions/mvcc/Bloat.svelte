@@ -15,7 +15,6 @@ import BloatStage from './BloatStage.svelte';
   scenario={bloat}
   question="How much space does a forgotten reader cost?"
   stageHeight="20rem"
-  source={false}
 >
   {#snippet stage(player)}
     <BloatStage state={player.state} />

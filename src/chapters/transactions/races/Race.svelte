@@ -33,7 +33,7 @@ function rowText(row: RaceView['rows'][number], { repair }: RaceView): string {
 }
 </script>
 
-<Figure scenario={isDuplicate ? duplicateRace : lostUpdateRace} {question} source={false}>
+<Figure scenario={isDuplicate ? duplicateRace : lostUpdateRace} {question}>
   {#snippet stage(player)}
     {@const view = player.state}
     {@const { lines, schema } = programOf(race, view.repair)}

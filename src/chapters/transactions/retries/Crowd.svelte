@@ -31,7 +31,6 @@ function nextButton() {
   {player}
   question="Twenty clients share one counter. How much of their work is wasted?"
   actions={() => [nextButton()]}
-  source={false}
 >
   {#snippet stage()}<CrowdStage state={player.state} />{/snippet}
   {#snippet controls()}

@@ -25,7 +25,6 @@ function buttonsOf(player: PlayerOf<typeof bloom>) {
   stageHeight="21rem"
   tabs={[{ id: 'details', label: 'Details', body: details }]}
   actions={buttonsOf}
-  source={false}
 >
   {#snippet stage(player)}<ProbeStage now={player.state} />{/snippet}
 </Figure>

@@ -9,7 +9,6 @@ import { retention } from './retention-scenario.ts';
   scenario={retention}
   question="Which of these entries can a compaction drop?"
   stageHeight="27rem"
-  source={false}
 >
   {#snippet stage(player)}
     <RetentionStage state={player.state} />

@@ -16,7 +16,6 @@ import DamageStage from './DamageStage.svelte';
   scenario={damage}
   question="A bit flips in one file. What can still be read?"
   stageHeight="29rem"
-  source={false}
 >
   {#snippet stage(player)}
     <DamageStage {player} />

@@ -6,12 +6,7 @@ import { mergeScan } from './merge-scenario.ts';
 import { NEWEST } from './merge-world.ts';
 </script>
 
-<Figure
-  scenario={mergeScan}
-  question="How does a scan merge five sorted runs?"
-  stageHeight="26rem"
-  source={false}
->
+<Figure scenario={mergeScan} question="How does a scan merge five sorted runs?" stageHeight="26rem">
   {#snippet stage(player)}
     <MergeStage now={player.state} />
   {/snippet}

@@ -31,7 +31,6 @@ type ListPlayer = PlayerOf<typeof skipList>;
     { id: 'bytes', label: 'Bytes', body: bytes },
   ]}
   actions={(player, tab) => (tab === 'stage' ? player.buttons : [])}
-  source={false}
 >
   {#snippet stage({ state })}
     {#if state.large}

@@ -61,7 +61,6 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
   scenario={threads}
   question="Two threads insert at the same place, without a lock. Is a key lost?"
   stageHeight="19rem"
-  source={false}
 >
   {#snippet stage(player)}
     {@const now = player.state}

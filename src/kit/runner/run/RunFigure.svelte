@@ -55,7 +55,6 @@ onMount(() => {
     stageHeight="14rem"
     tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
     actions="none"
-    source={false}
     isRecording
   >
     {#snippet stage(player)}

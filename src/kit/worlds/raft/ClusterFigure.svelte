@@ -147,7 +147,6 @@ const otherTabs = $derived(
         ? openingButtons(player.state, player)
         : player.buttons}
     tabs={otherTabs}
-    source={false}
   />
 </div>
 

@@ -42,7 +42,7 @@ const termOf = (player: PairPlayer, side: number) =>
   Math.max(0, ...(player.state.sides[side]?.nodes ?? []).map(({ term }) => term));
 </script>
 
-<Figure {player} {question} stageLabel="Side by side" {stageHeight} source={false}>
+<Figure {player} {question} stageLabel="Side by side" {stageHeight}>
   {#snippet stage(player)}
     <div class="ui-columns" style:--gap="var(--space-3) 3rem">
       {#each SIDES as side (side)}

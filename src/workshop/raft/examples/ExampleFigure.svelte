@@ -28,7 +28,7 @@ function playExample(): void {
 }
 </script>
 
-<Figure {player} {question} actions={() => [{ action: playExample, label: button }]} source={false}>
+<Figure {player} {question} actions={() => [{ action: playExample, label: button }]}>
   {#snippet stage()}
     <Stage rowGap="0.5rem">
       {#snippet diagram()}

@@ -67,7 +67,6 @@ onMount(() => {
     question="Where does it go wrong?"
     stageLabel="Messages"
     actions="none"
-    source={false}
     isRecording
   >
     {#snippet stage()}

@@ -13,7 +13,7 @@ const COSTS = [
 ] as const;
 </script>
 
-<Figure scenario={scatteredRows} question="How many keys does the query read?" source={false}>
+<Figure scenario={scatteredRows} question="How many keys does the query read?">
   {#snippet stage({ state })}
     <div class="ui-stack">
       <Statement text={queryOf(state.customer)} highlight={conditionOf(state.customer)} />

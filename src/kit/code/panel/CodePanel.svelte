@@ -1,0 +1,112 @@
+<script lang="ts">
+// The panel that a figure's Code button opens. It loads the instrumented engine, and rearranges the
+// figure around itself (panel.css).
+import './panel.css';
+import { onMount, untrack } from 'svelte';
+import { MediaQuery } from 'svelte/reactivity';
+import type { AnyPlayer } from '../../play/player.svelte.ts';
+import { coverPage } from '../../runner/cover-page.ts';
+import { openEngine } from '../open-engine.ts';
+import type { CodeEngine } from '../protocol.ts';
+import Workbench from './Workbench.svelte';
+
+interface Props {
+  player: AnyPlayer;
+  figure: HTMLElement;
+  /** The editor opens whenever this number increases. */
+  editRequests: number;
+  onclose: () => void;
+}
+const props: Props = $props();
+const { player, figure, onclose } = untrack(() => props);
+
+const hasRoomBeside = new MediaQuery('(width >= 64rem) and (height >= 32rem)');
+const editRequests = $derived(props.editRequests);
+
+let engine: CodeEngine | undefined = $state.raw();
+let problem: string | undefined = $state();
+let isClosed = false;
+
+$effect(() => {
+  const { scrollY } = window;
+  const opener = document.activeElement as HTMLElement | null;
+  figure.dataset['code'] = hasRoomBeside.current ? 'beside' : 'below';
+  const uncover = hasRoomBeside.current ? coverPage(figure) : undefined;
+  if (uncover && !figure.contains(opener)) figure.focus();
+  return () => {
+    delete figure.dataset['code'];
+    if (!uncover) return;
+    uncover();
+    opener?.focus({ preventScroll: true });
+    scrollTo({ top: scrollY });
+  };
+});
+
+// The caption and the actions stay in view above the code.
+$effect(() => {
+  void editRequests;
+  if (!hasRoomBeside.current) reveal('.figure-code-panel', 'end');
+});
+
+onMount(() => {
+  void load();
+  return () => {
+    isClosed = true;
+    engine?.close();
+  };
+});
+
+async function load(): Promise<void> {
+  problem = undefined;
+  try {
+    const opened = await openEngine(player.scenario.id);
+    if (isClosed) opened.close();
+    else engine = opened;
+  } catch (error) {
+    problem = (error as Error).message;
+  }
+}
+
+function reveal(selector: string, block: ScrollLogicalPosition): void {
+  const behavior = player.isStill ? 'instant' : 'smooth';
+  figure.querySelector(selector)?.scrollIntoView({ block, behavior });
+}
+
+function onkeydown({ key, defaultPrevented }: KeyboardEvent): void {
+  if (key === 'Escape' && !defaultPrevented && hasRoomBeside.current) onclose();
+}
+</script>
+
+<svelte:window {onkeydown} />
+
+<section class="code-panel" aria-label="Code">
+  {#if engine}
+    <Workbench
+      {player}
+      {engine}
+      {editRequests}
+      onfailure={() => hasRoomBeside.current || reveal('.figure-view', 'start')}
+    />
+  {:else if problem}
+    <div class="message ui-stack" role="alert">
+      {problem}
+      <button class="action" type="button" onclick={load}>Try again</button>
+    </div>
+  {:else}
+    <p class="message" role="status">Loading the engine’s source…</p>
+  {/if}
+</section>
+
+<style>
+.code-panel {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.message {
+  justify-items: center;
+  margin: auto;
+  padding: var(--figure-pad);
+}
+</style>

@@ -1,0 +1,83 @@
+// One edit of a function: the engine that runs it, and what the checks found in each of its runs.
+
+import type { History, Run } from '../../play/history.ts';
+import { Narration } from '../../play/narration.ts';
+import type { Mark } from '../../play/playback.svelte.ts';
+import type { EditedEngine } from '../../play/player.svelte.ts';
+import type { AnyAction, AnyEvent, AnyScenario } from '../../play/scenario.ts';
+import type { CheckedRun, CodeEngine } from '../protocol.ts';
+import {
+  EventNarration,
+  FailureNarration,
+  findingsOf,
+  firstActionOf,
+  tolerant,
+} from './edited-narration.ts';
+
+type AnyRun = Run<AnyAction, AnyEvent>;
+
+interface Outcome extends Omit<CheckedRun, 'run'> {
+  /** True if the original engine produces the same events. */
+  readonly isUnchanged?: boolean;
+}
+
+export class Edit implements EditedEngine<unknown, AnyAction, unknown, AnyEvent> {
+  readonly scenario: AnyScenario;
+  /** The edited function. */
+  readonly text: string;
+  readonly engine: CodeEngine;
+  readonly #original: CodeEngine;
+  readonly #outcomes = new WeakMap<AnyRun, Outcome>();
+
+  constructor(scenario: AnyScenario, text: string, engine: CodeEngine, original: CodeEngine) {
+    this.scenario = tolerant(scenario);
+    this.text = text;
+    this.engine = engine;
+    this.#original = original;
+  }
+
+  async run(history: History<AnyAction>): Promise<AnyRun> {
+    try {
+      const [checked, original] = await Promise.all([
+        this.engine.run(history),
+        this.#original.run(history),
+      ]);
+      // The player recognizes the run of a branch by the identity of its history.
+      const run = { ...checked.run, history };
+      return this.keep({ ...checked, run }, run.hash === original.run.hash);
+    } catch (error) {
+      const { message } = error as Error;
+      const stopped = { kind: 'threw', action: -1, message } as const;
+      return { history, entries: [], spans: [], hash: '', error: stopped };
+    }
+  }
+
+  /** Records the outcome of a run, and returns the run. */
+  keep({ run, ...outcome }: CheckedRun, isUnchanged = false): AnyRun {
+    this.#outcomes.set(run, { ...outcome, isUnchanged });
+    return run;
+  }
+
+  outcomeOf(run: AnyRun): Outcome {
+    return this.#outcomes.get(run) ?? {};
+  }
+
+  narrate(
+    run: AnyRun,
+    stateAt: (cursor: number) => unknown,
+  ): Narration<unknown, AnyAction, unknown, AnyEvent> {
+    const { failure, isUnchanged } = this.outcomeOf(run);
+    if (failure) return new FailureNarration(this.scenario, run, stateAt, failure);
+    return new (isUnchanged ? Narration : EventNarration)(this.scenario, run, stateAt);
+  }
+
+  marksOf(run: AnyRun): Mark[] {
+    const { failure } = this.outcomeOf(run);
+    return failure ? findingsOf(failure).map(({ cursor }) => ({ kind: 'error', cursor })) : [];
+  }
+
+  startOf(run: AnyRun): number {
+    const { failure } = this.outcomeOf(run);
+    return failure ? firstActionOf(run, failure) : run.spans.length - 1;
+  }
+}

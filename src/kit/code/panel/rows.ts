@@ -1,0 +1,69 @@
+// Divides a function into the rows of a listing: its lines with their syntax classes, the marks of
+// one call and, for an edited function, the lines that the edit added and removed.
+
+import { compared } from '../../runner/line-diff.ts';
+import type { Call, FunctionSource, Observation } from '../protocol.ts';
+
+export interface Token {
+  readonly text: string;
+  readonly kind: string | undefined;
+}
+
+export interface Row {
+  /** Absent for a removed line. */
+  readonly number: number | undefined;
+  /** In columns, relative to the function's first line. */
+  readonly indent: number;
+  readonly tokens: readonly Token[];
+  readonly change: 'added' | 'removed' | undefined;
+  readonly hasRun: boolean;
+  readonly observations: readonly Observation[];
+}
+
+const KEYWORDS =
+  'as|async|await|break|case|catch|class|const|continue|default|do|else|export|finally|for|function|if|in|instanceof|let|new|of|return|static|switch|this|throw|try|typeof|void|while|yield';
+
+/** Applies to one line at a time, so it recognizes the lines of a block comment by their asterisks. */
+const TOKEN = new RegExp(
+  [
+    String.raw`(?<comment>//.*|/\*.*?(?:\*/|$)|^\*(?:[ /].*)?$)`,
+    String.raw`(?<string>(?<quote>['"\x60])(?:\\.|.)*?\k<quote>)`,
+    String.raw`(?<literal>\b(?:\d\w*|true|false|null|undefined)\b)`,
+    String.raw`(?<keyword>(?<![.#])\b(?:${KEYWORDS})\b)`,
+    String.raw`(?<name>#?[\w$]+(?=\()|\b[A-Z][a-z]\w*)`,
+    String.raw`[\w$]+|\s+|.`,
+  ].join('|'),
+  'g',
+);
+
+/** @param original the text before the edit. The lines are then numbered from 1, as in the editor. */
+export function rowsOf(source: FunctionSource, call?: Call, original?: string): Row[] {
+  const { text } = source;
+  const firstLine = original === undefined ? source.firstLine : 1;
+  const margin = indentOf(original ?? text);
+  let next = 0;
+  return compared(original ?? text, text).flatMap(({ kind, lines }) =>
+    lines.map((line): Row => {
+      const index = kind === 'yours' ? undefined : next++;
+      return {
+        number: index === undefined ? undefined : firstLine + index,
+        indent: Math.max(indentOf(line) - margin, 0),
+        tokens: tokensOf(line.trim()),
+        change: kind === 'same' ? undefined : kind === 'yours' ? 'removed' : 'added',
+        hasRun: index !== undefined && call !== undefined && call.lines.includes(index),
+        observations: call?.observations.filter(({ line: at }) => at === index) ?? [],
+      };
+    }),
+  );
+}
+
+function indentOf(text: string): number {
+  return text.length - text.replace(/^ +/, '').length;
+}
+
+function tokensOf(line: string): Token[] {
+  return [...line.matchAll(TOKEN)].map(({ 0: text, groups = {} }) => ({
+    text,
+    kind: Object.keys(groups).find((name) => groups[name] !== undefined),
+  }));
+}
