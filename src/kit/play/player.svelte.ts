@@ -113,9 +113,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
       this.captionAt(this.#cursor),
   );
-  readonly #ended = $derived.by(() =>
-    whyEnded(this.#rules, this.#run, this.#cursor, this.#state),
-  );
+  readonly #ended = $derived.by(() => whyEnded(this.#rules, this.#run, this.#cursor, this.#state));
   readonly #buttons = $derived.by(() => {
     const buttons = this.#rules.buttons(this.#state);
     const unavailable = this.#ended;
@@ -379,7 +377,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
   /** Returns the URL fragment for this history and cursor. @throws if no link can replay it */
   share(figure: string): string {
-    if (this.#edited) throw new Error('A link cannot carry an edit. Restore the original to share.');
+    if (this.#edited)
+      throw new Error('A link cannot carry an edit. Restore the original to share.');
     // Synchronous, because Safari denies clipboard access if a fetch follows the click.
     return shareLink(figure, { ...currentBranch(this.#branches).history, cursor: this.#cursor });
   }

@@ -30,7 +30,11 @@ async function fetchCode(): Promise<void> {
   <Loaded {...props} />
 {:else if failed}
   <p role="alert">
-    This view failed to load. Check your connection. <button class="action" type="button" onclick={fetchCode}>
+    This view failed to load. Check your connection. <button
+      class="action"
+      type="button"
+      onclick={fetchCode}
+    >
       Try again
     </button>
   </p>

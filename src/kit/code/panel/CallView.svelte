@@ -35,7 +35,9 @@ const note = $derived.by(() => {
   if (problem) return problem;
   if (question.end === 0) return 'Press a button in the figure, or Step, to see which lines run.';
   if (calls.length === 0) return 'This step ran none of the engine’s core code.';
-  return call ? 'The marked lines ran in this step.' : 'This step did not call the edited function.';
+  return call
+    ? 'The marked lines ran in this step.'
+    : 'This step did not call the edited function.';
 });
 </script>
 
@@ -63,7 +65,7 @@ const note = $derived.by(() => {
 .server {
   font-weight: 600;
   white-space: nowrap;
-  color: var(--node);
+  color: var(--tone);
 }
 
 .calls {

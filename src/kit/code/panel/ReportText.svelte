@@ -16,7 +16,9 @@ const FAULTS = { syntax: 'Syntax error', exception: 'Exception', 'endless loop':
   <b>Searching for a failure…</b>
   <span aria-hidden="true">{report.runs > 0 ? `${plural(report.runs, 'run')} so far.` : ''}</span>
 {:else if report.kind === 'failure'}
-  <b class="ui-bad">{report.runs > 0 ? `Run ${grouped(report.runs)} failed.` : 'This run fails.'}</b>
+  <b class="ui-bad">
+    {report.runs > 0 ? `Run ${grouped(report.runs)} failed.` : 'This run fails.'}
+  </b>
   {(report.failure.harm ?? report.failure.broken).sentence}
 {:else if report.kind === 'error'}
   {@const { kind, line, message } = report.error}

@@ -43,7 +43,9 @@ let draft = $state(drafts.get(id) ?? editable?.text ?? '');
 
 const isSearching = $derived(editing.report?.kind === 'searching');
 /** True once the answer comes from the engine that the figure runs on. */
-const isCurrent = $derived(stepCalls.answer?.question.engine === (editing.applied?.engine ?? engine));
+const isCurrent = $derived(
+  stepCalls.answer?.question.engine === (editing.applied?.engine ?? engine),
+);
 const wrong = $derived.by(() => {
   const { line, message = '' } = editing.error ?? {};
   return line === undefined ? undefined : { line: line + 1, message };

@@ -21,7 +21,11 @@ export class Editing {
   #text: string | undefined = $state();
   #search: AbortController | undefined;
 
-  constructor(player: AnyPlayer, original: CodeEngine, open: (text: string) => Promise<CodeEngine>) {
+  constructor(
+    player: AnyPlayer,
+    original: CodeEngine,
+    open: (text: string) => Promise<CodeEngine>,
+  ) {
     this.#player = player;
     this.#original = original;
     this.#open = open;
@@ -40,7 +44,8 @@ export class Editing {
     if (report?.kind !== 'failure' && report?.kind !== 'nothing found') return report;
     const { run } = this.#player;
     const { failure, error } = this.applied?.outcomeOf(run) ?? {};
-    if (failure) return { kind: 'failure', runs: report.kind === 'failure' ? report.runs : 0, run, failure };
+    if (failure)
+      return { kind: 'failure', runs: report.kind === 'failure' ? report.runs : 0, run, failure };
     return error ? { kind: 'error', runs: report.runs, error } : report;
   }
   get error(): EditError | undefined {

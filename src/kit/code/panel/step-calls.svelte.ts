@@ -86,7 +86,8 @@ export class StepCalls {
 
   async #find(question: Question): Promise<Answer> {
     const { engine, run, first, end, preferred: name } = question;
-    const answer = { question, calls: [], preferred: name && (await engine.sourceOf(name)) };
+    const preferred = await (name ? engine.sourceOf(name) : this.#standIn(question));
+    const answer = { question, calls: [], preferred };
     if (first >= end) return answer;
     if (!this.#agrees.has(run))
       this.#agrees.set(run, (await engine.run(run.history)).run.hash === run.hash);
@@ -94,8 +95,16 @@ export class StepCalls {
     const calls = await engine.callsIn(run.history, first, end, name);
     const withSource = async (call: Call): Promise<SourcedCall> => ({
       ...call,
-      source: await engine.sourceOf({ path: call.path, symbol: call.symbol }),
+      source: await engine.sourceOf(call),
     });
     return { ...answer, calls: await Promise.all(calls.map(withSource)) };
+  }
+
+  /** On a page that quotes no function, returns the one on display, or else any that the run calls. */
+  async #standIn({ engine, run }: Question): Promise<FunctionSource | undefined> {
+    const shown = this.#answer?.calls[0]?.source ?? this.#answer?.preferred;
+    if (shown || run.entries.length === 0) return shown;
+    const [call] = await engine.callsIn(run.history, 0, run.entries.length);
+    return call && engine.sourceOf(call);
   }
 }
