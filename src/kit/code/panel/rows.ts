@@ -50,7 +50,7 @@ export function rowsOf(source: FunctionSource, call?: Call, original?: string): 
         indent: Math.max(indentOf(line) - margin, 0),
         tokens: tokensOf(line.trim()),
         change: kind === 'same' ? undefined : kind === 'yours' ? 'removed' : 'added',
-        hasRun: index !== undefined && call !== undefined && call.lines.includes(index),
+        hasRun: index !== undefined && (call?.lines.includes(index) ?? false),
         observations: call?.observations.filter(({ line: at }) => at === index) ?? [],
       };
     }),
