@@ -67,12 +67,13 @@ export function instrumentEdit(
   const source = lines.toSpliced(firstLine - 1, original.split('\n').length, text).join('\n');
   const edit = { symbol, firstLine, lastLine: firstLine + text.split('\n').length - 1 };
   const plain = withoutTypes(source);
-  if (!('code' in plain)) return syntaxError(plain, edit);
-  const declarations = declarationsIn(source);
-  if (!declarations.some((declaration) => declaration.symbol === symbol)) {
-    const name = symbol.split('.').at(-1);
-    return { kind: 'syntax', message: `The engine calls ${name}, so the edit must declare it.` };
-  }
+  const name = symbol.split('.').at(-1);
+  const message = `The engine calls ${name}, so the edit must declare it.`;
+  // The parser itself rejects the use of an undeclared private method.
+  if (!('code' in plain) && !plain.message.includes(`'${name}' must be declared`))
+    return syntaxError(plain, edit);
+  const declarations = 'code' in plain ? declarationsIn(source) : [];
+  if (!declarations.some((one) => one.symbol === symbol)) return { kind: 'syntax', message };
   const writer = new Writer(path, source, declarations, edit);
   const read = withoutTypes(source, (node) => writer.visit(node));
   return 'code' in read ? writer.factory(read.code) : syntaxError(read, edit);
