@@ -9,6 +9,7 @@ export function brief(value: unknown): string {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array)
     return atom(value);
   if (value instanceof Map || value instanceof Set) return `${value.size} in all`;
+  if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
   if (Array.isArray(value))
     return value.length > ITEMS_MAX || value.some((item) => atom(item) === '…')
       ? `[${value.length} ${value.length === 1 ? 'item' : 'items'}]`

@@ -2,18 +2,29 @@
 //
 // 1. The preferred function comes first. Among its calls, the rarest path is the most significant:
 //    one refused vote says more than three granted ones.
-// 2. Other functions rank by the decisions that they made, and by how close they were to the step's
-//    last event. Each contributes one call.
+// 2. Every other function contributes one call. It ranks high if it made decisions, emitted an event
+//    itself, ran close to the step's last event, is in the preferred function's directory, and is
+//    not routine, as the dispatch of every message is.
 
 import { brief } from './brief.ts';
 import type { Call, Observation } from './protocol.ts';
-import { type Frame, type Mark, pathOf, type Recording, SITES_PER_LINE } from './recording.ts';
+import {
+  type Frame,
+  type Mark,
+  type Probed,
+  pathOf,
+  type Recording,
+  SITES_PER_LINE,
+} from './recording.ts';
+import type { SymbolName } from './symbols.ts';
 
 const CALLS_MAX = 12;
 const PREFERRED_CALLS_MAX = 6;
 const OBSERVATIONS_MAX = 16;
 /** More decisions than this do not make a function a better explanation. */
-const DECISIONS_MAX = 4;
+const DECISIONS_MAX = 3;
+/** A call without decisions ranks below all others. */
+const UNDECIDED_PENALTY = 100;
 /** Functions that only report events. */
 const REPORTER = /(?:^|[.#])(?:trace|report|emit)\w*$/;
 
@@ -23,9 +34,12 @@ interface Excerpt {
   /** In order of time. */
   readonly marks: readonly Mark[];
   readonly order: number;
+  /** The number of lines that tested a value. */
+  readonly decisions: number;
 }
 
 const lineOf = ({ site }: Mark): number => Math.floor(site / SITES_PER_LINE);
+const directoryOf = (path: string): string => path.replace(/[^/]*$/, '');
 
 export function callsIn(recording: Recording, first: number, end: number): Call[] {
   // What runs after the last event of an action belongs to its last step.
@@ -35,7 +49,10 @@ export function callsIn(recording: Recording, first: number, end: number): Call[
     .sort((a, b) => b.order - a.order);
   const isPreferred = ({ frame }: Excerpt) => recording.isPreferred(frame.probed);
   const others = excerpts.filter((excerpt) => !isPreferred(excerpt));
-  return [...byRarity(excerpts.filter(isPreferred)), ...byScore(others, first, end)]
+  return [
+    ...byRarity(excerpts.filter(isPreferred)),
+    ...byScore(others, first, end, recording.preferred),
+  ]
     .slice(0, CALLS_MAX)
     .map((excerpt) => callOf(excerpt, first));
 }
@@ -50,7 +67,9 @@ function excerptOf(frame: Frame, first: number, end: number, last: number): Exce
   const hasMoved = marks[0]?.cursor === first;
   if (inProgress && !hasMoved && !frame.canPause) marks.unshift(inProgress);
   const order = marks.at(-1)?.order;
-  return order === undefined ? undefined : { frame, marks, order };
+  if (order === undefined) return undefined;
+  const tests = marks.filter(({ expression }) => expression && expression !== 'return');
+  return { frame, marks, order, decisions: new Set(tests.map(lineOf)).size };
 }
 
 /** Returns one call for each path, and then the other calls. */
@@ -67,21 +86,48 @@ function byRarity(latestFirst: readonly Excerpt[]): Excerpt[] {
   return [...all].slice(0, PREFERRED_CALLS_MAX);
 }
 
-function byScore(latestFirst: readonly Excerpt[], first: number, end: number): Excerpt[] {
-  const best = new Map<number, { readonly excerpt: Excerpt; readonly score: number }>();
-  for (const excerpt of latestFirst) {
-    const { frame, marks } = excerpt;
-    const tests = marks.filter(({ expression }) => expression && expression !== 'return');
-    const decisions = new Set(tests.map(lineOf)).size;
-    const hasEmitted = frame.end > frame.start;
-    if (REPORTER.test(frame.probed.symbol) || (decisions === 0 && !hasEmitted)) continue;
+function byScore(
+  latestFirst: readonly Excerpt[],
+  first: number,
+  end: number,
+  preferred: SymbolName | undefined,
+): Excerpt[] {
+  const candidates = latestFirst.filter(({ frame }) => !REPORTER.test(frame.probed.symbol));
+  const emitters = emittersIn(candidates, first, end);
+  const counts = new Map<Probed, number>();
+  for (const { frame } of candidates)
+    counts.set(frame.probed, (counts.get(frame.probed) ?? 0) + frame.count);
+  const scoreOf = (excerpt: Excerpt): number => {
+    const { frame, decisions } = excerpt;
     const closeness = (Math.min(frame.end, end) - first) / (end - first);
-    const weight = Math.min(decisions, DECISIONS_MAX) + (hasEmitted ? 2 : 0) + 3 * closeness;
-    const score = decisions === 0 ? closeness - 1 : weight;
-    if (score > (best.get(frame.probed.id)?.score ?? -2))
-      best.set(frame.probed.id, { excerpt, score });
+    if (decisions === 0) return closeness - UNDECIDED_PENALTY;
+    const isRelated = directoryOf(frame.probed.path) === directoryOf(preferred?.path ?? '');
+    const routine = Math.log2(counts.get(frame.probed) ?? 1) / 2;
+    const bonus = (emitters.has(excerpt) ? 3 : 0) + (isRelated ? 2 : 0);
+    return Math.min(decisions, DECISIONS_MAX) + 2 * closeness + bonus - routine;
+  };
+  const ranked = candidates
+    .filter(({ frame, decisions }) => decisions > 0 || frame.end > frame.start)
+    .map((excerpt) => ({ excerpt, score: scoreOf(excerpt) }))
+    .sort((a, b) => b.score - a.score);
+  const seen = new Set<Probed>();
+  return ranked
+    .map(({ excerpt }) => excerpt)
+    .filter(({ frame: { probed } }) => !seen.has(probed) && seen.add(probed));
+}
+
+/** Returns, for each event, the innermost call with a decision that was in progress. */
+function emittersIn(excerpts: readonly Excerpt[], first: number, end: number): Set<Excerpt> {
+  const emitters: Excerpt[] = [];
+  const outermostFirst = excerpts
+    .filter(({ frame, decisions }) => decisions > 0 && !frame.canPause)
+    .sort((a, b) => a.frame.ordinal - b.frame.ordinal);
+  for (const excerpt of outermostFirst) {
+    const { start, end: stop } = excerpt.frame;
+    for (let at = Math.max(start, first); at < Math.min(stop, end); at++)
+      emitters[at - first] = excerpt;
   }
-  return [...best.values()].sort((a, b) => b.score - a.score).map(({ excerpt }) => excerpt);
+  return new Set(emitters);
 }
 
 function callOf({ frame, marks }: Excerpt, first: number): Call {

@@ -50,6 +50,13 @@ export interface Position {
   isMuted: boolean;
 }
 
+/** The number of calls of a function since the last event. */
+interface Tally {
+  cursor: number;
+  count: number;
+  readonly isPreferred: boolean;
+}
+
 export class Recording {
   readonly position: Position = { cursor: 0, node: 0, isMuted: false };
   /** The window is `[first, end]`, in cursors. */
@@ -57,18 +64,18 @@ export class Recording {
   readonly end: number;
   /** The frames that have marks. */
   readonly frames = new Set<Frame>();
-  /** The number of marks so far, including those that were overwritten. */
+  /** Advances with each call and each mark. */
   clock = 0;
   markCount = 0;
-  readonly #preferred: SymbolName | undefined;
-  /** The calls of each function since the last event. */
-  readonly #tallies: { cursor: number; count: number; readonly isPreferred: boolean }[] = [];
+  readonly preferred: SymbolName | undefined;
+  /** By the function's ID. */
+  readonly #tallies: Tally[] = [];
   readonly #paths = new Map<string, Frame>();
 
   constructor(first: number, end: number, preferred: SymbolName | undefined) {
     this.first = first;
     this.end = end;
-    this.#preferred = preferred;
+    this.preferred = preferred;
   }
 
   get isInWindow(): boolean {
@@ -77,7 +84,7 @@ export class Recording {
   }
 
   isPreferred({ path, symbol }: SymbolName): boolean {
-    return symbol === this.#preferred?.symbol && path === this.#preferred.path;
+    return symbol === this.preferred?.symbol && path === this.preferred.path;
   }
 
   enter(probed: Probed, canPause: boolean, outer: Frame | undefined): Frame | undefined {
@@ -85,11 +92,7 @@ export class Recording {
     const { cursor } = this.position;
     if (cursor > this.end) return undefined;
     this.#tallies[probed.id] ??= { cursor, count: 0, isPreferred: this.isPreferred(probed) };
-    const tally = this.#tallies[probed.id] as {
-      cursor: number;
-      count: number;
-      isPreferred: boolean;
-    };
+    const tally = this.#tallies[probed.id] as Tally;
     tally.count = tally.cursor === cursor ? tally.count + 1 : 1;
     tally.cursor = cursor;
     const { count, isPreferred } = tally;
@@ -123,6 +126,8 @@ export class Frame {
   readonly probed: Probed;
   /** True for a generator, which is not running all the time between its start and its end. */
   readonly canPause: boolean;
+  /** Increases from call to call. */
+  readonly ordinal: number;
   readonly start: number;
   /** The cursor at which the call returned. */
   end = Number.POSITIVE_INFINITY;
@@ -142,6 +147,7 @@ export class Frame {
     this.#recording = recording;
     this.probed = probed;
     this.canPause = canPause;
+    this.ordinal = ++recording.clock;
     this.start = recording.position.cursor;
   }
 

@@ -98,6 +98,7 @@ class Session {
   }
 
   run(history: History<AnyAction>): CheckedRun {
+    this.#checkVersion(history);
     guard.reset();
     const result = run(this.#scenario, history);
     if (guard.fault) return { run: result, error: guard.fault };
@@ -126,6 +127,7 @@ class Session {
   }
 
   callsIn({ history, first: from, end, preferred }: Step) {
+    this.#checkVersion(history);
     if (end <= 0) return [];
     const first = Math.min(from, end - 1); // a step without events shows the last one again
     const key = JSON.stringify([history, preferred?.path, preferred?.symbol]);
@@ -138,6 +140,12 @@ class Session {
       this.#recordings = [{ key, recording }, ...this.#recordings].slice(0, RECORDINGS_MAX);
     }
     return callsIn(recording, first, end);
+  }
+
+  /** A page that was open during a deployment downloads the new engine. */
+  #checkVersion({ version }: History<AnyAction>): void {
+    if (version !== this.#scenario.version)
+      throw new Error('The site has been updated. Reload the page to see its code.');
   }
 
   /** Replays the history up to the action that emits the `end`-th event. */
