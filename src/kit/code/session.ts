@@ -7,11 +7,17 @@ import { callsIn } from './calls.ts';
 import { exceptionOf } from './guard.ts';
 import type { instrumentEdit } from './instrument.ts';
 import { callCountOf, guard, replacements } from './probes.ts';
-import type { CheckedRun, EditError, FunctionSource, Verdict } from './protocol.ts';
+import {
+  type CheckedRun,
+  type EditError,
+  EditRejected,
+  type FunctionSource,
+  type Verdict,
+} from './protocol.ts';
 import { Recording } from './recording.ts';
 import { search } from './search.ts';
 import type { SymbolName } from './symbols.ts';
-import type { AnyTrial } from './trial.ts';
+import type { AnyTrial, Failure } from './trial.ts';
 import { watch } from './watch.ts';
 
 const SEARCH_MS_MAX = 8_000;
@@ -43,7 +49,8 @@ interface Step {
   readonly preferred: SymbolName | undefined;
 }
 
-type Load = (module: string) => { trial?: AnyTrial; instrumentEdit?: typeof instrumentEdit };
+type Load = (module: string) => object;
+type Compiler = { readonly instrumentEdit: typeof instrumentEdit };
 
 export type SessionCalls = ReturnType<typeof callsOf>;
 
@@ -65,9 +72,7 @@ function callsOf(setup: Setup, load: Load) {
         return undefined;
       } catch (thrown) {
         if (!setup.edit) throw thrown;
-        return (thrown as Error)?.cause instanceof Object
-          ? ((thrown as Error).cause as EditError)
-          : (guard.fault ?? exceptionOf(thrown));
+        return thrown instanceof EditRejected ? thrown.fault : (guard.fault ?? exceptionOf(thrown));
       }
     },
     run: (history: History<AnyAction>) => session().run(history),
@@ -85,11 +90,15 @@ class Session {
 
   constructor({ id, modules, edit }: Setup, load: Load) {
     if (edit) {
-      const factory = load(edit.compiler).instrumentEdit?.(edit.file, edit.original, edit.text);
-      if (typeof factory !== 'string') throw new Error('invalid edit', { cause: factory });
+      const factory = (load(edit.compiler) as Compiler).instrumentEdit(
+        edit.file,
+        edit.original,
+        edit.text,
+      );
+      if (typeof factory !== 'string') throw new EditRejected(factory);
       replacements.set(edit.original.path, new Function(`'use strict'; return ${factory}`)());
     }
-    const exported = modules.map(load);
+    const exported: readonly { trial?: AnyTrial }[] = modules.map(load);
     this.#scenario = scenariosIn(exported.flatMap(Object.values).flat()).find(
       (one) => one.id === id,
     ) as AnyScenario;
@@ -101,8 +110,14 @@ class Session {
     this.#checkVersion(history);
     guard.reset();
     const result = run(this.#scenario, history);
+    let failure: Failure | undefined;
+    try {
+      if (!guard.fault) failure = this.#trial?.check(result); // which may run the engine too
+    } catch (thrown) {
+      if (!this.#isEdited) throw thrown;
+      return { run: result, error: guard.fault ?? guard.blame((thrown as Error).message) };
+    }
     if (guard.fault) return { run: result, error: guard.fault };
-    const failure = this.#trial?.check(result);
     if (failure) return { run: result, failure };
     const hasThrown = this.#isEdited && result.error?.kind === 'threw';
     return hasThrown ? { run: result, error: guard.blame(result.error.message) } : { run: result };

@@ -1,0 +1,81 @@
+// Tests the instrumented engine on every scenario, and faulty edits of every trial's function.
+
+import { expect, test } from 'vitest';
+import { trialFiles } from '../../../../scripts/instrumented-files.mjs';
+import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { scaling } from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
+import { load } from '../../../../src/chapters/operation/load/scenario.ts';
+import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
+import type { AnyTrial } from '../../../../src/kit/code/trial.ts';
+import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import { scenarios as challenges } from '../../../../src/labs/challenges/all-scenarios.ts';
+import { scenarios } from '../../../../src/site/scenarios.ts';
+import { expectSameRun, opened, pressed } from './replays.ts';
+
+const trials: AnyTrial[] = await Promise.all(
+  trialFiles('.').map(
+    async (path) => (await import(/* @vite-ignore */ `../../../../${path}`)).trial,
+  ),
+);
+
+for (const scenario of [...scenarios.map((one) => one.scenario), ...challenges])
+  test(`${scenario.id}: a replay has the figure’s hash`, async () => {
+    await expectSameRun(await opened(scenario.id), scenario);
+  });
+
+for (const scenario of [scaling, load] as AnyScenario[])
+  test(`${scenario.id}: the last step has calls, although its result is known`, async () => {
+    const engine = await opened(scenario.id);
+    const history = pressed(scenario);
+    const { length } = (await engine.run(history)).run.entries;
+    expect(await engine.callsIn(history, length - 1, length)).not.toEqual([]);
+  });
+
+test('a power cut at any event gives the figure’s hash, and keeps later calls in step', async () => {
+  const engine = await opened(memtable.id);
+  const whole = run(memtable, scriptOf(memtable));
+  for (let cursor = 1; cursor < whole.entries.length; cursor++) {
+    const actions = [...actionsAt(whole, cursor, { do: 'cut' }), { do: 'restart' }];
+    const history = { ...whole.history, actions };
+    const { spans, entries } = await expectSameRun(engine, memtable, history);
+    const { first } = spans.at(-1)!;
+    const calls = await engine.callsIn(history, first, entries.length);
+    expect(calls.map(({ path }) => path)).toContain('engine/lsm/recover-store.ts');
+  }
+});
+
+/** Inserts a line at the start of a function's body, and returns the text and the line's index. */
+function withFirstLine(text: string, inserted: string): [string, number] {
+  const lines = text.split('\n');
+  const line = lines.findIndex((one) => one.endsWith('{')) + 1;
+  return [lines.toSpliced(line, 0, inserted).join('\n'), line];
+}
+
+for (const { scenario, editable } of trials)
+  test(`${scenario.id}: edits of ${editable.symbol} run, and their faults have lines`, async () => {
+    const { text } = (await opened(scenario.id)).editable!;
+    await expectSameRun(await opened(scenario.id, withFirstLine(text, '')[0]), scenario);
+    for (const [inserted, kind] of [
+      ['missing();', 'exception'],
+      ['for (;;);', 'endless loop'],
+    ] as const) {
+      const [edited, line] = withFirstLine(text, inserted);
+      const verdict = await (await opened(scenario.id, edited)).search(pressed(scenario), () => {});
+      expect(verdict).toMatchObject({ kind: 'error', error: { kind, line } });
+    }
+    const [invalid, line] = withFirstLine(text, 'let = ;');
+    await expect(opened(scenario.id, invalid)).rejects.toMatchObject({ fault: { line } });
+    await expect(opened(scenario.id, '')).rejects.toThrow('the edit must declare it');
+  });
+
+test('the watchdog stops an edit that hangs outside any loop', async () => {
+  const { text } = (await opened(election.id)).editable!;
+  const [edited] = withFirstLine(
+    text,
+    'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0);',
+  );
+  const engine = await opened(election.id, edited, 5_000);
+  expect((await engine.run(scriptOf(election))).error).toMatchObject({ kind: 'endless loop' });
+  expect((await engine.run({ ...scriptOf(election), actions: [] })).error).toBeUndefined();
+});
