@@ -37,6 +37,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
       chapterEntry(conclusion),
     ],
   },
+  { slug: 'source', label: 'Source code' },
   {
     label: 'Storage workshop',
     items: [

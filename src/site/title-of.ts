@@ -1,6 +1,6 @@
 // Reads a page's title from its front matter, so that link text stays current.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 
 const titles = new Map<string, string>();
 
@@ -8,7 +8,8 @@ const titles = new Map<string, string>();
 export function titleOf(page: string): string {
   const known = titles.get(page);
   if (known !== undefined) return known;
-  const source = readFileSync(`content/docs/${page}.mdx`, 'utf8');
+  const file = `content/docs/${page}.mdx`;
+  const source = readFileSync(existsSync(file) ? file : `content/docs/${page}/index.mdx`, 'utf8');
   const title = /^title: (['"]?)(.*)\1$/m.exec(source)?.[2] ?? page;
   titles.set(page, title);
   return title;

@@ -18,12 +18,12 @@ export interface BuiltPage {
 export const THEMES = ['dark', 'light'] as const;
 export type Theme = (typeof THEMES)[number];
 
-/** Every page with an address of its own (so not 404.html), sorted by path. */
+/** Every page except 404.html and the source files (source.spec.ts), sorted by path. */
 export function builtPages(): BuiltPage[] {
   if (!existsSync(outDir)) throw new Error(`There is no ${outDir}/: run npm run build first.`);
   return readdirSync(outDir, { recursive: true })
     .map((file) => String(file).split(sep).join('/'))
-    .filter((file) => /(^|\/)index\.html$/.test(file))
+    .filter((file) => /(^|\/)index\.html$/.test(file) && !/^source\/.+\//.test(file))
     .map((file) => file.replace(/index\.html$/, ''))
     .sort()
     .map((path) => ({

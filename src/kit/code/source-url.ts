@@ -1,8 +1,12 @@
-// The address of a declaration on its source page.
+// The addresses of the source pages (src/site/source/).
 
-import type { SymbolName } from './symbols.ts';
+/** Returns the path of a file's page below `source/`, which omits the file's extension. */
+export function sourceSlug(path: string): string {
+  return path.replace(/\.\w+$/, '');
+}
 
-export function sourceUrl({ path, symbol }: SymbolName): string | undefined {
-  const page = path.replace(/^engine\/|\.ts$/g, '');
-  return `${import.meta.env.BASE_URL}source/${page}/#${encodeURIComponent(symbol)}`;
+/** Returns the address of a file's page, or of a declaration on it. */
+export function sourceUrl({ path, symbol }: { path: string; symbol?: string | undefined }): string {
+  const fragment = symbol === undefined ? '' : `#${encodeURIComponent(symbol)}`;
+  return `${import.meta.env.BASE_URL.replace(/\/*$/, '/')}source/${sourceSlug(path)}/${fragment}`;
 }

@@ -14,6 +14,8 @@ const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
 /** SQLite's package emits these workers, which the site never starts. */
 const UNUSED = /\/sqlite3-(worker1|opfs-async-proxy)/;
+/** The pages of source files would double the number of pages, so they need a connection. */
+const SOURCE_FILE = /^source\/.+\//;
 /** Files that the browser requests for every page. */
 const ALWAYS = ['favicon.svg', 'icon.png', 'manifest.webmanifest'];
 /** The files that Pagefind's default search UI requests. */
@@ -33,7 +35,7 @@ export function editionOf(root, base) {
     .sort();
   const assets = all.filter((file) => file.startsWith(ASSETS) && !UNUSED.test(file));
   const search = all.filter((file) => SEARCH.test(file));
-  const pages = all.filter((file) => /(^|\/)index\.html$/.test(file));
+  const pages = all.filter((file) => /(^|\/)index\.html$/.test(file) && !SOURCE_FILE.test(file));
 
   const engine = assets.find((file) => ENGINE.test(file));
 

@@ -26,7 +26,7 @@ export function previews(): AstroIntegration {
 async function writePreviews(root: string): Promise<number> {
   // Imported here, so that the development server does not load the native renderer.
   const { renderCard } = await import('./card.ts');
-  const pages = globSync('**/index.html', { cwd: root })
+  const pages = globSync('**/index.html', { cwd: root, exclude: ['source/*/**/index.html'] })
     .map((file) => ({ folder: dirname(file), html: readFileSync(join(root, file), 'utf8') }))
     .filter(({ html }) => html.includes('<meta property="og:image"'));
   await Promise.all(

@@ -5,7 +5,7 @@ import {
   findEmitters,
   typedObjectsIn,
 } from '../../../../src/site/build/engine-scan.mjs';
-import { highlightLines } from '../../../../src/site/build/highlight.mjs';
+import { highlightLines } from '../../../../src/site/source/highlight.mjs';
 
 const emitters = findEmitters('.');
 

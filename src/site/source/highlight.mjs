@@ -6,16 +6,20 @@
 
 import ts from 'typescript';
 
-/** @param {string} text @returns {string[]} one piece of HTML for each line */
-export function highlightLines(text) {
+/**
+ * @param {string} text
+ * @param {ReadonlyMap<string, string>} links the address of each name that should be a link
+ * @returns {string[]} one piece of HTML for each line
+ */
+export function highlightLines(text, links = new Map()) {
   const lines = [''];
-  for (const [kind, piece] of pieces(text)) {
+  for (const [kind, piece, isReference] of pieces(text)) {
+    const href = isReference && links.get(piece);
     for (const [index, part] of piece.split('\n').entries()) {
       if (index > 0) lines.push('');
       if (part === '') continue;
-      lines[lines.length - 1] += kind
-        ? `<span class="${kind}">${escapeHtml(part)}</span>`
-        : escapeHtml(part);
+      const html = kind ? `<span class="${kind}">${escapeHtml(part)}</span>` : escapeHtml(part);
+      lines[lines.length - 1] += href ? `<a href="${href}">${html}</a>` : html;
     }
   }
   return lines;
@@ -30,10 +34,18 @@ function pieces(text) {
     if (children.length > 0) return children.forEach(visit);
     const start = node.getStart(source, false);
     found.push(...between(text.slice(node.pos, start)));
-    found.push([kindOf(node), text.slice(start, node.end)]);
+    found.push([kindOf(node), text.slice(start, node.end), isReference(node)]);
   };
   visit(source);
   return found;
+}
+
+/** Reports whether a token is an imported name, a called function or a type, and not a variable. */
+function isReference(node) {
+  const { parent } = node;
+  if (!ts.isIdentifier(node)) return false;
+  if (ts.isCallExpression(parent) || ts.isNewExpression(parent)) return parent.expression === node;
+  return ts.isImportSpecifier(parent) || ts.isTypeReferenceNode(parent);
 }
 
 const isDoc = (node) =>
@@ -67,6 +79,7 @@ function isCalled(node) {
   return ts.isCallExpression(callee.parent) && callee.parent.expression === callee;
 }
 
-function escapeHtml(text) {
+/** @param {string} text */
+export function escapeHtml(text) {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
