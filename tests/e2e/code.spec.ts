@@ -1,6 +1,7 @@
 // Tests the Code panel on the election chapter: stepping through the engine, and changing it.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { errorOfEdit, STORAGE_EDIT, STORAGE_REFUSED } from './edit-report.ts';
 import { captionOf, moment, startFigure } from './figure.ts';
 import { violations, watchForTrouble } from './pages.ts';
 
@@ -96,4 +97,17 @@ test('the listing opens the editor, which reports each fault with its line', {
   }
   await button(figure, 'Close').click();
   await expect(page.locator('[data-opens-code]')).toBeInViewport();
+});
+
+test('an edit cannot open the site’s databases', { tag: '@long' }, async ({ page }) => {
+  await page.goto(PAGE);
+  expect(await page.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
+});
+
+test('without a connection, Code says why it cannot open', { tag: '@long' }, async ({ page }) => {
+  await page.route('**/_code/**', (route) => route.abort('internetdisconnected'));
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await button(figure, 'Code').click();
+  await expect(figure).toContainText('not part of the offline copy');
 });

@@ -8,6 +8,7 @@ import { type LiveMoment, openLiveLink, SWARM_ID } from '../../src/labs/live/run
 import { LiveRun } from '../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../src/labs/live/run/replays.ts';
 import { challengeLinks, hashOfWin } from './challenge-links.ts';
+import { EDITABLE_PAGE, errorOfEdit, STORAGE_EDIT, STORAGE_REFUSED } from './edit-report.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from './firefox.ts';
 import { builtPages } from './pages.ts';
@@ -43,6 +44,12 @@ for (const title of inSlice(['Firefox: the link of every challenge replays its l
       await page.goto(`${baseURL}${path}`);
       expect(await page.evaluate(hashOfWin), path).toBe(hash);
     }
+  });
+
+for (const title of inSlice(['Firefox: an edit runs, and cannot open the site’s databases']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    await page.goto(`${baseURL}${EDITABLE_PAGE}`);
+    expect(await page.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
   });
 
 test.describe('every page', { tag: '@long' }, () => {

@@ -3,6 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { inSlice } from '../../scripts/slices.ts';
 import { challengeLinks, hashOfWin } from './challenge-links.ts';
+import { EDITABLE_PAGE, errorOfEdit, STORAGE_EDIT, STORAGE_REFUSED } from './edit-report.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { builtPages } from './pages.ts';
 import { hashedFigures, nodeHash } from './scenario-hashes.ts';
@@ -24,6 +25,12 @@ for (const title of inSlice(['WebKit: the link of every challenge replays its lo
       await browser.goto(`${baseURL}${path}`);
       expect(await browser.evaluate(hashOfWin), path).toBe(hash);
     }
+  });
+
+for (const title of inSlice(['WebKit: an edit runs, and cannot open the site’s databases']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
+    expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
   });
 
 test.describe('every page', { tag: '@long' }, () => {
