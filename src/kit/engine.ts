@@ -21,6 +21,7 @@ export {
 } from '../../engine/sim/database/load-test.ts';
 export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processor.ts';
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
+export { minimize } from '../../engine/sim/shrink.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
 export { observeSystems } from '../../engine/trace/systems.ts';
