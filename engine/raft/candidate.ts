@@ -163,11 +163,15 @@ function hasActiveLeader(core: Core, message: Vote | PreVote): boolean {
   return core.leader !== 0 && core.nowTicks - core.heardTicks < electionTicksMin;
 }
 
-/** Decides whether this server votes for `from` in the requested term. */
+/** Decides whether this server votes for `from` (paper, figure 2, RequestVote). */
 function decideVote(core: Core, from: NodeId, message: Vote | PreVote): VoteReason {
-  if (message.term < core.term) return 'old term'; // Paper, figure 2, RequestVote, 1
+  if (message.term < core.term) return 'old term';
+
+  // One vote per term (paper, 5.2). The same candidate may ask again.
   const isFree = message.term > core.term || (core.vote === 0 && core.leader === 0);
-  if (!isFree && core.vote !== from) return 'voted already'; // RequestVote, 2: votedFor
-  // Paper, 5.4.1: RequestVote, 2: the candidate's log is at least as up to date.
-  return core.log.isUpToDate(message.lastIndex, message.lastTerm) ? 'granted' : 'log is behind';
+  if (!isFree && core.vote !== from) return 'voted already';
+
+  // The candidate's log must be at least as up to date (paper, 5.4.1).
+  if (!core.log.isUpToDate(message.lastIndex, message.lastTerm)) return 'log is behind';
+  return 'granted';
 }

@@ -226,14 +226,17 @@ export function onOwnPersisted(core: Core, leadership: Leadership): void {
  * of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N".
  */
 function advanceCommit(core: Core, leadership: Leadership): void {
+  // The highest index that a majority has on disk.
   const index = leadership.quorum(matchOf);
   if (index <= core.commitIndex) return;
+
   // Paper, 5.4.2: entries of older terms are never committed by counting replicas (figure 8).
   if (core.log.termAt(index) !== core.term) return;
+
   for (let i = Math.max(core.commitIndex + 1, leadership.firstIndex); i <= index; i++)
     leadership.uncommittedBytes -= entryBytes(core.log.entryAt(i)!);
   core.commitTo(index);
-  leadership.isDue = true;
+  leadership.isDue = true; // the followers must learn the new commit index
   completeChange(core, leadership);
 }
 

@@ -160,6 +160,32 @@ export const MUTANTS: readonly Mutant[] = [
     ),
   },
   {
+    name: 'vote for a candidate whose log is behind',
+    why: 'a leader lacks committed entries (paper, 5.4.1)',
+    scenario: 'raft-3',
+    edits: one(
+      'raft/candidate.ts',
+      "if (!core.log.isUpToDate(message.lastIndex, message.lastTerm)) return 'log is behind';",
+      '',
+    ),
+  },
+  {
+    name: 'commit without a majority',
+    why: 'the next leader may lack an acknowledged write (paper, 5.3)',
+    scenario: 'raft-3',
+    edits: one('raft/leader.ts', 'leadership.quorum(matchOf)', 'core.persistence.persistedIndex'),
+  },
+  {
+    name: 'commit waits for every follower',
+    why: 'one failed server stops all writes: no progress (paper, 5.3)',
+    scenario: 'raft-3',
+    edits: one(
+      'raft/leader.ts',
+      'leadership.quorum(matchOf)',
+      'Math.min(...leadership.peers.map(matchOf))',
+    ),
+  },
+  {
     name: 'log is up to date by its length alone',
     why: 'a long log of old terms wins against a committed one (paper, 5.4.1)',
     scenario: 'raft-5',

@@ -109,7 +109,8 @@ export function narrateEight(passage: ClusterPassage): StepDrafts {
   return [
     passage.action.stage === '(e) A stays' &&
       leadersOf(passage.before)[0]?.id === A && {
-        caption: 'This time A stays up, and the network heals, so A can replicate its term 3 entry.',
+        caption:
+          'This time A stays up, and the network heals, so A can replicate its term 3 entry.',
         at: passage.find('net.links'),
         focus: partsOf([A]),
       },

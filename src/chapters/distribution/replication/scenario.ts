@@ -8,7 +8,7 @@ import { narrate, put } from './story.ts';
 
 /** Longer than a write takes on the other disks, but shorter than an election timeout. */
 const SLOW_SYNC_TICKS = ms(60);
-const slowDisk = (node: number) =>
+export const slowDisk = (node: number) =>
   ({ do: 'disk', node, fault: 'slow', syncTicks: SLOW_SYNC_TICKS }) as const;
 
 /** A write that is acknowledged while two slow disks are still storing it. */

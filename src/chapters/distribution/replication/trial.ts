@@ -1,0 +1,62 @@
+// The trial of the replication figure, in which the reader edits the leader's commit rule.
+
+import { FIRST_CLIENT, type Random } from '../../../kit/engine.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { type ClusterTrial, clusterFailure } from '../../../kit/worlds/raft/failure.ts';
+import { randomFault } from '../../../kit/worlds/raft/random-faults.ts';
+import { CALL_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { replication, slowDisk } from './scenario.ts';
+
+/** The leader of the first term with the figure's seed. */
+const LEADER = 3;
+const START = replication.script[0] as ClusterAction;
+const GET: ClusterAction = { do: 'get', client: FIRST_CLIENT, key: 'x', forTicks: ms(800) };
+
+/** A write that lasts until its response, or until the client gives up. */
+function put(value: number, forTicks = CALL_TICKS_MAX + ms(100)): ClusterAction {
+  const call = { client: FIRST_CLIENT, key: 'x', value: String(value) };
+  return { do: 'put', ...call, stopsAtResponse: true, forTicks };
+}
+
+/** Cuts the leader and some followers off, writes, and then reads from the other servers. */
+function writeToMinority(...minority: number[]): ClusterAction[] {
+  const others = [1, 2, 3, 4, 5].filter((id) => !minority.includes(id));
+  const crash: ClusterAction = { do: 'crash', node: LEADER, forTicks: ms(500) };
+  return [START, { do: 'partition', groups: [minority, others] }, put(1, ms(200)), crash, GET];
+}
+
+const FIRST_TRIED: readonly (readonly ClusterAction[])[] = [
+  writeToMinority(LEADER),
+  [START, { do: 'crash', node: 5 }, put(1)],
+  writeToMinority(LEADER, 1),
+  [START, { do: 'crash', node: 5 }, { do: 'crash', node: 4 }, put(1)],
+];
+
+export const trial: ClusterTrial = {
+  scenario: replication,
+  editable: { path: 'engine/raft/leader.ts', symbol: 'advanceCommit' },
+  experiments: [
+    { label: 'Commit without a majority', mutant: 'commit without a majority' },
+    { label: 'Wait for every follower', mutant: 'commit waits for every follower' },
+  ],
+  checks: 'Raft’s invariants, linearizable reads, and that a majority can acknowledge a write',
+  candidate(attempt, random) {
+    const actions = FIRST_TRIED[attempt];
+    if (actions) return { seed: replication.seed, actions };
+    return { seed: attempt, actions: randomActions(random) };
+  },
+  check: (run) => clusterFailure(replication, run),
+};
+
+function randomActions(random: Random): ClusterAction[] {
+  const actions = Array.from({ length: random.between(4, 12) }, (_, at) =>
+    random.pick([
+      put(at + 1, ms(random.pick([30, 200]))),
+      slowDisk(random.between(1, 5)),
+      randomFault(random),
+      randomFault(random),
+    ]),
+  );
+  return [START, ...actions, GET];
+}

@@ -1,0 +1,137 @@
+// Judges a run of a cluster figure on an edited engine (kit/code/trial.ts).
+//
+//     broken   the first violation of Raft's invariants
+//     harm     two leaders in one term, a read that is not linearizable, or a server that halts
+//
+// The checkers read the events after the run, so a violation does not stop the simulation. A run
+// that is safe is then checked for progress (stall.ts).
+
+import type { Failure, Finding, Trial } from '../../code/trial.ts';
+import { letterOf, lettersText } from '../../draw/nodes.ts';
+import {
+  ClientHistory,
+  checkLinearizable,
+  majority,
+  RaftInvariants,
+  type Recorded,
+  type Violation,
+  type WorldEvent,
+} from '../../engine.ts';
+import { withLetters } from '../../events/violation-text.ts';
+import type { Run } from '../../play/history.ts';
+import { capitalize } from '../../ui/format.ts';
+import { type ClusterState, leadersOf } from '../projections/cluster.ts';
+import { entryAt } from '../projections/cluster-log.ts';
+import type { ClusterAction } from './actions.ts';
+import type { ClusterScenario } from './scenario.ts';
+import { partsOf } from './situation.ts';
+import { stallOf } from './stall.ts';
+import type { ClusterWorld } from './world.ts';
+
+export type ClusterTrial = Trial<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
+
+type Entry = Recorded<WorldEvent>;
+type Description = Omit<Finding, 'cursor'>;
+
+export function clusterFailure(
+  scenario: ClusterScenario,
+  run: Run<ClusterAction, WorldEvent>,
+): Failure | undefined {
+  const invariants = new RaftInvariants();
+  const clients = new ClientHistory();
+  let state = scenario.initial;
+  let broken: Finding | undefined;
+  for (const entry of run.entries) {
+    const cursor = entry.index + 1;
+    state = scenario.project(state, entry);
+    clients.see(entry);
+    const violation = invariants.see(entry);
+    if (!violation) continue;
+    broken ??= { cursor, ...brokenRule(violation, entry, run.entries, state) };
+    const harm = twoLeaders(entry, state) ?? wrongRead(entry, state, clients) ?? halt(entry, state);
+    if (harm) return { broken, harm: { cursor, ...harm } };
+  }
+  return broken ? { broken } : stallOf(scenario, run);
+}
+
+function brokenRule(
+  { invariant, message, entries: evidence }: Violation,
+  { node, event }: Entry,
+  entries: readonly Entry[],
+  state: ClusterState,
+): Description {
+  const name = letterOf(node);
+  const about = (sentence: string) => ({ sentence, focus: partsOf([node]) });
+  if (event.type === 'raft.vote') {
+    const earlier = entries[evidence[0] as number]?.event;
+    const first = earlier?.type === 'raft.vote' ? letterOf(earlier.candidate) : 'itself';
+    const reason = invariant === 'one vote a term' ? `voted for ${first}` : 'reached a later term';
+    const vote = `${name} votes for ${letterOf(event.candidate)} in term ${event.term}`;
+    return about(`${vote}, although it has already ${reason}.`);
+  }
+  if (event.type === 'raft.role' && invariant === 'leader completeness') {
+    const index = Math.max(...state.nodes.map(({ log }) => log.commitIndex));
+    return about(
+      `${name} becomes the leader of term ${event.term}, although its log lacks entry ${index}, which is committed.`,
+    );
+  }
+  if (event.type === 'raft.commit' && invariant === 'commit by a quorum') {
+    const holders = state.nodes.filter(({ log }) => {
+      const copy = entryAt(log, event.index);
+      return copy?.persisted && copy.term === event.term;
+    });
+    const ids = holders.map(({ id }) => id);
+    const stored = ids.length > 0 ? `only ${lettersText(ids)}` : 'no server';
+    return about(
+      `${name} commits entry ${event.index}, although it is stored on ${stored}. A majority is ${majority(state.nodes.length)} servers.`,
+    );
+  }
+  return about(`${capitalize(withLetters(message))}.`);
+}
+
+function twoLeaders({ node, event }: Entry, state: ClusterState): Description | undefined {
+  if (event.type !== 'raft.role' || event.role !== 'leader') return undefined;
+  const rival = leadersOf(state).find(({ id, term }) => id !== node && term === event.term);
+  if (!rival) return undefined;
+  const votes = state.terms.find(({ term }) => term === event.term)?.votes ?? [];
+  const votersFor = (leader: number) =>
+    votes.flatMap(([voter, candidate]) => (candidate === leader ? voter : [])).toSorted();
+  const common = votersFor(node).filter((voter) => votersFor(rival.id).includes(voter));
+  const reason = common.length > 0 ? `, because ${lettersText(common)} voted for both` : '';
+  return {
+    sentence: `${lettersText([rival.id, node].toSorted())} are both leaders of term ${event.term}. Each has counted a majority${reason}.`,
+    focus: partsOf([rival.id, node]),
+  };
+}
+
+function wrongRead(
+  { node, event }: Entry,
+  { operations }: ClusterState,
+  clients: ClientHistory,
+): Description | undefined {
+  if (event.type !== 'client.return') return undefined;
+  if (checkLinearizable(clients.operations()).verdict !== 'not linearizable') return undefined;
+  const { key, attempts } = operations.at(-1) ?? {};
+  const write = operations.findLast(
+    (one) => one.call === 'put' && one.key === key && one.outcome === 'ok',
+  );
+  const server = attempts?.at(-1)?.to ?? 0;
+  const read = `The client reads ${key} from ${letterOf(server)} and gets ${event.value ?? 'nothing'}.`;
+  const isLost = write && write.value !== event.value;
+  return {
+    sentence: isLost
+      ? `${read} The acknowledged write ${key} = ${write.value} is lost.`
+      : `${read} That contradicts an earlier read.`,
+    focus: partsOf([node, server]),
+  };
+}
+
+function halt({ node, event }: Entry, state: ClusterState): Description | undefined {
+  if (event.type !== 'node.fail') return undefined;
+  const [leader] = leadersOf(state);
+  const reason =
+    leader && event.code === 'FERRIS_CORRUPTION'
+      ? `the leader, ${letterOf(leader.id)}, has told it to overwrite a committed entry`
+      : 'its state is no longer consistent';
+  return { sentence: `${letterOf(node)} halts, because ${reason}.`, focus: partsOf([node]) };
+}
