@@ -44,7 +44,7 @@ $effect(() => {
 
 // The caption and the actions stay in view above the code.
 $effect(() => {
-  void editRequests;
+  void [editRequests, engine];
   if (!hasRoomBeside.current) reveal('.figure-code-panel', 'end');
 });
 

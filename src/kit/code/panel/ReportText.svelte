@@ -10,8 +10,7 @@ const FAULTS = { syntax: 'Syntax error', exception: 'Exception', 'endless loop':
 </script>
 
 {#if !report}
-  <b>Change <code>{editable.symbol}</code>.</b> The figure then runs on your engine, and the project’s
-  checkers search it for a failure.
+  <b>Change <code>{editable.symbol}</code></b>, and the checkers search for a run that fails.
 {:else if report.kind === 'searching'}
   <b>Searching for a failure…</b>
   <span aria-hidden="true">{report.runs > 0 ? `${plural(report.runs, 'run')} so far.` : ''}</span>
