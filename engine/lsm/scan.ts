@@ -181,6 +181,7 @@ export class Scan {
     return error;
   }
 
+  /** Moves to the next key that has a value in the snapshot. A key's newest version comes first. */
   #forward(): boolean {
     const entries = this.#entries;
     if (!this.#positioned) this.#toStart();
@@ -188,15 +189,19 @@ export class Scan {
     while (entries.valid) {
       const { key } = entries;
       if (this.#isPast(key)) return false;
+
+      // A version that was written after the snapshot is invisible.
       if (entries.sequence > this.#view.sequence) {
         this.#skipNewer();
         continue;
       }
+
+      // This is the key's newest visible version. It hides all the older ones.
       if (entries.nextKey === undefined) this.#copyKey(key);
       else this.#key = key;
       this.#atShown = true;
       this.#onShown = true;
-      if (this.#resolveForward()) return true;
+      if (this.#resolveForward()) return true; // unless the key is deleted
       this.#skipDeleted();
       this.#skipShown();
     }

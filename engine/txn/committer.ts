@@ -15,7 +15,7 @@ import type { KeySpan } from '../lsm/key-span.ts';
 import { spansMeet, successor } from '../lsm/key-span.ts';
 import type { Snapshot } from '../lsm/snapshots.ts';
 import type { Store } from '../lsm/store.ts';
-import type { Trace } from '../trace/events.ts';
+import type { EngineEvent, Trace } from '../trace/events.ts';
 import { someRead } from './read-set.ts';
 import { writeVersionstamps } from './versionstamp.ts';
 
@@ -65,7 +65,8 @@ export class Committer {
   decide(commit: Commit, snapshot: Snapshot | undefined): Verdict {
     const version = this.#store.lastSequence + 1;
     const since = snapshot?.sequence ?? version - 1;
-    const conflict = snapshot && this.#conflictOf(commit.reads, snapshot);
+    const conflict =
+      snapshot && this.#needsCheck(snapshot) ? this.#conflictOf(commit.reads, snapshot) : undefined;
     if (conflict !== undefined) {
       this.#trace?.({ type: 'transaction.conflict', since, key: conflict });
       return { conflict, version };
@@ -76,29 +77,25 @@ export class Committer {
     return { conflict, version };
   }
 
+  /** Returns a key in the read set that has been written since the snapshot, if there is one. */
   #conflictOf(reads: Uint8Array, snapshot: Snapshot): Uint8Array | undefined {
-    // If nothing has been written since the snapshot, only a trace needs the individual checks.
-    const isCurrent = snapshot.sequence === this.#store.lastSequence;
-    if (isCurrent && this.#trace === undefined) return undefined;
     let changed: Uint8Array | undefined;
     someRead(reads, (key, span) => {
-      changed =
-        span === undefined
-          ? snapshot.hasChanged(key)
-            ? key.slice()
-            : undefined
-          : snapshot.changeIn(span);
+      // A span also covers the keys that did not exist when it was read.
+      if (span !== undefined) changed = snapshot.changeIn(span);
+      else if (snapshot.hasChanged(key)) changed = key.slice();
+
+      // Another transaction may have declared a range as written, without writing to it.
       changed ??= this.#touchedIn(span ?? { start: key, end: successor(key) }, snapshot.sequence);
-      this.#trace?.({
-        type: 'transaction.check',
-        start: key.slice(),
-        end: span === undefined ? 'alone' : span.end?.slice(),
-        since: snapshot.sequence,
-        changed,
-      });
-      return changed !== undefined;
+      this.#trace?.(checkEvent(key, span, snapshot, changed));
+      return changed !== undefined; // stops at the first conflict
     });
     return changed;
+  }
+
+  /** If nothing has been written since the snapshot, only a trace needs the individual checks. */
+  #needsCheck(snapshot: Snapshot): boolean {
+    return snapshot.sequence !== this.#store.lastSequence || this.#trace !== undefined;
   }
 
   #touch(ranges: Uint8Array, sequence: number): void {
@@ -121,4 +118,14 @@ export class Committer {
     );
     return found?.span.start;
   }
+}
+
+function checkEvent(
+  key: Uint8Array,
+  span: KeySpan | undefined,
+  { sequence: since }: Snapshot,
+  changed: Uint8Array | undefined,
+): EngineEvent {
+  const end = span === undefined ? 'alone' : span.end?.slice();
+  return { type: 'transaction.check', start: key.slice(), end, since, changed };
 }

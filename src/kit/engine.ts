@@ -25,3 +25,4 @@ export { minimize } from '../../engine/sim/shrink.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
 export { observeSystems } from '../../engine/trace/systems.ts';
+export { someRead } from '../../engine/txn/read-set.ts';

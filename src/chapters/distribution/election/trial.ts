@@ -8,8 +8,20 @@ import { LEADERLESS_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { election } from './scenario.ts';
 
-/** Long enough for the first election. With some seeds, two servers time out together. */
+/** Long enough for the first election. */
 const START: ClusterAction = { do: 'run', ticks: ms(300) };
+
+/** A server misses the first entry, and returns with a high term. */
+const absence = (node: number): ClusterAction[] => [
+  { do: 'isolate', node, forTicks: ms(500) },
+  { do: 'heal', forTicks: ms(600) },
+];
+
+/** With these seeds, a follower hears from two candidates, and the absent server times out first. */
+const FIRST_TRIED = [
+  { seed: 19, actions: [START] },
+  { seed: 12, actions: absence(5) },
+];
 
 export const trial: ClusterTrial = {
   scenario: election,
@@ -19,26 +31,15 @@ export const trial: ClusterTrial = {
     { label: 'Ignore the candidate’s log', mutant: 'vote for a candidate whose log is behind' },
   ],
   checks: 'Raft’s invariants, such as one leader per term, and that a leader is elected',
-  candidate: (attempt, random) => ({ seed: attempt + 1, actions: actionsOf(attempt, random) }),
+  candidate: (attempt, random) =>
+    FIRST_TRIED[attempt] ?? { seed: attempt, actions: randomActions(attempt, random) },
   check: (run) => clusterFailure(election, run),
 };
 
-function actionsOf(attempt: number, random: Random): ClusterAction[] {
+function randomActions(attempt: number, random: Random): ClusterAction[] {
   const node = random.between(1, 5);
-  switch (attempt % 8) {
-    case 1:
-    case 5: // a server misses the first entry, and returns with a high term
-      return [
-        { do: 'isolate', node, forTicks: ms(500) },
-        { do: 'heal', forTicks: ms(600) },
-      ];
-    case 3:
-      return Array.from({ length: random.between(3, 10) }, () => randomFault(random));
-    case 7: {
-      const forTicks = LEADERLESS_TICKS_MAX + ms(300);
-      return [START, { do: 'crash', node, forTicks }];
-    }
-    default:
-      return [START];
-  }
+  const faults = () => Array.from({ length: random.between(3, 10) }, () => randomFault(random));
+  if (attempt % 8 === 2)
+    return [START, { do: 'crash', node, forTicks: LEADERLESS_TICKS_MAX + ms(300) }];
+  return random.pick([[START], absence(node), faults(), faults()]);
 }

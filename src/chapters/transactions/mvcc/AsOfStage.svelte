@@ -3,13 +3,15 @@
 // the engine returns for it are highlighted.
 import type { AsOfState } from './as-of-scenario.ts';
 import VersionGrid from './VersionGrid.svelte';
-import { KEYS, VERSIONS_MAX, type Version } from './versions.ts';
+import { KEYS, misreadOf, VERSIONS_MAX, type Version } from './versions.ts';
 
 let { state: now }: { state: AsOfState } = $props();
 
 const uid = $props.id();
+/** The reader that gets a wrong result, which only an edited engine can give. */
+const wrongAt = $derived(misreadOf(now.versions, now.found)?.at);
 /** The selected sequence number, initially an old one. */
-let chosen = $state(4);
+let chosen = $derived(wrongAt ?? 4);
 
 const newest = $derived(now.versions.length);
 const at = $derived(Math.min(chosen, newest));

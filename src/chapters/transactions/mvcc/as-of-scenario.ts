@@ -50,7 +50,8 @@ export class AsOfWorld {
 
   /** Scans all keys at a sequence number, which is the only input that the store needs. */
   #scan(sequence: number): Found {
-    const scan = this.#store.scan({}, { sequence });
+    // The limit ends the scan even if an edited engine never advances.
+    const scan = this.#store.scan({ limit: VERSIONS_MAX }, { sequence });
     const found: number[] = [];
     while (scan.next()) found.push(this.#versionOf(text(scan.key), text(scan.value)));
     scan.close();

@@ -25,6 +25,34 @@ export function endOf(
   return versions.find((other) => other.key === key && other.sequence > sequence)?.sequence;
 }
 
+/** A key for which a reader's scan disagrees with the model. */
+export interface Misread {
+  /** The reader's sequence number. */
+  readonly at: number;
+  readonly key: string;
+  /** The key's newest version at or below `at`, which may be a delete. */
+  readonly expected: Version | undefined;
+  readonly seen: readonly Version[];
+}
+
+/** Returns the first wrong result of the scans at sequence numbers 1, 2 and so on. */
+export function misreadOf(
+  versions: readonly Version[],
+  scans: readonly (readonly number[])[],
+): Misread | undefined {
+  const reads = scans.flatMap((found, index) =>
+    KEYS.map((key) => {
+      const own = versions.filter((version) => version.key === key);
+      const expected = own.findLast(({ sequence }) => sequence <= index + 1);
+      const seen = found.flatMap((one) => own.filter(({ sequence }) => sequence === one));
+      return { at: index + 1, key, expected, seen };
+    }),
+  );
+  return reads.find(({ expected, seen }) =>
+    expected?.value ? seen.length !== 1 || seen[0] !== expected : seen.length > 0,
+  );
+}
+
 /**
  * Returns a key's next price. Prices rise by one per version, so a value identifies its version.
  */

@@ -52,7 +52,8 @@ export const validation = defineScenario<
   script: [{ do: 'run', read: 'scan 9:00 to 12:00', others: [15, 11] }],
   actions: {
     run: {
-      label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
+      label: ({ read, others }) =>
+        `Ann reads: ${read}; Bob books ${listText(others.map(clock)) || 'nothing'}`,
       fields: { read: oneOf(READ_NAMES), others: areDistinctHours },
     },
   },

@@ -13,6 +13,7 @@ import {
   MemoryFiles,
   Store,
   StoreTransaction,
+  someRead,
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
@@ -58,7 +59,7 @@ export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAct
   const transaction = new StoreTransaction(store, committer);
   trace({ type: 'client.begin', plan, since: transaction.since });
   const found = READS[read](transaction);
-  trace({ type: 'client.read', found, spans: spansOf(read) });
+  trace({ type: 'client.read', found, spans: spansOf(transaction) });
   for (const hour of others) {
     const other = new StoreTransaction(store, new Committer(store));
     other.writes.put(utf8(keyOf(hour)), utf8('another'));
@@ -77,17 +78,11 @@ function calendar(): Store {
   return store;
 }
 
-/** Gets the read set from the engine, by tracing the validation of an uncontended commit. */
-function spansOf(read: ReadName): HourSpan[] {
+function spansOf({ state }: StoreTransaction): HourSpan[] {
   const spans: HourSpan[] = [];
-  const store = calendar();
-  const committer = new Committer(store, (event) => {
-    if (event.type === 'transaction.check') spans.push(hourSpan(event.start, event.end));
+  someRead(state.commit.reads, (key, span) => {
+    spans.push(hourSpan(key, span ? span.end : 'alone'));
+    return false;
   });
-  const transaction = new StoreTransaction(store, committer);
-  READS[read](transaction);
-  transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
-  transaction.commit();
-  store.close();
   return spans;
 }
