@@ -103,6 +103,7 @@ class Search<State, Call, Result> {
     this.#completedLeft = this.#left.completedCount;
   }
 
+  /** Places one operation after another, and backtracks at a dead end. */
   run({ stepsMax, shouldStop }: SearchLimits): SearchResult<State> {
     let candidate = this.#firstCandidate();
     while (this.#completedLeft > 0) {

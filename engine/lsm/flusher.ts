@@ -120,7 +120,7 @@ export class Flusher {
     const { runs, logs, health } = this.#parts;
     const { memtable } = runs;
     if (memtable.count > 0 || memtable.rangeDeletes.length > 0) this.#freeze();
-    else this.commit({ logNumber: health.guard(() => logs.rotate()) }, false);
+    else this.commit({ logNumber: health.guard(() => logs.rotate()) });
     this.#finish();
   }
 
@@ -140,12 +140,13 @@ export class Flusher {
   }
 
   /**
-   * Applies a manifest edit and recomputes the obsolete files. @throws FERRIS_NO_SPACE, FERRIS_IO
+   * Applies a manifest edit and recomputes the obsolete files. With `endsFlush`, also drops the
+   * frozen memtable. @throws FERRIS_NO_SPACE, FERRIS_IO
    */
-  commit(change: Change, flushed: boolean): void {
+  commit(change: Change, { endsFlush = false } = {}): void {
     const { health, manifest, runs, obsoleteFiles } = this.#parts;
     health.guard(() => manifest.apply(change));
-    runs.install(manifest.version.tables, flushed);
+    runs.install(manifest.version.tables, endsFlush);
     obsoleteFiles.collect();
   }
 
@@ -253,7 +254,7 @@ export class Flusher {
     const added = finished.map((info) => recordOf(info, 0));
     const logNumber = this.#logNumber;
     const lastSequence = this.#frozenSequence;
-    this.commit({ added, logNumber, lastSequence }, true);
+    this.commit({ added, logNumber, lastSequence }, { endsFlush: true });
     this.#parts.obsoleteFiles.releaseTableNumbers([this.#tableNumber]);
     this.#finished = undefined;
     this.#rewrite = undefined;

@@ -83,7 +83,7 @@ export class Ingest {
    */
   get ready(): boolean {
     const { flusher } = this.#parts;
-    if (!this.#isBegun) flusher.commit({}, false); // creates the manifest if necessary
+    if (!this.#isBegun) flusher.commit({}); // creates the manifest if necessary
     this.#isBegun = true;
     return flusher.settled;
   }
@@ -184,7 +184,7 @@ export class Ingest {
     const added = this.#finished.map((info) => recordOf(info, this.#levelFor(info)));
     this.#editAttempted = true;
     try {
-      flusher.commit({ added, lastSequence: this.#sequence }, false);
+      flusher.commit({ added, lastSequence: this.#sequence });
     } catch (error) {
       if (isCleanFailure(error)) this.#editAttempted = false; // the edit was not applied
       throw error;

@@ -17,6 +17,10 @@ import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
 import type { PointKind } from './entry.ts';
 
+/** The directions for `settle`. */
+const FORWARD = true;
+const BACKWARD = false;
+
 /** One cursor over all entries of `runs`. */
 export class MergeCursor implements Cursor {
   readonly #runs: readonly Cursor[];
@@ -35,22 +39,22 @@ export class MergeCursor implements Cursor {
 
   seekToFirst(): void {
     for (const run of this.#runs) run.seekToFirst();
-    this.settle(true);
+    this.settle(FORWARD);
   }
 
   seekToLast(): void {
     for (const run of this.#runs) run.seekToLast();
-    this.settle(false);
+    this.settle(BACKWARD);
   }
 
   seek(key: Uint8Array, sequence: number): void {
     for (const run of this.#runs) run.seek(key, sequence);
-    this.settle(true);
+    this.settle(FORWARD);
   }
 
   seekBefore(key: Uint8Array, sequence: number): void {
     for (const run of this.#runs) run.seekBefore(key, sequence);
-    this.settle(false);
+    this.settle(BACKWARD);
   }
 
   next(): void {
@@ -58,7 +62,7 @@ export class MergeCursor implements Cursor {
     const reversed = !this.#forward;
     if (reversed) this.#repositionOthers((run) => run.seek(current.key, current.sequence));
     current.next();
-    if (reversed) this.settle(true);
+    if (reversed) this.settle(FORWARD);
     else this.#reinsert(current);
   }
 
@@ -67,7 +71,7 @@ export class MergeCursor implements Cursor {
     const reversed = this.#forward;
     if (reversed) this.#repositionOthers((run) => run.seekBefore(current.key, current.sequence));
     current.prev();
-    if (reversed) this.settle(false);
+    if (reversed) this.settle(BACKWARD);
     else this.#reinsert(current);
   }
 

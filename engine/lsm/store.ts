@@ -391,6 +391,7 @@ export class Store {
     this.#tables.close();
   }
 
+  /** Commits a group of batches, which hold `count` entries in total. */
   #append(payloads: readonly Uint8Array[], count: number, sync: SyncMode): number {
     this.assertWritable();
     if (count === 0) {
@@ -409,17 +410,21 @@ export class Store {
       // The batches are in the log, so they can now become visible to readers.
       for (const payload of payloads) this.#runs.memtable.insertBatch(payload);
     });
-    for (const payload of payloads) this.#written.writtenBytes += payload.length;
     this.#lastSequence = sequence;
-    this.#written.writeGroups++;
-    this.#written.writtenEntries += count;
-    const durable = this.durableSequence >= sequence;
-    if (sync !== 'full' || durable) this.#acknowledge(sequence, durable);
-    else this.#awaitedSequence = sequence;
+    this.#countGroup(payloads, count);
+    if (sync !== 'full' || this.durableSequence >= sequence) this.#acknowledge(sequence);
+    else this.#awaitedSequence = sequence; // `#afterDurable` acknowledges the whole group
     return sequence;
   }
 
-  #acknowledge(lastSequence: number, durable: boolean): void {
+  #countGroup(payloads: readonly Uint8Array[], count: number): void {
+    for (const payload of payloads) this.#written.writtenBytes += payload.length;
+    this.#written.writeGroups++;
+    this.#written.writtenEntries += count;
+  }
+
+  #acknowledge(lastSequence: number): void {
+    const durable = this.durableSequence >= lastSequence;
     this.#settings.trace?.({ type: 'store.write.acknowledge', lastSequence, durable });
   }
 
@@ -434,7 +439,7 @@ export class Store {
     this.#advanceIngest();
     if (!this.#closed) this.#obsoleteFiles.purge();
     if (durable > before && this.#awaitedSequence > before)
-      this.#acknowledge(Math.min(durable, this.#awaitedSequence), true);
+      this.#acknowledge(Math.min(durable, this.#awaitedSequence));
     this.onDurable?.();
   }
 

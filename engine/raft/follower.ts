@@ -158,7 +158,7 @@ export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
   const { meta, offsetBytes, totalBytes, bytes } = message;
   // This server has already committed everything in the snapshot.
   if (meta.index <= core.commitIndex) {
-    replyToSnapshot(core, from, message.round, meta.index, totalBytes, true);
+    replyToSnapshot(core, from, message.round, meta.index, totalBytes, 'installed');
     return;
   }
   const incoming = incomingOf(core, from, message);
@@ -167,7 +167,7 @@ export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
     core.received.push({ meta, offsetBytes, totalBytes, bytes });
     incoming.offsetBytes += bytes.length;
   }
-  replyToSnapshot(core, from, message.round, meta.index, incoming.offsetBytes, false);
+  replyToSnapshot(core, from, message.round, meta.index, incoming.offsetBytes, 'incomplete');
 }
 
 /** Returns the transfer that the chunk belongs to, starting a new one if necessary. */
@@ -189,9 +189,10 @@ function replyToSnapshot(
   round: number,
   index: LogIndex,
   offsetBytes: number,
-  installed: boolean,
+  status: 'installed' | 'incomplete',
 ): void {
   const { term } = core;
+  const installed = status === 'installed';
   const sequence = installed ? core.persistence.sequenceFor(index) : 0;
   core.send(to, { type: 'snapshot-reply', term, round, index, offsetBytes, installed }, sequence);
 }
@@ -204,7 +205,14 @@ export function onSnapshotReceived(core: Core, meta: SnapshotMeta): void {
   if (meta.index > core.commitIndex) install(core, meta);
   // Reply only if the sender is still the leader.
   if (core.leader === incoming.from && core.term === incoming.term)
-    replyToSnapshot(core, incoming.from, incoming.round, meta.index, incoming.totalBytes, true);
+    replyToSnapshot(
+      core,
+      incoming.from,
+      incoming.round,
+      meta.index,
+      incoming.totalBytes,
+      'installed',
+    );
 }
 
 function install(core: Core, meta: SnapshotMeta): void {
@@ -224,7 +232,7 @@ export function onSnapshotRefused(core: Core, meta: SnapshotMeta): void {
   if (incoming === undefined || !isSameSnapshot(incoming.meta, meta)) return;
   core.incoming = undefined;
   if (core.leader === incoming.from && core.term === incoming.term)
-    replyToSnapshot(core, incoming.from, incoming.round, meta.index, 0, false);
+    replyToSnapshot(core, incoming.from, incoming.round, meta.index, 0, 'incomplete');
 }
 
 // ---------------------------------------------------------------------------------------- log loss

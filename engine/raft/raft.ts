@@ -239,6 +239,7 @@ function onWake(core: Core): void {
   else onElectionTimeout(core);
 }
 
+/** Handles a completed sync, and releases the messages that waited for it (paper, figure 2). */
 function onPersisted(core: Core, sequence: number): void {
   if (sequence <= core.persistence.durableSequence) return;
   core.persistence.complete(sequence);

@@ -39,9 +39,9 @@ export class Retries {
     this.tries++;
     const { triesMax, retryMsMax } = this.#limits;
     if (this.tries >= triesMax) return undefined;
-    const longest = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** Math.min(this.tries - 1, 30));
-    const drawn = Math.floor((this.#random.u32() / 0x100000000) * (longest + 1));
-    const pauseMs = this.tries === 1 ? 0 : drawn;
+    const backoffMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** Math.min(this.tries - 1, 30));
+    const jitteredMs = Math.floor((this.#random.u32() / 0x100000000) * (backoffMs + 1));
+    const pauseMs = this.tries === 1 ? 0 : jitteredMs;
     return nowMs + pauseMs - this.#startedMs > retryMsMax ? undefined : pauseMs;
   }
 }

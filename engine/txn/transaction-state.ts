@@ -136,6 +136,10 @@ export class TransactionState {
     return overLimit(`${totalBytes} bytes read and written`, this.#bytesMax, 'bytesMax');
   }
 
+  /**
+   * Returns the keys and ranges that must be unchanged for the transaction to commit. Ranges passed
+   * to `addRead` are included at every level.
+   */
   #conflictSet(): Uint8Array {
     if (this.isolation === 'serializable') return this.#reads.bytes;
     const checked = this.isolation === 'snapshot' ? this.#overwritten() : new ReadSet();

@@ -218,6 +218,7 @@ export class RangeMap {
     return { server, role: 'leaves', start: range.start, end: range.end };
   }
 
+  /** Divides a range at a key. Both halves keep its replicas, so no data moves. */
   #split(
     { at, basedOn }: Extract<MapRecord, { type: 'split' }>,
     version: Version,

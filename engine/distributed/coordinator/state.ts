@@ -174,6 +174,7 @@ export class CoordinatorState {
     return result;
   }
 
+  /** Decides one commit. Returns undefined if its client has already sent a later request. */
   #commit(record: Commit, position: number, changes: Changes): Decision | undefined {
     const { version } = changes;
     const { session: id, request } = record;

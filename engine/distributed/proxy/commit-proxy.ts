@@ -139,6 +139,7 @@ export class CommitProxy {
     return this.#logServers.length > 0 && this.#logServers.every(isUsable);
   }
 
+  /** Sends a batch to every log server, and proposes it once all have responded or failed. */
   #store(requests: readonly QueuedCommit[], epoch: Version): void {
     const client = this.#client;
     const id = { epoch, number: ++this.#batchCount };

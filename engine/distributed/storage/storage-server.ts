@@ -28,6 +28,7 @@ import type { Message } from '../../raft/message.ts';
 import { Outbox } from '../../wire/outbox.ts';
 import { DatabaseClient } from '../client/database-client.ts';
 import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
+import type { TailWrites } from '../coordinator/tail.ts';
 import { LogServer } from '../log-server/log-server.ts';
 import type { DatabaseMessage, MessageOf, RangeLoad } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
@@ -333,6 +334,7 @@ class Storage implements SupervisedServer {
     this.#reads.acknowledgeQueued(this.#nowTicks);
   }
 
+  /** Applies committed versions as one batch. It needs no sync, because the log still has them. */
   #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions' | 'feed'>): void {
     this.pullsAnswered++;
     assert(after === this.applied, 'a pull response must continue from the applied version');
@@ -342,12 +344,7 @@ class Storage implements SupervisedServer {
     for (const { version, writes, roles } of entries) {
       for (const role of roles)
         if (this.#replicas.change(role, version, batch) === 'forgotten') throw lostWrites();
-      if (writes !== undefined) {
-        applyWrites(writes, this.#replicas.writableSpans, batch);
-        this.#fetcher.buffer(writes);
-        this.#loads.wrote(writes);
-        this.#writtenBytes += writes.batch.length;
-      }
+      if (writes !== undefined) this.#addWrites(writes);
       ends.push({ version, count: batch.count });
     }
     this.#timeMs = Math.max(this.#timeMs, timeMs);
@@ -365,6 +362,14 @@ class Storage implements SupervisedServer {
     if (entries.length > 0)
       trace?.({ type: 'storage.apply', after, upTo, versions: entries.length });
     this.#reads.advance(this.#nowTicks, entries);
+  }
+
+  /** Adds the writes for this server's ranges to the batch, and counts them toward its load. */
+  #addWrites(writes: TailWrites): void {
+    applyWrites(writes, this.#replicas.writableSpans, this.#batch);
+    this.#fetcher.buffer(writes);
+    this.#loads.wrote(writes);
+    this.#writtenBytes += writes.batch.length;
   }
 
   #mark(version: Version, sequence: number): void {

@@ -147,6 +147,7 @@ function returned(outcome: FileOutcome, bytes: GrowingBytes): FileOutcome {
   return { ...outcome, outcome: 'returned', durableBytes: 0, tail: bytes.view().slice() };
 }
 
+/** Returns what is left of one file. The policy decides the fate of every byte that is not durable. */
 function crashBody(
   file: string,
   body: Body,

@@ -143,7 +143,10 @@ export class Manifest {
       this.#writer.sync();
     }
     this.#version = version;
-    const { added, removed, logNumber, lastSequence } = edit;
+    this.#traceEdit(edit);
+  }
+
+  #traceEdit({ added, removed, logNumber, lastSequence }: VersionEdit): void {
     this.#options.trace?.({
       type: 'manifest.edit',
       manifest: this.number,

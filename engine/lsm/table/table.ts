@@ -156,7 +156,7 @@ export class Table implements Blocks {
     }
     let block: Block;
     try {
-      block = this.#read(index, true);
+      block = this.#read(index, 'for the cache');
     } catch (error) {
       // A hit streak skips the filter, which may still rule the key out without this block.
       if (this.bloom.mayContain(key)) throw error;
@@ -199,18 +199,19 @@ export class Table implements Blocks {
    */
   block(index: number, keep: boolean): Block {
     const held = keep ? this.#cachedBlock(index) : this.#cached?.peek(index);
-    const block = held ?? this.#read(index, keep);
+    const block = held ?? this.#read(index, keep ? 'for the cache' : 'sequential');
     block.isLent = true;
     if (keep && held === undefined) this.#cached?.put(index, block);
     return block;
   }
 
-  #read(index: number, keep: boolean): Block {
+  #read(index: number, access: 'for the cache' | 'sequential'): Block {
     assert(index >= 0, 'a block must be in the table');
     const { offset, size } = this.index.block(index);
-    const contents = keep
-      ? this.#blocks.read(offset, size, this.#cached?.allocate(size))
-      : this.#blocks.readSequential(offset, size, this.index.dataEnd);
+    const contents =
+      access === 'for the cache'
+        ? this.#blocks.read(offset, size, this.#cached?.allocate(size))
+        : this.#blocks.readSequential(offset, size, this.index.dataEnd);
     return new Block(contents, this.#file.name, offset);
   }
 

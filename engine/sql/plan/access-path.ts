@@ -93,6 +93,7 @@ export function usableTerms(
   return { terms, disjunctions };
 }
 
+/** Returns the best way to read a table, by the rules at the top of this file. */
 export function chooseAccessPath(request: PathRequest): AccessPath {
   const { relation, conditions, available, scope } = request;
   const table = relation.table!;
@@ -197,6 +198,7 @@ function kindOf(index: Index, { table, usedColumns }: Relation): AccessPath['kin
   return 'covering index';
 }
 
+/** Matches terms to the columns of an index, up to the first column without an equality. */
 function matchIndex(keys: readonly KeyId[], terms: readonly Term[]): KeyCondition {
   const equalities: Term[] = [];
   let combinations = 1;
