@@ -40,7 +40,7 @@ const { output } = await build({
     {
       name: 'instrument',
       transform: {
-        filter: { id: /[\\/]engine[\\/].*\.ts$/ },
+        filter: { id: /\.ts$/ },
         handler: (source, id) =>
           instrumented.has(pathOf(id)) ? instrument(pathOf(id), source, LINKER).module : undefined,
       },

@@ -1,4 +1,4 @@
-// Finds the engine files that build-code.mjs instruments: the core, and every file that a chapter
+// Finds the files that build-code.mjs instruments: the core, and every file that a chapter
 // quotes or makes editable.
 
 import { globSync, readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 /** The build reads the list from this file, so that other changes to a page do not repeat it. */
 export const INSTRUMENTED_LIST = 'instrumented.json';
 
-const QUOTED = /(?<=<Listing\s[^>]*?\bpath=")engine\/[^"]+\.ts/g;
+const QUOTED = /(?<=<Listing\s[^>]*?\bpath=")[^"]+\.ts/g;
 const LITERAL = /(?<=')engine\/[^']+\.ts(?=')/g;
 
 const read = (root, path) => readFileSync(join(root, path), 'utf8');

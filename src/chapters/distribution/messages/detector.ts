@@ -115,6 +115,7 @@ class Detector implements RunningProgram {
     this.#trace?.({ type: 'detector.timeout', timeoutTicks });
   }
 
+  /** Suspects every peer that has been silent for the whole timeout. */
   #suspect(nowTicks: number): void {
     for (const peer of this.#peers) {
       const silentTicks = nowTicks - peer.heardTicks;

@@ -105,6 +105,7 @@ export class Replica implements RunningProgram {
     });
   }
 
+  /** Responds with the local value, as soon as the local log has reached `position`. */
   #read(client: NodeId, position: number | 'latest'): void {
     if (position === 'latest') {
       this.#latest = Number.POSITIVE_INFINITY;

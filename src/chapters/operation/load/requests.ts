@@ -155,6 +155,7 @@ export class Requests {
     return { sent: this.#sent.size, waiting: this.#waiting.length, oldestMs };
   }
 
+  /** Queues the next request, or rejects it if every connection is busy and the queue is full. */
   #arrive(): void {
     const atTicks = this.#nextTicks;
     this.#world.run(atTicks - this.#world.nowTicks);
