@@ -63,7 +63,7 @@ test('a reader watches the vote check run, deletes it, and sees two leaders in o
   await expect(figure.locator('[data-change="removed"]')).toContainText('voted already');
 
   await expect(button(figure, 'Replay')).toBeVisible({ timeout: 60_000 });
-  await expect(captionOf(figure)).toContainText(/both .*term \d/);
+  await expect(captionOf(figure)).toContainText(/both leaders of term \d/);
   await expect(figure.locator('.server', { hasText: 'leader' })).toHaveCount(2);
   expect(await violations(page, { include: '[data-code]' })).toEqual([]);
   await figure.getByRole('button', { name: 'Share' }).click();

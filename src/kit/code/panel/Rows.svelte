@@ -48,7 +48,7 @@ function textOf({ expression, value }: Observation): string {
       {#if change || hasRun}<span class="sr-only">{change} {hasRun ? 'ran' : ''}:</span>{/if}
       <div class="line" style:--indent="{Math.min(indent, INDENT_MAX)}ch">
         <!-- prettier-ignore -->
-        <code>{#each tokens as { text, kind }, at (at)}{#if kind}<span class={kind}>{text}</span>{:else if text === '('}(<wbr />{:else if text === '.'}<wbr />.{:else}{text}{/if}{/each}</code>
+        <code>{#each tokens as { text, kind }, at (at)}{#if kind}<span class={kind}>{text}</span>{:else if text === '('}(<wbr />{:else}{text}{/if}{/each}</code>
         {#each observations as observation, at (at)}
           <span class="value" data-result={observation.expression === 'return' ? '' : undefined}>
             {textOf(observation)}

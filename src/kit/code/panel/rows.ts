@@ -20,6 +20,8 @@ export interface Row {
   readonly observations: readonly Observation[];
 }
 
+const CHANGES = { same: undefined, yours: 'removed', solution: 'added' } as const;
+
 const KEYWORDS =
   'as|async|await|break|case|catch|class|const|continue|default|do|else|export|finally|for|function|if|in|instanceof|let|new|of|return|static|switch|this|throw|try|typeof|void|while|yield';
 
@@ -49,7 +51,7 @@ export function rowsOf(source: FunctionSource, call?: Call, original?: string): 
         number: index === undefined ? undefined : firstLine + index,
         indent: Math.max(indentOf(line) - margin, 0),
         tokens: tokensOf(line.trim()),
-        change: kind === 'same' ? undefined : kind === 'yours' ? 'removed' : 'added',
+        change: kind === 'solution' && line.trim() === '' ? undefined : CHANGES[kind],
         hasRun: index !== undefined && (call?.lines.includes(index) ?? false),
         observations: call?.observations.filter(({ line: at }) => at === index) ?? [],
       };
