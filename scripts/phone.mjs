@@ -1,14 +1,15 @@
 // npx node scripts/phone.mjs [--figures | --tabs | --live] [page ...]       `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
-// 1.6 Mbit/s, an empty cache and gzip. It reports the median of three visits to each page:
+// 1.6 Mbit/s, an empty cache and gzip. A reader leaves the page untouched for five seconds from the
+// start of the navigation, and then taps the opening figure's suggested button. The script reports
+// the median of three visits to each page:
 //
-//     weight        bytes fetched before any interaction
-//     fonts         bytes of fonts fetched during the visit
-//     first press   time from the first press in the first figure, after a few seconds of reading,
-//                   until the figure moves
-//     longest task  the longest main-thread task in that interval
-//     frames        frames per second while the figure plays
+//     first tap     time from the touch until a frame shows a change in the drawing or the caption
+//     paint         time of the first contentful paint
+//     ready         time at which the opening figure hydrated
+//     weight        bytes and requests until the figure responded
+//     longest task  the longest main-thread task between the first paint and the response
 //
 // --figures briefly plays every figure of the site or of the named pages, and reports its frame
 // rate and CPU time per frame; 50 frames per second allow 20 ms. --tabs also plays each of its
@@ -21,6 +22,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { base, outDir } from '../src/site/address.mjs';
@@ -29,27 +31,53 @@ import { SiteServer } from './site-server.ts';
 
 const LIVE_PAGE = 'lab/database/';
 const PAGES = [
-  '',
-  'durability/files-sync-crash/',
-  'tree/b-tree/',
-  'tree/compaction/',
+  'tree/memtable/',
+  'transactions/isolation/',
   'distribution/election/',
-  'distribution/membership/',
+  'distribution/commit/',
+  'operation/load/',
+  'sql/locks/',
+  'sql/joins/',
+  'challenges/lost-update/',
 ];
 const SLOWER = 4;
 const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 const VISITS = 3;
-const READING_MS = 4000;
+const READING_MS = 5000;
+/** The reader scrolls to the button this long before the tap. */
+const AIMING_MS = 500;
+const RESPONSE_MS_MAX = 60_000;
 const PLAYING_MS = 4000;
 const GLANCE_MS = 1500;
 const PLAY = '[data-control="play"]';
 
-/** Runs in the page. Records long tasks and the time of the last press. */
+/** Runs in the page. Resolves `globalThis.response` with the times of the visit. */
 function watch() {
-  globalThis.tasks = [];
-  addEventListener('pointerdown', (event) => (globalThis.pressedMs = event.timeStamp), true);
-  const note = (list) => globalThis.tasks.push(...list.getEntries());
-  new PerformanceObserver(note).observe({ type: 'longtask' });
+  const { promise, resolve } = Promise.withResolvers();
+  globalThis.response = promise;
+  const tasks = [];
+  let [readyMs, tapMs] = [];
+  new PerformanceObserver((list) => tasks.push(...list.getEntries())).observe({ type: 'longtask' });
+  addEventListener('astro:hydrate', () => (readyMs ??= performance.now()), true);
+  addEventListener('pointerdown', (event) => (tapMs ??= event.timeStamp), true);
+  // The headless shell reports a mouse pointer, which a phone does not have.
+  const ignoreMouse = (event) => event.pointerType === 'mouse' && event.stopImmediatePropagation();
+  for (const type of ['pointermove', 'pointerover']) addEventListener(type, ignoreMouse, true);
+
+  const report = () => {
+    const paintMs = performance.getEntriesByName('first-contentful-paint')[0].startTime;
+    const later = tasks.filter(({ startTime }) => startTime > paintMs);
+    const taskMs = Math.max(0, ...later.map(({ duration }) => duration));
+    resolve({ responseMs: performance.now() - tapMs, paintMs, readyMs, taskMs });
+  };
+  const awaitChange = ({ target }) => {
+    if (target.closest('astro-island[ssr]')) return; // the page repeats this click after hydration
+    const observer = new MutationObserver(() => requestAnimationFrame(() => setTimeout(report)));
+    const changes = { subtree: true, childList: true, attributes: true, characterData: true };
+    for (const part of target.closest('.figure').querySelectorAll('.figure-stage, .figure-caption'))
+      observer.observe(part, changes);
+  };
+  addEventListener('click', awaitChange, true);
 }
 
 /**
@@ -72,9 +100,10 @@ const slow = (devtools, rate) => devtools.send('Emulation.setCPUThrottlingRate',
 
 async function openPhone(browser) {
   const context = await browser.newContext({
-    viewport: { width: 390, height: 844 },
+    viewport: { width: 390, height: 700 },
     hasTouch: true,
     isMobile: true,
+    serviceWorkers: 'block', // a worker's requests would bypass the throttling
   });
   const page = await context.newPage();
   return { page, devtools: await context.newCDPSession(page) };
@@ -85,50 +114,34 @@ async function visit(browser, address) {
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', { offline: false, ...LINE });
   await slow(devtools, SLOWER);
-  let bytes = 0;
+  let [bytes, requests] = [0, 0];
   devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
     bytes += encodedDataLength;
+    requests++;
   });
   await page.addInitScript(watch);
-  await page.goto(address, { waitUntil: 'load' });
-  await page.waitForTimeout(1000);
-  const weightBytes = bytes;
-  await page.evaluate(() => {
-    globalThis.tasks = [];
-  });
-  await page.touchscreen.tap(5, 400);
-  const figure = page.locator(`:is([data-figure], [data-live]):has(${PLAY})`).first();
-  await figure.scrollIntoViewIfNeeded();
-  await page.waitForTimeout(READING_MS);
-  const button = figure.locator(PLAY);
-  await button.scrollIntoViewIfNeeded();
-  // The press pauses a figure that is already playing.
-  const moved = button.evaluate(
-    (play) =>
-      new Promise((resolve) => {
-        const label = play.textContent;
-        globalThis.pressedMs = undefined;
-        const look = () => {
-          const { pressedMs } = globalThis;
-          if (pressedMs !== undefined && play.textContent !== label)
-            resolve(performance.now() - pressedMs);
-          else requestAnimationFrame(look);
-        };
-        look();
-      }),
-  );
-  await button.tap({ noWaitAfter: true });
-  const pressMs = await moved;
-  const taskMs = await page.evaluate(() => Math.max(0, ...globalThis.tasks.map((t) => t.duration)));
-  const frames = await figure.evaluate(play, PLAYING_MS);
-  const fontBytes = await page.evaluate(() =>
-    performance
-      .getEntriesByType('resource')
-      .filter(({ name }) => name.endsWith('.woff2'))
-      .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0),
-  );
+  const tapAtMs = performance.now() + READING_MS;
+  await page.goto(address, { waitUntil: 'commit' });
+  await sleep(tapAtMs - AIMING_MS - performance.now());
+  const { x, y } = await page.evaluate(aim);
+  await sleep(Math.max(tapAtMs - performance.now(), 0));
+  await page.touchscreen.tap(x, y);
+  const times = await Promise.race([
+    page.evaluate(() => globalThis.response),
+    sleep(RESPONSE_MS_MAX, undefined, { ref: false }),
+  ]);
   await page.context().close();
-  return [weightBytes / 1000, fontBytes / 1000, pressMs, taskMs, frames];
+  if (!times) throw new Error(`The opening figure of ${address} did not respond to the tap.`);
+  return { ...times, kilobytes: bytes / 1000, requests };
+}
+
+/** Runs in the page. Scrolls to the opening figure's suggested button. @returns its center */
+function aim() {
+  const figure = document.querySelector('main .figure');
+  const button = figure.querySelector('[data-primary]') ?? figure.querySelector('.action:enabled');
+  button.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  const { x, y, width, height } = button.getBoundingClientRect();
+  return { x: x + width / 2, y: y + height / 2 };
 }
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
@@ -137,11 +150,9 @@ async function sayVisits(browser, home, paths) {
   for (const path of paths) {
     const visits = [];
     for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, home + path));
-    const [weight, fonts, press, task, frames] = visits[0].map((_, i) =>
-      median(visits.map((numbers) => numbers[i])).toFixed(0),
-    );
+    const of = (name) => median(visits.map((one) => one[name])).toFixed(0);
     console.log(
-      `${path || 'home'}: ${weight} kB (fonts ${fonts}), first press ${press} ms, longest task ${task} ms, ${frames} frames/s`,
+      `${path || 'home'}: first tap ${of('responseMs')} ms, paint ${of('paintMs')} ms, ready ${of('readyMs')} ms, ${of('kilobytes')} kB in ${of('requests')} requests, longest task ${of('taskMs')} ms`,
     );
   }
 }
@@ -205,7 +216,7 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
         console.log(`${name}: nothing to play yet`);
         continue;
       }
-      const tabs = await figure.locator('.figure-lens').all();
+      const tabs = await figure.locator('.figure-tab').all();
       for (const tab of hasAllTabs ? tabs : tabs.slice(0, 1)) {
         await tab.dispatchEvent('click');
         await figure.getByText('Loading this view.').first().waitFor({ state: 'detached' });
