@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { moment, press, seek, share, startFigure, startSweep, toTheEnd } from './figure.ts';
-import { start } from './pages.ts';
+import { start, watchForTrouble } from './pages.ts';
 
 const ID = 'election';
 
@@ -47,6 +47,20 @@ test('an embed on another site shows the same position, and does not scroll it',
   await expect(frame.locator('h1')).toBeHidden();
   await expect(frame.getByRole('link', { name: 'in the FerrisDB book' })).toBeVisible();
   expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('an embed works, and follows the color scheme, where storage is blocked', {
+  tag: '@long',
+}, async ({ page, baseURL }) => {
+  const trouble = watchForTrouble(page);
+  await page.emulateMedia({ colorScheme: 'light' });
+  // In a sandboxed frame, reading `localStorage` throws, as it does if third-party data is blocked.
+  const address = `${baseURL}distribution/election/?embed`;
+  await openBlog(page, `<iframe sandbox="allow-scripts" height="800" src="${address}"></iframe>`);
+  const frame = page.frameLocator('iframe');
+  await expect(frame.locator('.figure:visible')).toHaveAttribute('data-state', 'ready');
+  expect.soft(trouble).toEqual([]);
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light');
 });
 
 test('full screen enlarges the same run, and keeps what happens there', { tag: '@phone' }, async ({

@@ -144,8 +144,12 @@ class Tab {
 
 export const tab = new Tab();
 
+const BLOCKED =
+  'The browser is blocking storage for this site. Allow site data in its settings, and then reload the page.';
+
 /** Describes a required feature that this browser or origin lacks. */
 function missingHere(): string | undefined {
+  if (!globalThis.localStorage) return BLOCKED; // see src/site/overrides/Head.astro
   if (!globalThis.isSecureContext)
     return 'Browsers provide file storage only to secure pages. Open this page over HTTPS or from localhost.';
   const { locks, storage } = navigator as Partial<Navigator>;
@@ -155,8 +159,7 @@ function missingHere(): string | undefined {
 
 /** Explains the failure of one of the page's own browser API calls. */
 function refusalOf({ name, message }: Error): string {
-  if (name !== 'SecurityError') return message;
-  return 'The browser is blocking storage for this site. Allow site data in its settings, and then reload the page.';
+  return name === 'SecurityError' ? BLOCKED : message;
 }
 
 const SENTENCES: Partial<Record<string, string>> = {
