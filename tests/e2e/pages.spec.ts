@@ -21,7 +21,15 @@ import {
   watchForTrouble,
 } from './pages.ts';
 import { hashedFigures, nodeHash } from './scenario-hashes.ts';
-import { LIMIT_FIGURES_BYTES, LIMIT_PLAIN_BYTES, watchWeight } from './weight.ts';
+import {
+  LIMIT_FIGURES_BYTES,
+  LIMIT_OPENING_BYTES,
+  LIMIT_OPENING_MODULES,
+  LIMIT_PLAIN_BYTES,
+  openingModules,
+  watchWeight,
+  weightOf,
+} from './weight.ts';
 
 /** The minimum size of a touch target. */
 const TARGET_PX = 44;
@@ -80,12 +88,12 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
 for (const { path, name, hasFigures } of inSlice(builtPages())) {
   const limitBytes = hasFigures ? LIMIT_FIGURES_BYTES : LIMIT_PLAIN_BYTES;
 
-  test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB and runs its figures`, {
+  test(`${name}: loads cleanly, meets its weight limit and runs its figures`, {
     tag: isInSample(path) ? '@phone' : ['@phone', '@extended'],
   }, async ({ page, hasTouch }) => {
     const theme = hasTouch ? 'light' : 'dark';
     const trouble = watchForTrouble(page);
-    const weigh = watchWeight(page);
+    const weigh = watchWeight(page, path);
     await useTheme(page, theme);
     await ignoreIdlePointer(page);
     await page.goto(path);
@@ -142,26 +150,23 @@ test('code in a summary stays within its line of text', async ({ page }) => {
   expect(await code.evaluate((element) => getComputedStyle(element).display)).toBe('inline');
 });
 
-test('the modules of the first figure are named in the head of its page', {
+test('every page lists the modules of its opening figure, and they are few and small', {
   tag: '@extended',
-}, async ({ page }) => {
-  for (const { path } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-    await page.setContent(readFileSync(join(outDir, path, 'index.html'), 'utf8'));
-    const first = page.locator('astro-island[client="visible"]').first();
-    if ((await first.count()) === 0) {
-      // All of its figures are fetched when they are used: then all at once.
-      const islands = page.locator('astro-island');
-      if ((await islands.count()) === 0) continue; // drawn once and for all
-      const used = await islands.first().getAttribute('component-url');
-      const list = await page.locator('head #modules-on-use').textContent();
-      expect(JSON.parse(list ?? '[]'), path).toContain(used);
+}, () => {
+  for (const { path } of builtPages()) {
+    const html = readFileSync(join(outDir, path, 'index.html'), 'utf8');
+    const [island = ''] = /<astro-island [^>]*>/.exec(html) ?? [];
+    const entry = /component-url="(.*?)"/.exec(island)?.[1];
+    if (entry === undefined) continue;
+    if (!island.includes('client="use"')) {
+      expect(html, path).toContain(`<link rel="modulepreload" href="${entry}">`);
       continue;
     }
-    const entry = await first.getAttribute('component-url');
-    const named = page.locator('head link[rel="modulepreload"]');
-    const addresses = await named.evaluateAll((links) => links.map((l) => l.getAttribute('href')));
-    expect(addresses, path).toContain(entry);
-    expect(addresses.length, path).toBeGreaterThan(5);
+    const modules = openingModules(path);
+    const { totalBytes, list } = weightOf(modules);
+    expect(modules, path).toContain(join(outDir, entry.slice(base.length)));
+    expect.soft(totalBytes, `${path}\n${list}`).toBeLessThan(LIMIT_OPENING_BYTES);
+    expect.soft(modules.length, `${path}\n${list}`).toBeLessThanOrEqual(LIMIT_OPENING_MODULES);
   }
 });
 

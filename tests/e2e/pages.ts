@@ -91,6 +91,13 @@ export async function ignoreIdlePointer(page: Page): Promise<void> {
   });
 }
 
+/** Call before `goto`: the browser reports that its data saver is on. */
+export async function saveData(page: Page): Promise<void> {
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+  );
+}
+
 /** Opens what the figure is folded into, if it is. */
 export async function unfold(figure: Locator): Promise<void> {
   await figure.evaluate((element) => element.closest('details')?.setAttribute('open', ''));

@@ -12,7 +12,7 @@ import {
   startSweep,
   toTheEnd,
 } from './figure.ts';
-import { ignoreIdlePointer, watchForTrouble } from './pages.ts';
+import { ignoreIdlePointer, saveData, watchForTrouble } from './pages.ts';
 
 const TABLE = 'memory/key-value-store/';
 
@@ -132,7 +132,7 @@ test('a press gives feedback before the scripts load, and pressing Play twice pl
     await sent;
     await route.continue();
   });
-  await page.goto('distribution/election/');
+  await page.goto('distribution/election/', { waitUntil: 'domcontentloaded' });
   const play = page.locator('[data-figure="election"] [data-control="play"]');
   await press(play, hasTouch);
   await expect(play).toHaveAttribute('data-taken');
@@ -142,16 +142,28 @@ test('a press gives feedback before the scripts load, and pressing Play twice pl
   await expect(play).not.toHaveAttribute('data-taken');
 });
 
-test('after the reader interacts with the page, a figure is ready before it is used', {
+test('the opening figure starts by itself, and a later one after any interaction', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await ignoreIdlePointer(page);
   await page.goto('distribution/election/');
-  const island = page.locator('astro-island', { has: page.locator('[data-figure="election"]') });
-  await expect(island).toHaveAttribute('ssr');
-  const title = page.locator('h1');
-  await press(title, hasTouch);
-  await expect(island).not.toHaveAttribute('ssr');
+  await expect(page.locator('[data-figure="election"]')).toHaveAttribute('data-state', 'ready');
+  const later = page.locator('astro-island').nth(1);
+  await expect(later).not.toHaveAttribute('data-started');
+  await press(page.locator('h1'), hasTouch);
+  await later.locator('> *').first().scrollIntoViewIfNeeded();
+  await expect(later).not.toHaveAttribute('ssr');
+});
+
+test('with the data saver on, a figure loads only when it is pressed', { tag: '@long' }, async ({
+  page,
+}) => {
+  await saveData(page);
+  await page.goto('distribution/election/', { waitUntil: 'networkidle' });
+  await expect(page.locator('astro-island[data-started]')).toHaveCount(0);
+  const figure = page.locator('[data-figure="election"]');
+  await figure.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(figure.locator('[data-control="play"]')).toHaveAccessibleName('Pause');
 });
 
 test('the text being read does not shift while nearby figures start', {

@@ -1,17 +1,21 @@
-// The `client:use` directive, which hydrates an Astro island when the reader first uses it. It
-// suits islands that many readers skip (predictions, exercises) and whose static HTML is correct.
+// The `client:use` directive, which hydrates an Astro island in time for the reader's first use of
+// it. The island's static HTML must be correct, because the reader sees it until then.
 //
-// 1. Hovering, touching, dragging over the island or focusing anything in it counts as use.
-// 2. page.ts queues a click that arrives while the scripts are loading, and replays it afterward.
-// 3. After any interaction with the page, the island's scripts are prefetched as it nears the
-//    viewport, and it hydrates once it is visible and the browser is idle. Otherwise the first
-//    click would wait half a second on a phone.
-// 4. If this browser has stored progress, the static HTML may be out of date, so the island
+// 1. A page's first island, its opening figure, loads after the first paint and hydrates at once. A
+//    slow phone needs several seconds for this, which the reader spends on the introduction.
+// 2. Many readers skip the other islands, so these wait for any interaction with the page. Each
+//    then prefetches its scripts as it nears the viewport, and hydrates once it is visible and the
+//    browser is idle.
+// 3. With the browser's data saver on, rules 1 and 2 do not apply.
+// 4. Any island hydrates when the reader hovers over it, touches it, drags over it or focuses
+//    anything in it. page.ts queues a click that arrives too early, and replays it afterward.
+// 5. If this browser has stored progress, the static HTML may be out of date, so the island
 //    hydrates as soon as it is visible. It hydrates immediately if a share link targets a figure
 //    that it contains or names in `data-opens`.
 
 import type { ClientDirective } from 'astro';
 import { PROGRESS_KEY } from '../exercise/progress-key.ts';
+import { savesData } from './data-saver.ts';
 import { whenIdle } from './idle.ts';
 import { figureOfLink } from './link-figure.ts';
 
@@ -25,7 +29,7 @@ const reading = new Promise<void>((resolve) => {
 
 /** Preloads all modules at once. Discovering them through their imports takes six round trips. */
 function nameModules(): void {
-  const list = document.getElementById('modules-on-use');
+  const list = document.getElementById('opening-modules');
   const addresses: string[] = JSON.parse(list?.textContent ?? '[]');
   list?.remove();
   for (const href of addresses)
@@ -50,6 +54,7 @@ const use: ClientDirective = (load, _options, island) => {
   const start = async (sign?: Event) => {
     if (started) return;
     started = true;
+    island.dataset.started = ''; // the offline cache waits for it (src/site/offline/Reading.astro)
     try {
       const hydrate = await fetchScripts();
       if (sign) await nextFrame(); // lets page.ts paint the pressed state
@@ -69,7 +74,11 @@ const use: ClientDirective = (load, _options, island) => {
 
   for (const sign of SIGNS) island.addEventListener(sign, start, { passive: true });
   if (keepsProgress()) whenVisible(island, () => void start());
-  else if (!savesData()) void reading.then(() => whenVisible(island, startAhead, NEAR));
+  if (!savesData()) {
+    // An observer first reports after a frame has been rendered, so the first paint is not delayed.
+    if (isOpening(island)) whenVisible(island, () => void start(), OPENING_NEAR);
+    else void reading.then(() => whenVisible(island, startAhead, NEAR));
+  }
   const startIfLinked = () => isLinked(island) && start();
   addEventListener('hashchange', startIfLinked);
   startIfLinked();
@@ -77,15 +86,17 @@ const use: ClientDirective = (load, _options, island) => {
 
 /** Prefetch margin: half a viewport. */
 const NEAR = '50%';
+/** On a small screen, the introduction can push the opening figure this far below the viewport. */
+const OPENING_NEAR = '100%';
 
 /** Resolves after the next frame has been painted. */
 const nextFrame = () =>
   new Promise<void>((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
-/** Reports whether the reader has enabled the browser's data saver. */
-function savesData(): boolean {
-  const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
-  return connection?.saveData === true;
+/** An embed may show any figure of the page, so alone.ts starts that one. */
+function isOpening(island: HTMLElement): boolean {
+  const isAlone = document.documentElement.hasAttribute('data-alone');
+  return !isAlone && island === document.querySelector('astro-island');
 }
 
 function keepsProgress(): boolean {

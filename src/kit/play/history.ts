@@ -11,12 +11,13 @@
 // 3. A cut that emits no event found the power already off, as during a restart. It is deferred to
 //    the first later event at which the power is on.
 // 4. If the action ends before its `after`-th event, the cut follows the action.
-// 5. `prepare` can run the scenario's script in time slices before the figure starts. A long script
-//    would otherwise block a phone's main thread for over a second.
+// 5. `prepare` runs a history ahead of time, in slices: the script before the figure starts, and
+//    then the suggested press. Either could otherwise block a phone's main thread for a second.
 // 6. A run always terminates. After an uncaught error or EVENTS_MAX events it stops, keeps the
 //    events so far, and reports the reason.
 
 import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../engine.ts';
+import { nextTask } from './idle.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
 /** Limits the length of a run, so that a share link cannot hang the page. */
@@ -78,36 +79,45 @@ export function run<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   history: History<A>,
 ): Run<A, E> {
-  const { actions, seed } = history;
-  const isOwn = actions === scenario.script && seed === scenario.seed;
-  const prepared = isOwn && runners.get(scenario);
-  if (prepared) return (prepared as Runner<W, A, S, E>).result(history);
-  const runner = new Runner(scenario, history);
-  for (const _ of runner.steps());
+  const prepared = runners.get(scenario)?.get(keyOf(history)) as Runner<W, A, S, E> | undefined;
+  const runner = prepared ?? new Runner(scenario, history);
+  for (const _ of runner.steps);
   return runner.result(history);
 }
 
-/** Runners that have finished their scenario's script. */
-const runners = new WeakMap<object, unknown>();
+/** The runners that `prepare` has started, by scenario and history. */
+const runners = new WeakMap<object, Map<string, unknown>>();
+
+const keyOf = ({ seed, actions }: History<AnyAction>): string => JSON.stringify([seed, actions]);
 
 /** Maximum time to block the main thread, unless a single step takes longer. */
 const SLICE_MS = 8;
 
-const pause = () => new Promise((resolve) => setTimeout(resolve));
-
-/** Runs the scenario's script in time slices, and caches the result for `run`. */
+/**
+ * Runs a history in time slices, and keeps the result for `run` as long as the page lives. If `run`
+ * needs the result sooner, it finishes the remaining slices.
+ */
 export async function prepare<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
+  history: History<A> = scriptOf(scenario),
 ): Promise<void> {
-  const runner = new Runner(scenario, scriptOf(scenario));
-  let pauseMs = 0;
-  for (const _ of runner.steps()) {
+  const started = runners.get(scenario) ?? new Map<string, unknown>();
+  const key = keyOf(history);
+  const runner = (started.get(key) ?? new Runner(scenario, history)) as Runner<W, A, S, E>;
+  runners.set(scenario, started.set(key, runner));
+  await nextTask();
+  let pauseMs = performance.now() + SLICE_MS;
+  for (const _ of runner.steps) {
     if (performance.now() < pauseMs) continue;
-    await pause();
+    await nextTask();
     pauseMs = performance.now() + SLICE_MS;
   }
-  runners.set(scenario, runner);
-  await pause(); // yield before the figure starts
+  await nextTask(); // yield before the figure starts
+}
+
+/** Reports whether the scenario is slow enough that its figure has called `prepare`. */
+export function isPrepared(scenario: object): boolean {
+  return runners.has(scenario);
 }
 
 export function isCut(action: AnyAction | undefined): action is Cut {
@@ -119,6 +129,8 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly #history: History<A>;
   readonly #recorder = new Recorder<E>();
   readonly #spans: ActionSpan[] = [];
+  /** The remaining work. Each iteration does a part of it. */
+  readonly steps: Generator<void> = this.#steps();
   #world: W | undefined;
   #error: RunError | undefined;
   /** Index of the action being applied, and its first entry. */
@@ -135,7 +147,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#recorder.onEntry = () => this.#afterEntry();
   }
 
-  *steps(): Generator<void> {
+  *#steps(): Generator<void> {
     const { seed, actions } = this.#history;
     this.#attempt(() => {
       this.#world = this.#scenario.create({ seed, trace: this.#trace, stamp: this.#stamp });

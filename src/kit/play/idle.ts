@@ -3,6 +3,16 @@
 /** Longer than any idle gap between two frames of scrolling or playback. */
 const IDLE_MS = 40;
 
+interface Scheduler {
+  postTask(task: () => void): Promise<void>;
+}
+
+/** Lets the browser handle input and render. A timer would also wait 4 ms between two slices. */
+export function nextTask(): Promise<void> {
+  const { scheduler } = globalThis as { scheduler?: Scheduler };
+  return scheduler?.postTask(() => {}) ?? new Promise((resolve) => setTimeout(resolve));
+}
+
 export function whenIdle(): Promise<void> {
   return new Promise((resolve) => {
     // Safari has no requestIdleCallback.

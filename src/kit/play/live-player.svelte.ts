@@ -6,6 +6,7 @@
 
 import type { LiveAccess } from '../console/live-access.ts';
 import { CaptionPacer } from './caption-pacer.ts';
+import { savesData } from './data-saver.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 
 interface Instant {
@@ -114,9 +115,9 @@ export class LivePlayer<S extends LiveSource = LiveSource> extends Playback {
     void this.settle();
     super.play();
   }
-  /** Plays when the figure has loaded, unless the reader prefers reduced motion. */
+  /** Plays when the figure has loaded, unless the reader prefers reduced motion or saves data. */
   autoplay(): void {
-    if (!this.isStill && !this.#isPlayQueued) this.play();
+    if (!this.isStill && !savesData() && !this.#isPlayQueued) this.play();
   }
 
   seek(cursor: number): void {

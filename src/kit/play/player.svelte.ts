@@ -11,12 +11,12 @@ import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
-import { type History, type Run, run, scriptOf } from './history.ts';
+import { type History, isPrepared, prepare, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
 import { Narration } from './narration.ts';
 import { type Timing, timingOf } from './pace.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
-import { press, whyEnded } from './press.ts';
+import { type PressResult, press, whyEnded } from './press.ts';
 import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import type { Step } from './steps.ts';
@@ -103,6 +103,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   /** The initial cursor position. */
   readonly #openedAt: number;
   #tweenMs = 0;
+  /** The history that `expectInstead` has named. */
+  #expected: History<A> | undefined;
 
   constructor(scenario: Scenario<W, A, S, E>) {
     super();
@@ -113,6 +115,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#openedAt = this.#cursor;
     this.#previous = this.#state;
     this.#branches = rootBranch(history, 'script', this.#cursor);
+  }
+
+  /** Also runs the suggested press of a slow scenario in advance, so that it responds at once. */
+  override mount(figure: HTMLElement): () => void {
+    if (isPrepared(this.scenario) && !this.scenario.preload) {
+      const history = this.#expected ?? this.#suggestedHistory;
+      if (history) void prepare(this.scenario, history);
+    }
+    return super.mount(figure);
   }
 
   // Displayed state.
@@ -274,13 +285,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
    * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
    */
   act(action: A): Promise<void> | void {
-    const position = {
-      cursor: this.#cursor,
-      taken: this.#taken,
-      isPlaying: this.playing,
-      stateAt: (cursor: number) => this.#fold.at(cursor),
-    };
-    const { at, branches } = press(this.scenario, this.#branches, this.#run, position, action);
+    const { at, branches } = this.#press(action);
     if (!branches) {
       if (!this.playing) this.seek(at, true);
       return;
@@ -315,6 +320,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const last = actions.at(-1);
     this.replace({ ...scriptOf(this.scenario), actions }, last ? this.scenario.label(last) : '');
     this.#playPress();
+  }
+  /** Declares, before the figure mounts, that its suggested press calls `actInstead(actions)`. */
+  expectInstead(actions: readonly A[]): void {
+    this.#expected = { ...scriptOf(this.scenario), actions };
   }
   switchTo(id: number): void {
     this.pause();
@@ -373,6 +382,23 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   get #prompt(): Caption {
     const { prompt = '' } = this.scenario;
     return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
+  }
+
+  get #suggestedHistory(): History<A> | undefined {
+    const available = this.buttons.filter(({ unavailable }) => unavailable === undefined);
+    const suggested = available.find(({ isSuggested }) => isSuggested) ?? available[0];
+    const branches = suggested && this.#press(suggested.action).branches;
+    return branches && currentBranch(branches).history;
+  }
+
+  #press(action: A): PressResult<A> {
+    const position = {
+      cursor: this.#cursor,
+      taken: this.#taken,
+      isPlaying: this.playing,
+      stateAt: (cursor: number) => this.#fold.at(cursor),
+    };
+    return press(this.scenario, this.#branches, this.#run, position, action);
   }
 
   #showBranch(branches: Branches<A>, cursor: number): void {

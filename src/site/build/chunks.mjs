@@ -1,10 +1,11 @@
 // A Vite plugin that groups modules that are almost always loaded together into shared chunks.
 //
-// By default the bundler emits a chunk for each set of figures that share a module. The home page
-// would load 45 chunks, half of them under a kilobyte. Each costs a request, has its own import and
-// export lists, and is gzipped separately.
+// By default the bundler emits a chunk for each set of figures that share a module. A challenge would
+// load about 100 chunks, half of them under a kilobyte. Each costs a request, has its own import
+// and export lists, and is gzipped separately.
 //
-// A module goes to the first group that matches it, so list each group after its dependencies.
+// A module goes to the first group that matches it, so list each group after its dependencies. A page
+// that uses one module of a group loads all of it, so compare page weights after a change.
 
 const pathsOf = (paths) => new RegExp(`/(${paths.join('|')})$`.replaceAll('/', '[\\\\/]'));
 
@@ -22,17 +23,41 @@ const only = (name, ...paths) => ({
 });
 
 const groups = [
-  ofEngine('base', 'base/(assert|bytes|crc32|errors|layout|little-endian|random|varint|xoshiro)'),
-  ofEngine('files', 'env/(directory|growing-bytes|header)'),
-  ofEngine('log', 'lsm/wal/writer', 'lsm/durability'),
+  ofEngine(
+    'base',
+    'base/(assert|bytes|crc32|errors|layout|little-endian|random|varint|xoshiro)',
+    'env/program',
+  ),
+  ofEngine('files', 'env/(directory|growing-bytes|header|health)'),
+  ofEngine('log', 'lsm/wal/(writer|replay)', 'lsm/durability'),
   ofEngine('entry', 'lsm/entry', 'lsm/table/bloom'),
   ofEngine('table', 'lsm/table/(table|writer)'),
+  ofEngine('memtable', 'lsm/(batch|describe-batch)', 'lsm/memtable/memtable'),
+  ofEngine('manifest', 'lsm/manifest/manifest'),
+  ofEngine('store', 'lsm/store'),
+  ofEngine('faulty-files', 'env/files-traced', 'env/simulated/files-faulty'),
+  ofEngine('transaction', 'txn/(committer|retries|store-transaction)'),
+  ofEngine('simulator', 'sim/world'),
+  ofEngine('configuration', 'raft/configuration'),
+  ofEngine('cluster-world', 'sim/cluster-world'),
+  ofEngine('database-world', 'sim/database/database-(world|oracle)'),
+  only(
+    'text',
+    'node_modules/svelte/src/(internal/disclose-version|events/index).js',
+    'src/kit/ui/((Lazy|CaptionText).svelte|format.ts)',
+    'src/kit/play/(caption|concepts|data-saver|idle).ts',
+    'src/kit/draw/(nodes|cluster/names).ts',
+  ),
   only(
     'player',
-    'src/kit/ui/(Figure|Transport|Actions).svelte',
-    'src/kit/play/(player.svelte|branches|clock|follow-address|keys|pace|press|state-hash|steps).ts',
-    'src/kit/ui/scrubber-marks.ts',
+    'engine/(console/share-link|trace/fold|trace/recorder).ts',
+    'src/kit/events/[a-z-]+.ts',
+    'src/kit/ui/((Actions|Caption|Figure|Frame|Icon|Transport).svelte|scrubber-marks.ts)',
+    'src/kit/play/(action-schema|branches|follow-address|history|keys|narration|pace|press).ts',
+    'src/kit/play/(playback.svelte|player.svelte|scenario|sentence|state-hash|steps).ts',
   ),
+  only('machines', 'src/kit/draw/(Server|Laptop).svelte'),
+  only('cluster-state', 'src/kit/worlds/projections/cluster[a-z-]*.ts'),
 ];
 
 /**

@@ -1,17 +1,16 @@
-// An Astro integration that preloads the modules of each page's first figure, which is usually
-// visible on load. Listing them in the head fetches them in parallel instead of import by import.
+// An Astro integration that lists the modules of each page's first island in the page's head: its
+// component, its renderer and their static imports. The browser can then fetch them in parallel,
+// instead of import by import.
 //
-//     <link rel="modulepreload" href="/ferrisdb/_astro/Figure.abc.js">
+//     <script type="application/json" id="opening-modules">["/ferrisdb/_astro/Figure.abc.js"]</script>
 //
-// If all figures on a page use `client:use`, preloading would waste 100 kB on readers who never
-// interact. The modules are then only listed, and client-use.ts preloads them on first interaction:
+// client-use.ts preloads the list after the first paint, unless the reader saves data. An island
+// with another directive gets `<link rel="modulepreload">` elements instead.
 //
-//     <script type="application/json" id="modules-on-use">["/ferrisdb/_astro/Figure.abc.js"]</script>
-//
-// The integration rewrites the built HTML. It picks the first island that hydrates when visible, or
-// else the first island, and lists its component, its renderer and their static imports.
+// The largest module is first, so that it keeps the connection busy during the round trips of the
+// small ones.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -41,13 +40,12 @@ export function preloadIslands() {
 
 function addPreloads(page, root, base, known) {
   const html = readFileSync(page, 'utf8');
-  const islands = html.match(ISLAND) ?? [];
-  const first = islands.find((tag) => / client="(visible|load)"/.test(tag));
-  const files = modulesOf(first ?? islands[0] ?? '', root, base, known);
+  const [first = ''] = html.match(ISLAND) ?? [];
+  const files = modulesOf(first, root, base, known);
   if (files.length === 0) return;
-  const named = first
+  const named = !first.includes(' client="use"')
     ? files.map((file) => `<link rel="modulepreload" href="${file}">`).join('')
-    : `<script type="application/json" id="modules-on-use">${JSON.stringify(files)}</script>`;
+    : `<script type="application/json" id="opening-modules">${JSON.stringify(files)}</script>`;
   writeFileSync(page, html.replace('</head>', `${named}</head>`));
 }
 
@@ -57,7 +55,8 @@ function modulesOf(tag, root, base, known) {
   const files = entries.flatMap(([, address]) => [
     ...closure(root, address.slice(base.length), known),
   ]);
-  return [...new Set(files)].map((file) => base + file);
+  const sizeOf = (file) => statSync(join(root, file)).size;
+  return [...new Set(files)].sort((a, b) => sizeOf(b) - sizeOf(a)).map((file) => base + file);
 }
 
 /** Returns a built script and its transitive static imports. @returns {Set<string>} */

@@ -7,6 +7,7 @@ await prepare(crashTransfer);
 </script>
 
 <script lang="ts">
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import CrashStage from './CrashStage.svelte';
 
@@ -14,13 +15,16 @@ const STARTS = [
   { action: { do: 'interrupt' }, kind: 'fault' },
   { action: { do: 'transfer' }, kind: undefined },
 ] as const;
+
+const player = new Player(crashTransfer);
+player.expectInstead([STARTS[0].action]);
 </script>
 
 <Figure
-  scenario={crashTransfer}
+  {player}
   question="Can a crash during a transfer lose money?"
   stageHeight="23rem"
-  actions={(player) =>
+  actions={() =>
     STARTS.map(({ action, kind }) => ({
       label: crashTransfer.label(action),
       kind,
@@ -28,5 +32,5 @@ const STARTS = [
     }))}
   source={false}
 >
-  {#snippet stage(player)}<CrashStage {player} />{/snippet}
+  {#snippet stage()}<CrashStage {player} />{/snippet}
 </Figure>

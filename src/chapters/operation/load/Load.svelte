@@ -19,6 +19,7 @@ let { curves }: { curves: Curves } = $props();
 const PER_SECOND_MAX = Math.max(...LOADS);
 
 const player = new Player(load);
+player.expectInstead([{ ...settingsOf(player), perSecond: PER_SECOND_MAX }]);
 const setup = $derived(settingsOf(player));
 const isLimited = $derived(setup.queueMax !== null);
 

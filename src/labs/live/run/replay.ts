@@ -1,5 +1,6 @@
 // Advances a run in short slices, so that the page stays responsive during a long replay.
 
+import { nextTask } from '../../../kit/play/idle.ts';
 import type { LiveRun } from './live-run.ts';
 
 const SLICE_MS = 12;
@@ -18,6 +19,6 @@ export async function replay(
     do run.advanceTo(Math.min(toTicks, run.nowTicks + STEP_TICKS));
     while (!isDone() && performance.now() < pauseMs);
     if (isDone()) return;
-    await new Promise((resolve) => setTimeout(resolve));
+    await nextTask();
   } while (onslice((run.nowTicks - fromTicks) / (toTicks - fromTicks)));
 }
