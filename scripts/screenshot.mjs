@@ -10,9 +10,9 @@ const browser = await chromium.launch(await launchOptions());
 const page = await browser.newPage({
   viewport: { width: 1240, height: 790 },
   colorScheme: 'light',
-  reducedMotion: 'reduce',
 });
 await page.goto(address);
 await page.evaluate(() => document.fonts.ready);
+await page.getByRole('button', { name: 'Pause' }).waitFor();
 await page.screenshot({ path: 'docs/screenshot.png' });
 await browser.close();

@@ -1,104 +1,55 @@
-// Tests the cluster and the power cut on the home page by mouse, touch and keyboard. The checks that
-// apply to every figure are in pages-in-depth.spec.ts.
+// Tests the home page: its first screen, its cluster, and its routes into the book.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { captionOf as caption, type Hooked, moment, toTheEnd } from './figure.ts';
-import { start } from './pages.ts';
+import { expect, type Locator, test } from '@playwright/test';
+import { CHALLENGES } from '../../src/labs/challenges/challenges.ts';
+import { captionOf, press } from './figure.ts';
+import { ignoreIdlePointer, saveData, start } from './pages.ts';
 
-/** The figure, still, at its poster: three orders confirmed, the fourth in the log. */
-async function openHero(page: Page, path = ''): Promise<Locator> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(path);
-  const figure = page.locator('[data-figure="crash"]');
-  await start(figure);
-  return figure;
-}
+/** Reports whether the cluster's virtual time advances during the next ten frames. */
+const isRunning = (cluster: Locator) =>
+  cluster.evaluate(async (root: Element & { ferrisFigure?: { frame: { atTicks: number } } }) => {
+    const fromTicks = root.ferrisFigure?.frame.atTicks ?? Number.POSITIVE_INFINITY;
+    for (let i = 0; i < 10; i++) await new Promise(requestAnimationFrame);
+    return (root.ferrisFigure?.frame.atTicks ?? 0) > fromTicks;
+  });
 
-test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page, isMobile }) => {
-  const figure = await openHero(page);
-  await expect(caption(figure)).toContainText('writing a fourth');
-  const press = async (name: string) => {
-    const button = figure.getByRole('button', { name });
-    await (isMobile ? button.tap() : button.click());
-    await toTheEnd(figure);
-  };
-  await press('Cut the power');
-  await expect(caption(figure)).toHaveText(
-    'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',
-  );
-  await expect(figure.getByRole('region', { name: 'Machine, without power' })).toContainText(
-    'erased by the power cut',
-  );
-  await press('Turn it on again');
-  await expect(caption(figure)).toHaveText(
-    '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
-  );
-  await expect(figure.locator('.entries').getByRole('listitem')).toHaveCount(3);
-});
-
-test('with the keyboard alone: forward one step, cut, on again, and back to the start', async ({
-  page,
-}) => {
-  const figure = await openHero(page);
-  const scrubber = figure.getByRole('slider');
-  await scrubber.focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(caption(figure)).toContainText('would survive a power cut');
-  const cut = figure.getByRole('button', { name: 'Cut the power' });
-  await cut.focus();
-  await page.keyboard.press('Enter');
-  await expect(caption(figure)).toContainText('Memory is erased');
-  const on = figure.getByRole('button', { name: 'Turn it on again' });
-  await on.focus();
-  await page.keyboard.press('Enter');
-  const ahead = await figure.evaluate((root) =>
-    (root as unknown as Hooked).ferrisFigure.sentencesAhead(),
-  );
-  expect(ahead).toContain('Order 4 was never confirmed, but its record survived.');
-  await scrubber.focus();
-  await page.keyboard.press('Home');
-  await expect(caption(figure)).toContainText('Customers are about to send it orders');
-});
-
-test('a link to a crash shows the same crash in another browser', async ({ page, browser }) => {
-  const figure = await openHero(page);
-  await figure.getByRole('button', { name: 'Cut the power' }).click();
-  await expect(caption(figure)).toContainText('Memory is erased');
-  await figure.getByRole('button', { name: 'Share' }).click();
-  await expect.poll(() => page.evaluate(() => location.hash)).toContain('#f=crash.');
-  const { state } = await moment(figure);
-
-  const context = await browser.newContext();
-  const other = await openHero(await context.newPage(), page.url());
-  await expect(caption(other)).toContainText('Memory is erased');
-  expect((await moment(other)).state).toBe(state);
-  await context.close();
-});
-
-test('the first screen has the call to action and a cluster that runs', { tag: '@phone' }, async ({
-  page,
-  isMobile,
-}) => {
-  await page.setViewportSize(isMobile ? { width: 390, height: 844 } : { width: 1280, height: 800 });
+test('the first screen has the call to action and a cluster that runs on arrival', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.setViewportSize(hasTouch ? { width: 390, height: 700 } : { width: 1440, height: 790 });
+  await ignoreIdlePointer(page);
   await page.goto('');
-  const action = page.locator('.hero').getByRole('link', { name: 'Break the bank' });
-  await expect(action).toBeInViewport({ ratio: 1 });
-  await expect(action).toHaveAttribute('href', /\/challenges\/$/);
   const cluster = page.locator('.home-cluster');
-  await expect(cluster.locator('.machine-map')).toBeInViewport({ ratio: isMobile ? 0.6 : 1 });
-  await cluster.getByRole('button', { name: 'Kill the leader' }).click();
-  await expect(caption(cluster)).toContainText('Leader A has crashed');
-  await cluster.getByRole('button', { name: 'Restart A' }).click();
+  const action = page.locator('.hero').getByRole('link', { name: 'Break the bank' });
+  await expect.poll(() => isRunning(cluster)).toBe(true);
+  for (const part of [page.locator('h1'), cluster, action])
+    await expect(part).toBeInViewport({ ratio: 1 });
+
+  await page.locator('footer').scrollIntoViewIfNeeded();
+  await expect.poll(() => isRunning(cluster), 'off screen').toBe(false);
+  await page.locator('h1').scrollIntoViewIfNeeded();
+  await expect.poll(() => isRunning(cluster)).toBe(true);
+  await press(cluster.getByRole('button', { name: 'Pause' }), hasTouch);
+  expect(await isRunning(cluster), 'paused').toBe(false);
+
+  await press(cluster.getByRole('button', { name: 'Kill the leader' }), hasTouch);
+  await expect(captionOf(cluster)).toContainText('Leader A has crashed');
+  await press(cluster.getByRole('button', { name: 'Restart A' }), hasTouch);
   await expect(cluster.locator('.machine.down')).toHaveCount(0);
+  await expect(action).toHaveAttribute('href', new RegExp(`/challenges/${CHALLENGES[0]?.id}/$`));
 });
 
-test('the table of contents links to every written page', async ({ page }) => {
-  await page.goto('');
-  const links = page.locator('.parts a');
-  expect(await links.count()).toBeGreaterThan(0);
-  for (const href of await links.evaluateAll((all) =>
-    all.map((a) => (a as HTMLAnchorElement).href),
-  )) {
-    expect((await page.request.get(href)).status(), href).toBe(200);
-  }
-});
+for (const preference of ['reduced motion', 'the data saver'])
+  test(`with ${preference}, the cluster waits for its Start button`, { tag: '@long' }, async ({
+    page,
+  }) => {
+    if (preference === 'reduced motion') await page.emulateMedia({ reducedMotion: 'reduce' });
+    else await saveData(page);
+    await page.goto('');
+    const cluster = page.locator('.home-cluster');
+    await start(cluster);
+    expect(await isRunning(cluster)).toBe(false);
+    await cluster.getByRole('button', { name: 'Start the cluster' }).press('Enter');
+    await expect(cluster.getByRole('button', { name: 'Pause' })).toBeFocused();
+    await expect.poll(() => isRunning(cluster)).toBe(true);
+  });

@@ -32,6 +32,7 @@ test('the home page offers four learning paths', async ({ page }) => {
     'Build a database',
     'Use FerrisDB',
   ]);
+  await paths.last().locator('summary').click();
   await paths.last().getByRole('link').first().click();
   await expect(page).toHaveURL(/start\/getting-started\/$/);
 });

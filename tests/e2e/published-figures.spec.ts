@@ -25,8 +25,7 @@ test('every published figure is on its page, has moved, or has a replacement', (
 
 test('every scenario is on the page that its directory names', () => {
   const misplaced = scenarios.filter(
-    ({ page, scenario }) =>
-      !namesOn(page === 'start/home' ? '' : page, 'data-(?:figure|opens)').includes(scenario.id),
+    ({ page, scenario }) => !namesOn(page, 'data-(?:figure|opens)').includes(scenario.id),
   );
   expect(misplaced.map(({ page, scenario }) => `${page} ${scenario.id}`)).toEqual([]);
 });

@@ -1,10 +1,10 @@
 <script lang="ts" module>
 import { ReactiveRun } from './run/reactive-run.svelte.ts';
 import { replay } from './run/replay.ts';
-import { SANDBOX } from './run/sandbox.ts';
+import { HOME_SANDBOX } from './run/sandbox.ts';
 
 /** The run that the server renders as the poster, and that the browser continues. */
-const run = new ReactiveRun(SANDBOX);
+const run = new ReactiveRun(HOME_SANDBOX);
 await replay(run, run.openTicks);
 </script>
 
@@ -25,10 +25,12 @@ import { narrate } from './view/narration.ts';
 const player = new LivePlayer(new DatabaseSource(run));
 const storage = run.state.storage
   .map(({ node }) => node)
-  .filter((node) => !SANDBOX.spares?.includes(node));
+  .filter((node) => !HOME_SANDBOX.spares?.includes(node));
 
 let root = $state() as HTMLElement;
+let playButton: HTMLElement;
 let ready = $state(false);
+let hasStarted = $state(false);
 
 const database = $derived(run.state);
 const actions = $derived(run.history.actions);
@@ -38,9 +40,18 @@ const killed = $derived(
     ?.node,
 );
 const condition = $derived(
-  narrate({ state: database, atTicks: untrack(() => run.nowTicks) }, SANDBOX, actions, run.samples),
+  narrate(
+    { state: database, atTicks: untrack(() => run.nowTicks) },
+    HOME_SANDBOX,
+    actions,
+    run.samples,
+  ),
 );
 const caption = $derived(player.pace(condition));
+
+$effect(() => {
+  if (player.playing) hasStarted = true;
+});
 
 onMount(() => {
   const unmount = player.mount(root);
@@ -48,6 +59,11 @@ onMount(() => {
   player.autoplay();
   return unmount;
 });
+
+function start(): void {
+  player.play();
+  playButton.focus({ preventScroll: true });
+}
 
 function killOrRestart(): void {
   if (killed) void player.act({ do: 'restart', node: killed });
@@ -75,8 +91,10 @@ function killOrRestart(): void {
       data-control="play"
       aria-label={player.playing ? 'Pause' : 'Play'}
       onclick={() => player.toggle()}
+      bind:this={playButton}
     >
       <Icon name={player.playing ? 'pause' : 'play'} size={18} />
+      <span>{player.playing ? 'Pause' : 'Play'}</span>
     </button>
   </header>
   <ClusterMap
@@ -87,11 +105,18 @@ function killOrRestart(): void {
     reusesElements={player.playing}
     {storage}
   />
+  {#if !hasStarted}
+    <button class="action start" type="button" data-primary onclick={start}>
+      <Icon name="play" size={18} />Start the cluster
+    </button>
+  {/if}
+  <!-- The caption changes only after a fault, so it announces nothing until the reader acts. -->
   <p class="figure-caption" aria-live="polite">{caption}</p>
 </figure>
 
 <style>
 .home-cluster {
+  position: relative;
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   gap: var(--space-3);
@@ -122,7 +147,31 @@ header :global(.action) {
 }
 
 header [data-control] {
-  min-width: var(--target);
+  min-width: 5.5rem;
+}
+
+/* The button appears late, because the cluster has usually started by itself before then. */
+.start {
+  position: absolute;
+  top: 47%;
+  left: 50%;
+  z-index: 4;
+  box-shadow: 0 0 0 4px var(--surface);
+  white-space: nowrap;
+  translate: -50% -50%;
+  animation: appear 1.5s step-end;
+}
+
+@keyframes appear {
+  from {
+    visibility: hidden;
+  }
+}
+
+@media (prefers-reduced-motion: reduce) {
+  .start {
+    animation: none;
+  }
 }
 
 /* The caption has room for its longest text, so that the page below it never moves. */
@@ -141,6 +190,52 @@ header [data-control] {
 @container figure (width >= 30rem) {
   .figure-caption {
     min-height: 3lh;
+  }
+}
+
+/* On a phone, the map has shorter cables and no empty slots, so that it fits the first screen. */
+@media (width < 32rem) {
+  .home-cluster {
+    gap: var(--space-1);
+    padding-block: var(--space-1);
+  }
+
+  header [data-control] {
+    min-width: var(--target);
+  }
+
+  .figure-caption {
+    margin-top: var(--space-1);
+  }
+
+  header [data-control] span {
+    display: none;
+  }
+
+  .home-cluster :global {
+    .machine-map > .rows {
+      --unit: 0.88px;
+    }
+
+    .slots > .slot {
+      height: 2rem;
+    }
+
+    .slots > .slot:empty {
+      display: none;
+    }
+
+    .slots p {
+      line-height: 1rem;
+    }
+
+    .rows > .legend {
+      position: absolute;
+      top: calc(var(--storage-top) - 1.25rem);
+      padding: 0;
+      background: var(--surface);
+      line-height: 1.2;
+    }
   }
 }
 </style>

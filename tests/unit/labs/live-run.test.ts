@@ -12,7 +12,7 @@ import { DatabaseSource } from '../../../src/labs/live/run/database-source.svelt
 import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
 import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
-import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
+import { HOME_SANDBOX, SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
 import { kill, repairs, slowDisk } from '../../../src/labs/live/view/faults.ts';
 import { narrate } from '../../../src/labs/live/view/narration.ts';
 
@@ -75,8 +75,8 @@ describe('a run', () => {
     expect(moneyIn(run.state)).toBe(800);
   });
 
-  test('draws a transfer on every hop, and opens with coins in flight', () => {
-    const run = new LiveRun(SANDBOX);
+  test.each([SANDBOX, HOME_SANDBOX])('opens with coins in flight on every hop (%#)', (setup) => {
+    const run = new LiveRun(setup);
     const coins = () =>
       run.state.cluster.network.messages
         .filter(({ fate }) => fate === 'flying')
@@ -85,8 +85,11 @@ describe('a run', () => {
         .map(({ name, kind }) => `${name} ${kind}`);
     run.advanceTo(run.openTicks);
     expect(new Set(coins())).toEqual(new Set(['append pending', 'versions committed']));
-    run.advance(80 * MS);
-    expect(coins()).toContain('propose pending');
+    const later = Array.from({ length: 20 }, () => {
+      run.advance(10 * MS);
+      return coins();
+    });
+    expect(later.flat()).toContain('propose pending');
   });
 
   test('has a steady throughput, although a sample holds at most one commit', () => {
@@ -172,6 +175,16 @@ describe('the player', () => {
 });
 
 describe('the caption matches the run', () => {
+  test('and stays the same without a fault, so that a screen reader hears no announcements', () => {
+    const run = new LiveRun(HOME_SANDBOX);
+    run.advanceTo(run.openTicks);
+    const captions = Array.from({ length: 300 }, () => {
+      run.advance(10 * MS);
+      return captionOf(run);
+    });
+    expect(new Set(captions).size).toBe(1);
+  });
+
   test('without a majority, until everything is repaired', () => {
     const run = started(kill(1), kill(2));
     run.advance(100 * MS);

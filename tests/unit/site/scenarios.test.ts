@@ -29,7 +29,7 @@ test('each scenario is in a file named scenario.ts or NAME-scenario.ts', () => {
 });
 
 test('each scenario is in the directory of a page', () => {
-  const pages = scenarios.map(({ page }) => page).filter((page) => page !== 'start/home');
+  const pages = scenarios.map(({ page }) => page);
   expect(pages.filter((page) => !existsSync(`content/docs/${page}.mdx`))).toEqual([]);
 });
 

@@ -62,6 +62,9 @@ export const SANDBOX: LiveSetup = {
   sampleTicks: ms(35),
 };
 
+/** The home page has no chart to fill, so its cluster opens at an earlier instant of the same kind. */
+export const HOME_SANDBOX: LiveSetup = { ...SANDBOX, warmTicks: ms(616) };
+
 /** Splits the accounts into ranges, and leaves each server without a different one of them. */
 function spread(world: DatabaseWorld): void {
   const servers = world.nodes.storage.slice(0, SERVERS);

@@ -3,6 +3,7 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import { shop } from '../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
 import {
   groupCommit,
   LOADS,
@@ -11,7 +12,6 @@ import {
 import { flipOf, logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { crash, rerun } from '../../../../src/chapters/durability/recovery/commands.ts';
 import { crashAnywhere } from '../../../../src/chapters/durability/recovery/scenario.ts';
-import { crashHero } from '../../../../src/chapters/start/home/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
@@ -25,8 +25,8 @@ beforeAll(() => {
 const sentences = (player: AnyPlayer) =>
   player.stepsAhead().map(({ caption }) => captionText(caption));
 
-test('the home page loses only an unconfirmed order', () => {
-  const player = new Player(crashHero);
+test('the shop loses only an unconfirmed order', () => {
+  const player = new Player(shop);
   player.act({ do: 'cut' });
   expect(sentences(player)).toEqual([
     'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',

@@ -1,10 +1,10 @@
-// The sentences of the home page's figure, which explain the run from a customer's point of view.
+// The sentences of the shop figure, which explain the run from a customer's point of view.
 
-import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+import { DURABLE, VOLATILE } from '../../../../kit/play/concepts.ts';
+import { sentence } from '../../../../kit/play/sentence.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../../kit/play/steps.ts';
+import { plural } from '../../../../kit/ui/format.ts';
+import type { StoreFigureEvent } from '../../../../kit/worlds/store/world.ts';
 import { type CrashState, confirmed, type OrderState } from './projection.ts';
 import type { CrashAction } from './world.ts';
 

@@ -1,19 +1,19 @@
-// The world of the home page's figure: a store on a faulty disk, which confirms each order once it
+// The world of the shop figure: a store on a faulty disk, which confirms each order once it
 // is durable.
 //
 // The trace has only the events that change the picture: orders, log records, syncs, memtable
 // inserts, power changes and recovery. The chapters cover the creation of the log and the manifest.
 // Every visible event is a possible crash point.
 
-import { FileHeader, Random } from '../../../kit/engine.ts';
-import type { Context, Cut } from '../../../kit/play/scenario.ts';
+import { FileHeader, Random } from '../../../../kit/engine.ts';
+import type { Context, Cut } from '../../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
   createStoreWorld,
   cutPower,
   type StoreFigureEvent,
   type StoreWorld,
-} from '../../../kit/worlds/store/world.ts';
+} from '../../../../kit/worlds/store/world.ts';
 
 /** The customers' orders, in sequence. No more orders are accepted after the last one. */
 export const ORDERS = [

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The power cord of the hero figure, and the button that cuts and restores the power.
-import Icon from '../../../kit/ui/Icon.svelte';
+// The power cord of the shop figure, and the button that cuts and restores the power.
+import Icon from '../../../../kit/ui/Icon.svelte';
 
 let { isOff, onpress }: { isOff: boolean; onpress: () => void } = $props();
 </script>

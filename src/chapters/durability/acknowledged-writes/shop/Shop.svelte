@@ -1,15 +1,15 @@
 <script lang="ts" module>
-// The home page's figure, in which the reader cuts the power to a store at any moment.
-import { prepare } from '../../../kit/play/history.ts';
-import { crashHero } from './scenario.ts';
+// The shop figure, in which the reader cuts the power to a store at any moment.
+import { prepare } from '../../../../kit/play/history.ts';
+import { shop } from './scenario.ts';
 
-await prepare(crashHero);
+await prepare(shop);
 </script>
 
 <script lang="ts">
-import Laptop from '../../../kit/draw/Laptop.svelte';
-import { Player } from '../../../kit/play/player.svelte.ts';
-import Figure from '../../../kit/ui/Figure.svelte';
+import Laptop from '../../../../kit/draw/Laptop.svelte';
+import { Player } from '../../../../kit/play/player.svelte.ts';
+import Figure from '../../../../kit/ui/Figure.svelte';
 import ShopServer from './ShopServer.svelte';
 import Power from './Power.svelte';
 import { ORDERS } from './world.ts';
@@ -21,7 +21,7 @@ const SCREENS = {
   none: { stage: 'no reply', tone: 'trouble' },
 } as const;
 
-const player = new Player(crashHero);
+const player = new Player(shop);
 const isOff = $derived(player.state.isOff);
 const cannotOrder = $derived(player.buttons[0]?.unavailable);
 </script>

@@ -1,24 +1,30 @@
 import { describe, expect, test } from 'vitest';
-import { type CrashState, confirmed } from '../../../../src/chapters/start/home/projection.ts';
-import { crashHero } from '../../../../src/chapters/start/home/scenario.ts';
-import { type CrashAction, ORDERS } from '../../../../src/chapters/start/home/world.ts';
+import {
+  type CrashState,
+  confirmed,
+} from '../../../../src/chapters/durability/acknowledged-writes/shop/projection.ts';
+import { shop } from '../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
+import {
+  type CrashAction,
+  ORDERS,
+} from '../../../../src/chapters/durability/acknowledged-writes/shop/world.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
-const script = scriptOf(crashHero);
+const script = scriptOf(shop);
 
 function stateAfter(actions: readonly CrashAction[], seed = script.seed) {
-  const { entries, error } = run(crashHero, { ...script, seed, actions });
+  const { entries, error } = run(shop, { ...script, seed, actions });
   expect(error).toBeUndefined();
-  return entries.reduce(crashHero.project, crashHero.initial);
+  return entries.reduce(shop.project, shop.initial);
 }
 
 const sold = (state: CrashState) => state.orders.filter(({ inMemory }) => inMemory).length;
 
 describe('the figure of surviving a crash', () => {
   test('the poster shows three acknowledged orders and a fourth in the log', () => {
-    const { entries } = run(crashHero, script);
-    const shown = entries.slice(0, crashHero.poster?.(entries));
-    const state = shown.reduce(crashHero.project, crashHero.initial);
+    const { entries } = run(shop, script);
+    const shown = entries.slice(0, shop.poster?.(entries));
+    const state = shown.reduce(shop.project, shop.initial);
     expect(state.orders.map(({ response, record }) => `${response} ${record}`)).toEqual([
       'confirmed durable',
       'confirmed durable',
@@ -68,7 +74,7 @@ describe('the figure of surviving a crash', () => {
     const rest = ORDERS.slice(script.actions.length).map(() => order);
     const state = stateAfter([...script.actions, ...again, ...rest, ...again]);
     expect(sold(state)).toBe(ORDERS.length);
-    const offered = crashHero.buttons(state).find(({ action }) => action.do === 'order');
+    const offered = shop.buttons(state).find(({ action }) => action.do === 'order');
     expect(offered?.unavailable).toBe('Sold out.');
   });
 });

@@ -1,14 +1,14 @@
-// The scenario of the home page's figure. Customers send orders, and the reader can cut the power at
+// The scenario of the shop figure. Customers send orders, and the reader can cut the power at
 // any event.
 
-import { defineScenario } from '../../../kit/play/scenario.ts';
-import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
-import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+import { defineScenario } from '../../../../kit/play/scenario.ts';
+import { CLIENT_EVENTS } from '../../../../kit/worlds/store/client-events.ts';
+import type { StoreFigureEvent } from '../../../../kit/worlds/store/world.ts';
 import { type CrashState, NO_ORDERS, projectCrash } from './projection.ts';
 import { narrate } from './story.ts';
 import { type CrashAction, ORDERS, ShopWorld } from './world.ts';
 
-export const crashHero = defineScenario<ShopWorld, CrashAction, CrashState, StoreFigureEvent>({
+export const shop = defineScenario<ShopWorld, CrashAction, CrashState, StoreFigureEvent>({
   id: 'crash',
   seed: 12,
   script: Array.from({ length: 4 }, () => ({ do: 'order' }) as const),

@@ -1,9 +1,9 @@
 <script lang="ts">
-// The server in the home page's figure, with memory above and the log below. Every order keeps its
+// The server in the shop figure, with memory above and the log below. Every order keeps its
 // two elements, a log record and a memory entry, so that they can animate in both directions.
-import Log from '../../../kit/draw/Log.svelte';
-import Medium from '../../../kit/draw/Medium.svelte';
-import Server from '../../../kit/draw/Server.svelte';
+import Log from '../../../../kit/draw/Log.svelte';
+import Medium from '../../../../kit/draw/Medium.svelte';
+import Server from '../../../../kit/draw/Server.svelte';
 import type { CrashState } from './projection.ts';
 import { ORDERS } from './world.ts';
 

@@ -1,4 +1,4 @@
-// State of the hero figure: the customers' acknowledgments and the contents of memory and disk.
+// State of the shop figure: the customers' acknowledgments and the contents of memory and disk.
 //
 //     customers   requested ──────────────────────────────────> confirmed
 //     log            appended ──> durable      after a power cut: replayed or lost
@@ -8,8 +8,8 @@
 // 2. A power cut empties memory and leaves the log in place.
 // 3. When recovery ends, any record that it did not replay is lost.
 
-import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
-import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+import { type EventOf, type Recorded, text } from '../../../../kit/engine.ts';
+import type { StoreFigureEvent } from '../../../../kit/worlds/store/world.ts';
 
 /** The status of a customer's request. `none` means that no response will ever arrive. */
 export type ResponseStatus = 'waiting' | 'confirmed' | 'none';
