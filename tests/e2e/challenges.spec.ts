@@ -37,18 +37,21 @@ async function win(page: Page, id: string, hasTouch: boolean): Promise<Locator> 
   const figure = await startFigure(page, `break-${id}`);
   const height = () => figure.evaluate((root: HTMLElement) => root.offsetHeight);
   const heightPx = await height();
-  for (const move of challengeOf(id).solution.moves) {
+  const { hints, solution } = challengeOf(id);
+  for (const [place, move] of solution.moves.entries()) {
     await expect(page.locator('.card')).toHaveCount(0);
     const button = figure.getByRole('button', { name: labelOf(move) });
     if (move.do === 'check') await expect(button).toHaveAttribute('data-primary');
+    if (place > 0 && place <= hints.length)
+      await press(figure.getByRole('button', { name: /hint$/i }), hasTouch);
     await press(button, hasTouch);
     await toTheEnd(figure);
     await expectPlayable(figure);
+    expect(await height()).toBe(heightPx);
   }
   await expect(figure.getByRole('row', { name: /^Expected/ })).toBeInViewport();
   await expect(figure.getByRole('row', { name: /^Actual/ })).toBeInViewport();
   await expect(page.getByRole('status').filter({ hasText: 'Goal reached' })).toHaveCount(1);
-  expect(await height()).toBe(heightPx);
   await press(figure.getByRole('button', { name: 'See the result' }), hasTouch);
   const result = page.getByRole('region', { name: 'Result' });
   await expect(result.locator('.card')).toBeInViewport();

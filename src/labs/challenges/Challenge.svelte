@@ -93,9 +93,15 @@ function playReplay(): void {
   showPanel();
 }
 
-function startOver(): void {
+async function startOver(): Promise<void> {
+  const wasReplay = givenWin !== undefined;
   history.replaceState(history.state, '', location.pathname + location.search);
   player.reset();
+  if (!wasReplay) return;
+  // The goal replaces a longer headline, whose first lines may be above the screen.
+  await tick();
+  root.querySelector('.figure-head')?.scrollIntoView({ block: 'nearest' });
+  showPanel();
 }
 
 function showResult(): void {

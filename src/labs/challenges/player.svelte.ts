@@ -56,7 +56,10 @@ export class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
   }
   override play(): void {
     super.play();
-    const plannedMs = this.stepsAhead().reduce((sum, step) => sum + timingOf(step, 1).endMs, 0);
+    // Playback ends as soon as the last sentence appears.
+    const timings = this.stepsAhead().map((step) => timingOf(step, 1));
+    const lastMs = timings.pop()?.captionMs ?? 0;
+    const plannedMs = timings.reduce((sum, { endMs }) => sum + endMs, lastMs);
     this.#rate = Math.max(plannedMs / REPLAY_MS_MAX, 1);
   }
 
