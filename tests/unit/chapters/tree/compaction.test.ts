@@ -70,9 +70,9 @@ describe('the figure of a merge', () => {
   test('the output holds the newest value of each key that is not deleted, in every round', () => {
     for (const round of [['write'], ['write', 'compact', 'write']] as const) {
       const rows = stateAfter(...round).tables.flatMap((table) => table.rows);
-      const newest = Object.values(Object.groupBy(rows, ({ key }) => key))
-        .flatMap((versions = []) =>
-          versions.toSorted((a, b) => b.sequence - a.sequence).slice(0, 1),
+      const newest = rows
+        .filter((row) =>
+          rows.every(({ key, sequence }) => key !== row.key || sequence <= row.sequence),
         )
         .filter(({ value }) => value !== null)
         .sort((a, b) => (a.key < b.key ? -1 : 1));
