@@ -131,8 +131,8 @@ test.describe('before hydration', { tag: '@long' }, () => {
   test('a cluster map is one tab stop, and names the arrow keys', async ({ page }) => {
     await page.goto('challenges/majority/');
     const map = page.getByRole('group', { name: 'Cluster map' }).first();
-    await expect(map.getByText('Arrow keys')).toBeHidden();
+    await expect(map.getByText('Use arrow keys')).toBeHidden();
     await map.locator('button[tabindex="0"]').focus();
-    await expect(map.getByText('Arrow keys')).toBeVisible();
+    await expect(map.getByText('Use arrow keys')).toBeVisible();
   });
 });

@@ -1,3 +1,10 @@
+<script lang="ts" module>
+import { prepare } from '../../../kit/play/history.ts';
+import { roundTrips } from './scenario.ts';
+
+await prepare(roundTrips);
+</script>
+
 <script lang="ts">
 // Figure: the round trips of a loop, a join and a batch, on one time axis.
 import Figure from '../../../kit/ui/Figure.svelte';
@@ -7,7 +14,7 @@ import { msText } from '../../../kit/worlds/time.ts';
 import Machines from './Machines.svelte';
 import { METHOD_NAMES, ORDER_COUNT } from './methods.ts';
 import { elapsedTicks, tripCount } from './projection.ts';
-import { abbreviate, roundTrips } from './scenario.ts';
+import { abbreviate } from './scenario.ts';
 import TripLane from './TripLane.svelte';
 import { LATENCY_TICKS } from './world.ts';
 

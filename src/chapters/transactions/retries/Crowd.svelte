@@ -16,6 +16,7 @@ import { PROGRAMS } from './crowd.ts';
 import { CONTENDED, PROGRAM_NAMES, THINK_MS } from './scenario.ts';
 
 const player = new Player(crowd);
+player.expectInstead([CONTENDED]);
 const { thinkMs, program } = $derived(settingsOf(player));
 
 /** The one button causes the contention, and then removes it. */

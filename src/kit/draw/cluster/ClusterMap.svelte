@@ -252,9 +252,9 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         <div>{@render server(id, false)}</div>
       {/each}
     </div>
-    <p class="legend ui-note ui-spread">
-      Storage servers
-      {#if onselect}<span class="keys" id="{uid}-keys">Arrow keys move between servers</span>{/if}
+    <p class="legend ui-note">
+      <span class="name">Storage servers</span>
+      {#if onselect}<b class="keys" id="{uid}-keys">Use arrow keys</b>{/if}
     </p>
   </div>
   {#if menu && menuPlace}{@render menu(menuPlace)}{/if}
@@ -327,8 +327,10 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   padding-top: 6px;
 }
 
-.rows:not(:has(:global(:focus-visible))) .keys {
-  visibility: hidden;
+/* The hint takes the place of the label while the map has the keyboard focus. */
+.rows:not(:has(:global(:focus-visible))) .keys,
+.rows:has(:global(:focus-visible)) .name:has(+ .keys) {
+  display: none;
 }
 
 .followed :global(.screen) {

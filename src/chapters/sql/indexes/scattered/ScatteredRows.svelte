@@ -1,10 +1,16 @@
+<script lang="ts" module>
+import { prepare } from '../../../../kit/play/history.ts';
+import { scatteredRows } from './scenario.ts';
+
+await prepare(scatteredRows);
+</script>
+
 <script lang="ts">
 // Figure: the rows that match a query are scattered in the table, and adjacent in an index.
 import Figure from '../../../../kit/ui/Figure.svelte';
 import { plural } from '../../../../kit/ui/format.ts';
 import Statement from '../../../../kit/worlds/sql/Statement.svelte';
 import Grids from './Grids.svelte';
-import { scatteredRows } from './scenario.ts';
 import { conditionOf, queryOf } from './world.ts';
 
 const COSTS = [
