@@ -69,6 +69,8 @@ export interface SqlContext {
   readonly session: Session;
   /** True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. */
   readonly inTransaction: boolean;
+  /** Whether joins, subqueries and windows yield `PAUSE` (requests.ts) while they compute. */
+  readonly isInterruptible: boolean;
   /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
   readonly transaction?: SqlTransactionState | undefined;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
@@ -93,6 +95,7 @@ export function createContext(
     prefix?: Uint8Array | undefined;
     limits?: Partial<SqlLimits> | undefined;
     env?: SqlEnv | undefined;
+    isInterruptible?: boolean | undefined;
   } = {},
 ): SqlContext {
   const random = new Random(1);
@@ -102,6 +105,7 @@ export function createContext(
     limits: resolveLimits(options.limits),
     session: createSession(),
     inTransaction: false,
+    isInterruptible: options.isInterruptible ?? false,
     tables: new Map(),
     plans: new WeakMap(),
     idBlocks: new Map(),

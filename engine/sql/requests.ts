@@ -76,6 +76,12 @@ export type Outcome<T = unknown> = { ok: true; value: T } | { ok: false; error: 
 /** A computation that yields requests, receives their responses and returns a `T`. */
 export type Steps<T> = Generator<SqlRequest, T, unknown>;
 
+/**
+ * A request without an effect. An operator that can compute for long without reading yields it if
+ * `SqlContext.isInterruptible` is set, so that the driver gets a chance to abandon the statement.
+ */
+export const PAUSE: SqlRequest = { kind: 'rows', columns: [], rows: [] };
+
 /** The number of entries in the first and in the largest page of `scanAll`. */
 const PAGE_ENTRIES_MIN = 64;
 const PAGE_ENTRIES_MAX = 1024;

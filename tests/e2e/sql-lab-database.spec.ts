@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { captionOf, moment, openElsewhere, seek, share, startFigure, toTheEnd } from './figure.ts';
+import { captionOf, moment, openElsewhere, share, startFigure, toTheEnd } from './figure.ts';
 import { overflowPx, violations, watchForTrouble } from './pages.ts';
 
 const SLOW = { timeout: 60_000 };
@@ -50,9 +50,9 @@ test('a logged query is fixed with an index, and a link replays it', { tag: '@lo
   const lab = await openLab(page);
   await pickerOf(lab).setInputFiles(files);
   await expect(captionOf(lab)).toContainText('50 tables and 500 rows', SLOW);
-  const loaded = await moment(lab);
+  await expect(buttonOf(lab, 'orders by email')).toBeVisible();
   await lab.getByRole('searchbox').fill('column_17');
-  await expect(panelOf(lab, 'Schema').locator('summary')).toContainText('<b>table 17');
+  await expect(panelOf(lab, 'Tables').locator('summary')).toContainText('<b>table 17');
 
   await lab.getByRole('textbox', { name: 'SQL statement' }).fill(LOG_LINE);
   await buttonOf(lab, 'Run').click();
@@ -78,18 +78,19 @@ test('a logged query is fixed with an index, and a link replays it', { tag: '@lo
   await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
   await other.context().close();
 
-  // A branch that starts before the trial does not have the index.
-  await seek(lab, loaded.cursor);
+  // The cluster loads the file without the index.
+  await lab.getByRole('tab', { name: 'Servers and crashes' }).click();
+  await buttonOf(lab, 'Load on three servers').click();
+  await expect(captionOf(lab)).toContainText('The cluster holds your 50 tables', SLOW);
+  await lab.getByRole('tab', { name: 'Query' }).click();
   await buttonOf(lab, 'Run').click();
   await expect(advice).toContainText('read 500 keys for 1 row', SLOW);
   await buttonOf(lab, 'Back to the sample').click();
-  await expect(panelOf(lab, 'Schema')).toContainText('customers', SLOW);
+  await expect(panelOf(lab, 'Tables')).toContainText('customers', SLOW);
   expect(trouble).toEqual([]);
 });
 
-test('a dropped dump survives files that fail or are stopped', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ page }) => {
   const lab = await openLab(page);
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
@@ -103,21 +104,36 @@ test('a dropped dump survives files that fail or are stopped', { tag: '@long' },
     ['', 'empty'],
     ['SQLite format 3\0cut off', 'truncated or damaged'],
     ['--\n-- PostgreSQL database dump\n--\n', 'pg_dump'],
-    [Buffer.alloc(10_000_001), 'larger than 10 MB'],
-    [scriptWith(100_001), 'it has 100,001 rows'],
   ] as const) {
     await pickerOf(lab).setInputFiles(fileOf('other.db', contents));
     await expect(lab.getByRole('alert')).toContainText(message);
   }
-  await pickerOf(lab).setInputFiles(fileOf('large.sql', scriptWith(100_000)));
-  await expect(lab.getByRole('group', { name: 'Database' })).toContainText('of 100,000 rows…');
+  await pickerOf(lab).setInputFiles(fileOf('large.sql', scriptWith(500_000)));
+  await expect(lab.getByRole('group', { name: 'Database' })).toContainText(
+    'of 500,000 rows…',
+    SLOW,
+  );
   await buttonOf(lab, 'Stop').click();
   await expect(lab.getByRole('alert')).toContainText('Stopped');
 
+  const editor = lab.getByRole('textbox', { name: 'SQL statement' });
+  const endless = `SELECT count(*) FROM ${Array(9)
+    .fill('orders')
+    .map((name, i) => `${name} t${i}`)}`;
+  await editor.fill(`DELETE FROM orders WHERE id > 25; ${endless}`);
+  let workerCount = 0;
+  page.on('worker', () => workerCount++);
+  await buttonOf(lab, 'Run').click();
+  // The DELETE takes milliseconds, and the page gets no sign of its end.
+  await page.waitForTimeout(2_000);
+  await buttonOf(lab, 'Stop').click();
+  await expect(captionOf(lab)).toContainText('The statement is stopped');
+
+  // A statement on a store follows the latest one, even after a rewind.
+  await lab.getByRole('button', { name: 'Step back' }).click();
   await page.clock.setFixedTime('2031-05-06T12:00Z');
-  await lab
-    .getByRole('textbox', { name: 'SQL statement' })
-    .fill("SELECT count(*) || ' on ' || date('now') FROM orders");
+  await editor.fill("SELECT count(*) || ' on ' || date('now') FROM orders");
   await page.keyboard.press('Control+Enter');
-  await expect(panelOf(lab, 'Result')).toContainText('30 on 2031-05-06', SLOW);
+  await expect(panelOf(lab, 'Result')).toContainText('25 on 2031-05-06', SLOW);
+  expect(workerCount).toBe(0);
 });

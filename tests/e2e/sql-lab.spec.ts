@@ -24,6 +24,34 @@ async function type(lab: Locator, who: string, text: string): Promise<void> {
   await lab.getByRole('button', { name: 'Run', exact: true }).click();
 }
 
+test('the first screen leads from a slow query to its index', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  await page.evaluate(() => scrollTo(0, 0));
+  const button = (name: string) => lab.getByRole('button', { name, exact: true });
+  for (const part of [
+    button('Open a file'),
+    ...(await lab.locator('.figure-stage [data-panel]').all()),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await button('Run a slow query').click();
+  const advice = lab.locator('[data-panel="Index advice"]');
+  await expect(advice).toContainText('An index is missing', SLOW);
+  await button('Try this index').click();
+  await expect(advice).toContainText('reads 12 keys instead of 10,000', SLOW);
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+
+  await page.setViewportSize({ width: 390, height: 700 });
+  for (const part of [editorOf(lab), button('Run')])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await page.evaluate(() => scrollTo(0, 300));
+  await expect(lab).toHaveAttribute('data-tall');
+  await expect(lab.locator('.figure-controls')).not.toBeInViewport();
+});
+
 test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '@phone' }, async ({
   page,
   hasTouch,
@@ -31,11 +59,13 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   const trouble = watchForTrouble(page);
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
+  await press(lab.getByRole('tab', { name: 'Servers and crashes' }), hasTouch);
   const nextStep = lab.locator('button[aria-current="step"]');
 
   await press(nextStep, hasTouch);
   await endsWith(lab, 'reads 10,000 keys to return 6 rows');
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Seq Scan');
+  await lab.evaluate((root) => root.scrollIntoView());
   for (const part of [lab.locator('[data-part="strip-orders"]'), captionOf(lab)])
     await expect(part).toBeInViewport({ ratio: 1 });
 
@@ -120,6 +150,6 @@ test('after a CSV import, the editor holds the statement whose result is shown',
   await editorOf(lab).fill('SELECT 1');
   await lab.getByRole('button', { name: 'Stop' }).click();
   await endsWith(lab, 'to return 1 row');
-  await expect(lab.locator('[data-panel="Schema"]')).toContainText('dogs', SLOW);
+  await expect(lab.locator('[data-panel="Tables"]')).toContainText('dogs', SLOW);
   await expect(editorOf(lab)).toHaveValue('SELECT 1');
 });

@@ -1,4 +1,4 @@
-// The synchronous driver: a SQL connection to a store in the same thread, for figures and tests.
+// The synchronous driver: a SQL connection to a store in the same thread, for figures, labs and tests.
 //
 //     const connection = new SqlConnection(store, new Committer(store));
 //     connection.run('INSERT INTO users VALUES (?, ?)', [7n, 'Ada']);
@@ -38,6 +38,10 @@ export interface ConnectionOptions {
    * transaction are reported first, and then the `separately` request with its `Outcome`.
    */
   readonly onRequest?: ((request: SqlRequest, response: unknown) => void) | undefined;
+  /** Receives each batch of a result, which is then left out of `ConnectionResult.rows`. */
+  readonly onRows?: ((rows: readonly Row[]) => void) | undefined;
+  /** Makes `start` also pause in a statement that computes for long without a request. */
+  readonly isInterruptible?: boolean | undefined;
   /** The prefix of every key. Default: the tuple `('sql')`. */
   readonly prefix?: Uint8Array | undefined;
   readonly limits?: Partial<SqlLimits> | undefined;
@@ -173,11 +177,12 @@ export class SqlConnection {
 
   /** Answers each request of `steps` from `pending`, and appends the output to `rows`. */
   *#drive<T>(steps: Steps<T>, pending: Pending, rows: Row[]): Pausing<T> {
+    const { onRows = (batch) => append(rows, batch) } = this.#options;
     let step = steps.next();
     while (!step.done) {
       const request = step.value;
       let response: unknown;
-      if (request.kind === 'rows') for (const row of request.rows) rows.push(row);
+      if (request.kind === 'rows') onRows(request.rows);
       else if (request.kind === 'separately') response = yield* this.#separately(request.steps);
       else response = respond(this.#started(pending), request);
       this.#options.onRequest?.(request, response);
@@ -194,6 +199,10 @@ export class SqlConnection {
       return { ok: false, error };
     }
   }
+}
+
+function append(rows: Row[], batch: readonly Row[]): void {
+  for (const row of batch) rows.push(row);
 }
 
 function respond(

@@ -3,7 +3,7 @@
 
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { Relation } from '../plan/relation.ts';
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
 import { BATCH_ROWS_MAX, nullRow, Operator, project, type Sink, withValues } from './operator.ts';
@@ -49,6 +49,7 @@ export class FunctionScan extends Operator {
         rows.push(withValues(outerRows[owner]!, offset, row));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
         if (!(yield* sink(rows.splice(0), owners.splice(0)))) return false;
+        if (this.#execution.context.isInterruptible) yield PAUSE;
       }
     }
     return yield* sink(rows, owners);

@@ -11,7 +11,7 @@ import { type Conversion, convert } from '../expression/comparisons.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
 import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
 import type { Relation } from '../plan/relation.ts';
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
@@ -139,6 +139,7 @@ const OPERATOR_NAMES: Record<Relation['join'], [hash: OperatorName, loop: Operat
 /** A hash join, or a nested loop if there are no keys. */
 export class HashJoin extends Join<Operator> {
   readonly #keys: readonly HashKey[];
+  readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   /** The inner rows by key. They are read when the first outer row arrives. */
   #buckets: Map<string, Row[]> | undefined;
@@ -159,6 +160,7 @@ export class HashJoin extends Join<Operator> {
     this.#width = width;
     if (inputs.relation.isPreserved) this.#unmatched = new Set();
     this.#keys = keys;
+    this.#execution = execution;
     const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
     this.#memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
   }
@@ -184,6 +186,8 @@ export class HashJoin extends Join<Operator> {
   protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
     this.#buckets ??= yield* this.#readInner();
     const { offset } = this.inputs.relation;
+    const { isInterruptible } = this.#execution.context;
+    if (isInterruptible) yield PAUSE;
     let rows: Row[] = [];
     let owners: number[] = [];
     for (const [owner, key] of (yield* this.#hashKeys('outer', outerRows)).entries()) {
@@ -193,6 +197,7 @@ export class HashJoin extends Join<Operator> {
         rows.push(withValues(outerRows[owner]!, offset, values));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
         if (!(yield* sink(rows, owners))) return false;
+        if (isInterruptible) yield PAUSE;
         rows = [];
         owners = [];
       }

@@ -1,7 +1,7 @@
 // A subquery in an expression: a scalar subquery, IN (SELECT ...) or EXISTS.
 
 import type { PlanNode } from '../plan/plan-node.ts';
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
 import { Operator, type Sink } from './operator.ts';
@@ -11,6 +11,7 @@ export class SubPlan extends Operator {
   readonly id: number;
   readonly #input: Operator;
   readonly #correlated: boolean;
+  readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   #result: Row[] | undefined;
 
@@ -19,6 +20,7 @@ export class SubPlan extends Operator {
     this.id = ++execution.subplanCount;
     this.#input = input;
     this.#correlated = correlated;
+    this.#execution = execution;
     this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
     execution.onReset(() => {
       this.#result = undefined;
@@ -29,6 +31,7 @@ export class SubPlan extends Operator {
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
   *firstRows(limit: number, isSameOuterRow = false): Steps<Row[]> {
     if (this.#result !== undefined && (!this.#correlated || isSameOuterRow)) return this.#result;
+    if (this.#execution.context.isInterruptible) yield PAUSE;
     const result: Row[] = [];
     this.#memory.release();
     const add = (rows: Row[]): boolean => {

@@ -8,7 +8,7 @@ import {
   WINDOW_FUNCTIONS,
 } from '../expression/window-functions.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import type { Frame, WindowCall } from '../syntax/ast.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { ascending, compareRows } from '../values/order.ts';
@@ -50,6 +50,7 @@ export class WindowAggregate extends Operator {
   readonly #window: PlannedWindow;
   readonly #keys: readonly PlannedExpression[];
   readonly #width: number;
+  readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   readonly #argumentMemory: MemoryAccount;
 
@@ -60,6 +61,7 @@ export class WindowAggregate extends Operator {
     this.#window = window;
     this.#keys = [...window.partitionBy, ...window.orderBy.map(({ expression }) => expression)];
     this.#width = width;
+    this.#execution = execution;
     const remedy = 'filter the rows with WHERE';
     this.#memory = new MemoryAccount(execution, 'the window', remedy);
     this.#argumentMemory = new MemoryAccount(execution, 'the window', remedy);
@@ -104,6 +106,7 @@ export class WindowAggregate extends Operator {
     for (const [position, row] of rows.entries()) {
       row[planned.slot] = resultFor(position);
       this.#memory.add(valueBytes(row[planned.slot]!));
+      if (this.#execution.context.isInterruptible) yield PAUSE;
     }
     this.#argumentMemory.release();
   }

@@ -1,168 +1,314 @@
 <script lang="ts">
-// The SQL lab: an editor, and what the latest statement did on a simulated cluster.
+// The SQL lab. Its first view has the editor, the result, the keys read, the tables and the index
+// advice. Its second view has the servers and their log.
 
-import { onDestroy, tick } from 'svelte';
+import { onDestroy } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
-import { type LabAction, type RunAction, runAction } from './actions.ts';
+import { type RunAction, runAction } from './actions.ts';
+import { suggestionsOf } from './advice.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
 import { isExample, SLOW_QUERY } from './sample.ts';
 import { Session } from './session.svelte.ts';
-import Advice from './view/Advice.svelte';
+import AdvicePanel from './view/AdvicePanel.svelte';
 import Editor from './view/Editor.svelte';
+import Examples from './view/Examples.svelte';
 import FileBar from './view/FileBar.svelte';
 import Guides from './view/Guides.svelte';
 import KeyRanges from './view/KeyRanges.svelte';
 import LogRecords from './view/LogRecords.svelte';
 import Panel from './view/Panel.svelte';
+import Placement from './view/Placement.svelte';
 import ResultRows from './view/ResultRows.svelte';
 import Schema from './view/Schema.svelte';
 import Servers from './view/Servers.svelte';
 import Transcript from './view/Transcript.svelte';
 
 interface Props {
-  /** The result of `LabCluster.open`, from the site build. Only the worker loads the engine. */
+  /** The result of `openSample`, from the site build. Only the worker loads the engine. */
   opening: readonly LabEvent[];
 }
 let { opening }: Props = $props();
 
 // svelte-ignore state_referenced_locally (the opening never changes)
-const session = new Session(opening);
+const session = new Session(opening, showLinked);
 const { player } = session;
 let guideName = $state(SLOW_QUERY.name);
 const draft = new Draft();
-let panels: HTMLElement;
+let root: HTMLElement;
 
 const lab = $derived(player.state);
 const latest = $derived(lab.statements.at(-1));
 const outcome = $derived(latest?.outcome);
 const problem = $derived(session.problem || lab.notice);
 const isFileTask = $derived(session.origin === 'file bar');
+const isIndexMissing = $derived(suggestionsOf(lab.tuning).length > 0);
+const isUntouched = $derived(!lab.file && lab.statements.length <= 1);
 
-onDestroy(() => session.stop());
+onDestroy(() => session.close());
 
-function runExample(action: RunAction): void {
+function runExample(action: RunAction, isPlayed = false): void {
   draft.show(action);
-  void session.act(action);
+  void session.act(action, isPlayed);
 }
 
-/** Skips the playback, because the drawing is too far from the panels to be seen with them. */
-async function runAndReveal(action: LabAction): Promise<void> {
-  await session.act(action);
-  if (session.problem) return;
-  player.seek(player.length);
-  await tick();
-  const hasAdvice = lab.tuning?.advice.length && !outcome?.failure;
-  const title = hasAdvice || action.do === 'try' ? 'Index advice' : 'Result';
-  panels.querySelector(`[data-panel="${title}"]`)?.scrollIntoView({ block: 'nearest' });
+function reveal(title: string): void {
+  root.querySelector(`[data-panel="${title}"]`)?.scrollIntoView({ block: 'nearest' });
 }
 
-function runDraft(): void {
-  const action = runAction(draft.sql, draft.connection);
-  if (lab.fileName) void runAndReveal(action);
-  else void session.act(action);
+function showRows(preview: string): void {
+  runExample(runAction(preview, draft.connection));
+  reveal('Result');
 }
 
-/** Makes the editor match the result of a file, unless the reader has typed in the meantime. */
+function openSample(): void {
+  // The pressed button is about to disappear.
+  root.querySelector('figure')?.focus({ preventScroll: true });
+  void showLoaded(session.act({ do: 'sample' }));
+}
+
+/** Makes the editor match a newly opened file, unless the reader has typed in the meantime. */
 async function showLoaded(loading: Promise<void>): Promise<void> {
   const { text } = draft;
   const { run } = player;
-  const isSupplied = isExample(text) || lab.schema.some(({ preview }) => preview === text);
+  const supplied = [
+    ...lab.schema.map(({ preview }) => preview),
+    ...lab.lookups.map((one) => one.text),
+  ];
+  const isSupplied = text === '' || isExample(text) || supplied.includes(text);
   await loading;
   if (player.run === run || lab.notice || draft.text !== text) return;
   if (latest) draft.show(latest);
-  else if (isSupplied) draft.text = '';
+  else if (isSupplied) draft.text = lab.lookups[0]?.text ?? lab.schema[0]?.preview ?? '';
+}
+
+/** Shows the statement of a share link, and the servers if one of them crashes in its run. */
+function showLinked(): void {
+  if (latest) draft.show(latest);
+  if (player.entries.some(({ event }) => event.type === 'lab.crash'))
+    root.querySelector<HTMLElement>('[role="tab"]:last-child')?.click();
 }
 </script>
 
-<Figure {player} question="What does a SQL statement do?" actions="none" source={false}>
-  {#snippet stage()}
-    <div class="ui-columns" style:--gap="var(--space-4) var(--space-6)">
-      <div class="ui-stack" style:--gap="var(--space-6)">
-        <Transcript statements={lab.statements} progress={session.progress} />
-        <Servers {lab} requests={latest?.requests ?? []} onact={(action) => session.act(action)} />
-      </div>
-      <KeyRanges {lab} reads={latest?.reads ?? []} />
-    </div>
-  {/snippet}
-  {#snippet controls()}
-    <div class="console ui-stack">
-      {#if !lab.fileName}
-        <Guides bind:name={guideName} statements={lab.statements} onrun={runExample} />
+{#snippet fileBar()}
+  <FileBar
+    {lab}
+    progress={isFileTask ? session.progress : undefined}
+    problem={(isFileTask && problem) || (lab.missing?.message ?? '')}
+    onfiles={(files) => showLoaded(session.openFile(files))}
+    onimport={(action) => showLoaded(session.act(action))}
+  />
+{/snippet}
+
+{#snippet editor(isPrimary: boolean, isPlayed: boolean)}
+  <Editor
+    {draft}
+    {lab}
+    {session}
+    {isPrimary}
+    onrun={() => session.act(runAction(draft.sql, draft.connection), isPlayed)}
+  />
+{/snippet}
+
+{#snippet result()}
+  <Panel title="Result" note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}>
+    {#if problem && !isFileTask}
+      <p class="problem" role="alert">{problem}</p>
+    {:else}
+      <ResultRows statement={latest} />
+    {/if}
+  </Panel>
+{/snippet}
+
+{#snippet keys()}
+  <Panel title="Keys read" note={latest ? counted(latest.keysRead, 'key') : ''}>
+    <KeyRanges {lab} reads={latest?.reads ?? []} />
+  </Panel>
+{/snippet}
+
+{#snippet query()}
+  <div class="ui-stack">
+    {@render fileBar()}
+    <Examples {lab} isPrimary={isUntouched} onrun={runExample} onsample={openSample} />
+    <div class="row upper">
+      {@render editor(!isUntouched && !isIndexMissing, false)}
+      {#if isIndexMissing}
+        <button
+          class="action jump"
+          type="button"
+          data-primary
+          onclick={() => reveal('Index advice')}
+        >
+          An index is missing: show the advice
+        </button>
       {/if}
-      <FileBar
-        {lab}
-        progress={isFileTask ? session.progress : ''}
-        problem={(isFileTask && problem) || (lab.missing?.message ?? '')}
-        onfiles={(files) => showLoaded(session.openFile(files))}
-        onimport={(action) => showLoaded(session.act(action))}
-        onsample={() => session.act({ do: 'sample' })}
-        onstop={() => session.stop()}
+      {@render result()}
+      {@render keys()}
+    </div>
+    <div class="row lower query">
+      <AdvicePanel
+        tuning={lab.tuning}
+        isBusy={session.progress !== undefined}
+        ontry={(text) => session.act({ do: 'try', text })}
       />
-      <Editor
-        {draft}
+      <Schema {lab} onrun={showRows} />
+    </div>
+  </div>
+{/snippet}
+
+{#snippet servers()}
+  <div class="ui-stack">
+    {@render fileBar()}
+    {#if lab.file}
+      <Placement
         {lab}
-        progress={isFileTask ? '' : session.progress}
-        onrun={runDraft}
-        onstop={() => session.stop()}
+        file={lab.file}
+        fileBytes={session.sizeOf(lab.file)}
+        onact={(action) => session.act(action)}
       />
-      {#if problem && !isFileTask}<p class="problem ui-break" role="alert">{problem}</p>{/if}
-      <div class="ui-columns" style:--column="max(19rem, 40%)" bind:this={panels}>
-        {#if latest || !lab.fileName}
-          <Panel
-            title="Result"
-            note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
-            height={lab.fileName ? '4.25rem' : '10.5rem'}
-          >
-            <ResultRows statement={latest} />
-          </Panel>
-          <Panel title="Index advice" height={lab.fileName ? '4.25rem' : '16rem'}>
-            {#if lab.tuning}
-              <Advice
-                tuning={lab.tuning}
-                progress={session.progress}
-                isPrimary={lab.fileName !== ''}
-                ontry={(text) => runAndReveal({ do: 'try', text })}
-              />
-            {:else}
-              After a query, this panel shows the conditions that no index serves.
-            {/if}
-          </Panel>
-          <Panel title="Plan" height="4.25rem">
-            {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
-          </Panel>
-          <Panel
-            title="Log"
-            note={counted(latest?.loggedBytes ?? 0, 'byte')}
-            height={lab.fileName ? '4.25rem' : '7.25rem'}
-          >
-            <LogRecords records={latest?.records ?? []} />
-          </Panel>
+    {:else}
+      <Guides
+        bind:name={guideName}
+        statements={lab.statements}
+        onrun={(action) => runExample(action, true)}
+      />
+    {/if}
+    <div class="row upper">
+      <Panel title="Servers" grows>
+        {#if lab.isOnStore}
+          Your database is on one store, which has no servers to crash.
+        {:else}
+          <Servers
+            {lab}
+            requests={latest?.requests ?? []}
+            onact={(action) => session.act(action, true)}
+          />
         {/if}
-      </div>
-      <Panel
-        title="Schema"
-        note={counted(lab.strips.filter(({ kind }) => kind === 'table').length, 'table')}
-        height="4.25rem"
-      >
-        <Schema
-          schema={lab.schema}
-          onrun={(text) => runAndReveal(runAction(text, draft.connection))}
-        />
+      </Panel>
+      {@render keys()}
+      <Panel title="Recent statements">
+        <Transcript statements={lab.statements} isTimed={!lab.isOnStore} />
       </Panel>
     </div>
-  {/snippet}
-</Figure>
+    <div class="row lower">
+      {@render editor(false, !lab.isOnStore)}
+      {@render result()}
+      {#if !lab.isOnStore}
+        <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')}>
+          <LogRecords records={latest?.records ?? []} />
+        </Panel>
+      {/if}
+    </div>
+  </div>
+{/snippet}
+
+<div class="lab" bind:this={root}>
+  <Figure
+    {player}
+    question="What does a SQL statement do?"
+    stage={query}
+    stageLabel="Query"
+    tabs={[{ id: 'servers', label: 'Servers and crashes', body: servers }]}
+    actions="none"
+    source={false}
+  >
+    {#snippet controls()}
+      <div class="plan">
+        <Panel title="Plan" grows>
+          {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
+        </Panel>
+      </div>
+    {/snippet}
+  </Figure>
+</div>
 
 <style>
-.console {
+@media (min-width: 72rem) {
+  .lab {
+    --figure-full: var(--figure-opening);
+    width: min(var(--figure-full), 100vw - var(--sl-sidebar-width) - 2 * var(--sl-content-pad-x));
+  }
+}
+
+.lab :global(.figure) {
+  margin-block-start: 0;
+}
+
+/* The lab has controls all over, so nothing may be pinned on top of it (tall.css). */
+.lab :global(.figure.figure.figure :is(.figure-caption, .figure-controls, .figure-room)) {
+  position: relative;
+  bottom: auto;
+  margin-block: 0;
+}
+
+.lab :global(.figure-stage) {
+  padding-block: var(--space-2);
+}
+
+/* The panels are stacked, so a caption below them would be out of sight. */
+@media (width < 54rem) {
+  .lab :global(.figure) {
+    display: flex;
+    flex-direction: column;
+  }
+
+  .lab :global(:is(.figure-head, .figure-caption)) {
+    order: -1;
+  }
+
+  .lab :global(.figure-steps) {
+    top: var(--space-1);
+  }
+}
+
+.row {
+  --panel-height-max: 24rem;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3) var(--space-6);
+}
+
+.lower {
+  margin-block-start: var(--space-1);
+}
+
+.jump {
+  justify-content: center;
+}
+
+.plan {
+  --panel-height: 4.25rem;
   width: 100%;
 }
 
 .problem {
   padding: var(--space-2) var(--space-3);
   background: var(--accent-wash);
+}
+
+/* The heights are fixed, so that no result moves a control. */
+@container figure (width >= 50rem) {
+  .row {
+    grid-template-columns: minmax(22rem, 1.25fr) minmax(0, 1fr) minmax(0, 1fr);
+  }
+
+  .upper {
+    --panel-height: 14.5rem;
+    --rows-height: 11rem;
+  }
+
+  .lower {
+    --panel-height: 10.5rem;
+  }
+
+  .query > :global(:first-child) {
+    grid-area: 1 / 2 / auto / -1;
+  }
+
+  .jump {
+    display: none;
+  }
 }
 </style>

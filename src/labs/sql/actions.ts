@@ -19,14 +19,13 @@ export const SERVERS: readonly number[] = [1, 2, 3];
 /** An ORM lists every column of every table, so its queries are long. */
 export const TEXT_LENGTH_MAX = 50_000;
 export const FILE_NAME_LENGTH_MAX = 60;
-/** All three servers keep their disks in the tab's memory, and run on one thread. */
-export const DATABASE_BYTES_MAX = 10_000_000;
-export const DATABASE_ROWS_MAX = 100_000;
-export const DATABASE_LIMITS_TEXT = `${DATABASE_BYTES_MAX / 1e6} MB and ${DATABASE_ROWS_MAX.toLocaleString('en')} rows`;
-export const CSV_BYTES_MAX = 1_000_000;
-export const CSV_ROWS_MAX = 20_000;
 
-export interface RunAction {
+interface Stoppable {
+  /** The step at which the reader stopped the action on a store. Its earlier commits remain. */
+  readonly stoppedAt?: number;
+}
+
+export interface RunAction extends Stoppable {
   readonly do: 'run';
   readonly who: Connection;
   /** One statement, or several that run in order until one fails. */
@@ -40,17 +39,19 @@ export interface RunAction {
 }
 
 /** Runs CREATE INDEX or DROP INDEX, and then measures the latest statement again. */
-export interface TryAction {
+export interface TryAction extends Stoppable {
   readonly do: 'try';
   readonly text: string;
 }
 
-/** Loads a SQLite file or dump into a new cluster. The checksum stands for the file's contents. */
+/** Loads a SQLite file or dump into a new database. The checksum stands for the file's contents. */
 export interface OpenAction {
   readonly do: 'open';
   readonly name: string;
   readonly checksum: number;
   readonly timeMs: number;
+  /** Selects one store instead of the simulated cluster. */
+  readonly isOnStore?: true;
 }
 
 /** Identifies a CSV file by its checksum, so that its contents stay out of share links. */
@@ -64,7 +65,7 @@ export interface ImportAction extends CsvSettings {
   readonly replaces?: boolean;
 }
 
-/** An action that replaces the cluster, so that no earlier action affects a later one. */
+/** An action that replaces the database, so that no earlier action affects a later one. */
 export type StartAction = OpenAction | { readonly do: 'sample' };
 
 export type LabAction =
@@ -78,7 +79,7 @@ export function runAction(text: string, who: Connection = 'A', crashes = false):
   return { do: 'run', who, text, ...(crashes && { crashes }), isThrottled: true };
 }
 
-export function startsCluster(action: LabAction): action is StartAction {
+export function startsDatabase(action: LabAction): action is StartAction {
   return action.do === 'open' || action.do === 'sample';
 }
 
@@ -87,6 +88,7 @@ function textUpTo(length: number): Guard<string> {
 }
 
 const SERVER = { server: oneOf(SERVERS) };
+const STOPPED_AT = { stoppedAt: optional(integer(1)) };
 
 export const LAB_ACTIONS = actionSetOf<LabAction>({
   run: {
@@ -97,12 +99,18 @@ export const LAB_ACTIONS = actionSetOf<LabAction>({
       crashes: optional(oneOf([true])),
       isThrottled: optional(oneOf([true])),
       timeMs: optional(integer()),
+      ...STOPPED_AT,
     },
   },
-  try: { label: 'Try an index', fields: { text: textUpTo(TEXT_LENGTH_MAX) } },
+  try: { label: 'Try an index', fields: { text: textUpTo(TEXT_LENGTH_MAX), ...STOPPED_AT } },
   open: {
     label: ({ name }) => `Open ${name}`,
-    fields: { name: textUpTo(FILE_NAME_LENGTH_MAX), checksum: integer(), timeMs: integer() },
+    fields: {
+      name: textUpTo(FILE_NAME_LENGTH_MAX),
+      checksum: integer(),
+      timeMs: integer(),
+      isOnStore: optional(oneOf([true])),
+    },
   },
   sample: 'Open the sample',
   import: {

@@ -15,27 +15,36 @@ const CONTEXT_LENGTH = 40;
 /** Fewer round trips than this add too little time to be worth a mention. */
 const ROUND_TRIPS_NOTABLE = 200;
 
-export function costText({ keysRead, elapsedMs, isComplete }: Cost): string {
+export function costText({ keysRead, elapsedMs, isComplete, isStopped }: Cost): string {
   const keys = counted(keysRead, 'key');
-  return isComplete ? `${keys}, ${durationText(elapsedMs)}` : `failed after ${keys}`;
+  if (!isComplete) return `${isStopped ? 'stopped' : 'failed'} after ${keys}`;
+  return elapsedMs === undefined ? keys : `${keys}, ${durationText(elapsedMs)}`;
 }
 
 export function summaryOf({ cost, advice, isOneOfSeveral }: Tuning): string {
   const subject = isOneOfSeveral ? 'The most expensive statement' : 'The statement';
-  const keys = counted(cost.keysRead, 'key');
-  let summary = cost.isComplete
-    ? `${subject} read ${keys} for ${counted(cost.rowCount, 'row')}.`
-    : `${subject} failed after reading ${keys}.`;
-  if (cost.roundTrips >= ROUND_TRIPS_NOTABLE)
-    summary += ` It waited for ${counted(cost.roundTrips, 'round trip')}, because each range of keys takes its own request.`;
+  const { keysRead, rowCount, roundTrips = 0, isComplete, isStopped } = cost;
+  const keys = counted(keysRead, 'key');
+  let summary = isComplete
+    ? `${subject} read ${keys} for ${counted(rowCount, 'row')}.`
+    : `${subject} ${isStopped ? 'was stopped' : 'failed'} after reading ${keys}.`;
+  if (roundTrips >= ROUND_TRIPS_NOTABLE)
+    summary += ` It waited for ${counted(roundTrips, 'round trip')}, because each range of keys takes its own request.`;
   if (advice.length > 0) return summary;
   return `${summary} The planner has no index to suggest, but you can try your own.`;
+}
+
+/** Returns the CREATE INDEX statements that the planner suggests. */
+export function suggestionsOf(tuning: Tuning | undefined): string[] {
+  return [...new Set(tuning?.advice.flatMap(({ createIndex }) => createIndex ?? []))];
 }
 
 /** Says whether a trial helped. Durations vary with the network, so only a large change counts. */
 export function verdictOf({ before, index }: Trial, after: Cost): string {
   const keys = counted(after.keysRead, 'key');
-  if (!after.isComplete) return `The statement fails after reading ${keys}.`;
+  const { roundTrips = 0, elapsedMs = 0 } = after;
+  if (!after.isComplete)
+    return `The statement ${after.isStopped ? 'was stopped' : 'fails'} after reading ${keys}.`;
   if (!before.isComplete) return `The statement now finishes, and reads ${keys}.`;
   const change =
     after.keysRead === before.keysRead
@@ -43,8 +52,8 @@ export function verdictOf({ before, index }: Trial, after: Cost): string {
       : `reads ${keys} instead of ${grouped(before.keysRead)}`;
   if (index === 'dropped') return `Without the index, the statement ${change}.`;
   if (index === 'unused') return `The planner does not use this index. The statement ${change}.`;
-  if (after.roundTrips >= ROUND_TRIPS_NOTABLE && after.elapsedMs > 2 * before.elapsedMs)
-    return `The index makes it slower: the statement ${change}, in ${counted(after.roundTrips, 'round trip')}.`;
+  if (roundTrips >= ROUND_TRIPS_NOTABLE && elapsedMs > 2 * (before.elapsedMs ?? 0))
+    return `The index makes it slower: the statement ${change}, in ${counted(roundTrips, 'round trip')}.`;
   if (after.keysRead < before.keysRead) return `With the index, the statement ${change}.`;
   if (after.keysRead === before.keysRead) return `The statement uses the index, but ${change}.`;
   return `The index makes it worse: the statement ${change}, counting both index entries and rows.`;

@@ -2,9 +2,9 @@
 
 import type { Descriptions } from '../../kit/events/description.ts';
 import { code, sentence } from '../../kit/play/sentence.ts';
-import { verdictOf } from './advice.ts';
+import { suggestionsOf, verdictOf } from './advice.ts';
 import { counted, durationText } from './counted.ts';
-import type { LabEvent, Outcome, Tuning } from './events.ts';
+import { type LabEvent, type Outcome, STOPPED, type Tuning } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 
 /** Descriptions of a statement's transactions, by purpose. */
@@ -17,7 +17,8 @@ const COMMITS: Readonly<Record<string, string>> = {
 };
 
 export const LAB_EVENTS: Descriptions<LabEvent, LabState> = {
-  'lab.ready': () => 'Three servers start with empty disks.',
+  'lab.ready': ({ isOnStore }) =>
+    isOnStore ? 'An empty store opens.' : 'Three servers start with empty disks.',
   'lab.open': (_, { state }) => openCaption(state),
   'lab.trial'({ tuning }) {
     const { problem, trial, cost } = tuning as Tuning;
@@ -37,7 +38,7 @@ export const LAB_EVENTS: Descriptions<LabEvent, LabState> = {
       ? sentence`The leader logs ${size}, finds a conflict and ${{ concept: 'aborted', text: 'aborts' }} the transaction.`
       : `${COMMITS[purpose] ?? 'The transaction commits'}. The log grows by ${size}.`;
   },
-  'lab.result': ({ outcome }, { state }) => resultCaption(outcome, state.statements),
+  'lab.result': ({ outcome }, { state }) => resultCaption(outcome, state),
   'lab.crash': ({ server }) =>
     `Server ${server} crashes. The other two servers have all committed data.`,
   'lab.restart': ({ server }) => `Server ${server} restarts and catches up with the log.`,
@@ -45,28 +46,33 @@ export const LAB_EVENTS: Descriptions<LabEvent, LabState> = {
   'lab.rejected': ({ message }) => message,
 };
 
-function openCaption({ schema }: LabState): string {
+function openCaption({ schema, isOnStore, lookups }: LabState): string {
   const tables = schema.filter(({ viewSql }) => viewSql === undefined);
   const rowCount = tables.reduce((sum, table) => sum + table.rowCount, 0);
-  return `The cluster now holds your ${counted(tables.length, 'table')} and ${counted(rowCount, 'row')}. Paste a query from your application’s log, and run it.`;
+  const next = lookups.length > 0 ? 'Run a suggested query' : 'Select a table';
+  return `The ${isOnStore ? 'store' : 'cluster'} holds your ${counted(tables.length, 'table')} and ${counted(rowCount, 'row')}. ${next}, or paste a query from your application’s log.`;
 }
 
-function resultCaption(outcome: Outcome, statements: readonly StatementState[]): string {
+function resultCaption(outcome: Outcome, { statements, isOnStore, tuning }: LabState): string {
   const { who, text, keysRead, records, elapsedMs } = statements.at(-1) as StatementState;
   const { failure, columns, rowCount, changes, inTransaction } = outcome;
-  if (failure) return `The statement fails: ${failure.message}.`;
   const keys = counted(keysRead, 'key');
+  if (failure?.code === STOPPED)
+    return `The statement is stopped after reading ${keys}. It has no effect, and earlier changes remain.`;
+  if (failure) return `The statement fails: ${failure.message}.`;
   if (columns.length > 0) {
     const before = statements.slice(0, -1).findLast((earlier) => earlier.text === text);
     const differs = before?.outcome && !before.outcome.failure && before.keysRead !== keysRead;
-    const comparison = differs
-      ? ` Last time, it read ${counted(before.keysRead, 'key')} in ${durationText(before.elapsedMs)}.`
-      : '';
-    return `The statement reads ${keys} to return ${counted(rowCount, 'row')}, and takes ${durationText(elapsedMs)}.${comparison}`;
+    const time = (words: string, ms: number) => (isOnStore ? '' : `${words} ${durationText(ms)}`);
+    let remark = suggestionsOf(tuning).length > 0 ? ' An index is missing.' : '';
+    if (differs)
+      remark = ` Last time, it read ${counted(before.keysRead, 'key')}${time(' in', before.elapsedMs)}.`;
+    return `The statement reads ${keys} to return ${counted(rowCount, 'row')}${time(', and takes', elapsedMs)}.${remark}`;
   }
   if (inTransaction && changes > 0)
     return `The statement changes ${counted(changes, 'row')}. The writes stay in the client until ${who} commits.`;
   if (inTransaction) return `Connection ${who} has an open transaction.`;
   if (changes > 0) return `The statement reads ${keys} and changes ${counted(changes, 'row')}.`;
+  if (isOnStore) return 'The statement succeeds.';
   return `The statement succeeds after ${counted(records.length, 'commit')}.`;
 }

@@ -2,7 +2,7 @@
 // for one large statement. They are plain JSON, because they pass from a worker to the page.
 
 import type { IndexAdvice, PlanNode } from '../../../engine/sql/plan/plan-node.ts';
-import type { Connection, ImportAction } from './actions.ts';
+import type { Connection, ImportAction, OpenAction } from './actions.ts';
 
 /** The keys of a table's rows or of one of its indexes. */
 export interface Strip {
@@ -47,6 +47,10 @@ export interface LogRecord {
   readonly writes: readonly string[];
 }
 
+/** The code of a statement that the reader has stopped. */
+export const STOPPED = 'Stopped';
+export const STOPPED_TEXT = 'Stopped. The action had no effect.';
+
 export interface Failure {
   readonly code: string;
   readonly message: string;
@@ -69,12 +73,14 @@ export interface Outcome {
 /** The measurements of one run of a statement. */
 export interface Cost {
   readonly keysRead: number;
-  readonly roundTrips: number;
-  readonly elapsedMs: number;
+  /** These two are measured only on a cluster. */
+  readonly roundTrips?: number;
+  readonly elapsedMs?: number;
   /** The rows that it returned or changed. */
   readonly rowCount: number;
   /** False if the statement failed. */
   readonly isComplete: boolean;
+  readonly isStopped?: true;
 }
 
 /** An index that the reader has created or dropped to see its effect on a statement. */
@@ -104,9 +110,28 @@ export interface CsvImport {
   readonly warnings: readonly string[];
 }
 
+/** A query that the lab offers for the reader's database. */
+export interface Lookup {
+  readonly label: string;
+  readonly text: string;
+}
+
+/** The worker's current task. */
+export interface Progress {
+  readonly text: string;
+  /** The share of a load that is done, from 0 to 1. */
+  readonly fraction?: number;
+}
+export type OnProgress = (progress: Progress) => void;
+
 export type LabStep =
-  | { readonly type: 'lab.ready' }
-  | { readonly type: 'lab.open'; readonly name: string; readonly warnings: readonly string[] }
+  | { readonly type: 'lab.ready'; readonly isOnStore?: true }
+  | {
+      readonly type: 'lab.open';
+      readonly file: OpenAction;
+      readonly warnings: readonly string[];
+      readonly lookups: readonly Lookup[];
+    }
   | { readonly type: 'lab.trial' }
   | {
       readonly type: 'lab.load';

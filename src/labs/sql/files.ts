@@ -6,21 +6,23 @@ import {
   detectEncoding,
   previewText,
 } from '../../../engine/sql/transfer/csv/text.ts';
-import { crc32, utf8 } from '../../kit/engine.ts';
+import { crc32, FerrisError, utf8 } from '../../kit/engine.ts';
 import {
-  CSV_BYTES_MAX,
-  DATABASE_BYTES_MAX,
   FILE_NAME_LENGTH_MAX,
   type ImportAction,
   type OpenAction,
   tableNameOf,
 } from './actions.ts';
+import { CLUSTER_BYTES_MAX, CSV_BYTES_MAX, STORE_BYTES_MAX } from './limits.ts';
 
-/**
- * The bytes of a CSV file, or a database with its write-ahead log. These are copies, because a browser
- * cannot read a file again once an application has changed it.
- */
-export type FileContents = Uint8Array | { readonly database: Blob; readonly wal: Blob | undefined };
+/** A database file or dump, and its write-ahead log. */
+export interface DatabaseBlobs {
+  readonly database: Blob;
+  readonly wal?: Blob | undefined;
+}
+
+/** The bytes of a CSV file, or a database. */
+export type FileContents = Uint8Array | DatabaseBlobs;
 
 export interface ChosenFile {
   readonly action: ImportAction | OpenAction;
@@ -28,6 +30,7 @@ export interface ChosenFile {
 }
 
 const HEAD_BYTES = 256;
+const CHUNK_BYTES = 1 << 20;
 const CSV_NAME = /\.(csv|tsv|tab)$/i;
 const DATABASE_NAME = /\.(sql|sqlite3?|db3?|dump)$/i;
 /** The start of a SQL script, or binary data. */
@@ -59,6 +62,17 @@ export async function bytesOf(blob: Blob): Promise<Uint8Array> {
   return new Uint8Array(await blob.arrayBuffer());
 }
 
+/** @param onChunk is called before each chunk is read @throws FERRIS_IO */
+export async function* chunksOf(blob: Blob, onChunk?: () => void): AsyncGenerator<Uint8Array> {
+  for (let offset = 0; offset < blob.size; offset += CHUNK_BYTES) {
+    onChunk?.();
+    yield await bytesOf(blob.slice(offset, offset + CHUNK_BYTES)).catch((error: unknown) => {
+      const message = 'it was changed or removed after you chose it; open it again';
+      throw new FerrisError('FERRIS_IO', message, {}, error);
+    });
+  }
+}
+
 async function readCsv(file: File, taken: readonly string[]): Promise<ChosenFile> {
   checkSize(file, CSV_BYTES_MAX, 'CSV file');
   const contents = await bytesOf(file);
@@ -84,16 +98,26 @@ export function checksumsOf({ action, contents }: ChosenFile): number[] {
 }
 
 async function readDatabase(file: File, walFile: File | undefined): Promise<ChosenFile> {
-  checkSize(file, DATABASE_BYTES_MAX, 'database');
-  if (walFile) checkSize(walFile, DATABASE_BYTES_MAX, '-wal file');
-  const database = new Blob([await file.arrayBuffer()]);
-  const wal = walFile && new Blob([await walFile.arrayBuffer()]);
-  const checksum = crc32(await bytesOf(new Blob([database, wal ?? ''])));
+  checkSize(file, STORE_BYTES_MAX, 'database');
+  if (walFile) checkSize(walFile, STORE_BYTES_MAX, '-wal file');
+  const database = await copyIfSmall(file);
+  const wal = walFile && (await copyIfSmall(walFile));
+  let checksum = 0;
+  for (const blob of wal ? [database, wal] : [database])
+    for await (const chunk of chunksOf(blob)) checksum = crc32(chunk, 0, chunk.length, checksum);
   const name = file.name.slice(0, FILE_NAME_LENGTH_MAX);
   return {
-    action: { do: 'open', name, checksum, timeMs: Date.now() },
+    action: { do: 'open', name, checksum, timeMs: Date.now(), isOnStore: true },
     contents: { database, wal },
   };
+}
+
+/**
+ * A browser cannot read a file again once an application has changed it. A cluster loads its file
+ * again for every branch, so a file that the cluster accepts is copied.
+ */
+async function copyIfSmall(file: File): Promise<Blob> {
+  return file.size > CLUSTER_BYTES_MAX ? file : new Blob([await file.arrayBuffer()]);
 }
 
 function checkSize({ size }: File, bytesMax: number, kind: string): void {

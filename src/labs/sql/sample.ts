@@ -13,10 +13,9 @@ export interface Example {
   readonly action: RunAction;
 }
 
+/** Examples to run in order. */
 export interface Guide {
   readonly name: string;
-  /** Whether the examples are steps to take in order. */
-  readonly isSequence: boolean;
   readonly examples: readonly Example[];
 }
 
@@ -24,8 +23,7 @@ const FIND_ORDERS = runAction('SELECT * FROM orders WHERE customer_id = 42');
 const CREATE_INDEX = runAction('CREATE INDEX by_customer ON orders (customer_id)', 'A', true);
 
 export const SLOW_QUERY: Guide = {
-  name: 'Slow query',
-  isSequence: true,
+  name: 'Crash',
   examples: [
     { label: 'Run a slow query', action: FIND_ORDERS },
     { label: 'Add an index during a crash', action: CREATE_INDEX },
@@ -35,7 +33,6 @@ export const SLOW_QUERY: Guide = {
 
 export const CONFLICT: Guide = {
   name: 'Conflict',
-  isSequence: true,
   examples: [
     {
       label: 'A begins and updates',
@@ -49,35 +46,32 @@ export const CONFLICT: Guide = {
   ],
 };
 
-export const EXAMPLES: Guide = {
-  name: 'Examples',
-  isSequence: false,
-  examples: [
-    {
-      label: 'Join',
-      action: runAction(
-        'SELECT o.id, c.name, o.total FROM orders o JOIN customers c ON c.id = o.customer_id WHERE o.id > 9995',
-      ),
-    },
-    {
-      label: 'Group',
-      action: runAction('SELECT status, count(*), sum(total) FROM orders GROUP BY status'),
-    },
-    {
-      label: 'Insert',
-      action: runAction(
-        "INSERT INTO orders (customer_id, status, day, total) VALUES (7, 'new', 3334, 25) RETURNING *",
-      ),
-    },
-    { label: 'Typo', action: runAction('SELECT id, totl FROM orders') },
-  ],
-};
+export const EXAMPLES: readonly Example[] = [
+  { label: 'Run a slow query', action: FIND_ORDERS },
+  {
+    label: 'Join',
+    action: runAction(
+      'SELECT o.id, c.name, o.total FROM orders o JOIN customers c ON c.id = o.customer_id WHERE o.id > 9995',
+    ),
+  },
+  {
+    label: 'Group',
+    action: runAction('SELECT status, count(*), sum(total) FROM orders GROUP BY status'),
+  },
+  {
+    label: 'Insert',
+    action: runAction(
+      "INSERT INTO orders (customer_id, status, day, total) VALUES (7, 'new', 3334, 25) RETURNING *",
+    ),
+  },
+  { label: 'Typo', action: runAction('SELECT id, totl FROM orders') },
+];
 
-export const GUIDES: readonly Guide[] = [SLOW_QUERY, CONFLICT, EXAMPLES];
+export const GUIDES: readonly Guide[] = [SLOW_QUERY, CONFLICT];
 
 /** Reports whether a text is one of the lab's own statements, which need the sample. */
 export function isExample(text: string): boolean {
-  const examples = GUIDES.flatMap((guide) => guide.examples);
+  const examples = [...EXAMPLES, ...GUIDES.flatMap((guide) => guide.examples)];
   return text === OPENING_QUERY || examples.some(({ action }) => action.text === text);
 }
 

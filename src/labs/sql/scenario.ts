@@ -23,9 +23,14 @@ export class Recording {
     return this.#next.get(JSON.stringify(action));
   }
 
-  /** Reports whether the actions have been recorded. */
-  has([action, ...later]: readonly LabAction[]): boolean {
-    return action === undefined || (this.after(action)?.has(later) ?? false);
+  /** Returns the number of leading actions that have been recorded. */
+  countKnown(actions: readonly LabAction[]): number {
+    let at: Recording | undefined = this;
+    for (const [index, action] of actions.entries()) {
+      at = at.after(action);
+      if (at === undefined) return index;
+    }
+    return actions.length;
   }
 
   /**
@@ -65,7 +70,7 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     },
     initial: INITIAL,
     project,
-    opening: 'The cluster has not started yet.',
+    opening: 'The database is not open yet.',
     prompt:
       'A lookup by primary key reads one key. Run a slow query, and count the keys that it reads.',
     prologue: (passage) => narrate(passage).slice(-1),

@@ -4,8 +4,8 @@
 
 import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
 import { WorkerClient } from '../../kit/play/worker-client.ts';
-import { type LabAction, startsCluster } from './actions.ts';
-import type { LabEvent } from './events.ts';
+import { type LabAction, type OpenAction, startsDatabase } from './actions.ts';
+import { type LabEvent, type Progress, STOPPED_TEXT } from './events.ts';
 import { checksumsOf, type FileContents, readFiles } from './files.ts';
 import type { Calls } from './run/worker.ts';
 import { Recording, sqlLab } from './scenario.ts';
@@ -13,35 +13,50 @@ import { Recording, sqlLab } from './scenario.ts';
 /** The control that started a task, next to which its progress and its problem are shown. */
 type Origin = 'editor' | 'file bar';
 
+/** If the worker has not stopped after this long, the reader can terminate it. */
+const STOP_MS_MAX = 3_000;
+
 export class Session {
   readonly player: PlayerOf<ReturnType<typeof sqlLab>>;
-  /** The worker's current task. Empty while it is idle. */
-  progress = $state('');
+  /** The worker's current task, if any. */
+  progress: Progress | undefined = $state.raw();
   /** The reason that the latest task had no effect. */
   problem = $state('');
   origin: Origin = $state('editor');
+  /** Set from a press on Stop until the task has ended. */
+  stopping: 'asked' | 'overdue' | undefined = $state();
   readonly #recording: Recording;
+  readonly #onLinkOpened: () => void;
   readonly #files = new Map<number, FileContents>();
-  readonly #worker = new WorkerClient<Calls, string>(
+  readonly #worker = new WorkerClient<Calls, Progress>(
     () => new Worker(new URL('./run/worker.ts', import.meta.url), { type: 'module' }),
     (progress) => (this.progress = progress),
   );
   #queue: Promise<void> = Promise.resolve();
   #isRunningTask = false;
+  /** Whether the worker can stop its current task without losing its database. */
+  #isInterruptible = false;
+  #stopTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The action that the worker ran in place of the latest press, because it was stopped. */
+  #stopped: LabAction | undefined;
 
-  constructor(opening: readonly LabEvent[]) {
+  constructor(opening: readonly LabEvent[], onLinkOpened: () => void) {
     this.#recording = new Recording(opening);
+    this.#onLinkOpened = onLinkOpened;
     this.player = new Player({
       ...sqlLab(this.#recording),
       preload: (actions) => this.#preload(actions),
     });
   }
 
-  /** Resolves once the action is on the timeline or has failed. */
-  act(action: LabAction): Promise<void> {
-    if (action.do === 'import') return this.#enqueue('file bar', () => this.#load(action));
+  /**
+   * Resolves once the action is on the timeline or has failed.
+   * @param isPlayed whether to narrate the action step by step, instead of showing its result
+   */
+  act(action: LabAction, isPlayed = false): Promise<void> {
+    const isFileTask = action.do === 'import' || startsDatabase(action);
     const timed = action.do === 'run' ? { ...action, timeMs: Date.now() } : action;
-    return this.#enqueue('editor', () => this.#press(timed));
+    return this.#enqueue(isFileTask ? 'file bar' : 'editor', () => this.#press(timed, isPlayed));
   }
 
   /** Opens a database, imports a CSV file, or supplies the file that a share link lacks. */
@@ -50,34 +65,60 @@ export class Session {
     return this.#enqueue('file bar', async () => {
       const { strips, schema } = player.stateAt(player.length);
       const taken = [...strips, ...schema].map(({ name }) => name);
+      this.progress = { text: 'Reading the file…' };
+      this.#isInterruptible = true;
       const { action, contents } = await readFiles(files, taken);
+      if (this.stopping) throw new Error(STOPPED_TEXT);
       this.#files.set(action.checksum, contents);
       const missing = checksumsOf({ action, contents }).find((checksum) =>
         player.entries.some(
           ({ event }) => event.type === 'lab.rejected' && event.missing === checksum,
         ),
       );
-      if (missing === undefined) return this.#load(action);
+      if (missing === undefined) return this.#press(action, false);
       this.#files.set(missing, contents);
       return this.#rerun();
     });
   }
 
-  /** Abandons the action that the worker is running. */
+  /** Returns the size of a database file, or 0 if the reader has not supplied it. */
+  sizeOf({ checksum }: OpenAction): number {
+    const contents = this.#files.get(checksum);
+    return contents && 'database' in contents ? contents.database.size : 0;
+  }
+
+  /** Ends the current task. Only a worker that cannot end it by itself is terminated. */
   stop(): void {
-    this.#worker.stop('Stopped. The action had no effect.');
+    if (this.progress === undefined || this.stopping === 'asked') return;
+    if (!this.#isInterruptible || this.stopping === 'overdue') {
+      this.#worker.stop(`${STOPPED_TEXT} The next statement restores the data before it runs.`);
+      return;
+    }
+    this.stopping = 'asked';
+    this.#stopTimer = setTimeout(() => (this.stopping = 'overdue'), STOP_MS_MAX);
+    // If the worker fails, the task reports that.
+    this.#worker.call('stop', undefined).catch(() => {});
   }
 
-  async #press(action: LabAction): Promise<void> {
-    if (this.player.playing) this.player.seek(this.player.length);
-    await this.player.act(action);
+  close(): void {
+    this.#worker.stop();
   }
 
-  /** Shows the contents of a file without playback. */
-  async #load(action: LabAction): Promise<void> {
-    const { run } = this.player;
-    await this.#press(action);
-    if (this.player.run !== run) this.player.seek(this.player.length);
+  async #press(action: LabAction, isPlayed: boolean): Promise<void> {
+    const { player } = this;
+    // A branch would have to load the file again, so a store continues from its latest statement.
+    const isOnLiveStore =
+      player.state.isOnStore && player.state.file === player.stateAt(player.length).file;
+    if (player.playing || isOnLiveStore) player.seek(player.length);
+    const { run, cursor } = player;
+    await player.act(action);
+    const stopped = this.#stopped;
+    if (stopped) {
+      this.problem = '';
+      player.seek(cursor);
+      await player.act(stopped);
+    }
+    if (player.run !== run && (stopped || !isPlayed)) player.seek(player.length);
   }
 
   /** Runs the history on a new worker, because the current one has run it without a file. */
@@ -86,6 +127,7 @@ export class Session {
     this.#worker.stop();
     await this.#simulate(history.actions, 0);
     this.player.replace(history, 'linked', Number.POSITIVE_INFINITY);
+    this.#onLinkOpened();
   }
 
   #enqueue(origin: Origin, task: () => Promise<void>): Promise<void> {
@@ -95,34 +137,43 @@ export class Session {
       this.#isRunningTask = true;
       await task().catch((error: Error) => (this.problem = error.message));
       this.#isRunningTask = false;
+      clearTimeout(this.#stopTimer);
+      this.progress = undefined;
+      this.stopping = undefined;
+      this.#stopped = undefined;
     });
     return this.#queue;
   }
 
-  #preload(history: readonly LabAction[]): Promise<void> {
-    // Clusters are independent, so those before the last are run only if they lack a recording.
-    const start = Math.max(history.findLastIndex(startsCluster), 0);
-    const first = this.#recording.has(history.slice(0, start)) ? start : 0;
-    const preloaded = this.#simulate(history, first).catch((error: Error) => {
+  #preload(history: readonly LabAction[]): Promise<void> | undefined {
+    const knownCount = this.#recording.countKnown(history);
+    if (knownCount === history.length) return undefined;
+    const preloaded = this.#simulate(history, knownCount).catch((error: Error) => {
       // The player shows a failure in the caption, which is too short for the reason.
       this.problem = error.message;
-      throw new Error('Nothing has changed. The message below gives the reason.');
+      throw new Error('Nothing has changed. The lab’s message gives the reason.');
     });
     // The player opens a share link by itself, and later presses must wait for that too.
-    if (!this.#isRunningTask) void this.#enqueue('editor', () => preloaded.catch(() => {}));
+    if (!this.#isRunningTask)
+      void this.#enqueue('editor', () => preloaded.then(this.#onLinkOpened, () => {}));
     return preloaded;
   }
 
-  /** Records the events of the actions from index `first` on. */
-  async #simulate(history: readonly LabAction[], first: number): Promise<void> {
-    if (history.length === 0) return;
-    const isFileTask = this.#isRunningTask && this.origin === 'file bar';
-    this.progress = isFileTask ? 'Reading the file…' : 'Running…';
-    try {
-      const request = { actions: history.slice(first), files: this.#files };
-      this.#recording.add(history, await this.#worker.call('run', request));
-    } finally {
-      this.progress = '';
-    }
+  /** Records the events of the actions from index `knownCount` on. */
+  async #simulate(history: readonly LabAction[], knownCount: number): Promise<void> {
+    // Databases are independent, so the actions of an earlier one need not run again.
+    const first = Math.max(history.slice(0, knownCount + 1).findLastIndex(startsDatabase), 0);
+    const start = history.findLast(startsDatabase);
+    this.#isInterruptible =
+      start === history.at(-1) || (start?.do === 'open' && start.isOnStore === true);
+    this.progress ??= { text: 'Running…' };
+    const { events, stopped } = await this.#worker.call('run', {
+      actions: history.slice(first),
+      knownCount: knownCount - first,
+      files: this.#files,
+    });
+    this.#recording.add(stopped ? history.with(-1, stopped) : history, events);
+    this.#stopped = stopped;
+    if (stopped) throw new Error(STOPPED_TEXT);
   }
 }

@@ -2,10 +2,11 @@
 
 import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
 import type { Recorded } from '../../kit/engine.ts';
-import type { Connection, ImportAction } from './actions.ts';
+import type { Connection, ImportAction, OpenAction } from './actions.ts';
 import {
   type LabEvent,
   type LogRecord,
+  type Lookup,
   mergeReads,
   type Outcome,
   type Read,
@@ -32,8 +33,10 @@ export interface StatementState {
 }
 
 export interface LabState {
-  /** The name of the reader's database file. Empty for the sample. */
-  readonly fileName: string;
+  /** The reader's database file. Absent for the sample. */
+  readonly file?: OpenAction;
+  readonly isOnStore: boolean;
+  readonly lookups: readonly Lookup[];
   /** The warnings of the file that was opened last. */
   readonly warnings: readonly string[];
   /** Set if that file was a CSV file. */
@@ -53,7 +56,8 @@ export interface LabState {
 }
 
 export const INITIAL: LabState = {
-  fileName: '',
+  isOnStore: false,
+  lookups: [],
   warnings: [],
   strips: [],
   schema: [],
@@ -73,9 +77,9 @@ export function project(previous: LabState, { event }: Recorded<LabEvent>): LabS
   const state = { ...previous, ...file, statements, strips, schema, tuning, notice: '' };
   switch (event.type) {
     case 'lab.ready':
-      return INITIAL;
+      return { ...INITIAL, isOnStore: event.isOnStore ?? false };
     case 'lab.open':
-      return { ...state, fileName: event.name, warnings: event.warnings };
+      return { ...state, file: event.file, warnings: event.warnings, lookups: event.lookups };
     case 'lab.load':
       return { ...state, loaded: [...state.loaded, event.table] };
     case 'lab.leader':
@@ -93,6 +97,11 @@ export function project(previous: LabState, { event }: Recorded<LabEvent>): LabS
     default:
       return state;
   }
+}
+
+/** The sample's orders load with the first action. */
+export function isPending({ file, loaded }: LabState, table: string): boolean {
+  return table === 'orders' && !file && !loaded.includes(table);
 }
 
 export function isInTransaction({ statements }: LabState, who: Connection): boolean {

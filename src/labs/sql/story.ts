@@ -126,8 +126,9 @@ function readStep(passage: LabPassage, { reads, keysRead }: StatementState): Dra
   const index = strips.find(({ kind }) => kind === 'index');
   const table = strips.find(({ kind }) => kind === 'table');
   let caption = `The client reads ${listText(reads.map(({ keyCount, strip }) => `${counted(keyCount, 'key')} of ${strip}`))}.`;
+  const route = passage.after.isOnStore ? 'from the store' : 'over the network';
   if (whole)
-    caption = `The client scans the whole ${whole.kind} ${whole.name}, and fetches all ${grouped(whole.keyCount)} keys over the network.`;
+    caption = `The client scans the whole ${whole.kind} ${whole.name}, and fetches all ${grouped(whole.keyCount)} keys ${route}.`;
   else if (index && table)
     caption = `The client reads entries of ${index.name}, and looks up only the rows that they point to.`;
   return {

@@ -83,7 +83,7 @@ async function buildBundle() {
   const { output } = await build({
     input: [...new Set([WORKER, ...imports])],
     tsconfig: false,
-    external: /^(node:|[\w@-]+(\/|$))/, // packages
+    external: /^(node:|[\w@][\w.-]*(\/|$))/, // packages
     checks: { ineffectiveDynamicImport: false },
     plugins: [
       {

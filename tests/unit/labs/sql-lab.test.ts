@@ -13,8 +13,8 @@ import {
   TEXT_LENGTH_MAX,
   tableNameOf,
 } from '../../../src/labs/sql/actions.ts';
-import { LabCluster } from '../../../src/labs/sql/run/cluster.ts';
 import { planCsv } from '../../../src/labs/sql/run/csv.ts';
+import { openSample } from '../../../src/labs/sql/run/database.ts';
 import { Simulator } from '../../../src/labs/sql/run/simulator.ts';
 import {
   CONFLICT,
@@ -31,22 +31,24 @@ const FILES = new Map([[PETS, Buffer.from('name;age\r\nRex;3\r\n"O\'Malley; Jr."
 
 // Loading the sample is slow, so the tests extend one history in order.
 describe('one session', { tags: 'extended', shuffle: false }, () => {
-  const recording = new Recording(new LabCluster().open());
+  const recording = new Recording(openSample());
   const scenario = sqlLab(recording);
   const simulator = new Simulator(FILES);
   const actions: LabAction[] = [];
 
-  function act(...added: LabAction[]): LabState {
+  async function act(...added: LabAction[]): Promise<LabState> {
     actions.push(...added);
-    recording.add(actions, simulator.run(actions));
+    recording.add(actions, (await simulator.run(actions)).events);
     const { entries } = run(scenario, { ...scriptOf(scenario), actions });
     return new Fold(scenario.initial, scenario.project, entries).at(entries.length);
   }
-  const follow = ({ examples }: Guide) => act(...examples.map(({ action }) => action));
-  const type = (text: string, who: 'A' | 'B' = 'A') => act(runAction(text, who)).statements.at(-1);
+  const follow = ({ examples }: Pick<Guide, 'examples'>) =>
+    act(...examples.map(({ action }) => action));
+  const type = async (text: string, who: 'A' | 'B' = 'A') =>
+    (await act(runAction(text, who))).statements.at(-1);
 
-  test('an index that is built during a crash reduces 10,000 keys to 12', () => {
-    const state = follow(SLOW_QUERY);
+  test('an index that is built during a crash reduces 10,000 keys to 12', async () => {
+    const state = await follow(SLOW_QUERY);
     const [, slow, build, fast] = state.statements;
     expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
     expect(fast).toMatchObject({ keysRead: 12, plan: { operator: 'Index Scan' } });
@@ -57,12 +59,12 @@ describe('one session', { tags: 'extended', shuffle: false }, () => {
     expect(state.strips.at(-1)).toMatchObject({ kind: 'index', keyCount: 10_000 });
     expect(stepsTaken(SLOW_QUERY, state.statements)).toBe(3);
 
-    const events = simulator.run(actions)[1] ?? [];
+    const events = (await simulator.run(actions)).events[1] ?? [];
     const crash = events.find((event) => event.type === 'lab.crash');
     expect(crash?.strips.at(-1)).toMatchObject({ kind: 'unfinished index', keyCount: 3_000 });
     expect(state.down).toBeDefined();
     expect(state.leader).not.toBe(state.down);
-    expect(type('SELECT id FROM orders WHERE customer_id = 42')?.keysRead).toBe(6);
+    expect((await type('SELECT id FROM orders WHERE customer_id = 42'))?.keysRead).toBe(6);
   });
 
   test('the guide narrates a scan, a stall, an election and a resumed build', () => {
@@ -86,61 +88,66 @@ describe('one session', { tags: 'extended', shuffle: false }, () => {
     ]);
   });
 
-  test('another cluster replays the same events', () => {
-    expect(new Simulator().run(actions.slice(0, 2))).toEqual(simulator.run(actions).slice(0, 2));
+  test('another cluster replays the same events', async () => {
+    const { events } = await new Simulator().run(actions.slice(0, 2));
+    expect(events).toEqual((await simulator.run(actions)).events.slice(0, 2));
   });
 
-  test('only one server can be down', () => {
-    const { down = 0 } = act();
-    expect(act({ do: 'crash', server: (down % 3) + 1 }).notice).toContain(`Restart server ${down}`);
-    expect(act({ do: 'restart', server: down }).down).toBeUndefined();
+  test('only one server can be down', async () => {
+    const { down = 0 } = await act();
+    expect((await act({ do: 'crash', server: (down % 3) + 1 })).notice).toContain(
+      `Restart server ${down}`,
+    );
+    expect((await act({ do: 'restart', server: down })).down).toBeUndefined();
   });
 
-  test('interleaved connections conflict, and the error names the row', () => {
-    const state = follow(CONFLICT);
+  test('interleaved connections conflict, and the error names the row', async () => {
+    const state = await follow(CONFLICT);
     expect(state.statements.at(-1)?.outcome?.failure).toMatchObject({
       code: 'FERRIS_CONFLICT',
       message: expect.stringContaining('orders/7'),
     });
     expect(isInTransaction(state, 'A')).toBe(false);
-    expect(type('SELECT total FROM orders WHERE id = 7')?.outcome?.rows).toEqual([['0']]);
+    expect((await type('SELECT total FROM orders WHERE id = 7'))?.outcome?.rows).toEqual([['0']]);
   });
 
-  test('the examples succeed, except for the typo, whose position is reported', () => {
-    const failures = follow(EXAMPLES)
-      .statements.slice(-4)
+  test('the examples succeed, except for the typo, whose position is reported', async () => {
+    const failures = (await follow({ examples: EXAMPLES })).statements
+      .slice(-4)
       .map(({ outcome }) => outcome?.failure?.offset);
     expect(failures).toEqual([undefined, undefined, undefined, 'SELECT id, '.length]);
-    expect(type('SELECT 1;\nSELEC 2')?.outcome?.failure?.offset).toBe(10);
-    expect(act({ do: 'run', who: 'A', text: ' -- nothing' }).notice).toContain('no statement');
+    expect((await type('SELECT 1;\nSELEC 2'))?.outcome?.failure?.offset).toBe(10);
+    expect((await act({ do: 'run', who: 'A', text: ' -- nothing' })).notice).toContain(
+      'no statement',
+    );
   });
 
-  test('a join without a condition fails before it exhausts memory', () => {
-    expect(type('SELECT * FROM customers a, customers b')?.outcome?.failure?.code).toBe(
+  test('a join without a condition fails before it exhausts memory', async () => {
+    expect((await type('SELECT * FROM customers a, customers b'))?.outcome?.failure?.code).toBe(
       'FERRIS_TOO_LARGE',
     );
   });
 
-  test('a CSV file becomes a table, and a link without the file asks for it', () => {
-    const { statements } = act({ do: 'import', table: 'pets', checksum: PETS });
+  test('a CSV file becomes a table, and a link without the file asks for it', async () => {
+    const { statements } = await act({ do: 'import', table: 'pets', checksum: PETS });
     expect(statements.at(-1)?.outcome?.rows).toEqual([
       ["'Rex'", '3'],
       ["'O''Malley; Jr.'", '11'],
     ]);
-    expect(act({ do: 'import', table: 'cars', checksum: 2 }).missing?.checksum).toBe(2);
-    const { strips } = act({ do: 'run', who: 'B', text: 'DROP TABLE pets' });
+    expect((await act({ do: 'import', table: 'cars', checksum: 2 })).missing?.checksum).toBe(2);
+    const { strips } = await act({ do: 'run', who: 'B', text: 'DROP TABLE pets' });
     expect(strips.map(({ name }) => name)).toEqual(['customers', 'orders', 'by_customer']);
   });
 
-  test('updates for different customers conflict only without the index', () => {
-    const interleave = () => {
-      type('BEGIN; UPDATE orders SET total = 1 WHERE customer_id = 1');
-      type('UPDATE orders SET total = total + 1 WHERE customer_id = 2', 'B');
-      return type('COMMIT')?.outcome?.failure?.code;
+  test('updates for different customers conflict only without the index', async () => {
+    const interleave = async () => {
+      await type('BEGIN; UPDATE orders SET total = 1 WHERE customer_id = 1');
+      await type('UPDATE orders SET total = total + 1 WHERE customer_id = 2', 'B');
+      return (await type('COMMIT'))?.outcome?.failure?.code;
     };
-    expect(interleave()).toBeUndefined();
-    type('DROP INDEX by_customer');
-    expect(interleave()).toBe('FERRIS_CONFLICT');
+    expect(await interleave()).toBeUndefined();
+    await type('DROP INDEX by_customer');
+    expect(await interleave()).toBe('FERRIS_CONFLICT');
   });
 
   test('the session rewinds and fits a share link', () => {

@@ -55,12 +55,23 @@ export async function openSqlite(
       },
       createFile,
     );
-  const head = isText
-    ? input.substring(0, HEAD_LENGTH)
-    : new TextDecoder(encodingOf(input)).decode(input.subarray(0, HEAD_LENGTH));
-  const error = notScriptError(head, isText ? undefined : input);
+  if (!isText) return openScriptBytes(input, [copyOf(input)], createFile);
+  const error = notScriptError(input.substring(0, HEAD_LENGTH));
   if (error !== undefined) throw error;
-  return openScript(isText ? [input] : decode(copyOf(input)), createFile);
+  return openScript([input], createFile);
+}
+
+/** Opens a script in UTF-8 or UTF-16. @param head at least its first `HEAD_LENGTH` bytes */
+export async function openScriptBytes(
+  head: Uint8Array,
+  chunks: ByteChunks,
+  createFile: CreateFile,
+): Promise<SqliteSource> {
+  const encoding = encodingOf(head);
+  const start = new TextDecoder(encoding).decode(head.subarray(0, HEAD_LENGTH));
+  const error = notScriptError(start, head);
+  if (error !== undefined) throw error;
+  return openScript(decode(chunks, encoding), createFile);
 }
 
 export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Promise<SqliteSource> {
@@ -165,17 +176,21 @@ function encodingOf([first, second]: Uint8Array): string {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-function* decode(bytes: Uint8Array): Generator<string> {
-  const decoder = new TextDecoder(encodingOf(bytes), { fatal: true });
-  try {
-    for (let at = 0; at < bytes.length; at += DECODED_CHUNK_BYTES)
-      yield decoder.decode(bytes.subarray(at, at + DECODED_CHUNK_BYTES), { stream: true });
-    yield decoder.decode();
-  } catch {
-    throw invalid(
-      `the script is not valid ${decoder.encoding.toUpperCase()}; convert it to UTF-8, or load the database file`,
-    );
+async function* decode(chunks: ByteChunks, encoding: string): AsyncGenerator<string> {
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  function textOf(bytes?: Uint8Array): string {
+    try {
+      return decoder.decode(bytes, { stream: bytes !== undefined });
+    } catch {
+      throw invalid(
+        `the script is not valid ${decoder.encoding.toUpperCase()}; convert it to UTF-8, or load the database file`,
+      );
+    }
   }
+  for await (const bytes of chunks)
+    for (let at = 0; at < bytes.length; at += DECODED_CHUNK_BYTES)
+      yield textOf(bytes.subarray(at, at + DECODED_CHUNK_BYTES));
+  yield textOf();
 }
 
 function invalid(message: string): FerrisError {

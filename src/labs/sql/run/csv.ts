@@ -6,8 +6,9 @@ import { TableReader } from '../../../../engine/sql/transfer/csv/table-reader.ts
 import { ChunkDecoder } from '../../../../engine/sql/transfer/csv/text.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { CSV_ROWS_MAX, type ImportAction } from '../actions.ts';
+import type { ImportAction } from '../actions.ts';
 import { setField } from '../csv-settings.ts';
+import { CSV_ROWS_MAX } from '../limits.ts';
 
 const REMEDIES: Remedies = {
   decimal: (mark) => setField('decimal', mark),

@@ -1,8 +1,8 @@
-// A copy of the cluster's committed keys, without their values. It gives each key a position and a
-// name for the drawing; no statement reads from it.
+// Gives each committed key a position and a name for the drawing; no statement reads from it.
+// copied-keys.ts finds the positions for a cluster, and sampled-keys.ts for a store.
 
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
-import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
+import type { KeyRange, Source } from '../../../../engine/sql/requests.ts';
 import { isTable, isView } from '../../../../engine/sql/storage/catalog.ts';
 import { describeKey } from '../../../../engine/sql/storage/describe.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
@@ -14,33 +14,26 @@ import {
   type Index,
   type Table,
 } from '../../../../engine/sql/storage/schema.ts';
-import { hex } from '../../../kit/engine.ts';
 import { mergeStretches, type Relation, type Stretch, type Strip } from '../events.ts';
 import { describeTable, describeView } from './schema.ts';
 
-const DESCRIPTOR_PREFIX = hex(schemaKey(DEFAULT_PREFIX, 'table'));
+export const DESCRIPTOR_PREFIX = schemaKey(DEFAULT_PREFIX, 'table');
 
-export class KeySpace {
-  /** Keys are in hexadecimal, which sorts like their bytes. */
-  readonly #keys = new Set<string>();
-  readonly #descriptors = new Map<string, Descriptor>();
-  #sorted: string[] = [];
-  /** The keys that `#sorted` lacks. Undefined after a delete, which requires a new sort. */
-  #added: string[] | undefined = [];
+export abstract class KeySpace {
+  #decoded: Descriptor[] | undefined;
   #strips: Strip[] | undefined;
   #schema: Relation[] | undefined;
 
-  apply(writes: readonly SqlWrite[]): void {
+  protected abstract encodedDescriptors(): Iterable<Uint8Array>;
+
+  /** Returns the number of the index's keys that are before `key`. */
+  protected abstract rank(index: Index, key: Uint8Array): number;
+
+  /** Must be called after a commit. */
+  protected changed(): void {
+    this.#decoded = undefined;
     this.#strips = undefined;
     this.#schema = undefined;
-    for (const write of writes) {
-      if (write.kind === 'put') this.#put(hex(write.key), write.value);
-      else if (write.kind === 'delete') this.#delete(hex(write.key));
-      else {
-        const [start, end] = [hex(write.start), hex(write.end)];
-        for (const key of this.#keys) if (start <= key && key < end) this.#delete(key);
-      }
-    }
   }
 
   /** Every table, followed by its indexes. */
@@ -58,7 +51,7 @@ export class KeySpace {
       ...this.#tables
         .map((table) => describeTable(table, this.#count(table.primaryKey)))
         .sort(byName),
-      ...[...this.#descriptors.values()].filter(isView).map(describeView).sort(byName),
+      ...this.#descriptors.filter(isView).map(describeView).sort(byName),
     ];
     return this.#schema;
   }
@@ -79,13 +72,14 @@ export class KeySpace {
 
   /** Returns the positions of the ranges within a table or index. An uncommitted one has none. */
   locate(source: Source, ranges: readonly KeyRange[]): Stretch[] {
-    const index = this.#tables
-      .flatMap((table) => [table.primaryKey, ...table.indexes])
-      .find(({ source: { table, index } }) => table === source.table && index === source.index);
+    const table = this.#tables.find(({ name }) => name === source.table);
+    const index =
+      source.index === undefined
+        ? table?.primaryKey
+        : table?.indexes.find((each) => each.source.index === source.index);
     if (index === undefined) return [];
-    const base = this.#rank(index.prefix);
     return mergeStretches(
-      ranges.map(({ start, end }) => [this.#rank(start) - base, this.#rank(end) - base]),
+      ranges.map(({ start, end }) => [this.rank(index, start), this.rank(index, end)]),
     );
   }
 
@@ -94,21 +88,17 @@ export class KeySpace {
     return describeKey(key, this.#tables).text;
   }
 
+  /** In the order of their creation. */
+  get #descriptors(): Descriptor[] {
+    const idOf = (descriptor: Descriptor) => ('id' in descriptor ? descriptor.id : 0);
+    this.#decoded ??= Array.from(this.encodedDescriptors(), (value) =>
+      decodeDescriptor(DEFAULT_PREFIX, value),
+    ).sort((a, b) => idOf(a) - idOf(b));
+    return this.#decoded;
+  }
+
   get #tables(): Table[] {
-    return [...this.#descriptors.values()].filter(isTable);
-  }
-
-  #put(key: string, value: Uint8Array): void {
-    if (!this.#keys.has(key)) this.#added?.push(key);
-    this.#keys.add(key);
-    if (key.startsWith(DESCRIPTOR_PREFIX))
-      this.#descriptors.set(key, decodeDescriptor(DEFAULT_PREFIX, value));
-  }
-
-  #delete(key: string): void {
-    this.#keys.delete(key);
-    this.#added = undefined;
-    this.#descriptors.delete(key);
+    return this.#descriptors.filter(isTable);
   }
 
   #stripOf(table: Table, index: Index): Strip {
@@ -124,23 +114,17 @@ export class KeySpace {
   }
 
   #count(index: Index): number {
-    const { start, end } = prefixRange(index.prefix);
-    return this.#rank(end) - this.#rank(start);
+    return this.rank(index, prefixRange(index.prefix).end);
   }
+}
 
-  /** Returns the number of keys before `key`. */
-  #rank(key: Uint8Array): number {
-    if (this.#added?.length !== 0) {
-      this.#sorted = (this.#added ? this.#sorted.concat(this.#added) : [...this.#keys]).sort();
-      this.#added = [];
-    }
-    const wanted = hex(key);
-    let [low, high] = [0, this.#sorted.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#sorted[middle] as string) < wanted) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+/** Returns the length of the sorted list's prefix for which `isBefore` is true. */
+export function countBefore<T>(sorted: readonly T[], isBefore: (item: T) => boolean): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(sorted[middle] as T)) low = middle + 1;
+    else high = middle;
   }
+  return low;
 }

@@ -6,15 +6,22 @@ import type { SqlValue } from '../../../../engine/sql/values/value.ts';
 import type { Failure, Outcome } from '../events.ts';
 import type { KeySpace } from './key-space.ts';
 
-type Result = Pick<SqlResultEvent, 'columns' | 'rows' | 'changes' | 'inTransaction' | 'error'>;
+export interface Result
+  extends Pick<
+    SqlResultEvent,
+    'columns' | 'rows' | 'changes' | 'plan' | 'inTransaction' | 'error'
+  > {
+  /** The number of rows, if `rows` may hold only the first ones. */
+  readonly rowCount?: number;
+}
 
-const ROWS_LISTED = 50;
+export const ROWS_LISTED = 50;
 const CELL_LENGTH_MAX = 200;
 
 export function outcomeOf(result: Result, keys: KeySpace): Outcome {
-  const { columns, rows, changes, inTransaction, error } = result;
+  const { columns, rows, rowCount = rows.length, changes, inTransaction, error } = result;
   const listed = rows.slice(0, ROWS_LISTED).map((row) => row.map(cellOf));
-  const outcome = { columns, rowCount: rows.length, rows: listed, changes, inTransaction };
+  const outcome = { columns, rowCount, rows: listed, changes, inTransaction };
   return error ? { ...outcome, failure: failureOf(error, keys) } : outcome;
 }
 
@@ -29,10 +36,13 @@ function failureOf(error: NonNullable<Result['error']>, keys: KeySpace): Failure
     message = `another transaction wrote ${keys.describe(key)} after this one read it; retry the transaction`;
   else if (code === 'FERRIS_TOO_OLD')
     message = 'the transaction exceeded its time limit; read fewer keys, for example with an index';
+  // The reader cannot change the lab's limits.
+  message = message.replace(/,? or raise [\w.]+/, '');
   return { code, message, ...(position && { offset: position.offset }) };
 }
 
 function cellOf(value: SqlValue): string {
-  const literal = formatLiteral(value);
+  const isLong = typeof value === 'string' || value instanceof Uint8Array;
+  const literal = formatLiteral(isLong ? value.slice(0, CELL_LENGTH_MAX) : value);
   return literal.length > CELL_LENGTH_MAX ? `${literal.slice(0, CELL_LENGTH_MAX)}…` : literal;
 }

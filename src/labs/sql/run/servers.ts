@@ -3,26 +3,18 @@
 // 1. Simulated time passes only during a call, so a transaction stays open while the reader thinks.
 // 2. At most one server is down, so every commit has a known outcome.
 
-import { SqlError } from '../../../../engine/sql/errors.ts';
 import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
-import type { SqlValue } from '../../../../engine/sql/values/value.ts';
 import {
   Deployment,
-  FerrisError,
   FIRST_CLIENT,
   Random,
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { SERVERS } from '../actions.ts';
+import { type Connection, SERVERS } from '../actions.ts';
 import { SEED } from '../sample.ts';
+import type { Backend, Call, Watched, WatchOptions, Work } from './backend.ts';
 import { Observer } from './observer.ts';
-import { withoutCode } from './outcome.ts';
-
-export interface Call {
-  readonly text: string;
-  readonly parameters?: readonly SqlValue[];
-}
 
 /** These keep a join without a condition from exhausting the tab's memory. */
 const SQL_OPTIONS = { rowsMax: 100_000, limits: { memoryBytesMax: 64 << 20 } };
@@ -30,12 +22,11 @@ const STARTUP_MS = 600;
 const STATEMENT_MS_MAX = 600_000;
 /** 10 Mbit/s. The simulation counts no CPU time, so only the network can make a scan slow. */
 const BANDWIDTH_BYTES_PER_MS = 1_250;
-/** Files load on their own connection, so they stay out of the reader's transactions. */
-const LOADER = 'loader';
+/** An index build on the sample's orders has then copied some of the rows, but not most. */
+const CRASH_AFTER_READS = 5;
 
-export class LabServers {
-  readonly observer: Observer = new Observer(() => this.nowMs);
-  /** The time that SQL's date functions see, in milliseconds since 1970. */
+export class LabServers implements Backend {
+  readonly log: Observer = new Observer(() => this.nowMs);
   timeMs = 0;
   readonly #deployment: Deployment;
   #result: SqlResultEvent | undefined;
@@ -53,10 +44,10 @@ export class LabServers {
       coordinator: { ...window, groupsAppends: false },
       server: window,
       sql: sqlLayer({ ...SQL_OPTIONS, env }),
-      describe: this.observer.describe,
+      describe: this.log.describe,
       trace: (event: WorldEvent) => {
         if (event.type === 'sql.result') this.#result = event as SqlResultEvent;
-        else this.observer.observe(event);
+        else this.log.observe(event);
       },
     });
   }
@@ -66,16 +57,14 @@ export class LabServers {
   }
 
   start(): void {
-    this.observer.emit({ type: 'lab.ready' });
+    this.log.emit({ type: 'lab.ready' });
     this.#deployment.wait(STARTUP_MS);
   }
 
   /** Tables load at full speed, so the limit applies only while the reader's statements run. */
-  throttled(work: () => void): void {
-    const { world } = this.#deployment;
-    world.act({ do: 'network', options: { bandwidthBytesPerMs: BANDWIDTH_BYTES_PER_MS } });
-    work();
-    world.act({ do: 'network', options: { bandwidthBytesPerMs: 0 } });
+  setThrottled(isThrottled: boolean): void {
+    const bandwidthBytesPerMs = isThrottled ? BANDWIDTH_BYTES_PER_MS : 0;
+    this.#deployment.world.act({ do: 'network', options: { bandwidthBytesPerMs } });
   }
 
   /** Runs one statement to its end, and calls `onStep` between the simulator's steps. */
@@ -90,25 +79,25 @@ export class LabServers {
     return this.#result as unknown as SqlResultEvent;
   }
 
-  /** Runs a statement on the loader's connection, and throws its error. */
-  load(call: Call): SqlResultEvent {
-    const result = this.call(LOADER, call);
-    if (result.error === undefined) return result;
-    const { code, position } = result.error;
-    const message = withoutCode(result.error).replace(/ \(line \d+, column \d+\)$/, '');
-    throw position
-      ? new SqlError(code as SqlError['code'], message, position)
-      : new FerrisError(code as FerrisError['code'], message);
-  }
-
-  /** Has no effect while a server is down. */
-  crashLeader(): void {
-    if (this.#down === undefined) this.#crash(this.#leader as number);
+  /** Never yields, because the simulator's client cannot abandon a statement. */
+  *watch(who: Connection, text: string, { crashes, onRead }: WatchOptions): Work<Watched> {
+    const { tally } = this.log;
+    const startMs = this.nowMs;
+    this.log.isWatching = true;
+    const result = this.call(who, { text }, () => {
+      const isDue = crashes && tally.requestCount >= CRASH_AFTER_READS;
+      if (isDue && this.#down === undefined) this.#crash(this.#leader as number);
+      onRead(tally.keysRead);
+    });
+    this.log.isWatching = false;
+    const { keysRead, indexesRead, requestCount: roundTrips } = tally;
+    const network = { roundTrips, elapsedMs: this.nowMs - startMs };
+    return { result, keysRead, indexesRead, network };
   }
 
   switchServer(verb: 'crash' | 'restart', server: number): void {
     if (verb === 'crash' && this.#down !== undefined) {
-      this.observer.reject(
+      this.log.reject(
         `Restart server ${this.#down} first. The cluster needs two of its three servers.`,
       );
     } else if (verb === 'crash') {
@@ -117,18 +106,18 @@ export class LabServers {
     } else if (this.#down === server) {
       this.#down = undefined;
       this.#deployment.start(server);
-      this.observer.emit({ type: 'lab.restart', server });
+      this.log.emit({ type: 'lab.restart', server });
       const applied = (id: number) => this.#deployment.storage(id)?.applied ?? 0;
       const target = Math.max(...SERVERS.map(applied));
       this.#waitUntil(() => applied(server) >= target);
-    } else this.observer.reject(`Server ${server} is already running.`);
+    } else this.log.reject(`Server ${server} is already running.`);
   }
 
   #crash(server: number): void {
     this.#down = server;
     if (this.#leader === server) this.#leader = undefined;
     this.#deployment.kill(server);
-    this.observer.emit({ type: 'lab.crash', server });
+    this.log.emit({ type: 'lab.crash', server });
   }
 
   #waitUntil(condition: () => boolean): void {
@@ -136,7 +125,7 @@ export class LabServers {
       const { leader } = this.#deployment;
       if (leader !== undefined && leader !== this.#leader) {
         this.#leader = leader;
-        this.observer.emit({ type: 'lab.leader', server: leader });
+        this.log.emit({ type: 'lab.leader', server: leader });
       }
       return condition();
     }, STATEMENT_MS_MAX);

@@ -11,6 +11,7 @@ import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
 import type { Connection } from '../actions.ts';
 import type { Cost, Trial, Tuning } from '../events.ts';
+import type { Work } from './backend.ts';
 import { withoutCode } from './outcome.ts';
 
 export const EXPLAIN = 'EXPLAIN ';
@@ -30,8 +31,8 @@ export interface Measurement {
 }
 
 export interface Runner {
-  run(statement: LabStatement): Measurement;
-  runAndRollBack(statement: LabStatement): Measurement;
+  run(statement: LabStatement): Work<Measurement>;
+  runAndRollBack(statement: LabStatement): Work<Measurement>;
   isInTransaction(who: Connection): boolean;
   hasIndex(name: string): boolean;
 }
@@ -58,17 +59,17 @@ export class Tuner {
   }
 
   /** Runs CREATE INDEX or DROP INDEX, and updates `tuning`, which must be defined. */
-  tryIndex(text: string): void {
+  *tryIndex(text: string): Work<void> {
     const tuning = this.tuning as Tuning;
     try {
-      this.tuning = this.#compare(text, this.#subject as LabStatement, tuning);
+      this.tuning = yield* this.#compare(text, this.#subject as LabStatement, tuning);
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       this.tuning = { ...tuning, problem: `The index was not tried: ${withoutCode(error)}.` };
     }
   }
 
-  #compare(text: string, subject: LabStatement, tuning: Tuning): Tuning {
+  *#compare(text: string, subject: LabStatement, tuning: Tuning): Work<Tuning> {
     const { who } = subject;
     const [change, ...others] = parseScript(text);
     if ((change?.kind !== 'create-index' && change?.kind !== 'drop-index') || others.length > 0)
@@ -79,10 +80,11 @@ export class Tuner {
     if (change.kind === 'create-index' && this.#runner.hasIndex(name))
       throw invalid(`an index named ${name} already exists; choose another name`);
 
-    const before = this.#isStale ? this.#measure(subject).cost : tuning.cost;
-    const { error } = this.#runner.run({ who, text, kind: change.kind });
+    const before = this.#isStale ? (yield* this.#measure(subject)).cost : tuning.cost;
+    const { error, cost: build } = yield* this.#runner.run({ who, text, kind: change.kind });
+    if (build.isStopped) throw invalid('its build was stopped');
     if (error !== undefined) throw invalid(error);
-    const { cost, plan, indexesRead } = this.#measure(subject);
+    const { cost, plan, indexesRead } = yield* this.#measure(subject);
     this.#isStale = false;
 
     const undo = `DROP INDEX ${quoteName(name)}`;
@@ -94,7 +96,7 @@ export class Tuner {
     return { text: subject.text, isOneOfSeveral: tuning.isOneOfSeveral, cost, advice, trial };
   }
 
-  #measure(subject: LabStatement): Measurement {
+  #measure(subject: LabStatement): Work<Measurement> {
     const runner = this.#runner;
     return subject.kind === 'select' ? runner.run(subject) : runner.runAndRollBack(subject);
   }

@@ -2,22 +2,18 @@
 // The conditions that no index serves, a field for an index to try, and the result of the trial.
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
-import { costText, excerptOf, summaryOf, verdictOf } from '../advice.ts';
+import { costText, excerptOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
 import type { Cost, Tuning } from '../events.ts';
 
 interface Props {
   tuning: Tuning;
-  /** The simulator's current task. Empty while it is idle. */
-  progress: string;
-  /** Whether a suggested index is the reader's next step. */
-  isPrimary: boolean;
+  isBusy: boolean;
   ontry: (text: string) => void;
 }
-let { tuning, progress, isPrimary, ontry }: Props = $props();
+let { tuning, isBusy, ontry }: Props = $props();
 
 const { advice, cost, trial } = $derived(tuning);
-const isBusy = $derived(progress !== '');
-const suggestions = $derived([...new Set(advice.flatMap(({ createIndex }) => createIndex ?? []))]);
+const suggestions = $derived(suggestionsOf(tuning));
 const suggestion = $derived(suggestions[0] ?? '');
 // The reader's edits last until the suggestion changes.
 let text = $derived(suggestion);
@@ -40,63 +36,65 @@ function drop(undo: string): void {
   </div>
 {/snippet}
 
-<div class="ui-stack">
-  {#if trial}
-    <p class="ui-mono">{trial.text}</p>
-    {@render bar('Before', trial.before, cost)}
-    {@render bar('After', cost, trial.before)}
-    <p><b>{verdictOf(trial, cost)}</b></p>
-  {:else}
-    <p>{summaryOf(tuning)}</p>
-  {/if}
-  {#each advice as one, index (index)}
-    <p class="ui-mono ui-panel">
-      {#each excerptOf(tuning.text, one) as part, place (place)}
-        {#if part.isMarked}<mark>{part.text}</mark>{:else}{part.text}{/if}
-      {/each}
-    </p>
-    <p>{one.reason}</p>
-  {/each}
-  <label>
-    {trial ? 'Another index to try' : 'Index to try'}
+<div class="ui-columns" style:--column="17rem" style:--gap="var(--space-2) var(--space-4)">
+  <div class="ui-stack" style:--gap="var(--space-1)">
+    {#if tuning.problem}<p class="ui-bad" role="alert">{tuning.problem}</p>{/if}
+    {#if trial}
+      <p><b>{verdictOf(trial, cost)}</b></p>
+      {@render bar('Before', trial.before, cost)}
+      {@render bar('After', cost, trial.before)}
+      <p class="ui-mono">{trial.text}</p>
+    {:else}
+      <p><b>{summaryOf(tuning)}</b></p>
+    {/if}
+    {#each advice as one, index (index)}
+      <p>{one.reason}</p>
+      <p class="ui-mono">
+        {#each excerptOf(tuning.text, one) as part, place (place)}
+          {#if part.isMarked}<mark>{part.text}</mark>{:else}{part.text}{/if}
+        {/each}
+      </p>
+    {/each}
+  </div>
+  <div class="ui-stack">
     <textarea
       class="sql-text"
+      aria-label={trial ? 'Another index to try' : 'Index to try'}
       placeholder="CREATE INDEX name ON table (column)"
-      rows="2"
+      rows="3"
       maxlength={TEXT_LENGTH_MAX}
       spellcheck="false"
       autocapitalize="off"
       bind:value={text}></textarea>
-  </label>
-  {#if tuning.problem}<p class="ui-bad" role="alert">{tuning.problem}</p>{/if}
-  <div class="ui-row">
-    <button
-      class="action"
-      type="button"
-      data-primary={isPrimary && text ? '' : undefined}
-      bind:this={tryButton}
-      aria-disabled={isBusy}
-      onclick={() => isBusy || ontry(text)}
-    >
-      {progress || 'Try this index'}
-    </button>
-    {#if suggestions.length > 1}
-      {@const next = suggestions[(suggestions.indexOf(text) + 1) % suggestions.length] as string}
-      <button class="action" type="button" onclick={() => (text = next)}>Next suggestion</button>
-    {/if}
-    {#if trial?.undo}
-      {@const { undo } = trial}
-      <button class="action" type="button" disabled={isBusy} onclick={() => drop(undo)}>
-        Drop the new index
+    <div class="ui-row">
+      <button
+        class="action"
+        type="button"
+        data-primary={text ? '' : undefined}
+        bind:this={tryButton}
+        aria-disabled={isBusy}
+        onclick={() => isBusy || ontry(text)}
+      >
+        Try this index
       </button>
-    {/if}
+      {#if suggestions.length > 1}
+        {@const next = suggestions[(suggestions.indexOf(text) + 1) % suggestions.length] as string}
+        <button class="action" type="button" onclick={() => (text = next)}>Next suggestion</button>
+      {/if}
+      {#if trial?.undo}
+        {@const { undo } = trial}
+        <button class="action" type="button" disabled={isBusy} onclick={() => drop(undo)}>
+          Drop the new index
+        </button>
+      {/if}
+    </div>
   </div>
 </div>
 
 <style>
 .bar {
   min-width: 3px;
-  height: 0.875rem;
+  height: 0.5rem;
   background: var(--c-current);
 }
 
@@ -107,10 +105,8 @@ mark {
   font-weight: 700;
 }
 
-textarea {
-  margin-block-start: var(--space-1);
-  max-height: 10rem;
-  field-sizing: content;
+.action {
+  padding-inline: var(--space-3);
 }
 
 ::placeholder {

@@ -1,27 +1,36 @@
 <script lang="ts">
-// The text field, the values of its placeholders, and the choice of connection.
+// The text field, the values of its placeholders, Run and Stop, and the choice of connection.
 import '../../../kit/worlds/sql/sql-text.css';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { CONNECTIONS, TEXT_LENGTH_MAX } from '../actions.ts';
 import { counted } from '../counted.ts';
 import type { Draft } from '../draft.svelte.ts';
+import type { Session } from '../session.svelte.ts';
 import { isInTransaction, type LabState } from '../state.ts';
+import Panel from './Panel.svelte';
 import Parameters from './Parameters.svelte';
 
 interface Props {
   draft: Draft;
   lab: LabState;
-  /** The simulator's current task. Empty while it is idle. */
-  progress: string;
+  session: Session;
+  /** Whether Run is the reader's next step. */
+  isPrimary: boolean;
   onrun: () => void;
-  onstop: () => void;
 }
-let { draft, lab, progress, onrun, onstop }: Props = $props();
+let { draft, lab, session, isPrimary, onrun }: Props = $props();
 
 let form: HTMLFormElement;
 
-const open = $derived(CONNECTIONS.filter((name) => isInTransaction(lab, name)));
-const missingCount = $derived(draft.values.filter((value) => value === '').length);
+const status = $derived.by(() => {
+  const open = CONNECTIONS.filter((name) => isInTransaction(lab, name));
+  const missingCount = draft.values.filter((value) => value === '').length;
+  if (session.stopping) return 'Stopping…';
+  if (session.progress && session.origin === 'editor') return session.progress.text;
+  if (draft.isTooLong) return `The text is longer than ${counted(TEXT_LENGTH_MAX, 'character')}.`;
+  if (missingCount > 0) return `Enter ${counted(missingCount, 'missing value')}.`;
+  return open.length > 0 ? `Open transaction: ${open.join(' and ')}` : '';
+});
 
 function run(): void {
   if (!draft.isTooLong && form.reportValidity()) onrun();
@@ -36,76 +45,66 @@ function onkeydown(event: KeyboardEvent): void {
 }
 </script>
 
-<!-- The form has no submit button, which would reload the page before the scripts have loaded. -->
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from its fields) -->
-<form class="ui-stack" bind:this={form} {onkeydown}>
-  <textarea
-    class="sql-text"
-    aria-label="SQL statement"
-    placeholder="Type SQL, or paste lines from your ORM’s log"
-    rows={lab.fileName ? 4 : 2}
-    spellcheck="false"
-    autocapitalize="off"
-    autocomplete="off"
-    bind:value={draft.text}></textarea>
-  {#if draft.parameters.length > 0}<Parameters {draft} />{/if}
-  <div class="ui-row">
-    <button
-      class="action"
-      type="button"
-      data-primary={lab.fileName && !lab.tuning?.advice.some(({ createIndex }) => createIndex)
-        ? ''
-        : undefined}
-      disabled={draft.isTooLong}
-      onclick={run}
-    >
-      Run
-    </button>
-    <RadioRow
-      label="Connection"
-      options={CONNECTIONS.map((name) => [name, name] as const)}
-      value={draft.connection}
-      onchoose={(chosen) => (draft.connection = chosen)}
-    />
-    <span class="status" class:busy={progress !== ''}>
-      {#if progress}{progress}
-      {:else if draft.isTooLong}The text is longer than {counted(TEXT_LENGTH_MAX, 'character')}.
-      {:else if missingCount > 0}Enter {counted(missingCount, 'missing value')}.
-      {:else if open.length > 0}Open transaction: {open.join(' and ')}{/if}
-    </span>
-    {#if progress}<button class="action last" type="button" onclick={onstop}>Stop</button>{/if}
-  </div>
-</form>
+<Panel title="SQL" note={status} isUrgent={status !== ''} grows>
+  <!-- The form has no submit button, which would reload the page before the scripts have loaded. -->
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from its fields) -->
+  <form bind:this={form} {onkeydown}>
+    <textarea
+      class="sql-text"
+      aria-label="SQL statement"
+      placeholder="Type SQL, or paste lines from your ORM’s log"
+      rows="3"
+      spellcheck="false"
+      autocapitalize="off"
+      autocomplete="off"
+      bind:value={draft.text}></textarea>
+    {#if draft.parameters.length > 0}<Parameters {draft} />{/if}
+    <div class="ui-row">
+      <button
+        class="action"
+        type="button"
+        data-primary={isPrimary ? '' : undefined}
+        disabled={draft.isTooLong}
+        onclick={run}
+      >
+        Run
+      </button>
+      <button
+        class="action stop"
+        type="button"
+        aria-disabled={!session.progress || session.stopping === 'asked'}
+        onclick={() => session.stop()}
+      >
+        {session.stopping === 'overdue' ? 'Force stop' : 'Stop'}
+      </button>
+      <RadioRow
+        label="Connection"
+        options={CONNECTIONS.map((name) => [name, name] as const)}
+        value={draft.connection}
+        onchoose={(chosen) => (draft.connection = chosen)}
+      />
+    </div>
+  </form>
+</Panel>
 
 <style>
+form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-2);
+  height: 100%;
+}
+
+textarea {
+  flex: auto;
+  border-color: var(--ink);
+}
+
 ::placeholder {
   color: var(--ink-soft);
 }
 
-.status {
-  font-weight: 600;
-}
-
-.busy {
-  color: var(--accent);
-}
-
-.last {
-  margin-inline-start: auto;
-}
-
-@container figure (width < 40rem) {
-  .action {
-    padding-inline: var(--space-2);
-    font-size: var(--text-label);
-  }
-
-  .status {
-    flex: 1 0 100%;
-    order: 1;
-    min-height: 1.35em;
-    font-size: var(--text-label);
-    line-height: 1.35;
-  }
+.stop {
+  margin-inline-end: auto;
 }
 </style>

@@ -1,36 +1,38 @@
 <script lang="ts">
 // The open database, and the ways to open a file: a button, or a drop anywhere on the page.
-import { DATABASE_LIMITS_TEXT, type ImportAction } from '../actions.ts';
+import type { ImportAction } from '../actions.ts';
 import { counted } from '../counted.ts';
+import type { Progress } from '../events.ts';
+import { STORE_BYTES_MAX } from '../limits.ts';
 import type { LabState } from '../state.ts';
 import CsvForm from './CsvForm.svelte';
 
-/** Longer warnings start folded, so that the editor stays in view. */
+/** Longer warnings about a CSV file start folded, so that the editor stays in view. */
 const UNFOLDED_LENGTH_MAX = 400;
 
 interface Props {
   lab: LabState;
-  /** The progress of a file that is loading, or empty. */
-  progress: string;
+  /** The progress of a file that is loading. */
+  progress: Progress | undefined;
   /** The reason that a file was not opened, or empty. */
   problem: string;
   onfiles: (files: readonly File[]) => void;
   onimport: (action: ImportAction) => void;
-  onsample: () => void;
-  onstop: () => void;
 }
-let { lab, progress, problem, onfiles, onimport, onsample, onstop }: Props = $props();
+let { lab, progress, problem, onfiles, onimport }: Props = $props();
 
 let root: HTMLElement;
 let picker: HTMLInputElement;
 let openButton: HTMLElement;
 let isDragging = $state(false);
 
-const { warnings, imported } = $derived(lab);
+const { file, warnings, imported } = $derived(lab);
 const isUnfolded = $derived(
-  (problem !== '' && problem === lab.notice) ||
-    (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX),
+  imported !== undefined &&
+    ((problem !== '' && problem === lab.notice) ||
+      (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX)),
 );
+let areWarningsShown = $derived(isUnfolded);
 
 function onchange(): void {
   if (picker.files?.length) onfiles([...picker.files]);
@@ -38,10 +40,10 @@ function onchange(): void {
   picker.value = '';
 }
 
-/** The pressed button is about to disappear, so the focus moves to one that stays. */
-function keepingFocus(press: () => void): void {
+/** The pressed button may disappear, so the focus moves to one that stays. */
+function importAgain(action: ImportAction): void {
   openButton.focus();
-  press();
+  onimport(action);
 }
 
 function ondragover(event: DragEvent): void {
@@ -53,7 +55,7 @@ function ondrop(event: DragEvent): void {
   isDragging = false;
   if (!event.dataTransfer?.files.length) return;
   event.preventDefault();
-  root.scrollIntoView({ block: 'center' });
+  root.scrollIntoView({ block: 'nearest' });
   onfiles([...event.dataTransfer.files]);
 }
 </script>
@@ -63,57 +65,94 @@ function ondrop(event: DragEvent): void {
 <div class="bar ui-stack ui-break" role="group" aria-label="Database" bind:this={root}>
   <div class="ui-row">
     <p class="text">
-      <b class:busy={progress !== ''}>{progress || lab.fileName || 'Use your own database'}</b>
-      <span class="ui-note">
-        Drop a SQLite file or dump of up to {DATABASE_LIMITS_TEXT}, or a small CSV file. It never
-        leaves your browser.
-      </span>
+      {#if progress}
+        <b class="busy">{progress.text}</b>
+        <progress aria-label="Loading" value={progress.fraction}></progress>
+      {:else if file}
+        <b>{file.name}</b>
+        <span class="ui-note">
+          A copy on {lab.isOnStore ? 'one store' : 'three simulated servers'} in this tab.
+          <span class="wide">Drop another file to replace it.</span>
+        </span>
+      {:else}
+        <b>
+          <span class="wide">Drop your SQLite file here</span><span class="narrow">
+            Use your SQLite file
+          </span>
+        </b>
+        <span class="ui-note">
+          <span class="wide">
+            A database or dump of up to {STORE_BYTES_MAX / 1e6} MB, or a small CSV file.
+          </span>
+          It never leaves your browser.
+        </span>
+      {/if}
     </p>
-    <button
-      class="action"
-      type="button"
-      bind:this={openButton}
-      onclick={() => (progress ? onstop() : picker.click())}
-    >
-      {progress ? 'Stop' : 'Open a file'}
-    </button>
-    {#if lab.fileName}
-      <button class="action" type="button" onclick={() => keepingFocus(onsample)}>
-        Back to the sample
+    {#if warnings.length > 0 || imported}
+      <button
+        class="action"
+        type="button"
+        aria-expanded={areWarningsShown}
+        onclick={() => (areWarningsShown = !areWarningsShown)}
+      >
+        {warnings.length > 0 ? counted(warnings.length, 'warning') : 'CSV settings'}
       </button>
     {/if}
+    <button class="action" type="button" bind:this={openButton} onclick={() => picker.click()}>
+      Open a file
+    </button>
     <input type="file" multiple hidden bind:this={picker} {onchange} />
   </div>
   {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
-  {#if warnings.length > 0 || imported}
-    <details open={isUnfolded}>
-      <summary>
-        {warnings.length > 0
-          ? `${counted(warnings.length, 'warning')} about the file`
-          : 'CSV settings'}
-      </summary>
-      <ul class="ui-note">
-        {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
-      </ul>
-      {#if imported}<CsvForm
-          {imported}
-          onimport={(action) => keepingFocus(() => onimport(action))}
-        />{/if}
-    </details>
+  {#if areWarningsShown}
+    <ul class="ui-note">
+      {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
+    </ul>
+    {#if imported}
+      <CsvForm {imported} onimport={importAgain} />
+    {/if}
   {/if}
 </div>
 {#if isDragging}<p class="target">Drop the file to open it in the lab</p>{/if}
 
 <style>
 .bar {
-  padding: var(--space-2) var(--space-3);
-  border: 1px solid var(--line-strong);
+  padding: var(--space-1) var(--space-1) var(--space-1) var(--space-3);
+  border: 2px dashed var(--line-strong);
+  border-radius: var(--radius);
 }
 
 .text {
   display: grid;
-  flex: 1 1 16rem;
+  flex: 1 1 10rem;
   line-height: 1.35;
+}
+
+progress {
+  width: 100%;
+  accent-color: var(--accent);
+}
+
+.narrow {
+  display: none;
+}
+
+@container figure (width < 40rem) {
+  .wide {
+    display: none;
+  }
+
+  .narrow {
+    display: inline;
+  }
+
+  .action {
+    padding-inline: var(--space-2);
+  }
+
+  .text {
+    flex-basis: 5rem;
+  }
 }
 
 .busy {
@@ -123,11 +162,6 @@ function ondrop(event: DragEvent): void {
 .problem {
   padding: var(--space-2);
   background: var(--accent-wash);
-}
-
-summary {
-  padding-block: var(--space-2);
-  font-size: var(--text-label);
 }
 
 li::first-letter {

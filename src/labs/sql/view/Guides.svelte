@@ -1,5 +1,5 @@
 <script lang="ts">
-// Statements that run with one press. In a sequence, the next step is highlighted.
+// Sequences of statements that run with one press each. The next step is highlighted.
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import type { RunAction } from '../actions.ts';
 import { GUIDES, SLOW_QUERY, stepsTaken } from '../sample.ts';
@@ -22,19 +22,17 @@ const taken = $derived(stepsTaken(guide, statements));
       <button
         class="action"
         type="button"
-        aria-current={guide.isSequence && index === taken ? 'step' : undefined}
-        data-primary={index === (guide.isSequence ? taken : 0) ? '' : undefined}
+        aria-current={index === taken ? 'step' : undefined}
+        data-primary={index === taken ? '' : undefined}
         onclick={() => onrun(action)}
       >
-        {#if guide.isSequence}<span class="number ui-center">
-            {index < taken ? '✓' : index + 1}
-          </span>{/if}
+        <span class="number ui-center">{index < taken ? '✓' : index + 1}</span>
         {label}
       </button>
     {/each}
   </div>
   <RadioRow
-    label="Try"
+    label="Guide"
     options={GUIDES.map(({ name }) => [name, name] as const)}
     value={name}
     onchoose={(chosen) => (name = chosen)}

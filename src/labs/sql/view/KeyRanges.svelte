@@ -4,7 +4,7 @@ import Table from '../../../kit/draw/Table.svelte';
 import { cssPercent, grouped } from '../../../kit/ui/format.ts';
 import { counted } from '../counted.ts';
 import { mergeStretches, type Read, type Strip } from '../events.ts';
-import type { LabState } from '../state.ts';
+import { isPending, type LabState } from '../state.ts';
 
 /** Ranges are rounded to this many positions, which bounds the number of elements in a bar. */
 const POSITIONS = 400;
@@ -46,8 +46,7 @@ function lengthOf({ kind, keyCount }: Strip, place: number): string | undefined 
 }
 
 function noteOf({ name, kind, keyCount }: Strip, read: Read | undefined): string {
-  if (name === 'orders' && !lab.fileName && !lab.loaded.includes(name))
-    return 'loads with your first statement';
+  if (isPending(lab, name)) return 'loads with your first statement';
   const total = counted(keyCount, 'key');
   if (kind === 'unfinished index') return `${total} so far`;
   if (read === undefined) return total;
@@ -57,9 +56,11 @@ function noteOf({ name, kind, keyCount }: Strip, read: Read | undefined): string
 }
 
 function rangeOf({ stretches, firstKey, lastKey }: Read): string {
-  if (stretches.length > 1) return counted(stretches.length, 'separate range');
+  // On a store, nearby ranges merge, so their number is not known.
+  if (stretches.length > 1 && !lab.isOnStore) return counted(stretches.length, 'separate range');
   if (firstKey === '') return 'an empty range';
-  return firstKey === lastKey ? firstKey : `${firstKey} to ${lastKey}`;
+  if (firstKey === lastKey) return firstKey;
+  return `${stretches.length > 1 ? 'parts of ' : ''}${firstKey} to ${lastKey}`;
 }
 </script>
 
@@ -90,10 +91,8 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 </div>
 
 <style>
-/* The height fits the sample's two tables and the index that the first guide adds. */
 .strips {
   --gap: 6px;
-  min-height: 13rem;
 }
 
 .bar {

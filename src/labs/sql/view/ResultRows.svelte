@@ -17,7 +17,7 @@ function around(text: string, offset: number): [string, string, string] {
 </script>
 
 {#if outcome === undefined}
-  No result yet.
+  Press <b>Run</b>, and the rows appear here.
 {:else if outcome.failure}
   {@const { code, message, offset } = outcome.failure}
   {#if statement && offset !== undefined}
@@ -53,7 +53,7 @@ function around(text: string, offset: number): [string, string, string] {
 
 <style>
 .rows {
-  max-height: 8.5rem;
+  max-height: var(--rows-height, 8.5rem);
   overflow: auto;
 }
 
@@ -61,6 +61,12 @@ table {
   min-width: 100%;
   border-collapse: collapse;
   font: var(--text-min) / 1.5 var(--font-mono);
+}
+
+th {
+  position: sticky;
+  top: 0;
+  background: var(--surface);
 }
 
 th,

@@ -2,15 +2,19 @@
 // The tables and views, each of which unfolds to its columns and indexes.
 import { counted } from '../counted.ts';
 import type { Relation } from '../events.ts';
+import { isPending, type LabState } from '../state.ts';
+import Panel from './Panel.svelte';
 
 /** A shorter list needs no filter. */
 const FILTERED_MIN = 7;
 
-let { schema, onrun }: { schema: readonly Relation[]; onrun: (text: string) => void } = $props();
+let { lab, onrun }: { lab: LabState; onrun: (text: string) => void } = $props();
 
 let filter = $state('');
 
+const { schema } = $derived(lab);
 const hasFilter = $derived(schema.length >= FILTERED_MIN);
+const tableCount = $derived(counted(schema.filter(({ viewSql }) => !viewSql).length, 'table'));
 const wanted = $derived(hasFilter ? filter.trim().toLowerCase() : '');
 const matches = ({ name }: { name: string }) => name.toLowerCase().includes(wanted);
 const shown = $derived([
@@ -19,55 +23,83 @@ const shown = $derived([
 ]);
 
 function noteOf(relation: Relation): string {
-  const { columns, indexes, rowCount, viewSql } = relation;
+  const { columns, rowCount, viewSql } = relation;
   if (!matches(relation)) return `has ${columns.find(matches)?.name}`;
   if (viewSql !== undefined) return 'view';
-  if (indexes.length === 0) return counted(rowCount, 'row');
-  return `${counted(rowCount, 'row')}, ${counted(indexes.length, 'index', 'indexes')}`;
+  return isPending(lab, relation.name) ? 'not loaded yet' : counted(rowCount, 'row');
 }
 </script>
 
-{#if hasFilter}
-  <label class="ui-field">
-    Find a table or column
-    <input class="sql-text" type="search" autocapitalize="off" bind:value={filter} />
-  </label>
-{/if}
-<div class="list ui-columns" style:--gap="0 var(--space-6)">
-  {#each shown as relation (relation.name)}
-    <details>
-      <summary>
-        <b class="ui-mono">{relation.name}</b>
-        <span class="ui-note">{noteOf(relation)}</span>
-      </summary>
-      <ul class="ui-mono">
-        {#each relation.columns as { name, definition } (name)}
-          <li>{name} <span class="ui-small">{definition}</span></li>
-        {/each}
-        {#each relation.indexes as { name, definition }, index (index)}
-          <li><b>Index</b> {name} <span class="ui-small">{definition}</span></li>
-        {/each}
-        {#if relation.viewSql}<li>{relation.viewSql}</li>{/if}
-      </ul>
-      <button class="action" type="button" onclick={() => onrun(relation.preview)}>
-        Show the first rows
-      </button>
-    </details>
-  {:else}
-    {wanted ? 'No table or column has such a name.' : 'The database has no tables.'}
-  {/each}
-</div>
+<Panel title="Tables" note={hasFilter ? '' : tableCount}>
+  {#snippet tool()}
+    {#if hasFilter}
+      <input
+        class="sql-text"
+        type="search"
+        aria-label="Find a table or column"
+        placeholder="Find in {tableCount}"
+        autocapitalize="off"
+        bind:value={filter}
+      />
+    {/if}
+  {/snippet}
+  <div class="list ui-columns" style:--column="11rem" style:--gap="0 var(--space-3)">
+    {#each shown as relation (relation.name)}
+      <details>
+        <summary>
+          <b class="ui-mono">{relation.name}</b>
+          <span class="ui-note">{noteOf(relation)}</span>
+        </summary>
+        <ul class="ui-mono">
+          {#each relation.columns as { name, definition } (name)}
+            <li>{name} <span class="ui-small">{definition}</span></li>
+          {/each}
+          {#each relation.indexes as { name, definition }, index (index)}
+            <li><b>Index</b> {name} <span class="ui-small">{definition}</span></li>
+          {/each}
+          {#if relation.viewSql}<li>{relation.viewSql}</li>{/if}
+        </ul>
+        <button class="action" type="button" onclick={() => onrun(relation.preview)}>
+          Show the first rows
+        </button>
+      </details>
+    {:else}
+      {wanted ? 'No table or column has such a name.' : 'The database has no tables.'}
+    {/each}
+  </div>
+</Panel>
 
 <style>
 input {
-  flex: 1;
-  min-width: 0;
-  max-width: 20rem;
+  width: 14rem;
+  min-height: var(--row);
+  padding-block: 0;
+  margin-block-end: 2px;
+  font-family: var(--font-ui);
+}
+
+::placeholder {
+  color: var(--ink-soft);
 }
 
 .list {
-  max-height: 24rem;
-  overflow: auto;
+  grid-template-columns: repeat(auto-fill, minmax(var(--column), 1fr));
+}
+
+input,
+.list {
+  --row: var(--target);
+}
+
+@media (pointer: fine) {
+  input,
+  .list {
+    --row: 1.5rem;
+  }
+}
+
+details[open] {
+  grid-column: 1 / -1;
 }
 
 details {
@@ -75,7 +107,7 @@ details {
 }
 
 summary {
-  padding-block: calc((var(--target) - 1.35em) / 2);
+  padding-block: calc((var(--row) - 1.35em) / 2);
   outline-offset: -2px;
 }
 

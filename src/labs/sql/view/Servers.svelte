@@ -39,6 +39,11 @@ let { lab, requests, onact }: Props = $props();
 </div>
 
 <style>
+/* The leader's crown stands above its server. */
+.ui-columns {
+  padding-block-start: var(--space-4);
+}
+
 .contents {
   display: grid;
   gap: 2px;

@@ -8,6 +8,7 @@ import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import {
   CREATE_CUSTOMERS,
   CREATE_ORDERS,
@@ -23,184 +24,194 @@ import {
   type OpenAction,
   type RunAction,
 } from '../actions.ts';
-import type { CsvImport, LabEvent } from '../events.ts';
+import { type Cost, type CsvImport, type LabEvent, type OnProgress, STOPPED } from '../events.ts';
+import type { FileContents } from '../files.ts';
 import { OPENING_QUERY, SHOP } from '../sample.ts';
+import { type Backend, type Call, finish, load, type Work } from './backend.ts';
 import { planCsv } from './csv.ts';
 import { loadDatabase } from './database-file.ts';
-import type { Observer } from './observer.ts';
+import type { EventLog } from './event-log.ts';
+import { findLookups } from './lookups.ts';
 import { outcomeOf, withoutCode } from './outcome.ts';
 import { previewOf } from './schema.ts';
-import { type Call, LabServers } from './servers.ts';
+import { LabServers } from './servers.ts';
+import { LabStore } from './store.ts';
 import { EXPLAIN, type LabStatement, type Measurement, Tuner } from './tuner.ts';
 
-/** The reader's files by checksum: the bytes of a CSV file, or an open SQLite database. */
-export type LabFiles = ReadonlyMap<number, Uint8Array | SqliteSource>;
-export type OnProgress = (message: string) => void;
-
-/** An index build on the sample's orders has then copied some of the rows, but not most. */
-const CRASH_AFTER_READS = 5;
 /** The default of five seconds is too short to scan the largest file over the lab's network. */
 const FILE_TRANSACTION_MS_MAX = 60_000;
 const PROGRESS_KEYS = 2_000;
 const PLANNED: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
 
-export class LabCluster {
-  readonly #files: LabFiles;
+/** Returns the events with which the lab opens. The site's build calls it. */
+export function openSample(): LabEvent[] {
+  return finish(new LabDatabase(new Map(), () => {}).open());
+}
+
+export class LabDatabase {
+  readonly #files: ReadonlyMap<number, FileContents>;
   readonly #onProgress: OnProgress;
   readonly #file: OpenAction | undefined;
-  readonly #servers: LabServers;
-  readonly #observer: Observer;
+  readonly #backend: Backend;
+  /** Undefined on a store. */
+  readonly #servers: LabServers | undefined;
+  readonly #log: EventLog;
   readonly #inTransaction = new Set<Connection>();
   readonly #tuner = new Tuner({
     run: (statement) => this.#runStatement(statement),
     runAndRollBack: (statement) => this.#runStatement(statement, { rollsBack: true }),
     isInTransaction: (who) => this.#inTransaction.has(who),
-    hasIndex: (name) => this.#observer.keys.hasIndex(name),
+    hasIndex: (name) => this.#log.keys.hasIndex(name),
   });
   #hasOrders = false;
   /** Set if a share link names a database file that the reader has not opened. */
   #missing: OpenAction | undefined;
 
   /** @param file the database to load instead of the sample */
-  constructor(files: LabFiles = new Map(), onProgress: OnProgress = () => {}, file?: OpenAction) {
+  constructor(files: ReadonlyMap<number, FileContents>, onProgress: OnProgress, file?: OpenAction) {
     this.#files = files;
     this.#onProgress = onProgress;
     this.#file = file;
-    this.#servers = new LabServers(file && FILE_TRANSACTION_MS_MAX);
-    this.#observer = this.#servers.observer;
+    this.#servers = file?.isOnStore ? undefined : new LabServers(file && FILE_TRANSACTION_MS_MAX);
+    this.#backend = this.#servers ?? new LabStore();
+    this.#log = this.#backend.log;
   }
 
-  /** Starts the cluster and loads its tables. Call it once, before `apply`. */
-  open(): LabEvent[] {
-    this.#servers.start();
-    if (this.#file) this.#openFile(this.#file);
+  /**
+   * Loads the tables. Call it once, before `apply`.
+   * @param source the contents of the file, unless the reader has yet to supply them
+   */
+  *open(source?: SqliteSource): Work<LabEvent[]> {
+    this.#backend.start();
+    if (this.#file) yield* this.#openFile(this.#file, source);
     else {
       const inserts = insertStatements('customers', customerRows(SHOP.customers));
       this.#load('customers', [CREATE_CUSTOMERS, CREATE_ORDERS, ...inserts].map(toCall));
-      this.#runStatement({ who: 'A', text: OPENING_QUERY, kind: 'select' });
+      yield* this.#runStatement({ who: 'A', text: OPENING_QUERY, kind: 'select' });
     }
-    return this.#observer.take();
+    return this.#log.take();
   }
 
   /** Returns the action's events, of which there is at least one. */
-  apply(action: LabAction): LabEvent[] {
+  *apply(action: LabAction): Work<LabEvent[]> {
     if (!this.#file && !this.#hasOrders)
       this.#load('orders', insertStatements('orders', orderRows(SHOP)).map(toCall));
     this.#hasOrders = true;
-    this.#onProgress('Running…');
-    const servers = this.#servers;
+    this.#onProgress({ text: 'Running…' });
     if (this.#missing) this.#askFor(`the file ${this.#missing.name}`, this.#missing.checksum);
-    else if (action.do === 'run' && action.isThrottled) servers.throttled(() => this.#run(action));
-    else if (action.do === 'run') this.#run(action);
-    else if (action.do === 'try') servers.throttled(() => this.#tryIndex(action.text));
+    else if (action.do === 'run' && action.isThrottled) yield* this.#throttled(this.#run(action));
+    else if (action.do === 'run') yield* this.#run(action);
+    else if (action.do === 'try') yield* this.#throttled(this.#tryIndex(action.text));
     else if (action.do === 'import') this.#import(action);
-    else if ('server' in action) servers.switchServer(action.do, action.server);
-    return this.#observer.take();
+    else if (this.#servers === undefined) this.#log.reject('One store has no servers to crash.');
+    else if ('server' in action) this.#servers.switchServer(action.do, action.server);
+    return this.#log.take();
   }
 
-  #openFile(file: OpenAction): void {
-    const { name, checksum, timeMs } = file;
-    const source = this.#files.get(checksum);
-    const isOpen = source !== undefined && !(source instanceof Uint8Array);
-    this.#servers.timeMs = timeMs;
-    const warnings = isOpen ? loadDatabase(source, this.#servers, this.#onProgress) : [];
-    this.#observer.emit({ type: 'lab.open', name, warnings });
-    if (isOpen) return;
+  *#throttled(work: Work<void>): Work<void> {
+    this.#servers?.setThrottled(true);
+    yield* work;
+    this.#servers?.setThrottled(false);
+  }
+
+  *#openFile(file: OpenAction, source: SqliteSource | undefined): Work<void> {
+    this.#backend.timeMs = file.timeMs;
+    const lookups = source ? findLookups(source) : [];
+    const warnings = source ? yield* loadDatabase(source, this.#backend, this.#onProgress) : [];
+    this.#log.emit({ type: 'lab.open', file, warnings, lookups });
+    if (source) return;
     this.#missing = file;
-    this.#askFor(`the file ${name}`, checksum);
+    this.#askFor(`the file ${file.name}`, file.checksum);
   }
 
-  #run({ who, text, crashes, timeMs }: RunAction): void {
-    this.#servers.timeMs = timeMs ?? this.#servers.timeMs;
+  *#run({ who, text, crashes, timeMs }: RunAction): Work<void> {
+    this.#backend.timeMs = timeMs ?? this.#backend.timeMs;
     this.#tuner.tuning = undefined;
-    this.#observer.tuning = undefined;
+    this.#log.tuning = undefined;
     const statements = this.#parse(who, text);
     for (const { kind, span } of statements) {
       const statement = { who, text: text.slice(span.offset, span.end), kind };
-      const measurement = this.#runStatement(statement, { crashes });
+      const measurement = yield* this.#runStatement(statement, { crashes });
       this.#tuner.consider(statement, measurement, statements.length > 1);
       if (measurement.error !== undefined) break;
     }
-    this.#observer.attach(this.#tuner.tuning);
+    this.#log.attach(this.#tuner.tuning);
   }
 
   /** Reports a text that is malformed or empty, and then returns no statements. */
   #parse(who: Connection, text: string): Statement[] {
     try {
       const statements = parseScript(text);
-      if (statements.length === 0) this.#observer.reject('There is no statement to run.');
+      if (statements.length === 0) this.#log.reject('There is no statement to run.');
       return statements;
     } catch (thrown) {
       if (!(thrown instanceof FerrisError)) throw thrown;
       const position = thrown instanceof SqlError ? thrown.position : undefined;
       const error = { code: thrown.code, message: thrown.message, position, key: undefined };
       const inTransaction = this.#inTransaction.has(who);
-      const result = { columns: [], rows: [], changes: 0, inTransaction, error };
-      this.#observer.emit({ type: 'lab.statement', who, text });
-      this.#observer.emit({ type: 'lab.result', outcome: outcomeOf(result, this.#observer.keys) });
+      const result = { columns: [], rows: [], changes: 0, plan: undefined, inTransaction, error };
+      this.#log.emit({ type: 'lab.statement', who, text });
+      this.#log.emit({ type: 'lab.result', outcome: outcomeOf(result, this.#log.keys) });
       return [];
     }
   }
 
-  #runStatement(
+  *#runStatement(
     { who, text, kind }: LabStatement,
     {
       crashes = false,
       rollsBack = false,
     }: { crashes?: boolean | undefined; rollsBack?: boolean } = {},
-  ): Measurement {
-    const servers = this.#servers;
-    const observer = this.#observer;
+  ): Work<Measurement> {
+    const backend = this.#backend;
+    const log = this.#log;
     // Only EXPLAIN returns a plan. It runs first, so that it does not count toward the statement.
     const plan = PLANNED.includes(kind)
-      ? servers.call(who, toCall(EXPLAIN + text)).plan
+      ? backend.call(who, toCall(EXPLAIN + text)).plan
       : undefined;
-    if (rollsBack) servers.call(who, toCall('BEGIN'));
-    observer.emit({ type: 'lab.statement', who, text });
-    if (plan) observer.emit({ type: 'lab.plan', plan });
+    if (rollsBack) backend.call(who, toCall('BEGIN'));
+    log.emit({ type: 'lab.statement', who, text });
+    if (plan) log.emit({ type: 'lab.plan', plan });
 
-    const startMs = servers.nowMs;
     let keysReported = 0;
-    observer.isWatching = true;
-    const result = servers.call(who, { text }, () => {
-      if (crashes && observer.readCount >= CRASH_AFTER_READS) servers.crashLeader();
-      if (observer.keysRead < keysReported + PROGRESS_KEYS) return;
-      keysReported = observer.keysRead;
-      this.#onProgress(`Running: ${keysReported.toLocaleString('en')} keys read…`);
-    });
-    observer.isWatching = false;
-    const elapsedMs = servers.nowMs - startMs;
+    const onRead = (keysRead: number): void => {
+      if (keysRead < keysReported + PROGRESS_KEYS) return;
+      keysReported = keysRead;
+      const task = kind === 'create-index' ? 'Building the index' : 'Running';
+      this.#onProgress({ text: `${task}: ${grouped(keysRead)} keys read…` });
+    };
+    const watched = yield* backend.watch(who, text, { crashes, onRead });
+    const { result, keysRead, indexesRead, network } = watched;
 
-    if (result.plan) observer.emit({ type: 'lab.plan', plan: result.plan });
-    const { inTransaction } = rollsBack ? servers.call(who, toCall('ROLLBACK')) : result;
+    if (result.plan) log.emit({ type: 'lab.plan', plan: result.plan });
+    const { inTransaction } = rollsBack ? backend.call(who, toCall('ROLLBACK')) : result;
     if (inTransaction) this.#inTransaction.add(who);
     else this.#inTransaction.delete(who);
-    const outcome = outcomeOf({ ...result, inTransaction }, observer.keys);
-    observer.emit({
+    const outcome = outcomeOf({ ...result, inTransaction }, log.keys);
+    log.emit({
       type: 'lab.result',
       outcome: rollsBack ? { ...outcome, isRolledBack: true } : outcome,
     });
 
-    const { keysRead, indexesRead, readCount: roundTrips } = observer;
-    const rowCount = Math.max(outcome.rowCount, outcome.changes);
-    const cost = {
+    const { failure } = outcome;
+    const cost: Cost = {
       keysRead,
-      roundTrips,
-      elapsedMs,
-      rowCount,
-      isComplete: outcome.failure === undefined,
+      ...network,
+      rowCount: Math.max(outcome.rowCount, outcome.changes),
+      isComplete: failure === undefined,
+      ...(failure?.code === STOPPED && { isStopped: true }),
     };
-    return { plan, cost, indexesRead, error: outcome.failure?.message };
+    return { plan, cost, indexesRead, error: failure?.message };
   }
 
-  #tryIndex(text: string): void {
+  *#tryIndex(text: string): Work<void> {
     if (this.#tuner.tuning === undefined) {
-      this.#observer.reject('Run a query before you try an index.');
+      this.#log.reject('Run a query before you try an index.');
       return;
     }
-    this.#tuner.tryIndex(text);
-    this.#observer.tuning = this.#tuner.tuning;
-    this.#observer.emit({ type: 'lab.trial' });
+    yield* this.#tuner.tryIndex(text);
+    this.#log.tuning = this.#tuner.tuning;
+    this.#log.emit({ type: 'lab.trial' });
   }
 
   #import(action: ImportAction): void {
@@ -214,35 +225,35 @@ export class LabCluster {
     let isCreated = false;
     try {
       const { create, inserts } = planCsv(table, bytes, action, warnings);
-      if (replaces) this.#servers.load({ text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
-      this.#servers.load({ text: create });
+      if (replaces) load(this.#backend, { text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
+      load(this.#backend, { text: create });
       isCreated = true;
       this.#load(table, inserts, { action: { ...action, replaces: true }, warnings });
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
-      if (isCreated) this.#servers.load({ text: `DROP TABLE ${quoteName(table)}` });
+      if (isCreated) load(this.#backend, { text: `DROP TABLE ${quoteName(table)}` });
       const message = `The file was not imported: ${withoutCode(error)}.`;
       const csv = { action: { ...action, replaces }, warnings };
-      this.#observer.emit({ type: 'lab.rejected', message, csv });
+      this.#log.emit({ type: 'lab.rejected', message, csv });
       return;
     }
     // An open transaction would not see the new table.
     const who = CONNECTIONS.find((name) => !this.#inTransaction.has(name));
-    if (who) this.#run({ do: 'run', who, text: previewOf(table) });
+    if (who) finish(this.#run({ do: 'run', who, text: previewOf(table) }));
   }
 
   #load(table: string, calls: readonly Call[], csv?: CsvImport): void {
     let rowCount = 0;
     for (const call of calls) {
-      rowCount += this.#servers.load(call).changes;
-      this.#onProgress(`Loading ${table}: ${rowCount.toLocaleString('en')} rows…`);
+      rowCount += load(this.#backend, call).changes;
+      this.#onProgress({ text: `Loading ${table}: ${grouped(rowCount)} rows…` });
     }
-    this.#observer.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
+    this.#log.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
 
   #askFor(file: string, checksum: number): void {
     const message = `The link does not contain ${file}. Open the same file to replay the run.`;
-    this.#observer.emit({ type: 'lab.rejected', message, missing: checksum });
+    this.#log.emit({ type: 'lab.rejected', message, missing: checksum });
   }
 }
 
