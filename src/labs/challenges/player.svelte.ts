@@ -1,7 +1,7 @@
 // The player of a challenge. It tells the reader's own moves from a run that was given, by a share
 // link or as the solution, and plays a given win as a short replay.
 
-import type { History } from '../../kit/play/history.ts';
+import { type History, prepare, scriptOf } from '../../kit/play/history.ts';
 import { timingOf } from '../../kit/play/pace.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import type { Bank, BankEvent } from './bank.ts';
@@ -44,6 +44,13 @@ export class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
     return run === this.#ownRun && this.#finalWin?.moves.length === run.history.actions.length;
   }
 
+  /** Runs the suggested first move in advance, so that it responds at once. */
+  override mount(figure: HTMLElement): () => void {
+    const destroy = super.mount(figure);
+    const actions = this.#challenge.solution.moves.slice(0, 1);
+    void prepare(this.scenario, { ...scriptOf(this.scenario), actions });
+    return destroy;
+  }
   override act(move: Move): void {
     const before = this.run;
     this.#isOwn = true;
