@@ -62,15 +62,28 @@ export async function bytesOf(blob: Blob): Promise<Uint8Array> {
   return new Uint8Array(await blob.arrayBuffer());
 }
 
-/** @param onChunk is called before each chunk is read @throws FERRIS_IO */
+/**
+ * Each chunk is valid until the next one is requested.
+ * @param onChunk is called before each chunk is read
+ * @throws FERRIS_IO
+ */
 export async function* chunksOf(blob: Blob, onChunk?: () => void): AsyncGenerator<Uint8Array> {
   for (let offset = 0; offset < blob.size; offset += CHUNK_BYTES) {
     onChunk?.();
-    yield await bytesOf(blob.slice(offset, offset + CHUNK_BYTES)).catch((error: unknown) => {
-      const message = 'it was changed or removed after you chose it; open it again';
-      throw new FerrisError('FERRIS_IO', message, {}, error);
-    });
+    const chunk = await bytesOf(blob.slice(offset, offset + CHUNK_BYTES)).catch(
+      (error: unknown) => {
+        throw changedError(error);
+      },
+    );
+    yield chunk;
+    // An idle thread would keep the memory for long, so it is freed now where the browser can.
+    (chunk.buffer as { transfer?(bytes: number): unknown }).transfer?.(0);
   }
+}
+
+export function changedError(cause: unknown): FerrisError {
+  const message = 'it was changed or removed after you chose it; open a copy that is not in use';
+  return new FerrisError('FERRIS_IO', message, {}, cause);
 }
 
 async function readCsv(file: File, taken: readonly string[]): Promise<ChosenFile> {

@@ -2,7 +2,7 @@
 
 import { grouped } from '../../kit/ui/format.ts';
 
-/** While a file loads, the tab holds both SQLite's copy and the store. */
+/** The store's files are in the tab's memory. */
 export const STORE_BYTES_MAX = 200_000_000;
 /** All three servers keep their disks in the tab's memory, and run on one thread. */
 export const CLUSTER_BYTES_MAX = 10_000_000;

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { type LabAction, runAction } from '../../../src/labs/sql/actions.ts';
 import { type LabEvent, STOPPED } from '../../../src/labs/sql/events.ts';
 import { Stopped } from '../../../src/labs/sql/run/database-file.ts';
+import { PagedFile, PagePool } from '../../../src/labs/sql/run/paged-files.ts';
 import { Simulator } from '../../../src/labs/sql/run/simulator.ts';
 import { INITIAL, type LabState, project } from '../../../src/labs/sql/state.ts';
 
@@ -114,3 +115,25 @@ test('counts are exact after each commit, and positions are close', async () => 
   expect(await countAfter('COMMIT')).toBe(2_993);
   expect(await countAfter('DELETE FROM t')).toBe(0);
 });
+
+test.each([1_024, 4_096, 65_536])(
+  'a file that is read in pages of %i bytes gives its memory to another, and can be read again',
+  (length) => {
+    const original = Buffer.from(Array.from({ length: 4 * length }, (_, at) => at % 251));
+    const pool = new PagePool();
+    const [file, other] = [new PagedFile(pool), new PagedFile(pool)];
+    file.write(0, original);
+    let reloadCount = 0;
+    file.releaseAsRead(0, (offset, count) => {
+      reloadCount++;
+      return original.subarray(offset, offset + count);
+    });
+    const readAll = () =>
+      Buffer.concat([0, 1, 2, 3].map((page) => file.read(page * length, length).slice()));
+    expect([readAll().equals(original), reloadCount]).toEqual([true, 0]);
+    other.write(original.length - 1, Uint8Array.of(0));
+    expect(other.read(0, original.length).some(Boolean)).toBe(false);
+    for (const _ of [1, 2])
+      expect([readAll().equals(original), reloadCount]).toEqual([true, original.length / 4_096]);
+  },
+);

@@ -11,6 +11,7 @@ import type { Row, SqlValue } from '../../values/value.ts';
 import { UNKNOWN_OUTCOMES_MAX } from '../load-session.ts';
 import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
+import type { Comparison } from './differences.ts';
 import type { SourceTable } from './source.ts';
 import type { Staging } from './staging.ts';
 import type { LoadPolicy } from './types.ts';
@@ -71,8 +72,13 @@ export class RowCopier {
   }
 
   /** @param report reports the number of the table's rows that have been read */
-  *copy(staging: Staging, report: (rows: number) => LoadSteps<void>): LoadSteps<void> {
-    const query = `SELECT ${this.#columnList} FROM main.${quoteName(this.#table.name)} NOT INDEXED`;
+  *copy(
+    staging: Staging,
+    comparison: Comparison,
+    report: (rows: number) => LoadSteps<void>,
+  ): LoadSteps<void> {
+    const list = [this.#columnList, ...comparison.generated].join();
+    const query = `SELECT ${list} FROM main.${quoteName(this.#table.name)} NOT INDEXED`;
     const rowsMax = Math.min(BATCH_ROWS, Math.floor(BATCH_VALUES / this.#columns.length));
     const invalidTexts: number[] = [];
     let batch: Row[] = [];
@@ -80,7 +86,9 @@ export class RowCopier {
     let count = 0;
     for (const row of staging.rows(query, [], (column) => invalidTexts.push(column))) {
       count++;
-      for (const column of invalidTexts.splice(0)) this.#invalidText(row, count, column);
+      comparison.add(row, row.splice(this.#columns.length));
+      for (const column of invalidTexts.splice(0))
+        if (column < row.length) this.#invalidText(row, count, column);
       batch.push(row);
       for (const value of row) bytes += sizeOf(value);
       if (batch.length < rowsMax && bytes < BATCH_BYTES) continue;

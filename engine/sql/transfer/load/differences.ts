@@ -13,47 +13,69 @@ import type { Table } from '../../storage/schema.ts';
 import type { CreateTable } from '../../syntax/ast.ts';
 import { parse, parseExpression } from '../../syntax/parse.ts';
 import { formatLiteral } from '../../values/format.ts';
-import type { SqlValue } from '../../values/value.ts';
+import type { Row, SqlValue } from '../../values/value.ts';
 import { quoteName } from '../quote.ts';
 import { unlessRejected } from './calls.ts';
-import type { SourceTable } from './source.ts';
+import type { SourceColumn, SourceTable } from './source.ts';
 import type { Staging } from './staging.ts';
 
 const VALUE_CHARACTERS_MAX = 60;
 
-/** Returns a warning for each column that differs. @param created the result of `createTable` */
-export function findDifferences(staging: Staging, created: SourceTable): string[] {
-  const context = createContext();
-  const definition = defineTable(parse(created.sql) as CreateTable, 1, new Execution(context, []));
-  const table = tableOf(context.prefix, definition);
-  return [...compareRows(staging, created, table), ...compareDefaults(staging, table)];
-}
+/** Compares the rows while they are copied, so that the load reads each row only once. */
+export class Comparison {
+  /** The expressions that select SQLite's values of the generated columns. */
+  readonly generated: readonly string[];
+  readonly #columns: readonly SourceColumn[];
+  readonly #table: Table;
+  readonly #found: { count: number; example: string }[];
+  #rowCount = 0;
 
-function* compareRows(staging: Staging, source: SourceTable, table: Table): Generator<string> {
-  const { columns } = source;
-  const list = columns.map(({ name, problem }) => (problem ? 'NULL' : quoteName(name)));
-  const query = `SELECT ${list.join()} FROM main.${quoteName(table.name)} NOT INDEXED`;
-  const found = columns.map(() => ({ count: 0, example: '' }));
-  let number = 0;
-  for (const original of staging.rows(query, [])) {
-    number++;
-    // A row that cannot be converted has already been reported as skipped.
+  /** @param created the result of `createTable` */
+  constructor(created: SourceTable) {
+    const context = createContext();
+    const definition = defineTable(
+      parse(created.sql) as CreateTable,
+      1,
+      new Execution(context, []),
+    );
+    this.#table = tableOf(context.prefix, definition);
+    this.#columns = created.columns;
+    this.#found = created.columns.map(() => ({ count: 0, example: '' }));
+    this.generated = created.columns
+      .filter(({ isGenerated }) => isGenerated)
+      .map(({ name, problem }) => (problem ? 'NULL' : quoteName(name)));
+  }
+
+  /** @param copied starts with the values of the columns that are not generated */
+  add(copied: Row, generated: Row): void {
+    let [nextCopied, nextGenerated] = [0, 0];
+    const original = this.#columns.map(({ isGenerated }) =>
+      isGenerated ? generated[nextGenerated++]! : copied[nextCopied++]!,
+    );
+    this.#rowCount++;
+    // A row that cannot be converted is reported as skipped.
     unlessRejected(() => {
       const row = [...original];
-      convertRow(table, row);
+      convertRow(this.#table, row);
       for (let i = 0; i < row.length; i++) {
         const difference = describeDifference(row[i]!, original[i]!);
-        if (difference && found[i]!.count++ === 0)
-          found[i]!.example = `row ${number} has ${difference}`;
+        if (difference && this.#found[i]!.count++ === 0)
+          this.#found[i]!.example = `row ${this.#rowCount} has ${difference}`;
       }
     });
   }
-  for (const [i, { name, isGenerated, problem }] of columns.entries()) {
-    const { count, example } = found[i]!;
-    const cause = isGenerated ? 'computed again' : 'converted to its declared type';
-    if (problem) yield `${placeOf(table, name)} cannot be compared with the original: ${problem}`;
-    else if (count > 0)
-      yield `${placeOf(table, name)} differs from the original in ${count} of its ${number} rows, because its values were ${cause}; for example, ${example}`;
+
+  /** Yields a warning for each column whose values or default differ. */
+  *warnings(staging: Staging): Generator<string> {
+    for (const [i, { name, isGenerated, problem }] of this.#columns.entries()) {
+      const { count, example } = this.#found[i]!;
+      const place = placeOf(this.#table, name);
+      const cause = isGenerated ? 'computed again' : 'converted to its declared type';
+      if (problem) yield `${place} cannot be compared with the original: ${problem}`;
+      else if (count > 0)
+        yield `${place} differs from the original in ${count} of its ${this.#rowCount} rows, because its values were ${cause}; for example, ${example}`;
+    }
+    yield* compareDefaults(staging, this.#table);
   }
 }
 

@@ -22,12 +22,7 @@ const MEMORY_FILE_BYTES_MAX = 2 ** 30;
 
 export class MemoryFile implements ScratchFile {
   sizeBytes = 0;
-  #buffer: Uint8Array;
-
-  /** @param capacityBytes the expected size, up to which the file grows without being copied */
-  constructor(capacityBytes = 0) {
-    this.#buffer = new Uint8Array(capacityBytes);
-  }
+  #buffer = new Uint8Array(0);
 
   read(offset: number, length: number): Uint8Array {
     return this.#buffer.subarray(offset, offset + length);

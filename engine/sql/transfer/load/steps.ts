@@ -12,7 +12,7 @@ import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import { columnsToCopy, RowCopier } from './copy-rows.ts';
 import { createTable } from './create-table.ts';
-import { findDifferences } from './differences.ts';
+import { Comparison } from './differences.ts';
 import { requoteDefinition, requoteView } from './quoted-strings.ts';
 import type { SchemaObject, SourceTable, SqliteSource } from './source.ts';
 import type { LoadPolicy, LoadResult } from './types.ts';
@@ -103,12 +103,13 @@ class Load {
     let before = 0;
     for (const table of tables) {
       const copier = new RowCopier(table, yield* columnsToCopy(table), this.#policy);
-      yield* copier.copy(staging, function* (rows) {
+      const comparison = new Comparison(table);
+      yield* copier.copy(staging, comparison, function* (rows) {
         yield { kind: 'progress', progress: { table: table.name, rows: before + rows, totalRows } };
       });
       before += table.rows;
       copied.push({ name: table.name, rows: copier.stored });
-      this.#warnings.push(...copier.warnings, ...findDifferences(staging, table));
+      this.#warnings.push(...copier.warnings, ...comparison.warnings(staging));
     }
     return copied;
   }

@@ -2,7 +2,6 @@
 
 import { openDatabase, openScriptBytes } from '../../../../engine/sql/transfer/load/open.ts';
 import { HEAD_LENGTH, isSqliteFile } from '../../../../engine/sql/transfer/load/recognize.ts';
-import { MemoryFile } from '../../../../engine/sql/transfer/load/scratch.ts';
 import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.ts';
 import { loadSteps } from '../../../../engine/sql/transfer/load/steps.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
@@ -10,13 +9,27 @@ import { FerrisError } from '../../../kit/engine.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import type { OpenAction } from '../actions.ts';
 import type { OnProgress } from '../events.ts';
-import { bytesOf, chunksOf, type DatabaseBlobs } from '../files.ts';
+import { bytesOf, changedError, chunksOf, type DatabaseBlobs } from '../files.ts';
 import { CLUSTER_BYTES_MAX, CLUSTER_ROWS_MAX, STORE_BYTES_MAX } from '../limits.ts';
 import { type Backend, load, type Work } from './backend.ts';
+import { PagedFile, PagePool } from './paged-files.ts';
 
 const OBJECTS_MAX = 2_000;
 /** A dump grows by its indexes, and a short script can generate any amount of data. */
 const EXPANSION_MAX = 2;
+
+/** SQLite's copy of a file keeps this much, which includes the schema of most databases. */
+const KEPT_BYTES = CLUSTER_BYTES_MAX;
+
+/** A worker's synchronous reader, which the types of a page lack. */
+declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
+
+export interface OpenFile extends SqliteSource {
+  /** The memory of SQLite's copy. */
+  readonly pool: PagePool;
+  /** Makes the copy release its pages to `pool` as they are read. */
+  releaseAsRead(): void;
+}
 
 /** Ends an action that has no effect unless it runs to its end. */
 export class Stopped extends Error {}
@@ -30,7 +43,7 @@ export async function openDatabaseFile(
   { database, wal }: DatabaseBlobs,
   { isOnStore }: Pick<OpenAction, 'isOnStore'>,
   onChunk?: () => void,
-): Promise<SqliteSource> {
+): Promise<OpenFile> {
   const bytesMax = isOnStore ? STORE_BYTES_MAX : CLUSTER_BYTES_MAX;
   const check = (count: number, limit: number, unit: string): void => {
     if (count <= limit) return;
@@ -56,16 +69,31 @@ export async function openDatabaseFile(
 async function openBlobs(
   { database, wal }: DatabaseBlobs,
   onChunk?: () => void,
-): Promise<SqliteSource> {
-  const head = await bytesOf(database.slice(0, HEAD_LENGTH));
+): Promise<OpenFile> {
+  const head = await bytesOf(database.slice(0, HEAD_LENGTH)).catch((error: unknown) => {
+    throw changedError(error);
+  });
   const chunks = chunksOf(database, onChunk);
-  if (!isSqliteFile(head)) return openScriptBytes(head, chunks, () => new MemoryFile());
-  // The first file that SQLite creates is the database.
-  const capacities = [database.size];
-  return openDatabase(
-    { database: chunks, wal: wal && chunksOf(wal, onChunk) },
-    () => new MemoryFile(capacities.pop()),
-  );
+  const pool = new PagePool();
+  const createFile = () => new PagedFile(pool);
+  if (!isSqliteFile(head))
+    return { ...(await openScriptBytes(head, chunks, createFile)), pool, releaseAsRead() {} };
+  const files = { database: chunks, wal: wal && chunksOf(wal, onChunk) };
+  const source = await openDatabase(files, createFile);
+  const copy = source.staging.file('') as PagedFile;
+  const releaseAsRead = () =>
+    copy.releaseAsRead(KEPT_BYTES, (offset, length) =>
+      readNow(database.slice(offset, offset + length)),
+    );
+  return { ...source, pool, releaseAsRead };
+}
+
+function readNow(blob: Blob): Uint8Array {
+  try {
+    return new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob));
+  } catch (error) {
+    throw changedError(error);
+  }
 }
 
 /**
@@ -73,12 +101,13 @@ async function openBlobs(
  * @throws Stopped
  */
 export function* loadDatabase(
-  source: SqliteSource,
+  source: OpenFile,
   backend: Backend,
   onProgress: OnProgress,
 ): Work<string[]> {
   onProgress({ text: 'Creating the tables…' });
   const steps = loadSteps(source, { flexibleTypes: true, skipUnsupported: true });
+  let isCopying = false;
   let step = steps.next();
   while (!step.done) {
     if (yield) {
@@ -88,6 +117,9 @@ export function* loadDatabase(
     const call = step.value;
     if (call.kind === 'progress') {
       const { rows, totalRows } = call.progress;
+      // From the first row on, the load reads most pages only once.
+      if (!isCopying) source.releaseAsRead();
+      isCopying = true;
       const text = `Loading: ${grouped(rows)} of ${grouped(totalRows)} rows…`;
       onProgress({ text, fraction: rows / (totalRows || 1) });
       step = steps.next();

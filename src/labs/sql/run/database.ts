@@ -5,7 +5,6 @@
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
-import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
 import { grouped } from '../../../kit/ui/format.ts';
@@ -29,10 +28,11 @@ import type { FileContents } from '../files.ts';
 import { OPENING_QUERY, SHOP } from '../sample.ts';
 import { type Backend, type Call, finish, load, type Work } from './backend.ts';
 import { planCsv } from './csv.ts';
-import { loadDatabase } from './database-file.ts';
+import { loadDatabase, type OpenFile } from './database-file.ts';
 import type { EventLog } from './event-log.ts';
 import { findLookups } from './lookups.ts';
 import { outcomeOf, withoutCode } from './outcome.ts';
+import type { PagePool } from './paged-files.ts';
 import { previewOf } from './schema.ts';
 import { LabServers } from './servers.ts';
 import { LabStore } from './store.ts';
@@ -67,13 +67,19 @@ export class LabDatabase {
   /** Set if a share link names a database file that the reader has not opened. */
   #missing: OpenAction | undefined;
 
-  /** @param file the database to load instead of the sample */
-  constructor(files: ReadonlyMap<number, FileContents>, onProgress: OnProgress, file?: OpenAction) {
+  /** @param file the database to load instead of the sample
+ @param pool the memory for a store's files */
+  constructor(
+    files: ReadonlyMap<number, FileContents>,
+    onProgress: OnProgress,
+    file?: OpenAction,
+    pool?: PagePool,
+  ) {
     this.#files = files;
     this.#onProgress = onProgress;
     this.#file = file;
     this.#servers = file?.isOnStore ? undefined : new LabServers(file && FILE_TRANSACTION_MS_MAX);
-    this.#backend = this.#servers ?? new LabStore();
+    this.#backend = this.#servers ?? new LabStore(pool);
     this.#log = this.#backend.log;
   }
 
@@ -81,7 +87,7 @@ export class LabDatabase {
    * Loads the tables. Call it once, before `apply`.
    * @param source the contents of the file, unless the reader has yet to supply them
    */
-  *open(source?: SqliteSource): Work<LabEvent[]> {
+  *open(source?: OpenFile): Work<LabEvent[]> {
     this.#backend.start();
     if (this.#file) yield* this.#openFile(this.#file, source);
     else {
@@ -114,7 +120,7 @@ export class LabDatabase {
     this.#servers?.setThrottled(false);
   }
 
-  *#openFile(file: OpenAction, source: SqliteSource | undefined): Work<void> {
+  *#openFile(file: OpenAction, source: OpenFile | undefined): Work<void> {
     this.#backend.timeMs = file.timeMs;
     const lookups = source ? findLookups(source) : [];
     const warnings = source ? yield* loadDatabase(source, this.#backend, this.#onProgress) : [];

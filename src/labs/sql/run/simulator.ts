@@ -84,7 +84,7 @@ export class Simulator {
     const source = isKnown
       ? await openDatabaseFile(blobs, file, () => this.#throwIfStopping())
       : undefined;
-    const database = new LabDatabase(this.#files, this.#onProgress, file);
+    const database = new LabDatabase(this.#files, this.#onProgress, file, source?.pool);
     const { value } = await this.#drive(database.open(source)).finally(() => source?.close());
     this.#database = database;
     this.#events = action ? [value] : [];

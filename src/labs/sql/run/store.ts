@@ -13,7 +13,7 @@ import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
-import { Committer, FerrisError, MemoryFiles, Random, Store } from '../../../kit/engine.ts';
+import { Committer, FerrisError, Random, Store } from '../../../kit/engine.ts';
 import type { Connection } from '../actions.ts';
 import { STOPPED } from '../events.ts';
 import { SEED } from '../sample.ts';
@@ -27,6 +27,7 @@ import {
 } from './backend.ts';
 import { EventLog } from './event-log.ts';
 import { type Result, ROWS_LISTED } from './outcome.ts';
+import { PagedFiles, PagePool } from './paged-files.ts';
 import { type ReadRequest, ReadTally } from './read-tally.ts';
 import { SampledKeys } from './sampled-keys.ts';
 
@@ -46,19 +47,23 @@ interface Running {
 
 export class LabStore implements Backend {
   timeMs = 0;
-  readonly #store = Store.open({
-    files: new MemoryFiles(),
-    sync: 'none',
-    blockCacheBytes: BLOCK_CACHE_BYTES,
-  });
-  readonly #committer = new Committer(this.#store);
-  readonly #keys = new SampledKeys(this.#store);
-  readonly log = new EventLog(this.#keys);
+  readonly log: EventLog;
+  readonly #store: Store;
+  readonly #committer: Committer;
+  readonly #keys: SampledKeys;
   readonly #random = new Random(SEED);
   readonly #connections = new Map<string, SqlConnection>();
   #running = newRunning();
   /** Consecutive batches of a load usually have the same text. */
   #parsed: Statement | undefined;
+
+  constructor(pool = new PagePool()) {
+    const files = new PagedFiles(pool);
+    this.#store = Store.open({ files, sync: 'none', blockCacheBytes: BLOCK_CACHE_BYTES });
+    this.#committer = new Committer(this.#store);
+    this.#keys = new SampledKeys(this.#store);
+    this.log = new EventLog(this.#keys);
+  }
 
   start(): void {
     this.log.emit({ type: 'lab.ready', isOnStore: true });
