@@ -47,7 +47,7 @@ const NO_DATABASE =
 
 export function printFigures(figures: readonly PageFigure[]): FigureRow[] {
   const rows = figures.map(({ id, question }) => ({ id, question }));
-  printTable(numbered(rows), 'This page has no figures.');
+  printTable(numbered(rows), 'This page has no figures with playback controls.');
   return rows;
 }
 
@@ -66,7 +66,7 @@ export async function connectFigure(
     const choices = figures.map(({ id }) => `ferrisdb.figure('${id}')`).join(', ');
     const message = choices
       ? `there is no such figure; type ${choices}`
-      : 'this page has no figures; open a chapter, or type c = await ferrisdb.cluster()';
+      : 'this page has no figures with playback controls; open a chapter, or type c = await ferrisdb.cluster()';
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
   const { question } = found;
@@ -151,9 +151,16 @@ export class FigureConsole {
     return new FigureConsole(this.#connection, { ...this.#choice, database: number });
   }
 
-  /** Returns a copy of the data that the figure draws. */
+  /** Returns the data that the figure draws, as a copy if possible. */
   state(): Promise<unknown> {
-    return this.#inOrder(async () => structuredClone(this.#figure.state));
+    return this.#inOrder(async () => {
+      const { state } = this.#figure;
+      try {
+        return structuredClone(state);
+      } catch {
+        return state; // a lab's state can have functions or reactive proxies
+      }
+    });
   }
 
   // Actions.

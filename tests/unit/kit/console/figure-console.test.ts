@@ -169,3 +169,9 @@ test('a live run is read from its disks, and continues unchanged', { tags: 'exte
   expect([read.entries, calls(read)]).toEqual([unread.entries, calls(unread)]);
   expect(contentsOf(true), 'the disks have what the stores have').toEqual(contentsOf(false));
 });
+
+test('a state that cannot be cloned is still returned', async () => {
+  const initial = { size: 3, format: String };
+  const [enter] = await connect({ ...store, initial, project: () => initial });
+  expect(await resultOf(enter('(await f.state()).size'))).toBe('3');
+});
