@@ -25,7 +25,7 @@ export function isText(decoded: string): boolean {
 }
 
 /** Formats a value as text, as a counter or in hexadecimal. */
-export function valueText(value: Uint8Array): string {
+function valueText(value: Uint8Array): string {
   const isCounter = value.length === COUNTER_BYTES && !isText(text(value));
   return isCounter ? `${numberOf(value)} (counter)` : keyText(value);
 }
