@@ -69,7 +69,7 @@ export interface SqlContext {
   readonly session: Session;
   /** True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. */
   readonly inTransaction: boolean;
-  /** Whether joins, subqueries and windows yield `PAUSE` (requests.ts) while they compute. */
+  /** Whether operators yield `PAUSE` (requests.ts) while they compute without reading. */
   readonly isInterruptible: boolean;
   /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
   readonly transaction?: SqlTransactionState | undefined;

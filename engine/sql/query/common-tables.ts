@@ -10,7 +10,7 @@
 // as `reports`. The step's rows enter the queue, and the query ends when the queue is empty.
 
 import type { PlanNode } from '../plan/plan-node.ts';
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import type { Collations, ColumnOrder } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
@@ -78,12 +78,14 @@ export interface Recursion {
 
 export class RecursiveUnion extends Operator {
   readonly #recursion: Recursion;
+  readonly #execution: Execution;
   /** Rows count even after they have left the queue, so that endless recursion is an error. */
   readonly #memory: MemoryAccount;
 
   constructor(recursion: Recursion, execution: Execution) {
     super();
     this.#recursion = recursion;
+    this.#execution = execution;
     const remedy = 'end the recursion with WHERE or LIMIT, or with UNION if the data has a cycle';
     this.#memory = new MemoryAccount(execution, `the recursive query ${recursion.name}`, remedy);
   }
@@ -105,6 +107,7 @@ export class RecursiveUnion extends Operator {
       const rows: Row[] = [];
       while (queue.size > 0 && rows.length < batchRows) rows.push(queue.pop());
       if (!(yield* this.emit(rows, sink))) break;
+      if (this.#execution.context.isInterruptible) yield PAUSE;
       workTable.rows = rows;
       for (const step of steps) yield* step.run(enqueue, Infinity);
     }

@@ -57,6 +57,10 @@ const NUMBERS = 'WITH n(i) AS MATERIALIZED (SELECT id FROM t)';
 test.each([
   ['a join', 'SELECT count(*) FROM t a, t b'],
   ['a correlated subquery', `${NUMBERS} SELECT (SELECT max(i) FROM n WHERE i < m.i) FROM n m`],
+  [
+    'a recursion',
+    'WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 99) SELECT max(i) FROM n',
+  ],
   ['a window', 'SELECT min(a) OVER (ROWS BETWEEN 900 PRECEDING AND 900 FOLLOWING) FROM t'],
   ['a table function', `SELECT count(*) FROM t, json_each('[${Array(300).fill(1)}]')`],
 ])('%s can be stopped while it computes without reading', async (_, text) => {
@@ -113,6 +117,8 @@ test('counts are exact after each commit, and positions are close', async () => 
   const countAfter = async (text: string) => (await act(runAction(text))).schema[0]?.rowCount;
   expect(await countAfter('BEGIN; DELETE FROM t WHERE id <= 7')).toBe(3_000);
   expect(await countAfter('COMMIT')).toBe(2_993);
+  expect(await countAfter('REPLACE INTO t VALUES (8, 0), (9000, 0)')).toBe(2_994);
+  expect(await countAfter('DELETE FROM t WHERE id < 1208')).toBe(1_794);
   expect(await countAfter('DELETE FROM t')).toBe(0);
 });
 

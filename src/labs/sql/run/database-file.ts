@@ -19,7 +19,7 @@ const OBJECTS_MAX = 2_000;
 const EXPANSION_MAX = 2;
 
 /** SQLite's copy of a file keeps this much, which includes the schema of most databases. */
-const KEPT_BYTES = CLUSTER_BYTES_MAX;
+const KEPT_BYTES = 2 << 20;
 
 /** A worker's synchronous reader, which the types of a page lack. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };

@@ -32,7 +32,7 @@ import { type ReadRequest, ReadTally } from './read-tally.ts';
 import { SampledKeys } from './sampled-keys.ts';
 
 /** The files are in memory already, so the cache saves only the decoding of a block. */
-const BLOCK_CACHE_BYTES = 8 << 20;
+const BLOCK_CACHE_BYTES = 4 << 20;
 /** Half of the default, because the data is in the tab's memory too. */
 const LIMITS = { memoryBytesMax: 128 << 20 };
 

@@ -36,7 +36,7 @@ function drop(undo: string): void {
   </div>
 {/snippet}
 
-<div class="ui-columns" style:--column="17rem" style:--gap="var(--space-2) var(--space-4)">
+<div class="ui-columns" style:--column="13rem" style:--gap="var(--space-2) var(--space-4)">
   <div class="ui-stack" style:--gap="var(--space-1)">
     {#if tuning.problem}<p class="ui-bad" role="alert">{tuning.problem}</p>{/if}
     {#if trial}

@@ -43,7 +43,7 @@ function noteOf(relation: Relation): string {
       />
     {/if}
   {/snippet}
-  <div class="list ui-columns" style:--column="11rem" style:--gap="0 var(--space-3)">
+  <div class="list ui-columns" style:--column="10.5rem" style:--gap="0 var(--space-3)">
     {#each shown as relation (relation.name)}
       <details>
         <summary>

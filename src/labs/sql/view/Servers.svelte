@@ -39,7 +39,7 @@ let { lab, requests, onact }: Props = $props();
 </div>
 
 <style>
-/* The leader's crown stands above its server. */
+/* This leaves room for the leader's crown. */
 .ui-columns {
   padding-block-start: var(--space-4);
 }
