@@ -11,8 +11,11 @@ const page = await browser.newPage({
   viewport: { width: 1240, height: 790 },
   colorScheme: 'light',
 });
+// With the data saver on, the cluster stays on its first frame, which has coins in flight.
+await page.addInitScript(() =>
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+);
 await page.goto(address);
 await page.evaluate(() => document.fonts.ready);
-await page.getByRole('button', { name: 'Pause' }).waitFor();
-await page.screenshot({ path: 'docs/screenshot.png' });
+await page.screenshot({ path: 'docs/screenshot.png', style: '.start { opacity: 0 }' });
 await browser.close();
