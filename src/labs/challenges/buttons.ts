@@ -1,7 +1,6 @@
 // The buttons of a challenge: the customers' requests, three faults, and the controls.
 
 import type { ActionButton } from '../../kit/play/scenario.ts';
-import type { Challenge } from './challenges.ts';
 import {
   ANN,
   ANN_PAYS,
@@ -88,7 +87,10 @@ const FAULTS = {
 export type FaultButton = keyof typeof FAULTS;
 
 /** Returns the buttons in rows of three. The page decides which one to suggest (routine.ts). */
-export function buttonsOf({ faults }: Challenge, state: BankState): Button[] {
+export function buttonsOf(
+  { faults }: { readonly faults: readonly FaultButton[] },
+  state: BankState,
+): Button[] {
   const request = (action: Move): Button => ({
     action,
     unavailable:
