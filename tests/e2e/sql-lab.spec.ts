@@ -37,10 +37,15 @@ test('the first screen leads from a slow query to its index', { tag: '@long' }, 
     ...(await lab.locator('.figure-stage [data-panel]').all()),
   ])
     await expect(part).toBeInViewport({ ratio: 1 });
-  await button('Run a slow query').click();
+  // A click would scroll a button into view.
+  const pressInView = async (name: string) => {
+    await expect(button(name)).toBeInViewport({ ratio: 1 });
+    await button(name).press('Enter');
+  };
+  await pressInView('Run a slow query');
   const advice = lab.locator('[data-panel="Index advice"]');
   await expect(advice).toContainText('An index is missing', SLOW);
-  await button('Try this index').click();
+  await pressInView('Try this index');
   await expect(advice).toContainText('reads 12 keys instead of 10,000', SLOW);
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
