@@ -10,9 +10,12 @@ const browser = await chromium.launch(await launchOptions());
 const page = await browser.newPage({
   viewport: { width: 1240, height: 790 },
   colorScheme: 'light',
-  reducedMotion: 'reduce',
 });
+// With the data saver on, the cluster stays on its first frame, which has coins in flight.
+await page.addInitScript(() =>
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+);
 await page.goto(address);
 await page.evaluate(() => document.fonts.ready);
-await page.screenshot({ path: 'docs/screenshot.png' });
+await page.screenshot({ path: 'docs/screenshot.png', style: '.start { opacity: 0 }' });
 await browser.close();

@@ -14,12 +14,12 @@ import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
-import { type History, type Run, run, scriptOf } from './history.ts';
+import { type History, isPrepared, prepare, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
 import { Narration } from './narration.ts';
 import { type Timing, timingOf } from './pace.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
-import { press, whyEnded } from './press.ts';
+import { type PressResult, press, whyEnded } from './press.ts';
 import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import type { Step } from './steps.ts';
@@ -129,6 +129,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   /** The initial cursor position. */
   readonly #openedAt: number;
   #tweenMs = 0;
+  /** The history that `expectInstead` has named. */
+  #expected: History<A> | undefined;
 
   constructor(scenario: Scenario<W, A, S, E>) {
     super();
@@ -139,6 +141,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#openedAt = this.#cursor;
     this.#previous = this.#state;
     this.#branches = rootBranch(history, 'script', this.#cursor);
+  }
+
+  /** Also runs the suggested press of a slow scenario in advance, so that it responds at once. */
+  override mount(figure: HTMLElement): () => void {
+    if (isPrepared(this.scenario) && !this.scenario.preload) {
+      const history = this.#expected ?? this.#suggestedHistory;
+      if (history) void prepare(this.scenario, history);
+    }
+    return super.mount(figure);
   }
 
   // Displayed state.
@@ -315,13 +326,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
    */
   act(action: A): Promise<void> | void {
     if (this.#queued?.push(() => this.act(action))) return;
-    const position = {
-      cursor: this.#cursor,
-      taken: this.#taken,
-      isPlaying: this.playing,
-      stateAt: (cursor: number) => this.#fold.at(cursor),
-    };
-    const { at, branches } = press(this.#rules, this.#branches, this.#run, position, action);
+    const { at, branches } = this.#press(action);
     if (!branches) {
       if (!this.playing) this.seek(at, true);
       return;
@@ -356,6 +361,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const last = actions.at(-1);
     this.replace({ ...scriptOf(this.scenario), actions }, last ? this.scenario.label(last) : '');
     this.#playPress();
+  }
+  /** Declares, before the figure mounts, that its suggested press calls `actInstead(actions)`. */
+  expectInstead(actions: readonly A[]): void {
+    this.#expected = { ...scriptOf(this.scenario), actions };
   }
   switchTo(id: number): void {
     this.pause();
@@ -435,6 +444,23 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   get #prompt(): Caption {
     const { prompt = '' } = this.scenario;
     return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
+  }
+
+  get #suggestedHistory(): History<A> | undefined {
+    const available = this.buttons.filter(({ unavailable }) => unavailable === undefined);
+    const suggested = available.find(({ isSuggested }) => isSuggested) ?? available[0];
+    const branches = suggested && this.#press(suggested.action).branches;
+    return branches && currentBranch(branches).history;
+  }
+
+  #press(action: A): PressResult<A> {
+    const position = {
+      cursor: this.#cursor,
+      taken: this.#taken,
+      isPlaying: this.playing,
+      stateAt: (cursor: number) => this.#fold.at(cursor),
+    };
+    return press(this.#rules, this.#branches, this.#run, position, action);
   }
 
   /** @param known the run of the current branch, if the caller has it */

@@ -1,17 +1,23 @@
 // The files that have a source page: the core, and every file that a page links to or quotes.
 
+import { fileFormats } from '../status/engine.ts';
 import { paths, textOf } from '../status/source.ts';
 import { core } from './core.ts';
 
 const REFERENCE = /<(?:SourceLink|Listing|Fix)\s[^>]*?\bpath="([^"]+)"/g;
 
+/** The Architecture page lists the file formats, which take a scan of the engine to find. */
+let formats: ReturnType<typeof fileFormats> | undefined;
+
 /** Returns the slugs of the pages that refer to each published file, by the file's path. */
 export function publishedFiles(): Map<string, Set<string>> {
   const files = new Map(core.map(({ path }) => [path, new Set<string>()]));
+  const refer = (slug: string, path: string) =>
+    files.set(path, (files.get(path) ?? new Set<string>()).add(slug));
   for (const page of paths('content/docs/**/*.mdx')) {
     const slug = page.replace(/^content\/docs\/|(\/index)?\.mdx$/g, '');
-    for (const [, path = ''] of textOf(page).matchAll(REFERENCE))
-      files.set(path, (files.get(path) ?? new Set<string>()).add(slug));
+    for (const [, path = ''] of textOf(page).matchAll(REFERENCE)) refer(slug, path);
   }
+  for (const { path } of (formats ??= fileFormats())) refer('start/architecture', path);
   return files;
 }

@@ -7,6 +7,7 @@ await prepare(crashTransfer);
 </script>
 
 <script lang="ts">
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import CrashStage from './CrashStage.svelte';
 
@@ -14,18 +15,21 @@ const STARTS = [
   { action: { do: 'interrupt' }, kind: 'fault' },
   { action: { do: 'transfer' }, kind: undefined },
 ] as const;
+
+const player = new Player(crashTransfer);
+player.expectInstead([STARTS[0].action]);
 </script>
 
 <Figure
-  scenario={crashTransfer}
+  {player}
   question="Can a crash during a transfer lose money?"
   stageHeight="23rem"
-  actions={(player) =>
+  actions={() =>
     STARTS.map(({ action, kind }) => ({
       label: crashTransfer.label(action),
       kind,
       action: () => player.actInstead([action]),
     }))}
 >
-  {#snippet stage(player)}<CrashStage {player} />{/snippet}
+  {#snippet stage()}<CrashStage {player} />{/snippet}
 </Figure>
