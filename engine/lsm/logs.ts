@@ -69,18 +69,23 @@ export class Logs {
 
   /**
    * Writes all payloads with one append, then syncs if the mode requires it.
+   * The store acknowledges a 'full' write only after it has become durable.
    * @param lastSequence the sequence number of the last entry in the payloads
    * @throws FERRIS_NO_SPACE (nothing was appended), FERRIS_IO
    */
   append(payloads: readonly Uint8Array[], lastSequence: number, sync: SyncMode): void {
     const log = this.#begin();
-    const before = log.size;
-    const endBytes = log.appendAll(payloads, sync !== 'full');
-    this.#bytes += endBytes - before;
+    const startBytes = log.size;
+    const mayBuffer = sync !== 'full';
+    const endBytes = log.appendAll(payloads, mayBuffer);
+    this.#bytes += endBytes - startBytes;
+    // The write is durable once a sync has covered the log up to `endBytes`.
     this.#durability.wrote(log, endBytes, lastSequence, log.syncRequestedBytes);
-    const unsynced = endBytes - log.syncRequestedBytes;
-    if (sync === 'full' || (sync === 'normal' && unsynced >= this.#settings.current.syncEveryBytes))
-      this.sync();
+    if (sync === 'full') this.sync();
+    if (sync === 'normal') {
+      const unsyncedBytes = endBytes - log.syncRequestedBytes;
+      if (unsyncedBytes >= this.#settings.current.syncEveryBytes) this.sync();
+    }
   }
 
   /** Requests a sync of everything written to the current log. @throws FERRIS_IO */

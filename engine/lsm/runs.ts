@@ -119,11 +119,18 @@ export class RunSet {
     return new RangeDeletes([...inFrozen, ...inTables]);
   }
 
-  /** Visits each run that may hold `key`, newest first, until `visit` returns true. */
+  /**
+   * Visits each run that may hold `key`, newest first, until `visit` returns true.
+   * A lookup stops at the first put or delete, which hides all older versions.
+   */
   walk(key: Uint8Array, visitor: Visitor<Run>): void {
     if (visitor.visit(this.memtable)) return;
     if (this.frozen !== undefined && visitor.visit(this.frozen)) return;
-    for (const run of this.#sorted) if (run.visitCovering(key, visitor)) return;
+    // Each table of level 0 is one run, and so is each deeper level.
+    for (const run of this.#sorted) {
+      // Only a table whose key range covers the key is visited.
+      if (run.visitCovering(key, visitor)) return;
+    }
   }
 }
 

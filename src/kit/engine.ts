@@ -3,6 +3,7 @@
 //
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
+export { Model as StoreModel } from '../../engine/check/store-model.ts';
 export type {
   FigureControl,
   FigureHandle,

@@ -21,7 +21,7 @@ import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import type { Store } from '../../engine/lsm/store.ts';
 import type { EngineEvent } from '../../engine/trace/events.ts';
 import { CountedFiles } from '../counted-files.ts';
-import type { Operation } from '../model/model.ts';
+import type { Operation } from '../../engine/check/store-model.ts';
 import { sampleSize } from '../suite.ts';
 import {
   contents,

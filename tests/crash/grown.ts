@@ -10,7 +10,7 @@ import { Batch } from '../../engine/lsm/batch.ts';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
-import { appendBytes, type Entry, encode, Model, nameOf, type Operation } from '../model/model.ts';
+import { appendBytes, type Entry, encode, Model, nameOf, type Operation } from '../../engine/check/store-model.ts';
 
 useDeflate();
 

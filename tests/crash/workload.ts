@@ -20,7 +20,7 @@ import type { Scan } from '../../engine/lsm/scan.ts';
 import type { Snapshot } from '../../engine/lsm/snapshots.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
-import { appendBytes, type Entry, encode, Model, type Operation, textOf } from '../model/model.ts';
+import { appendBytes, type Entry, encode, Model, type Operation, textOf } from '../../engine/check/store-model.ts';
 
 useDeflate();
 

@@ -1,7 +1,7 @@
 // Runs a store and its model through the same program. Every result from the store is compared with
 // the model's and recorded, so that stores with different options can also be compared.
 
-import { expect } from 'vitest';
+import assert from 'node:assert/strict';
 import { compareBytes, utf8 } from '../../engine/base/bytes.ts';
 import { Random } from '../../engine/base/random.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
@@ -12,7 +12,7 @@ import type { Snapshot } from '../../engine/lsm/snapshots.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { CountedFiles } from '../counted-files.ts';
 import { Lender } from '../lent-bytes.ts';
-import { appendBytes, type Entry, encode, Model, type Operation, select, textOf } from './model.ts';
+import { appendBytes, type Entry, encode, Model, type Operation, select, textOf } from '../../engine/check/store-model.ts';
 import type { Place } from './places.ts';
 import { type Command, type Drawn, type Reopening, SHORT_KEYS } from './programs.ts';
 
@@ -128,7 +128,7 @@ export class Pair {
     for (const operation of operations) {
       const key = operation.do === 'delete range' ? operation.from : operation.key;
       const expected = this.#model.get(key, this.#nowMs);
-      expect(this.#store.get(key)).toEqual(expected);
+      assertSameValue(this.#store.get(key), expected, key);
     }
   }
 
@@ -204,25 +204,33 @@ export class Pair {
     this.#expectSame(found, select(all, range));
     for (const [key, value] of all) {
       const got = this.#lender.during((l) => this.#store.get(l.lend(key), snapshot));
-      if (got === undefined || compareBytes(got, value) !== 0) expect(got).toEqual(value);
+      assertSameValue(got, value, key);
     }
   }
 
   #expectSame(found: readonly Entry[], expected: readonly Entry[]): void {
     const answer = textOf(found);
     this.answers.push(answer);
-    if (answer !== textOf(expected)) expect(found).toEqual(expected);
+    assert.equal(answer, textOf(expected));
   }
 
   /** No scan holds files any more, so there are those of the version and nothing else. */
   #checkNothingLeft(): void {
     const { tables, pinnedRunSets } = this.#store.stats();
-    expect(pinnedRunSets).toBe(0);
+    assert.equal(pinnedRunSets, 0);
     const files = this.#files.list();
     const count = (end: string) => files.filter((name) => name.endsWith(end)).length;
-    expect(count('.sst')).toBe(tables);
-    expect(count('.man')).toBeLessThanOrEqual(1);
+    assert.equal(count('.sst'), tables);
+    assert.ok(count('.man') <= 1, 'an old manifest remains');
     this.#store.close();
-    expect(this.#files.openHandles).toBe(0);
+    assert.equal(this.#files.openHandles, 0);
   }
+}
+
+type Value = Uint8Array | undefined;
+
+function assertSameValue(found: Value, expected: Value, key: Uint8Array): void {
+  if (found && expected ? compareBytes(found, expected) === 0 : found === expected) return;
+  const format = (value: Value) => (value ? `[${value}]` : 'nothing');
+  assert.fail(`a get of [${key}] returned ${format(found)} instead of ${format(expected)}`);
 }

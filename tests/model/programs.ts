@@ -9,7 +9,7 @@ import { OPERATORS, type OperatorName } from '../../engine/lsm/operators.ts';
 import type { StoreOptions, TuningOptions } from '../../engine/lsm/options.ts';
 import type { ScanRange } from '../../engine/lsm/scan.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
-import type { Operation } from './model.ts';
+import type { Operation } from '../../engine/check/store-model.ts';
 
 useDeflate();
 

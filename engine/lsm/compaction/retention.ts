@@ -180,11 +180,21 @@ export class RetentionPolicy {
     return true;
   }
 
+  /**
+   * Keeps a tombstone only if it still has something to hide.
+   * @param bottom the sequence number of the newest snapshot before it, or 0
+   */
   #takeDelete(sequence: number, bottom: number): void {
+    // Newer merges fold into a put, which replaces the tombstone.
     if (this.#foldMerges(undefined)) return;
     this.#keepMerges();
-    const isObsolete = bottom === 0 && this.#keptCount === 0 && !this.#rules.isDeeper(this.key);
-    if (!isObsolete) this.#keep({ sequence, kind: KIND_DELETE, value: EMPTY_BYTES });
+    // Merges that could not be folded keep their base.
+    let isNeeded = this.#keptCount > 0;
+    // An older snapshot may keep an older value in the output.
+    isNeeded ||= bottom > 0;
+    // A table outside this compaction may hold an older value.
+    isNeeded ||= this.#rules.isDeeper(this.key);
+    if (isNeeded) this.#keep({ sequence, kind: KIND_DELETE, value: EMPTY_BYTES });
   }
 
   #takeValue(entry: Kept): void {

@@ -126,13 +126,18 @@ export class LogReader {
   at(offset: number, limit = this.sizeBytes): LogRecord | BadRecord | undefined {
     if (offset === limit) return undefined;
     if (offset + FRAME_BYTES > limit) return bad(offset, 'header cut short', offset + 1);
+    // Both checksums also cover the position, so a misplaced record is invalid.
     const seed = recordSeed(this.fileNumber, offset);
+    // The frame has its own checksum, so its length can be trusted.
     const frame = this.#frameAt(offset, seed);
     if (frame === undefined) return bad(offset, 'header checksum', offset + 1);
     const end = offset + frame.size;
     if (end > limit) return bad(offset, 'payload cut short', end);
-    const payload = this.#payload(frame, seed);
-    if (payload === undefined) return bad(offset, 'payload checksum', end);
+    const start = this.#load(offset, frame.size);
+    const payload = this.#window.subarray(start + FRAME_BYTES, start + frame.size);
+    const stored = this.#view.getUint32(start + RecordFrame.at.payloadCrc, true);
+    const computed = crc32(payload, 0, payload.length, seed);
+    if (computed !== stored) return bad(offset, 'payload checksum', end);
     return { valid: true, ...frame, payload };
   }
 
@@ -157,14 +162,10 @@ export class LogReader {
     while (frame !== undefined) {
       promisedBytes = Math.max(promisedBytes, frame.durableBytes);
       const end = frame.offset + frame.size;
-      if (end <= limit && this.#isWhole(frame)) records++;
+      if (end <= limit && this.at(frame.offset)?.valid) records++;
       frame = this.findFrame(end);
     }
     return { promisedBytes, records };
-  }
-
-  #isWhole(frame: Frame): boolean {
-    return this.#payload(frame, recordSeed(this.fileNumber, frame.offset)) !== undefined;
   }
 
   #frameAt(offset: number, seed: number): Frame | undefined {
@@ -174,14 +175,6 @@ export class LogReader {
     const size = FRAME_BYTES + this.#view.getUint32(start + RecordFrame.at.length, true);
     const durableBytes = this.#view.getUint32(start + RecordFrame.at.durableBytes, true);
     return { offset, size, durableBytes };
-  }
-
-  /** Returns the payload if its checksum is valid. The record must fit in the file. */
-  #payload(frame: Frame, seed: number): Uint8Array | undefined {
-    const start = this.#load(frame.offset, frame.size);
-    const crc = this.#view.getUint32(start + RecordFrame.at.payloadCrc, true);
-    const payload = this.#window.subarray(start + FRAME_BYTES, start + frame.size);
-    return crc === crc32(payload, 0, payload.length, seed) ? payload : undefined;
   }
 
   /** Loads `length` bytes at `offset` into the window, and returns their index in it. */

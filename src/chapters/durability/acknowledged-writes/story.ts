@@ -12,12 +12,12 @@ import type { OrdersAction, OrdersEvent } from './world.ts';
 
 type OrdersPassage = Passage<OrdersAction, OrdersState, OrdersEvent>;
 
-const namesOf = (writes: readonly WriteState[]) =>
+export const namesOf = (writes: readonly WriteState[]) =>
   numbered(
     'order',
     writes.map(({ id }) => id),
   );
-const partsOf = (writes: readonly WriteState[]) => writes.map(({ id }) => `order-${id}`);
+export const partsOf = (writes: readonly WriteState[]) => writes.map(({ id }) => `order-${id}`);
 
 export function narrate(passage: OrdersPassage): StepDrafts {
   const { action, entries } = passage;

@@ -4,7 +4,7 @@
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
-import { type Fate, fateOf, keptWrites, rowsOf } from './outcome.ts';
+import { entriesText, type Fate, fateOf, keptWrites, replayedDamage, rowsOf } from './outcome.ts';
 import { type LogBytesState, recoveryOf } from './projection.ts';
 import RecordCloseUp from './RecordCloseUp.svelte';
 import { characterOf, fieldsOf, isChanged } from './record-view.ts';
@@ -29,13 +29,14 @@ let tape: HTMLElement | undefined = $state();
 
 const log = $derived(figure.log);
 const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
+const accepted = $derived(replayedDamage(recovery, log));
 const records = $derived(
   log.records.map((record, index) => {
     const row = rowsOf(log)[index + 1];
     const fate = recovery.replayed.includes(record.offset)
       ? 'kept'
       : row && fateOf(recovery, log, row);
-    return { ...record, fields: fieldsOf(log, record), fate };
+    return { ...record, fields: fieldsOf(log, record), fate, isAccepted: accepted.includes(record) };
   }),
 );
 const record = $derived(records[selected]);
@@ -45,7 +46,7 @@ const [outcome, outcomeClass] = $derived(
   {
     waiting: ['The store has not read this log yet', ''],
     opening: ['Recovery is reading the log', ''],
-    opened: [
+    opened: accepted.length > 0 ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad'] : [
       `The store opens with ${isWhole ? 'all' : `${kept} of`} ${records.length} writes`,
       isWhole ? 'ui-good' : 'ui-bad',
     ],
@@ -64,7 +65,7 @@ const [outcome, outcomeClass] = $derived(
         style:--count={Math.max(records.length, WRITES.length)}
         bind:this={tape}
       >
-        {#each records as { offset, write, fields, fate }, index (offset)}
+        {#each records as { offset, write, fields, fate, isAccepted }, index (offset)}
           <button
             class="ui-pressable"
             type="button"
@@ -92,7 +93,7 @@ const [outcome, outcomeClass] = $derived(
                 </b>
               {/each}
             </span>
-            <span class:ui-bad={fate === 'bad'}>{fate && FATES[fate]}</span>
+            <span class:ui-bad={fate === 'bad' || isAccepted}>{isAccepted ? 'replayed' : fate && FATES[fate]}</span>
           </button>
         {/each}
       </div>

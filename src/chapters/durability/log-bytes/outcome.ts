@@ -67,7 +67,7 @@ export function fateOf(
 }
 
 /** Reports whether the range starts within the file and differs from what was written. */
-function isDamaged({ bytes, written }: LogState, offset: number, size: number): boolean {
+export function isDamaged({ bytes, written }: LogState, offset: number, size: number): boolean {
   if (offset >= bytes.length) return false;
   for (let at = offset; at < offset + size; at++) if (bytes[at] !== written[at]) return true;
   return false;
@@ -76,6 +76,19 @@ function isDamaged({ bytes, written }: LogState, offset: number, size: number): 
 /** Returns the number of recovered writes. */
 export function keptWrites(recovery: RecoveryState, { records }: LogState): number {
   return records.filter(({ offset }) => recovery.replayed.includes(offset)).length;
+}
+
+/** Returns the damaged records that recovery replayed. Only an edited engine replays any. */
+export function replayedDamage({ replayed }: RecoveryState, log: LogState): WrittenRecord[] {
+  return log.records.filter(
+    ({ offset, size }) => replayed.includes(offset) && isDamaged(log, offset, size),
+  );
+}
+
+/** Formats the contents of a store: `crab = blue, ray = 42`. */
+export function entriesText(entries: RecoveryState['entries']): string {
+  const printable = (text: string) => text.replace(/[^ -~]/g, '·').slice(0, 12);
+  return entries.map((entry) => entry.map(printable).join(' = ')).join(', ') || 'no keys';
 }
 
 /** Returns the footer of a mode's column: whether the store opens, and the verdict on the log. */

@@ -36,7 +36,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
     },
     recover: 'Open the store',
     set: {
-      label: ({ offset, value }) => `Byte ${offset} to ${hex(Uint8Array.of(value))}`,
+      label: ({ offset, value }) => `Set byte ${offset} to 0x${hex(Uint8Array.of(value))}`,
       fields: { offset: position, value: integer(0, 255) },
     },
     truncate: { label: ({ size }) => `Truncate at ${size}`, fields: { size: position } },

@@ -4,7 +4,7 @@ import CostBars from '../../../kit/draw/CostBars.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import MergeTables from './MergeTables.svelte';
 import { merge } from './merge-scenario.ts';
-import { READ_KEY, TABLES_MAX } from './merge-world.ts';
+import { TABLES_MAX } from './merge-world.ts';
 </script>
 
 <Figure scenario={merge} question="Every flush adds a table. How do reads stay fast?">
@@ -12,7 +12,7 @@ import { READ_KEY, TABLES_MAX } from './merge-world.ts';
     <div class="ui-stack">
       <MergeTables now={state} />
       <CostBars
-        unit="Tables checked by a read of {READ_KEY}"
+        unit="Tables checked by a read of {state.key}"
         max={TABLES_MAX}
         bars={[
           { name: 'Before compaction', count: state.cost.before, part: 'before' },

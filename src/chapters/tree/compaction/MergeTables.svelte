@@ -3,7 +3,7 @@
 // output in the row below the stack, and each entry that it keeps slides down into that row.
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { MergeState } from './merge-projection.ts';
-import { MERGE_KEYS, READ_KEY, type SmallTable, TABLES_MAX } from './merge-world.ts';
+import { MERGE_KEYS, type SmallTable, TABLES_MAX } from './merge-world.ts';
 
 let { now }: { now: MergeState } = $props();
 
@@ -21,6 +21,15 @@ const shelves: readonly Shelf[] = $derived.by(() => {
     of.map((table, i) => ({ ...table, concept, row: TABLES_MAX - of.length + i }));
   const below = (of: readonly SmallTable[], concept: Shelf['concept']): Shelf[] =>
     of.map((table) => ({ ...table, concept, row: OUTPUT_ROW }));
+  // The output of a partial compaction takes the place of its oldest input, above the older tables.
+  if (deleted.length > 0 && now.inputCount !== undefined) {
+    const hasOutput = (tables[0]?.number ?? 0) > (deleted[0]?.number ?? 0);
+    const gaps = stack(hasOutput ? deleted.slice(0, -1) : deleted, 'lost');
+    return [
+      ...gaps.map((gap) => ({ ...gap, row: gap.row - tables.length })),
+      ...stack(tables, 'durable'),
+    ];
+  }
   return deleted.length > 0
     ? [...stack(deleted, 'lost'), ...below(tables, 'durable')]
     : [...stack(tables, 'durable'), ...below(output ? [output] : [], 'volatile')];
@@ -38,7 +47,8 @@ const copied = $derived(
       .map((entry) => ({ entry, shelf })),
   ),
 );
-const isFound = $derived(now.checks.some((check) => check.isFound));
+/** The notes use the output's row, unless it is occupied. */
+const noteRow = $derived(shelves.some(({ row }) => row === OUTPUT_ROW) ? 0 : OUTPUT_ROW);
 const rowOf = (table: number) => shelves.find(({ number }) => number === table)?.row ?? 0;
 
 function partOf({ concept, number }: Shelf): string {
@@ -55,13 +65,16 @@ const label = $derived(
 );
 </script>
 
-{#snippet cell({ key, value, sequence }: Row, { row }: Shelf, isCopied = false)}
+{#snippet cell({ key, value, sequence }: Row, { row, rows, number }: Shelf, isCopied = false)}
+  {@const isOlder = rows.some((other) => other.key === key && other.sequence > sequence)}
+  {@const isRead = key === now.key && now.checks.some((one) => one.isFound && one.table === number)}
   <span
     class="entry shape"
     class:copied={isCopied}
+    class:older={isOlder}
     class:tombstone={value === null}
     data-concept={now.dropped.includes(sequence) ? 'lost' : undefined}
-    data-part={isFound && key === READ_KEY ? 'found' : undefined}
+    data-part={isRead ? 'found' : undefined}
     data-moves
     style:--row={row}
     style:--column={MERGE_KEYS.indexOf(key)}
@@ -98,17 +111,23 @@ const label = $derived(
   {#if now.checks.length > 0}
     <span
       class="read"
-      style:--column={MERGE_KEYS.indexOf(READ_KEY)}
+      style:--column={MERGE_KEYS.indexOf(now.key)}
       style:--reach={rowOf(now.checks.at(-1)?.table ?? 0)}
     ></span>
   {/if}
   {#each now.checks.filter((check) => !check.isFound) as { table } (table)}
-    <span class="miss" style:--row={rowOf(table)} style:--column={MERGE_KEYS.indexOf(READ_KEY)}>
-      <b>no {READ_KEY}</b>
+    <span class="miss" style:--row={rowOf(table)} style:--column={MERGE_KEYS.indexOf(now.key)}>
+      <b>no {now.key}</b>
     </span>
   {/each}
   {#each copied as { entry, shelf } (entry.sequence)}{@render cell(entry, shelf, true)}{/each}
   {#each entries as [sequence, { entry, shelf }] (sequence)}{@render cell(entry, shelf)}{/each}
+  <p class="notes" style:--row={noteRow}>
+    {#if now.hasSnapshot}<span class="ui-note">A snapshot is open</span>{/if}
+    {#if now.value !== undefined}
+      <b class="ui-mono" data-part="result">{now.key} → {now.value ?? 'not found'}</b>
+    {/if}
+  </p>
 </div>
 
 <style>
@@ -203,6 +222,35 @@ const label = $derived(
   padding-inline: 0;
   font-weight: 400;
   background: none;
+}
+
+.entry:not(.older) {
+  z-index: 1;
+}
+
+/* An older version in the same table lies behind the newest one. */
+.older {
+  translate: 3px 4px;
+}
+
+.older > * {
+  visibility: hidden;
+}
+
+.notes {
+  right: 0;
+  display: flex;
+  gap: var(--space-3);
+  align-items: center;
+  height: calc(var(--pitch) - 5px);
+}
+
+.notes b {
+  padding: var(--space-1) var(--space-2);
+  font-size: var(--text-ui);
+  color: var(--on-solid);
+  background: var(--c-current);
+  border-radius: var(--radius);
 }
 
 .copied {

@@ -1,17 +1,24 @@
 // The state of the compaction page's first figure: the tables, the merge, and the cost of a read.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { MergeEvent, SmallTable } from './merge-world.ts';
+import { type MergeEvent, READ_KEY, type SmallTable } from './merge-world.ts';
 
 export interface MergeState {
   /** The live tables, newest first. */
   readonly tables: readonly SmallTable[];
+  /** The number of tables that the compaction merges, if they are only the newest. */
+  readonly inputCount: number | undefined;
   /** The table that the compaction is writing. */
   readonly output: SmallTable | undefined;
   /** The sequence numbers of the entries that the compaction has dropped. */
   readonly dropped: readonly number[];
   /** The inputs of the finished compaction, until the next flush. */
   readonly deleted: readonly SmallTable[];
+  readonly hasSnapshot: boolean;
+  /** The key of the latest read. */
+  readonly key: string;
+  /** The result of a finished `get`, which is null if the key is absent. */
+  readonly value: string | null | undefined;
   /** The tables that the current read has checked. */
   readonly checks: readonly { readonly table: number; readonly isFound: boolean }[];
   /** The number of tables that a read checked before the compaction, and after it. */
@@ -20,35 +27,58 @@ export interface MergeState {
 
 export const NO_TABLES: MergeState = {
   tables: [],
+  inputCount: undefined,
   output: undefined,
   dropped: [],
   deleted: [],
+  hasSnapshot: false,
+  key: READ_KEY,
+  value: undefined,
   checks: [],
   cost: {},
 };
 
 export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>): MergeState {
-  const { tables, output } = state;
+  const { tables, output, hasSnapshot, inputCount = tables.length } = state;
   switch (event.type) {
     case 'merge.flush':
-      return { ...NO_TABLES, tables: [event.table, ...tables] };
-    case 'merge.read':
-      return { ...state, checks: [] };
+      return { ...NO_TABLES, hasSnapshot, tables: event.table ? [event.table, ...tables] : tables };
+    case 'merge.snapshot':
+      return { ...state, hasSnapshot: true };
+    case 'merge.read': {
+      const { key = READ_KEY } = event;
+      const cost = key === state.key ? state.cost : {};
+      return { ...state, key, value: undefined, checks: [], cost };
+    }
+    case 'merge.result':
+      return { ...state, value: event.value };
     case 'lookup.ask': {
       const checks = [...state.checks, { table: event.number, isFound: event.ends }];
       const when = state.deleted.length > 0 ? 'after' : 'before';
       return { ...state, checks, cost: { ...state.cost, [when]: checks.length } };
     }
     case 'merge.begin':
-      return { ...state, checks: [], output: { number: event.output, rows: [] } };
+      return {
+        ...state,
+        inputCount: event.count,
+        output: event.output === undefined ? undefined : { number: event.output, rows: [] },
+        deleted: [],
+        value: undefined,
+        checks: [],
+      };
     case 'merge.key':
       return {
         ...state,
-        output: output && { ...output, rows: output.rows.concat(event.kept ?? []) },
+        output: output && { ...output, rows: output.rows.concat(event.kept ?? [], event.held ?? []) },
         dropped: [...state.dropped, ...event.dropped.map(({ sequence }) => sequence)],
       };
     case 'merge.end':
-      return { ...state, tables: output ? [output] : [], output: undefined, deleted: tables };
+      return {
+        ...state,
+        tables: [...(output ? [output] : []), ...tables.slice(inputCount)],
+        output: undefined,
+        deleted: tables.slice(0, inputCount),
+      };
   }
 }
 

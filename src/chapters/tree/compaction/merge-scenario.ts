@@ -1,12 +1,13 @@
 // The scenario of the compaction page's first figure: a slow read, and the merge that speeds it up.
 
+import { integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { entryCount, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
-import { type MergeAction, type MergeEvent, MergeWorld, READ_KEY } from './merge-world.ts';
+import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
+import { type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
+import { type Flush, MERGE_KEYS, type MergeAction, type MergeEvent, MergeWorld, READ_KEY, TABLES_MAX } from './merge-world.ts';
 
 type MergePassage = Passage<MergeAction, MergeState, MergeEvent>;
 
@@ -14,10 +15,31 @@ const DROPPED = { concept: 'lost', text: 'dropped' } as const;
 const KEY_MS = 900;
 const CHECK_MS = 600;
 
+const isKey = oneOf(MERGE_KEYS);
+const isKeyList = listOf(isKey, MERGE_KEYS.length);
+
+/** A compaction that includes the tombstone of `fig`, but not the key's older values. */
+export const PARTIAL_COMPACTION: readonly MergeAction[] = [
+  { do: 'write' },
+  { do: 'compact-newest', count: 3 },
+  { do: 'get', key: 'fig' },
+];
+
 export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEvent>({
   id: 'merge',
   script: [{ do: 'write' }, { do: 'read' }, { do: 'compact' }],
-  actions: { read: `Read ${READ_KEY}`, compact: 'Compact', write: 'Write more' },
+  actions: {
+    read: `Read ${READ_KEY}`,
+    compact: 'Compact',
+    write: 'Write more',
+    flush: { label: flushLabel, fields: { puts: isKeyList, deletes: isKeyList } },
+    snapshot: 'Take a snapshot',
+    'compact-newest': {
+      label: ({ count }) => `Compact the newest ${count} tables`,
+      fields: { count: integer(2, TABLES_MAX) },
+    },
+    get: { label: ({ key }) => `Read ${key}`, fields: { key: isKey } },
+  },
   create: (context) => new MergeWorld(context),
   initial: NO_TABLES,
   project: projectMerge,
@@ -27,21 +49,49 @@ export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEv
     `Each of ${tables.length} flushes has left a table of stock counts, with the newest on top. Press “Read ${READ_KEY}” to look up one key.`,
   narrate(passage) {
     if (passage.entries.length === 0) return [];
-    return { write: narrateWrite, read: narrateRead, compact: narrateMerge }[passage.action.do](
-      passage,
-    );
+    return NARRATORS[passage.action.do](passage);
   },
   events: {
     'merge.flush': ({ table }) =>
-      `A flush writes table ${table.number}, with ${plural(table.rows.length, 'entry', 'entries')}.`,
-    'merge.read': () => sentence`A read of ${code(READ_KEY)} starts at the newest table.`,
-    'merge.begin': ({ output }) => `The compaction starts to write table ${output}.`,
+      table
+        ? `A flush writes table ${table.number}, with ${plural(table.rows.length, 'entry', 'entries')}.`
+        : 'The flush has no entry to keep, so it writes no table.',
+    'merge.snapshot': () => 'A reader takes a snapshot, so compactions must keep what it can see.',
+    'merge.read': ({ key = READ_KEY }) =>
+      sentence`A read of ${code(key)} starts at the newest table.`,
+    'merge.result': ({ key, value }) =>
+      sentence`The read of ${code(key)} returns ${value ?? 'nothing'}.`,
+    'merge.begin': ({ output }) =>
+      output ? `The compaction starts to write table ${output}.` : 'The compaction starts.',
     'merge.key': outcomeOf,
-    'merge.end': (_, { state: { tables, deleted } }) =>
-      `The new table replaces all ${deleted.length} inputs, which are deleted. Of their ${entryCount(deleted)} entries, ${entryCount(tables)} remain.`,
+    'merge.end'(_, { state: { deleted, dropped } }) {
+      const rows = deleted.flatMap((table) => table.rows);
+      const kept = rows.filter(({ sequence }) => !dropped.includes(sequence)).length;
+      return kept > 0
+        ? `The new table replaces all ${deleted.length} inputs, which are deleted. Of their ${rows.length} entries, ${kept} ${kept === 1 ? 'remains' : 'remain'}.`
+        : `No entry remains, so the ${deleted.length} inputs are deleted without a replacement.`;
+    },
   },
   buttons,
 });
+
+const NARRATORS: Record<MergeAction['do'], (passage: MergePassage) => StepDrafts> = {
+  write: narrateWrite,
+  read: narrateRead,
+  compact: narrateMerge,
+  'compact-newest': narrateMerge,
+  flush: (passage) => [passage.stepAt('merge.flush', 'newest')],
+  snapshot: (passage) => [passage.stepAt('merge.snapshot', 'table')],
+  get: (passage) => [passage.stepAt('merge.result', 'result')],
+};
+
+function flushLabel({ puts, deletes }: Flush): string {
+  const parts = [
+    ...(puts.length > 0 ? [`put ${listText(puts)}`] : []),
+    ...(deletes.length > 0 ? [`delete ${listText(deletes)}`] : []),
+  ];
+  return capitalize([...parts, parts.length > 0 ? 'then flush' : 'flush'].join(', '));
+}
 
 function buttons({ tables, cost }: MergeState): ActionButton<MergeAction>[] {
   const isMerged = tables.length <= 1;
@@ -60,12 +110,16 @@ function buttons({ tables, cost }: MergeState): ActionButton<MergeAction>[] {
   ];
 }
 
-function outcomeOf({ key, kept, dropped }: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
+function outcomeOf({ key, kept, dropped, held }: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
   if (!kept)
     return sentence`${code(key)} was deleted, so nothing is copied. Its tombstone is ${DROPPED}, along with ${plural(dropped.length - 1, 'older value')}.`;
+  if (kept.value === null)
+    return sentence`The tombstone of ${code(key)} is copied to the new table, because it may still hide an older value.`;
+  if (held)
+    return sentence`The merge copies the newest value of ${code(key)}, ${kept.value}, and keeps an older version for the snapshot.`;
   if (dropped.length === 0)
     return sentence`${code(key)} has only one value, which is copied to the new table.`;
-  return sentence`The merge copies the newest value of ${code(key)}, ${kept.value ?? ''}, to a new table. ${plural(dropped.length, 'overwritten value is', 'overwritten values are')} ${DROPPED}.`;
+  return sentence`The merge copies the newest value of ${code(key)}, ${kept.value}, to a new table. ${plural(dropped.length, 'overwritten value is', 'overwritten values are')} ${DROPPED}.`;
 }
 
 function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
@@ -83,8 +137,10 @@ function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
   ];
 }
 
-function narrateRead({ after: { checks }, end }: MergePassage): StepDrafts {
+function narrateRead({ after: { checks, tables }, end }: MergePassage): StepDrafts {
   const focus = ['found', checks.length > 1 ? 'before' : 'after'];
+  if (!checks.at(-1)?.isFound || checks.length < tables.length)
+    return [{ focus, caption: sentence`The read of ${code(READ_KEY)} checks ${plural(checks.length, 'table')}.` }];
   if (checks.length === 1)
     return [{ focus, caption: sentence`The read finds ${code(READ_KEY)} in the only table.` }];
   return [
@@ -101,7 +157,7 @@ function narrateRead({ after: { checks }, end }: MergePassage): StepDrafts {
   ];
 }
 
-/** The first key has been overwritten and the second deleted, so each gets a separate step. */
+/** After `write`, the first key has been overwritten and the second deleted, so each gets a step. */
 function narrateMerge(passage: MergePassage): StepDrafts {
   const keys = passage.all('merge.key');
   const [examples, others] = [keys.slice(0, 2), keys.slice(2)];
@@ -109,14 +165,14 @@ function narrateMerge(passage: MergePassage): StepDrafts {
   const gain = before ? ` instead of ${before}` : '';
   return [
     ...examples.map((entry) => passage.stepAt(entry, `key-${entry.event.key}`)),
-    {
+    others.length > 0 && {
       until: others.at(-1),
       motionMs: (others.length - 1) * KEY_MS,
       focus: 'output',
       caption: 'The merge continues in key order, and the newest value of each key wins.',
     },
     passage.stepAt('merge.end', 'table'),
-    {
+    passage.action.do === 'compact' && {
       motionMs: 0,
       focus: ['found', 'after'],
       caption: sentence`A read of ${code(READ_KEY)} now checks ${plural(after, 'table')}${gain}.`,

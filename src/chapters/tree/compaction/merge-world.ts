@@ -9,6 +9,7 @@ import {
   type EventOf,
   MemoryFiles,
   Random,
+  type Snapshot,
   Store,
   utf8,
 } from '../../../kit/engine.ts';
@@ -20,30 +21,38 @@ import {
   projectLevels,
 } from '../../../kit/worlds/projections/levels.ts';
 import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
-import { toBatch } from '../../../kit/worlds/store/world.ts';
+import { type ClientOperation, readText, toBatch } from '../../../kit/worlds/store/world.ts';
 
 /** All keys, in order. */
 export const MERGE_KEYS: readonly string[] = ['egg', 'fig', 'ham', 'jam', 'oat', 'pie', 'tea'];
 /** Only the oldest table holds this key, but the key range of every table includes it. */
 export const READ_KEY = 'jam';
 
-interface Flush {
+export interface Flush {
   readonly puts: readonly string[];
-  readonly deletes?: readonly string[];
+  readonly deletes: readonly string[];
 }
 
-const FIRST_FLUSH: Flush = { puts: ['egg', 'fig', READ_KEY, 'oat'] };
+const FIRST_FLUSH: Flush = { puts: ['egg', 'fig', READ_KEY, 'oat'], deletes: [] };
 const LATER_FLUSHES: readonly Flush[] = [
-  { puts: ['fig', 'ham', 'pie'] },
-  { puts: ['egg', 'oat', 'tea'] },
+  { puts: ['fig', 'ham', 'pie'], deletes: [] },
+  { puts: ['egg', 'oat', 'tea'], deletes: [] },
   { puts: ['ham', 'pie'], deletes: ['fig'] },
-  { puts: ['egg', 'tea'] },
-  { puts: ['ham', 'pie'] },
+  { puts: ['egg', 'tea'], deletes: [] },
+  { puts: ['ham', 'pie'], deletes: [] },
 ];
-export const TABLES_MAX = 1 + LATER_FLUSHES.length;
+/** The flushes of `write`, which skips the first unless the store is empty. */
+export const FLUSHES: readonly Flush[] = [FIRST_FLUSH, ...LATER_FLUSHES];
+export const TABLES_MAX = FLUSHES.length;
 
-/** `compact` ends with a read, which measures the gain. */
-export type MergeAction = { readonly do: 'write' | 'read' | 'compact' };
+export type MergeAction =
+  /** The figure's buttons. `compact` ends with a read, which measures the gain. */
+  | { readonly do: 'write' | 'read' | 'compact' }
+  | ({ readonly do: 'flush' } & Flush)
+  /** Takes a snapshot, and releases the previous one. */
+  | { readonly do: 'snapshot' }
+  | { readonly do: 'compact-newest'; readonly count: number }
+  | { readonly do: 'get'; readonly key: string };
 
 export interface SmallTable {
   readonly number: number;
@@ -51,15 +60,21 @@ export interface SmallTable {
 }
 
 export type MergeEvent =
-  | { readonly type: 'merge.flush'; readonly table: SmallTable }
-  | { readonly type: 'merge.read' }
-  | { readonly type: 'merge.begin'; readonly output: number }
+  | { readonly type: 'merge.flush'; readonly table: SmallTable | undefined }
+  | { readonly type: 'merge.snapshot' }
+  /** `key` defaults to `READ_KEY`. */
+  | { readonly type: 'merge.read'; readonly key?: string }
+  | { readonly type: 'merge.result'; readonly key: string; readonly value: string | null }
+  /** `count` is the number of inputs, if they are only the newest tables. */
+  | { readonly type: 'merge.begin'; readonly output: number | undefined; readonly count?: number }
   /** The outcome for all entries of one key. `dropped` is ordered from newest to oldest. */
   | {
       readonly type: 'merge.key';
       readonly key: string;
       readonly kept: Row | undefined;
       readonly dropped: readonly Row[];
+      /** Older versions that the output holds for the snapshot. */
+      readonly held?: readonly Row[];
     }
   | { readonly type: 'merge.end' }
   | EventOf<'lookup.ask'>;
@@ -70,6 +85,7 @@ export class MergeWorld {
   readonly #files = new MemoryFiles();
   readonly #store: Store;
   #tree: LevelsState = NO_LEVELS;
+  #snapshot: Snapshot | undefined;
 
   constructor({ seed, trace }: Context<MergeEvent>) {
     this.#trace = trace;
@@ -83,23 +99,43 @@ export class MergeWorld {
 
   apply(action: MergeAction): void {
     const tables = this.#tables();
-    if (action.do === 'write' && tables.length <= 1) {
-      if (tables.length === 0) this.#flush(FIRST_FLUSH);
-      for (const flush of LATER_FLUSHES) this.#flush(flush);
+    switch (action.do) {
+      case 'write':
+        if (tables.length === 0) this.#flush(FIRST_FLUSH);
+        if (tables.length <= 1) for (const flush of LATER_FLUSHES) this.#flush(flush);
+        break;
+      case 'flush':
+        if (tables.length < TABLES_MAX) this.#flush(action);
+        break;
+      case 'snapshot':
+        this.#snapshot?.release();
+        this.#snapshot = this.#store.snapshot();
+        this.#trace({ type: 'merge.snapshot' });
+        break;
+      case 'compact':
+        if (tables.length <= 1) break;
+        this.#compact(tables, tables.length);
+        this.#read();
+        break;
+      case 'compact-newest':
+        if (tables.length > 1) this.#compact(tables, action.count);
+        break;
+      case 'read':
+        if (tables.length > 0) this.#read();
+        break;
+      case 'get':
+        this.#get(action.key);
     }
-    if (action.do === 'compact' && tables.length > 1) this.#compact(tables);
-    if (action.do === 'read' && tables.length > 0) this.#read();
   }
 
-  #flush({ puts, deletes = [] }: Flush): void {
-    this.#store.write(
-      toBatch([
-        ...puts.map((key) => [key, String(this.#random.between(10, 99))] as const),
-        ...deletes.map((key) => [key, null] as const),
-      ]),
-    );
+  #flush(flush: Flush): void {
+    const before = this.#tables();
+    // A flush applies the retention rules too. The snapshot leaves the tombstones to the compaction.
+    const snapshot = this.#store.snapshot();
+    this.#store.write(toBatch(operationsOf(flush, this.#random)));
     this.#store.flush();
-    this.#trace({ type: 'merge.flush', table: this.#tables()[0] as SmallTable });
+    snapshot.release();
+    this.#trace({ type: 'merge.flush', table: this.#addedSince(before) });
   }
 
   #read(): void {
@@ -107,20 +143,29 @@ export class MergeWorld {
     this.#store.get(utf8(READ_KEY));
   }
 
-  #compact(inputs: readonly SmallTable[]): void {
+  #get(key: string): void {
+    this.#trace({ type: 'merge.read', key });
+    this.#trace({ type: 'merge.result', key, value: readText(this.#store, key) });
+  }
+
+  /** Merges the newest `count` tables. The output stays in level 0 if it lies above other tables. */
+  #compact(tables: readonly SmallTable[], count: number): void {
+    const inputs = tables.slice(0, count);
+    const isPartial = count < tables.length;
     const numbers = inputs.map(({ number }) => number);
-    this.#store.compactTables(numbers, 1);
-    const output = this.#tables()[0] as SmallTable;
-    this.#trace({ type: 'merge.begin', output: output.number });
+    this.#store.compactTables(numbers, isPartial ? 0 : 1);
+    const output = this.#addedSince(tables);
+    this.#trace({ type: 'merge.begin', output: output?.number, ...(isPartial && { count }) });
     for (const key of MERGE_KEYS) {
-      const kept = output.rows.find((row) => row.key === key);
+      const [kept, ...held] = output?.rows.filter((row) => row.key === key) ?? [];
       const dropped = inputs
         .flatMap(({ rows }) => rows)
-        .filter((row) => row.key === key && row.sequence !== kept?.sequence);
-      this.#trace({ type: 'merge.key', key, kept, dropped });
+        .filter((row) => row.key === key)
+        .filter(({ sequence }) => !output?.rows.some((row) => row.sequence === sequence));
+      if (kept || dropped.length > 0)
+        this.#trace({ type: 'merge.key', key, kept, dropped, ...(held.length > 0 && { held }) });
     }
     this.#trace({ type: 'merge.end' });
-    this.#read();
   }
 
   /** Returns the live tables, newest first. */
@@ -130,4 +175,17 @@ export class MergeWorld {
       rows: readRows(this.#files, number),
     }));
   }
+
+  /** Returns the new table, or undefined if the engine had no entry to write. */
+  #addedSince(before: readonly SmallTable[]): SmallTable | undefined {
+    return this.#tables().find(({ number }) => !before.some((old) => old.number === number));
+  }
+}
+
+/** Returns the batch that the client writes before a flush. Each put draws one random number. */
+export function operationsOf({ puts, deletes }: Flush, random: Random): ClientOperation[] {
+  return [
+    ...puts.map((key) => [key, String(random.between(10, 99))] as const),
+    ...deletes.map((key) => [key, null] as const),
+  ];
 }

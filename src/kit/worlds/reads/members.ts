@@ -57,8 +57,8 @@ const isKey = matching(/^[ -~]{0,24}$/);
 const { parse, label } = actionSetOf<ReadAction>({
   open: {
     label: ({ cacheBlocks, bitsPerKey }) =>
-      `Cache for ${blocksText(cacheBlocks)}, ${bitsPerKey} filter bits`,
-    fields: { cacheBlocks: integer(0, CACHE_BLOCKS_MAX), bitsPerKey: integer(1, BITS_MAX) },
+      `Open with ${cacheBlocks} cache blocks, ${bitsPerKey} filter bits`,
+    fields: { cacheBlocks: integer(0, CACHE_BLOCKS_MAX), bitsPerKey: integer(1, BITS_MAX), rewritten: optional(integer(0, ORDERS - 1)) },
   },
   get: { label: ({ key }) => `Get ${key}`, fields: { key: isKey } },
   'get-hot': 'Get the hot keys',

@@ -33,7 +33,8 @@ export type KeyDistribution = 'hot' | 'there' | 'missing';
 export const KEY_DISTRIBUTIONS: readonly KeyDistribution[] = ['hot', 'there', 'missing'];
 
 export type ReadAction =
-  | ({ readonly do: 'open' } & Setup)
+  /** `rewritten` is an order that the memtable holds in addition to its usual ones. */
+  | ({ readonly do: 'open'; readonly rewritten?: number } & Setup)
   | { readonly do: 'get'; readonly key: string }
   /** Gets each of `HOT_KEYS` once. */
   | { readonly do: 'get-hot' }
@@ -146,7 +147,7 @@ export class ReadWorld {
   apply(action: ReadAction): void | Iterator<void> {
     switch (action.do) {
       case 'open':
-        return this.#open(action);
+        return this.#open(action, action.rewritten);
       case 'get':
         this.#get(action.key);
         break;
@@ -188,7 +189,7 @@ export class ReadWorld {
     return orderKey(random.pick(EXISTING_ORDERS));
   }
 
-  *#open({ cacheBlocks, bitsPerKey }: Setup): Generator<void> {
+  *#open({ cacheBlocks, bitsPerKey }: Setup, rewritten: number | undefined): Generator<void> {
     this.#isTracing = false;
     this.#blocks = new Map();
     this.#levels = NO_LEVELS;
@@ -206,7 +207,7 @@ export class ReadWorld {
       stopTables: 64,
       seed: this.#context.seed,
     });
-    const memtables = yield* build(store, () => this.#level0());
+    const memtables = yield* build(store, rewritten, () => this.#level0());
     const floors = { ...memtables, tables: this.#plans() };
     this.#store = store;
     this.#context.trace({ type: 'client.open', cacheBlocks, bitsPerKey, floors });
@@ -237,37 +238,53 @@ export class ReadWorld {
   }
 }
 
+/** The writes that fill one memtable, level or table of level 0. */
+export interface Layer {
+  readonly source: string;
+  readonly numbers: readonly number[];
+  readonly dish: string;
+  /** A write to `COUNTER`: the base value in the oldest layer, and an increment in the others. */
+  readonly counter?: { readonly do: 'put' | 'add'; readonly amount: number };
+}
+
+/** Returns all writes of setup, oldest first. */
+export function layersOf(rewritten: number | undefined) {
+  const active = rewritten === undefined ? ACTIVE : [...new Set([...ACTIVE, rewritten])];
+  return [
+    { source: 'level 2', numbers: orders(LEVEL_2), dish: 'boiled', counter: { do: 'put', amount: 40 } },
+    { source: 'level 1', numbers: orders(LEVEL_1), dish: 'fried', counter: { do: 'add', amount: 7 } },
+    { source: 'level 0', numbers: orders(LEVEL_0[0]), dish: 'smoked' },
+    { source: 'level 0', numbers: orders(LEVEL_0[1]), dish: 'smoked', counter: { do: 'add', amount: 1 } },
+    { source: 'level 0', numbers: orders(LEVEL_0[2]), dish: 'smoked' },
+    { source: 'the frozen memtable', numbers: FROZEN, dish: 'salted' },
+    { source: 'the memtable', numbers: active, dish: 'fresh' },
+  ] as const satisfies readonly Layer[];
+}
+
+export const orderValue = (number: number, dish: string): string => `${dish} crab ${number}`;
+
 /** Fills the store from the deepest level up, as drawn in the header. */
 function* build(
   store: Store,
+  rewritten: number | undefined,
   newTables: () => number[],
 ): Generator<void, Pick<StoreLayout, 'memtable' | 'frozen'>> {
-  const count = (value: number) => Uint8Array.of(value, 0);
-  const base = new Batch().put(utf8(COUNTER), count(40));
-  yield* buildLevel(store, LEVEL_2, 'boiled', base, 2, newTables);
-  yield* buildLevel(
-    store,
-    LEVEL_1,
-    'fried',
-    new Batch().merge(utf8(COUNTER), 'add', count(7)),
-    1,
-    newTables,
-  );
-  for (const [index, holds] of LEVEL_0.entries()) {
-    const batch = new Batch();
-    if (index === 1) batch.merge(utf8(COUNTER), 'add', count(1));
-    store.write(putAll(batch, orders(holds), 'smoked'), 'none');
+  const [level2, level1, oldest, middle, newest, frozen, active] = layersOf(rewritten);
+  yield* buildLevel(store, level2, 2, newTables);
+  yield* buildLevel(store, level1, 1, newTables);
+  for (const layer of [oldest, middle, newest]) {
+    store.write(batchOf(layer), 'none');
     store.flush();
     yield;
   }
-  store.write(putAll(new Batch(), FROZEN, 'salted'), 'none');
+  store.write(batchOf(frozen), 'none');
   const frozenNumber = LEVEL_0.length + 5;
   store.setOptions({ memtableBytes: MEMTABLE_BYTES_MIN });
-  store.write(putAll(new Batch(), ACTIVE, 'fresh'), 'none');
+  store.write(batchOf(active), 'none');
   store.setOptions({ memtableBytes: BIG_BYTES });
   return {
-    memtable: { number: frozenNumber + 1, keys: ACTIVE.map(orderKey) },
-    frozen: { number: frozenNumber, keys: FROZEN.map(orderKey) },
+    memtable: { number: frozenNumber + 1, keys: active.numbers.map(orderKey) },
+    frozen: { number: frozenNumber, keys: frozen.numbers.map(orderKey) },
   };
 }
 
@@ -277,30 +294,31 @@ function* build(
  */
 function* buildLevel(
   store: Store,
-  holds: (n: number) => boolean,
-  dish: string,
-  batch: Batch,
+  layer: Layer,
   level: number,
   newTables: () => number[],
 ): Generator<void> {
-  const all = orders(holds);
-  store.write(putAll(batch, all.slice(0, -1), dish), 'none');
+  const { numbers, source, dish } = layer;
+  store.write(batchOf({ ...layer, numbers: numbers.slice(0, -1) }), 'none');
   store.flush();
   yield;
-  const ends = [all[0] as number, all.at(-1) as number];
-  store.write(putAll(new Batch(), ends, dish), 'none');
+  const ends = [numbers[0] as number, numbers.at(-1) as number];
+  store.write(batchOf({ source, dish, numbers: ends }), 'none');
   store.flush();
   yield;
   store.compactTables(newTables(), level);
   yield;
 }
 
-function putAll(batch: Batch, numbers: readonly number[], dish: string): Batch {
-  for (const number of numbers) batch.put(utf8(orderKey(number)), utf8(`${dish} crab ${number}`));
+function batchOf({ numbers, dish, counter }: Layer): Batch {
+  const batch = new Batch();
+  if (counter?.do === 'put') batch.put(utf8(COUNTER), Uint8Array.of(counter.amount, 0));
+  if (counter?.do === 'add') batch.merge(utf8(COUNTER), 'add', Uint8Array.of(counter.amount, 0));
+  for (const number of numbers) batch.put(utf8(orderKey(number)), utf8(orderValue(number, dish)));
   return batch;
 }
 
 /** Formats a value: the counter as a number, and anything else as text. */
-function valueText(key: string, value: Uint8Array): string {
+export function valueText(key: string, value: Uint8Array): string {
   return key === COUNTER ? String(value[0]) : text(value);
 }

@@ -8,7 +8,7 @@ import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 import type { ScanRange } from '../../../../engine/lsm/scan.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
-import { encode, Model, type Operation, select } from '../../../model/model.ts';
+import { encode, Model, type Operation, select } from '../../../../engine/check/store-model.ts';
 
 const SEEDS = Number(process.env['MODEL_RUNS'] ?? 30);
 const KEYS = 400;

@@ -1,5 +1,6 @@
 // The reference model of a store: a map from each key to its entries. It covers all five kinds of
-// entries, snapshots (copies of the map) and the clock, but not levels, files or caches.
+// entries, snapshots (copies of the map) and the clock, but not levels, files or caches. The model and
+// crash tests compare a store with it, and so do the book's trials of edited code.
 //
 //     key    known
 //     a      put 5 (until 130), then add 1, then max 9       at 129: 9       at 130: from nothing
@@ -7,10 +8,10 @@
 // A merge over a value that expires counts from nothing once the value is gone, so the chain is
 // kept and folded when it is read.
 
-import { compareBytes, concatBytes } from '../../engine/base/bytes.ts';
-import type { Batch } from '../../engine/lsm/batch.ts';
-import { fold, type OperatorName, operatorId, type UserMerge } from '../../engine/lsm/operators.ts';
-import type { ScanRange } from '../../engine/lsm/scan.ts';
+import { compareBytes, concatBytes } from '../base/bytes.ts';
+import type { Batch } from '../lsm/batch.ts';
+import { fold, type OperatorName, operatorId, type UserMerge } from '../lsm/operators.ts';
+import type { ScanRange } from '../lsm/scan.ts';
 
 export type Entry = readonly [key: Uint8Array, value: Uint8Array];
 
@@ -21,7 +22,7 @@ export type Operation =
   | { do: 'delete range'; from: Uint8Array; to: Uint8Array }
   | { do: 'merge'; key: Uint8Array; operator: OperatorName; operand: Uint8Array };
 
-/** The user's own operator in all tests: it appends, up to a bound, so order matters. */
+/** The model's custom merge operator. It appends, up to a limit, so the order of merges matters. */
 export const appendBytes: UserMerge = (_key, base, operand) =>
   concatBytes(base ?? new Uint8Array(0), operand).slice(-20);
 
@@ -41,11 +42,11 @@ interface Known {
   readonly key: Uint8Array;
   readonly value: Uint8Array | undefined;
   readonly expiresMs: number | undefined;
-  /** Oldest first, each with its operator's number in front. */
+  /** Oldest first. */
   readonly merges: readonly { operator: OperatorName; operand: Uint8Array }[];
 }
 
-/** The map. What is known of a key is replaced, never changed, so copies are cheap. */
+/** The expected contents of a store. A key's state is immutable, so copies are cheap. */
 export class Model {
   readonly #known: Map<string, Known>;
 
@@ -53,7 +54,7 @@ export class Model {
     this.#known = new Map(known);
   }
 
-  /** The same map, which goes its own way from now on. */
+  /** Returns an independent copy. */
   copy(): Model {
     return new Model(this.#known);
   }
@@ -67,7 +68,7 @@ export class Model {
     } else this.#merge(operation);
   }
 
-  /** What is there at `nowMs`, in order. */
+  /** Returns the entries that are visible at `nowMs`, in key order. */
   at(nowMs: number): Entry[] {
     const entries: Entry[] = [];
     for (const known of this.#known.values()) {
@@ -97,7 +98,7 @@ export class Model {
   }
 }
 
-/** What a scan of `range` shows of `entries`, which are in order. */
+/** Returns the result of a scan over `entries`, which must be in key order. */
 export function select(
   entries: readonly Entry[],
   { gte, gt, lte, lt, prefix, reverse, limit }: ScanRange,
@@ -114,12 +115,12 @@ export function select(
   return limit === undefined ? ordered : ordered.slice(0, limit);
 }
 
-/** Entries as one text, for comparing quickly and for messages that a person can read. */
+/** Formats entries as one string, for fast comparison and for messages. */
 export function textOf(entries: readonly Entry[]): string {
   return entries.map(([key, value]) => `${nameOf(key)}=${nameOf(value)}`).join('\n');
 }
 
-/** Bytes as text, each byte a character: the same text for the same bytes only. */
+/** Converts each byte to one character, so that different bytes give different strings. */
 export function nameOf(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes);
 }

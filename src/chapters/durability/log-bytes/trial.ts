@@ -1,0 +1,130 @@
+// The trial of the log reader. It damages the log, and compares the store that recovers in the
+// default mode with the store's model. Every write was synced, so the rules are:
+//
+// 1. The store holds a prefix of the writes.
+// 2. The prefix includes the last intact record, or else the store refuses to open.
+// 3. The store opens if the log was only truncated, or damaged no earlier than its last record.
+
+import type { Failure, Finding, Trial } from '../../../kit/code/trial.ts';
+import type { Random } from '../../../kit/engine.ts';
+import { type Run, run, scriptOf } from '../../../kit/play/history.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { expectedAfter, longestPrefix } from '../../../kit/worlds/store/expected.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import { entriesText, isDamaged, replayedDamage } from './outcome.ts';
+import {
+  EMPTY_LOG,
+  type LogBytesState,
+  type LogState,
+  projectLogBytes,
+  recoveryOf,
+  type WrittenRecord,
+} from './projection.ts';
+import { flipOf, logBytes, SCRIPT } from './scenario.ts';
+import { DEFAULT_MODE, type LogAction, type LogEvent, type LogWorld, WRITES } from './world.ts';
+
+type LogRun = Run<LogAction, LogEvent>;
+
+const WRITE_ALL = SCRIPT.filter((action) => action.do === 'write');
+/** The undamaged log. Writing it does not run the edited function. */
+const INTACT = run(logBytes, { ...scriptOf(logBytes), actions: WRITE_ALL }).entries.reduce(
+  projectLogBytes,
+  EMPTY_LOG,
+);
+/** The first candidates flip a bit in the records of these writes, whose values are still current. */
+const LIKELY_WRITES = [2, 4];
+
+export const trial: Trial<LogWorld, LogAction, LogBytesState, LogEvent> = {
+  scenario: logBytes,
+  editable: { path: 'engine/lsm/wal/reader.ts', symbol: 'LogReader.at' },
+  experiments: [
+    { label: 'Skip the checksum', mutant: 'a log record’s checksum is not verified' },
+    { label: 'Stop at the damage', mutant: 'a damaged record counts as the end of the log' },
+  ],
+  checks:
+    'the store recovers a prefix of the writes, opens after a torn tail, and never silently drops an intact record',
+  candidate(attempt, random) {
+    const write = LIKELY_WRITES[attempt];
+    const damage =
+      write === undefined
+        ? Array.from({ length: random.between(1, 2) }, () => randomDamage(random))
+        : [flipOf(INTACT, write)];
+    return { seed: logBytes.seed, actions: [...WRITE_ALL, ...damage] };
+  },
+  check,
+};
+
+function randomDamage(random: Random): LogAction {
+  const { bytes, records } = INTACT.log;
+  const offset = random.below(bytes.length);
+  if (random.chance(1, 4)) return { do: 'truncate', size: offset };
+  if (random.chance(1, 6)) {
+    const record = random.pick(records);
+    return { do: 'copy', offset: record.offset, size: record.size };
+  }
+  const mask = random.chance(2, 3) ? 1 << random.below(8) : random.between(1, 255);
+  return { do: 'set', offset, value: (bytes[offset] as number) ^ mask };
+}
+
+function check({ entries }: LogRun): Failure | undefined {
+  let state = EMPTY_LOG;
+  for (const entry of entries) {
+    state = projectLogBytes(state, entry);
+    if (entry.event.type !== 'log.outcome' || entry.event.case !== DEFAULT_MODE) continue;
+    const sentence = harmOf(state);
+    if (sentence === undefined) continue;
+    const harm = { cursor: entry.index + 1, sentence, focus: ['outcome'] };
+    return { broken: causeOf(entries.slice(0, entry.index), state), harm };
+  }
+  return undefined;
+}
+
+/** Describes how the recovered store violates the rules, if it does. */
+function harmOf(state: LogBytesState): string | undefined {
+  const { log } = state;
+  const { phase, entries } = recoveryOf(state, DEFAULT_MODE);
+  if (phase === 'refused') {
+    const changedAt = log.bytes.findIndex((byte, at) => byte !== log.written[at]);
+    if (changedAt >= 0 && changedAt < (log.records.at(-1)?.offset ?? Infinity)) return undefined;
+    return log.records.every((record) => isIntact(log, record))
+      ? 'The store refuses to open, although every record is intact.'
+      : 'The store refuses to open, although an ordinary power cut can leave such a log.';
+  }
+  const operations = log.records.map(({ write }) => WRITES[write] as ClientOperation);
+  const kept = longestPrefix(operations, new Map(entries));
+  if (kept === undefined) {
+    const expected = entriesText([...expectedAfter(operations)]);
+    return `The store reports no error and serves ${entriesText(entries)}, but the client wrote ${expected}.`;
+  }
+  if (kept > log.records.findLastIndex((record) => isIntact(log, record))) return undefined;
+  const lost = plural(operations.length - kept, 'acknowledged write');
+  return `The store reports no error, but has lost ${lost}. It now holds ${entriesText(entries)}.`;
+}
+
+/** Finds the record that recovery misjudged. `entries` ends just before the recovery's outcome. */
+function causeOf(entries: LogRun['entries'], state: LogBytesState): Finding {
+  const { log } = state;
+  const recovery = recoveryOf(state, DEFAULT_MODE);
+  const [accepted] = replayedDamage(recovery, log);
+  const record = accepted ?? log.records.find(({ offset }) => !recovery.replayed.includes(offset));
+  if (record === undefined)
+    return { cursor: entries.length, sentence: 'Recovery misreads the log.', focus: ['log'] };
+  const number = log.records.indexOf(record) + 1;
+  const focus = [`record-${number}`, 'checksums'];
+  if (accepted) {
+    const replay = entries.findLastIndex(
+      ({ event }) => event.type === 'wal.replay.record' && event.offset === accepted.offset,
+    );
+    const sentence = `Record ${number} no longer matches its checksum, but recovery replays it.`;
+    return { cursor: replay + 1, sentence, focus };
+  }
+  let sentence = `Recovery mistakes the damage in record ${number} for the end of the log, although later records are intact.`;
+  if (isIntact(log, record)) sentence = `Recovery does not replay record ${number}, which is intact.`;
+  else if (recovery.phase === 'refused')
+    sentence = `Record ${number} is a torn tail, but recovery treats it as corruption.`;
+  return { cursor: entries.length, sentence, focus };
+}
+
+function isIntact(log: LogState, { offset, size }: WrittenRecord): boolean {
+  return offset < log.bytes.length && !isDamaged(log, offset, size);
+}

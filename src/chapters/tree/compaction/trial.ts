@@ -1,0 +1,135 @@
+// The trial of the tombstone rule. It compares the tables and the reads with the store's model.
+
+import type { Failure, Finding, Trial } from '../../../kit/code/trial.ts';
+import { Random } from '../../../kit/engine.ts';
+import type { Run } from '../../../kit/play/history.ts';
+import { expectedAfter } from '../../../kit/worlds/store/expected.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import { type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
+import { merge, PARTIAL_COMPACTION } from './merge-scenario.ts';
+import {
+  FLUSHES,
+  type Flush,
+  MERGE_KEYS,
+  type MergeAction,
+  type MergeEvent,
+  type MergeWorld,
+  operationsOf,
+  TABLES_MAX,
+} from './merge-world.ts';
+
+type MergeRun = Run<MergeAction, MergeEvent>;
+
+const LIKELY: readonly (readonly MergeAction[])[] = [
+  PARTIAL_COMPACTION,
+  [
+    { do: 'flush', puts: ['egg', 'fig'], deletes: [] },
+    { do: 'snapshot' },
+    { do: 'flush', puts: ['ham'], deletes: ['fig'] },
+    { do: 'compact-newest', count: 2 },
+    { do: 'get', key: 'fig' },
+  ],
+];
+
+export const trial: Trial<MergeWorld, MergeAction, MergeState, MergeEvent> = {
+  scenario: merge,
+  editable: { path: 'engine/lsm/compaction/retention.ts', symbol: 'RetentionPolicy.#takeDelete' },
+  experiments: [
+    { label: 'Drop the tombstone early', mutant: 'a tombstone is dropped above an older table' },
+    { label: 'Ignore snapshots', mutant: 'a tombstone is dropped despite an older snapshot' },
+  ],
+  checks: 'every read returns the last put or delete (the figure writes no merge operands)',
+  candidate: (attempt, random) => ({
+    seed: attempt + 1,
+    actions: LIKELY[attempt] ?? [
+      ...Array.from({ length: random.between(3, 14) }, () => randomAction(random)),
+      ...MERGE_KEYS.map((key) => ({ do: 'get', key }) as const),
+    ],
+  }),
+  check,
+};
+
+function randomAction(random: Random): MergeAction {
+  if (random.chance(1, 3)) return { do: 'compact-newest', count: random.between(2, TABLES_MAX) };
+  if (random.chance(1, 4)) return { do: random.pick(['snapshot', 'write'] as const) };
+  const keys = MERGE_KEYS.filter(() => random.chance(1, 2));
+  const deletes = keys.filter(() => random.chance(1, 3));
+  return { do: 'flush', puts: keys.filter((key) => !deletes.includes(key)), deletes };
+}
+
+function check(run: MergeRun): Failure | undefined {
+  const random = new Random(run.history.seed);
+  const flushes = flushesOf(run);
+  const written: ClientOperation[] = [];
+  /** For each key, the flush or compaction since which the tables have contradicted the model. */
+  const broken = new Map<string, Finding>();
+  let first: Finding | undefined;
+  let state = NO_TABLES;
+  for (const entry of run.entries) {
+    const { event, index } = entry;
+    state = projectMerge(state, entry);
+    if (event.type === 'merge.flush') written.push(...operationsOf(flushes.shift() as Flush, random));
+    if (event.type === 'merge.flush' || event.type === 'merge.end') {
+      const expected = expectedAfter(written);
+      for (const key of MERGE_KEYS) {
+        if ((newestOf(state, key)?.value ?? undefined) === expected.get(key)) broken.delete(key);
+        else if (!broken.has(key)) broken.set(key, findingOf(run, index, state, key));
+        first ??= broken.get(key);
+      }
+    }
+    if (event.type !== 'merge.result') continue;
+    const { key, value } = event;
+    const expected = expectedAfter(written).get(key) ?? null;
+    if (value === expected) continue;
+    const sentence =
+      expected === null
+        ? `The client deleted ${key}, but a read now returns ${valueText(value)}. The deleted key is back.`
+        : `The client last set ${key} to ${expected}, but a read now returns ${valueText(value)}.`;
+    const harm = { cursor: index + 1, sentence, focus: ['found', 'result'] };
+    return { broken: broken.get(key) ?? harm, harm };
+  }
+  return first && { broken: first };
+}
+
+/** Returns the flushes that the run performed, because a full figure ignores some actions. */
+function flushesOf({ history, spans, entries }: MergeRun): Flush[] {
+  return spans.flatMap(({ first, end }, index) => {
+    const action = history.actions[index];
+    const done = entries.slice(first, end).filter(({ event }) => event.type === 'merge.flush');
+    if (done.length === 0) return [];
+    if (action?.do === 'flush') return [action];
+    const wasEmpty = entries.slice(0, first).reduce(projectMerge, NO_TABLES).tables.length === 0;
+    return FLUSHES.slice(wasEmpty ? 0 : 1).slice(0, done.length);
+  });
+}
+
+/** Returns the entry at which a read of the key stops. */
+function newestOf({ tables }: MergeState, key: string) {
+  return tables
+    .flatMap(({ number, rows }) => rows.map((row) => ({ ...row, table: number })))
+    .find((row) => row.key === key);
+}
+
+/** Describes the flush or compaction that ended at `index` and left the key with a wrong value. */
+function findingOf({ entries }: MergeRun, index: number, state: MergeState, key: string): Finding {
+  const isFlush = entries[index]?.event.type === 'merge.flush';
+  const begin = entries.findLastIndex(
+    (entry) => entry.index < index && entry.event.type === 'merge.begin',
+  );
+  const decision = entries
+    .slice(isFlush ? index : begin, index)
+    .find(({ event }) => event.type === 'merge.key' && event.key === key);
+  const subject = isFlush ? 'The flush' : 'The compaction';
+  const newest = newestOf(state, key);
+  const isHeld = decision?.event.type === 'merge.key' && decision.event.kept !== undefined;
+  let sentence = `${subject} leaves a wrong entry for ${key} on top, with ${valueText(newest?.value ?? null)}.`;
+  if (newest?.value && isHeld && state.hasSnapshot)
+    sentence = `${subject} drops the tombstone of ${key}, but keeps the older value ${newest.value} for the snapshot.`;
+  else if (newest?.value && !isHeld)
+    sentence = `${subject} drops the tombstone of ${key}, although table ${newest.table} still holds the older value ${newest.value}.`;
+  return { cursor: (decision?.index ?? index) + 1, sentence, focus: [`key-${key}`] };
+}
+
+function valueText(value: string | null): string {
+  return value === '' ? 'an empty value' : (value?.slice(0, 20) ?? 'nothing');
+}
