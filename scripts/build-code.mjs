@@ -12,6 +12,7 @@ import { scenariosIn } from '../src/kit/play/scenario.ts';
 import { INSTRUMENTED_LIST, trialFiles } from './instrumented-files.mjs';
 import { engineWithout } from './mutants/engine-without.mjs';
 import { MUTANTS } from './mutants/mutants.ts';
+import { STORAGE_MUTANTS } from './mutants/storage.ts';
 import { TRANSACTION_MUTANTS } from './mutants/transactions.ts';
 import { target, treeshake } from './target.mjs';
 
@@ -106,7 +107,9 @@ function editableOf({ editable: { path, symbol }, experiments, checks }) {
   const declaration = findDeclaration(read(path), { path, symbol });
   const text = textOf(read(path), declaration);
   const mutate = (name) => {
-    const mutant = [...MUTANTS, ...TRANSACTION_MUTANTS].find((one) => one.name === name);
+    const mutant = [...MUTANTS, ...STORAGE_MUTANTS, ...TRANSACTION_MUTANTS].find(
+      (one) => one.name === name,
+    );
     if (!mutant) throw new Error(`mutant "${name}" not found in scripts/mutants`);
     return mutant.edits.reduce((edited, { file, find, replace }) => {
       if (file !== path || !edited.includes(find))

@@ -69,7 +69,11 @@ export const STORAGE_MUTANTS: readonly StorageMutant[] = [
     why: 'recovery silently discards the durable writes that follow it',
     test: DAMAGE,
     edits: [
-      { file: LOG_READER, find: CHECKSUM_TEST, replace: 'if (computed !== stored) return undefined;' },
+      {
+        file: LOG_READER,
+        find: CHECKSUM_TEST,
+        replace: 'if (computed !== stored) return undefined;',
+      },
     ],
   },
   {

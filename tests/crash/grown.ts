@@ -3,6 +3,14 @@
 import { utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
+import {
+  appendBytes,
+  type Entry,
+  encode,
+  Model,
+  nameOf,
+  type Operation,
+} from '../../engine/check/store-model.ts';
 import type { Files } from '../../engine/env/files.ts';
 import { MemoryFiles } from '../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
@@ -10,7 +18,6 @@ import { Batch } from '../../engine/lsm/batch.ts';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
-import { appendBytes, type Entry, encode, Model, nameOf, type Operation } from '../../engine/check/store-model.ts';
 
 useDeflate();
 

@@ -18,10 +18,14 @@ async function failuresOf(copy: string, file: string, signal: AbortSignal): Prom
   const options = ['--bail=1', `--testTimeout=${TIMEOUT_MS}`, '--reporter=json'];
   const env = { ...process.env, TEST_SUITE: 'long', MODEL_SEED: '1' };
   const command = [VITEST, 'run', file, ...options, '--outputFile=report.json'];
-  await new Promise((done) => execFile(process.execPath, command, { cwd: copy, env, signal }, done));
+  await new Promise((done) =>
+    execFile(process.execPath, command, { cwd: copy, env, signal }, done),
+  );
   const [result] = JSON.parse(readFileSync(join(copy, 'report.json'), 'utf8')).testResults;
   expect(result.assertionResults, result.message).not.toEqual([]);
-  return result.assertionResults.flatMap((one: { failureMessages: string[] }) => one.failureMessages);
+  return result.assertionResults.flatMap(
+    (one: { failureMessages: string[] }) => one.failureMessages,
+  );
 }
 
 for (const mutant of STORAGE_MUTANTS)

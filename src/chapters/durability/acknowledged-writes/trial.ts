@@ -11,7 +11,12 @@ import { SURVIVALS } from '../../../kit/worlds/store/world.ts';
 import { clientWrites, type OrdersState, projectOrders, recordOf } from './projection.ts';
 import { acknowledgedWrites, SYNCS } from './scenario.ts';
 import { namesOf, partsOf } from './story.ts';
-import { type OrdersAction, type OrdersEvent, type OrdersWorld, SYNC_EVERY_BYTES } from './world.ts';
+import {
+  type OrdersAction,
+  type OrdersEvent,
+  type OrdersWorld,
+  SYNC_EVERY_BYTES,
+} from './world.ts';
 
 type Problem = Omit<Finding, 'cursor'>;
 
@@ -51,7 +56,12 @@ function randomSession(random: Random): OrdersAction[] {
   ];
 }
 
-function check({ entries, spans, history, error }: Run<OrdersAction, OrdersEvent>): Failure | undefined {
+function check({
+  entries,
+  spans,
+  history,
+  error,
+}: Run<OrdersAction, OrdersEvent>): Failure | undefined {
   let state = acknowledgedWrites.initial;
   let broken: Finding | undefined;
   let hasDiskFailed = false;
@@ -118,15 +128,24 @@ function checkResponse({ writes }: StoreState): Problem | undefined {
   return { sentence, focus: partsOf([last]) };
 }
 
-function checkRecovery(before: StoreState, after: StoreState, owed: ReadonlySet<number>): Problem | undefined {
+function checkRecovery(
+  before: StoreState,
+  after: StoreState,
+  owed: ReadonlySet<number>,
+): Problem | undefined {
   const submitted = before.writes.filter(({ fate }) => fate !== 'lost');
   const recovered = new Map(after.memtable.map(({ key, value }) => [key, value]));
-  const kept = longestPrefix(submitted.flatMap(({ operations }) => operations), recovered);
+  const kept = longestPrefix(
+    submitted.flatMap(({ operations }) => operations),
+    recovered,
+  );
   if (kept === undefined)
     return { sentence: 'After the restart, the store’s orders are not a prefix of those written.' };
-  const lost = submitted.slice(kept).filter(({ id, promised }) => id > 0 && (promised || owed.has(id)));
+  const lost = submitted
+    .slice(kept)
+    .filter(({ id, promised }) => id > 0 && (promised || owed.has(id)));
   if (lost.length === 0) return undefined;
   const [were, are] = lost.length === 1 ? ['was', 'is'] : ['were', 'are'];
-  const sentence = `${capitalize(namesOf(lost))} ${were} acknowledged and should have been on disk, but ${are} gone after the power cut.`;
+  const sentence = `${capitalize(namesOf(lost))} ${were} acknowledged and should have been on disk, but ${are} gone after the restart.`;
   return { sentence, focus: partsOf(lost) };
 }

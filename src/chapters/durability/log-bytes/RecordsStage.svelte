@@ -36,7 +36,12 @@ const records = $derived(
     const fate = recovery.replayed.includes(record.offset)
       ? 'kept'
       : row && fateOf(recovery, log, row);
-    return { ...record, fields: fieldsOf(log, record), fate, isAccepted: accepted.includes(record) };
+    return {
+      ...record,
+      fields: fieldsOf(log, record),
+      fate,
+      isAccepted: accepted.includes(record),
+    };
   }),
 );
 const record = $derived(records[selected]);
@@ -46,10 +51,13 @@ const [outcome, outcomeClass] = $derived(
   {
     waiting: ['The store has not read this log yet', ''],
     opening: ['Recovery is reading the log', ''],
-    opened: accepted.length > 0 ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad'] : [
-      `The store opens with ${isWhole ? 'all' : `${kept} of`} ${records.length} writes`,
-      isWhole ? 'ui-good' : 'ui-bad',
-    ],
+    opened:
+      accepted.length > 0
+        ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
+        : [
+            `The store opens with ${isWhole ? 'all' : `${kept} of`} ${records.length} writes`,
+            isWhole ? 'ui-good' : 'ui-bad',
+          ],
     refused: ['The store refuses to open', 'ui-bad'],
   }[recovery.phase],
 );
@@ -93,7 +101,9 @@ const [outcome, outcomeClass] = $derived(
                 </b>
               {/each}
             </span>
-            <span class:ui-bad={fate === 'bad' || isAccepted}>{isAccepted ? 'replayed' : fate && FATES[fate]}</span>
+            <span class:ui-bad={fate === 'bad' || isAccepted}>
+              {isAccepted ? 'replayed' : fate && FATES[fate]}
+            </span>
           </button>
         {/each}
       </div>

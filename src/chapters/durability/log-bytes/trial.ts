@@ -31,8 +31,8 @@ const INTACT = run(logBytes, { ...scriptOf(logBytes), actions: WRITE_ALL }).entr
   projectLogBytes,
   EMPTY_LOG,
 );
-/** The first candidates flip a bit in the records of these writes, whose values are still current. */
-const LIKELY_WRITES = [2, 4];
+/** The first candidates flip a bit in the records of these writes. */
+const LIKELY_WRITES = [4, 1];
 
 export const trial: Trial<LogWorld, LogAction, LogBytesState, LogEvent> = {
   scenario: logBytes,
@@ -119,7 +119,8 @@ function causeOf(entries: LogRun['entries'], state: LogBytesState): Finding {
     return { cursor: replay + 1, sentence, focus };
   }
   let sentence = `Recovery mistakes the damage in record ${number} for the end of the log, although later records are intact.`;
-  if (isIntact(log, record)) sentence = `Recovery does not replay record ${number}, which is intact.`;
+  if (isIntact(log, record))
+    sentence = `Recovery does not replay record ${number}, which is intact.`;
   else if (recovery.phase === 'refused')
     sentence = `Record ${number} is a torn tail, but recovery treats it as corruption.`;
   return { cursor: entries.length, sentence, focus };

@@ -69,7 +69,10 @@ export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>)
     case 'merge.key':
       return {
         ...state,
-        output: output && { ...output, rows: output.rows.concat(event.kept ?? [], event.held ?? []) },
+        output: output && {
+          ...output,
+          rows: output.rows.concat(event.kept ?? [], event.held ?? []),
+        },
         dropped: [...state.dropped, ...event.dropped.map(({ sequence }) => sequence)],
       };
     case 'merge.end':
@@ -80,8 +83,4 @@ export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>)
         deleted: tables.slice(0, inputCount),
       };
   }
-}
-
-export function entryCount(tables: readonly SmallTable[]): number {
-  return tables.reduce((sum, { rows }) => sum + rows.length, 0);
 }

@@ -7,7 +7,15 @@ import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
 import { type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
-import { type Flush, MERGE_KEYS, type MergeAction, type MergeEvent, MergeWorld, READ_KEY, TABLES_MAX } from './merge-world.ts';
+import {
+  type Flush,
+  MERGE_KEYS,
+  type MergeAction,
+  type MergeEvent,
+  MergeWorld,
+  READ_KEY,
+  TABLES_MAX,
+} from './merge-world.ts';
 
 type MergePassage = Passage<MergeAction, MergeState, MergeEvent>;
 
@@ -31,7 +39,7 @@ export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEv
   actions: {
     read: `Read ${READ_KEY}`,
     compact: 'Compact',
-    write: 'Write more',
+    write: 'Write and flush several tables',
     flush: { label: flushLabel, fields: { puts: isKeyList, deletes: isKeyList } },
     snapshot: 'Take a snapshot',
     'compact-newest': {
@@ -104,13 +112,19 @@ function buttons({ tables, cost }: MergeState): ActionButton<MergeAction>[] {
     },
     {
       action: { do: 'write' },
+      label: 'Write more',
       isSuggested: true,
       unavailable: isMerged ? undefined : 'The figure is full. Compact it first.',
     },
   ];
 }
 
-function outcomeOf({ key, kept, dropped, held }: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
+function outcomeOf({
+  key,
+  kept,
+  dropped,
+  held,
+}: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
   if (!kept)
     return sentence`${code(key)} was deleted, so nothing is copied. Its tombstone is ${DROPPED}, along with ${plural(dropped.length - 1, 'older value')}.`;
   if (kept.value === null)
@@ -140,7 +154,12 @@ function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
 function narrateRead({ after: { checks, tables }, end }: MergePassage): StepDrafts {
   const focus = ['found', checks.length > 1 ? 'before' : 'after'];
   if (!checks.at(-1)?.isFound || checks.length < tables.length)
-    return [{ focus, caption: sentence`The read of ${code(READ_KEY)} checks ${plural(checks.length, 'table')}.` }];
+    return [
+      {
+        focus,
+        caption: sentence`The read of ${code(READ_KEY)} checks ${plural(checks.length, 'table')}.`,
+      },
+    ];
   if (checks.length === 1)
     return [{ focus, caption: sentence`The read finds ${code(READ_KEY)} in the only table.` }];
   return [

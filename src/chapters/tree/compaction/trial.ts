@@ -68,7 +68,8 @@ function check(run: MergeRun): Failure | undefined {
   for (const entry of run.entries) {
     const { event, index } = entry;
     state = projectMerge(state, entry);
-    if (event.type === 'merge.flush') written.push(...operationsOf(flushes.shift() as Flush, random));
+    if (event.type === 'merge.flush')
+      written.push(...operationsOf(flushes.shift() as Flush, random));
     if (event.type === 'merge.flush' || event.type === 'merge.end') {
       const expected = expectedAfter(written);
       for (const key of MERGE_KEYS) {

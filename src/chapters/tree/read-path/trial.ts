@@ -4,7 +4,11 @@ import type { Failure, Trial } from '../../../kit/code/trial.ts';
 import { type Random, StoreModel, utf8 } from '../../../kit/engine.ts';
 import type { Run } from '../../../kit/play/history.ts';
 import { OPEN } from '../../../kit/worlds/reads/members.ts';
-import { NOTHING_READ, projectReads, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import {
+  NOTHING_READ,
+  projectReads,
+  type ReadState,
+} from '../../../kit/worlds/reads/projection.ts';
 import {
   COUNTER,
   EXISTING_ORDERS,
@@ -27,7 +31,10 @@ const LIKELY: readonly (readonly ReadAction[])[] = [
   [OPEN, get(KEYS.rewritten)],
   [OPEN, get(orderKey(FROZEN_ORDER))],
   [OPEN, ...Object.values(KEYS).map(get)],
-  [{ do: 'open', cacheBlocks: 8, bitsPerKey: 10, rewritten: FROZEN_ORDER }, get(orderKey(FROZEN_ORDER))],
+  [
+    { do: 'open', cacheBlocks: 8, bitsPerKey: 10, rewritten: FROZEN_ORDER },
+    get(orderKey(FROZEN_ORDER)),
+  ],
 ];
 
 export const trial: Trial<ReadWorld, ReadAction, ReadState, ReadEvent> = {
@@ -70,7 +77,7 @@ function check({ entries, history }: Run<ReadAction, ReadEvent>): Failure | unde
     const expected = bytes ? valueText(key, bytes) : null;
     if (value === expected) continue;
     const state = entries.slice(0, index).reduce(projectReads, NOTHING_READ);
-    const sentence = `The get of ${key} returns ${quoted(value)}, but the client’s writes left ${quoted(expected)}.`;
+    const sentence = `The get of ${key} returns ${quoted(value)}, but it should return ${quoted(expected)}.`;
     return {
       broken: { cursor: index, ...describeLookup(state, layers, key) },
       harm: { cursor: index + 1, sentence, focus: ['memory'] },
@@ -83,7 +90,11 @@ function modelOf(layers: readonly Layer[]): StoreModel {
   const model = new StoreModel();
   for (const { numbers, dish, counter } of layers) {
     for (const number of numbers)
-      model.apply({ do: 'put', key: utf8(orderKey(number)), value: utf8(orderValue(number, dish)) });
+      model.apply({
+        do: 'put',
+        key: utf8(orderKey(number)),
+        value: utf8(orderValue(number, dish)),
+      });
     const [key, value] = [utf8(COUNTER), Uint8Array.of(counter?.amount ?? 0, 0)];
     if (counter?.do === 'put') model.apply({ do: 'put', key, value });
     if (counter?.do === 'add') model.apply({ do: 'merge', key, operator: 'add', operand: value });
@@ -97,7 +108,10 @@ function describeLookup(state: ReadState, layers: readonly Layer[], key: string)
   const row = layoutLevels(state).find(({ places }) => places.includes(place ?? ''));
   const newest = layers.findLast(({ numbers }) => numbers.map(orderKey).includes(key));
   if (newest === undefined)
-    return { sentence: `The lookup does not combine the entries of ${key} correctly.`, focus: ['disk'] };
+    return {
+      sentence: `The lookup does not combine the entries of ${key} correctly.`,
+      focus: ['disk'],
+    };
   if (row === undefined || place === undefined)
     return { sentence: `The lookup ends without finding ${key}, which is in ${newest.source}.` };
   const source = row.isMemory ? `the ${row.name}` : row.name;

@@ -71,7 +71,7 @@ export class FailureNarration extends EventNarration {
 }
 
 export function findingsOf({ broken, harm }: Failure): Finding[] {
-  return harm ? [broken, harm] : [broken];
+  return harm && harm.sentence !== broken.sentence ? [broken, harm] : [broken];
 }
 
 /** Returns the index of the action at which the replay of a failure starts. */

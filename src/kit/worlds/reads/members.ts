@@ -58,7 +58,11 @@ const { parse, label } = actionSetOf<ReadAction>({
   open: {
     label: ({ cacheBlocks, bitsPerKey }) =>
       `Open with ${cacheBlocks} cache blocks, ${bitsPerKey} filter bits`,
-    fields: { cacheBlocks: integer(0, CACHE_BLOCKS_MAX), bitsPerKey: integer(1, BITS_MAX), rewritten: optional(integer(0, ORDERS - 1)) },
+    fields: {
+      cacheBlocks: integer(0, CACHE_BLOCKS_MAX),
+      bitsPerKey: integer(1, BITS_MAX),
+      rewritten: optional(integer(0, ORDERS - 1)),
+    },
   },
   get: { label: ({ key }) => `Get ${key}`, fields: { key: isKey } },
   'get-hot': 'Get the hot keys',

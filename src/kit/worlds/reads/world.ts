@@ -251,10 +251,25 @@ export interface Layer {
 export function layersOf(rewritten: number | undefined) {
   const active = rewritten === undefined ? ACTIVE : [...new Set([...ACTIVE, rewritten])];
   return [
-    { source: 'level 2', numbers: orders(LEVEL_2), dish: 'boiled', counter: { do: 'put', amount: 40 } },
-    { source: 'level 1', numbers: orders(LEVEL_1), dish: 'fried', counter: { do: 'add', amount: 7 } },
+    {
+      source: 'level 2',
+      numbers: orders(LEVEL_2),
+      dish: 'boiled',
+      counter: { do: 'put', amount: 40 },
+    },
+    {
+      source: 'level 1',
+      numbers: orders(LEVEL_1),
+      dish: 'fried',
+      counter: { do: 'add', amount: 7 },
+    },
     { source: 'level 0', numbers: orders(LEVEL_0[0]), dish: 'smoked' },
-    { source: 'level 0', numbers: orders(LEVEL_0[1]), dish: 'smoked', counter: { do: 'add', amount: 1 } },
+    {
+      source: 'level 0',
+      numbers: orders(LEVEL_0[1]),
+      dish: 'smoked',
+      counter: { do: 'add', amount: 1 },
+    },
     { source: 'level 0', numbers: orders(LEVEL_0[2]), dish: 'smoked' },
     { source: 'the frozen memtable', numbers: FROZEN, dish: 'salted' },
     { source: 'the memtable', numbers: active, dish: 'fresh' },

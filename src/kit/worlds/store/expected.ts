@@ -20,7 +20,10 @@ export function longestPrefix(
 ): number | undefined {
   for (let count = operations.length; count >= 0; count--) {
     const expected = [...expectedAfter(operations.slice(0, count))];
-    if (expected.length === found.size && expected.every(([key, value]) => found.get(key) === value))
+    if (
+      expected.length === found.size &&
+      expected.every(([key, value]) => found.get(key) === value)
+    )
       return count;
   }
   return undefined;
