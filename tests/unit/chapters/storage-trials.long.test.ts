@@ -126,12 +126,6 @@ function expectHarm(verdict: Verdict, story: RegExp): void {
   if (verdict.kind !== 'failure') expect.fail(JSON.stringify(verdict));
   const { broken, harm } = verdict.failure;
   const sentences = findingsOf(verdict.failure).map(({ sentence }) => sentence);
-  console.log(
-    'STORY',
-    verdict.runs,
-    JSON.stringify(verdict.run.history.actions),
-    sentences.join(' | '),
-  );
   expect(sentences.join(' ')).toMatch(story);
   expect(harm?.cursor).toBeGreaterThanOrEqual(broken.cursor);
   for (const sentence of sentences) expect(sentence.length, sentence).toBeLessThanOrEqual(140);
