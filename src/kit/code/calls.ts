@@ -30,6 +30,8 @@ const SIMULATOR = /^engine\/sim\//;
 const SIMULATOR_PENALTY = 50;
 /** Functions that only report events. */
 const REPORTER = /(?:^|[.#])(?:trace|report|emit)\w*$/;
+/** The simulator delivers every event, so it explains a step only in its own chapter. */
+const SIMULATOR = 'engine/sim/';
 
 /** The part of a call that belongs to a step. */
 interface Excerpt {
@@ -95,7 +97,10 @@ function byScore(
   end: number,
   preferred: SymbolName | undefined,
 ): Excerpt[] {
-  const candidates = latestFirst.filter(({ frame }) => !REPORTER.test(frame.probed.symbol));
+  const isAboutSimulator = preferred?.path.startsWith(SIMULATOR);
+  const candidates = latestFirst
+    .filter(({ frame }) => !REPORTER.test(frame.probed.symbol))
+    .filter(({ frame }) => isAboutSimulator || !frame.probed.path.startsWith(SIMULATOR));
   const emitters = emittersIn(candidates, first, end);
   const counts = new Map<Probed, number>();
   for (const { frame } of candidates)
