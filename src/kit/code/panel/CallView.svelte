@@ -1,3 +1,5 @@
+<svelte:options css="injected" />
+
 <script lang="ts">
 // One call of the current step: its function, its server, the lines that ran, and a menu of the
 // step's other calls.

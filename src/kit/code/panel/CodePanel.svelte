@@ -1,13 +1,16 @@
+<svelte:options css="injected" />
+
 <script lang="ts">
 // The panel that a figure's Code button opens. It loads the instrumented engine, and rearranges the
-// figure around itself (panel.css).
-import './panel.css';
+// figure around itself (panel.css). The styles in this directory are part of the scripts, because
+// the build would otherwise link them from every page that has a figure.
 import { onMount, untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import type { AnyPlayer } from '../../play/player.svelte.ts';
 import { coverPage } from '../../runner/cover-page.ts';
 import { openEngine } from '../open-engine.ts';
 import type { CodeEngine } from '../protocol.ts';
+import layout from './panel.css?inline';
 import Workbench from './Workbench.svelte';
 
 interface Props {
@@ -78,6 +81,7 @@ function onkeydown({ key, defaultPrevented }: KeyboardEvent): void {
 </script>
 
 <svelte:window {onkeydown} />
+<svelte:element this={'style'}>{layout}</svelte:element>
 
 <section class="code-panel" aria-label="Code">
   {#if engine}

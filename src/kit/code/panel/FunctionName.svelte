@@ -1,3 +1,5 @@
+<svelte:options css="injected" />
+
 <script lang="ts">
 // The heading of the Code panel: a function's name, and its file as a link to the source page.
 import type { Snippet } from 'svelte';

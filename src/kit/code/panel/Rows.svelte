@@ -1,3 +1,5 @@
+<svelte:options css="injected" />
+
 <script lang="ts">
 // The listing of a function. It scrolls by itself to keep the lines that matter in view.
 import type { Observation } from '../protocol.ts';

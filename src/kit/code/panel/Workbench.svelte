@@ -1,3 +1,5 @@
+<svelte:options css="injected" />
+
 <script lang="ts" module>
 /** The text in the editor of each scenario, which outlives the panel. */
 const drafts = new Map<string, string>();
