@@ -84,7 +84,7 @@ function write(name, text) {
   writeFileSync(`dist/${name}`, text);
 }
 
-/** Returns the chunk of an entry point, followed by all that it imports. */
+/** Returns the chunk of an entry point, followed by every chunk that it imports. */
 function chunksOf(path) {
   const entry = output.find((chunk) => chunk.isEntry && pathOf(chunk.facadeModuleId) === path);
   const names = new Set([entry.fileName]);

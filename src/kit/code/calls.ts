@@ -47,7 +47,7 @@ const lineOf = ({ site }: Mark): number => Math.floor(site / SITES_PER_LINE);
 const directoryOf = (path: string): string => path.replace(/[^/]*$/, '');
 
 export function callsIn(recording: Recording, first: number, end: number): Call[] {
-  // What runs after the last event of an action belongs to its last step.
+  // Code that runs after the last event of an action belongs to its last step.
   const last = end === recording.position.cursor ? end : end - 1;
   const excerpts = [...recording.frames]
     .flatMap((frame) => excerptOf(frame, first, end, last) ?? [])

@@ -36,7 +36,7 @@ export interface SourceFile {
   readonly symbols: Readonly<Record<string, readonly [number, number]>>;
 }
 
-/** What differs between a browser and Node. */
+/** The operations that differ between a browser and Node. */
 export interface Host {
   /** Returns a file of the build. */
   read(name: string): Promise<string>;

@@ -77,7 +77,7 @@ export class Guard {
   }
 }
 
-export function exceptionOf(thrown: unknown): EditError {
+function exceptionOf(thrown: unknown): EditError {
   const text = thrown instanceof Error ? String(thrown) : `The code threw ${String(thrown)}`;
   const advice = STACK_OVERFLOW.test(text) ? 'The recursion does not end.' : adviceFor(thrown);
   return { kind: 'exception', message: advice ? `${text.replace(/\.$/, '')}. ${advice}` : text };

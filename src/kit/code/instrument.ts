@@ -90,7 +90,7 @@ class Writer {
   readonly #path: string;
   readonly #source: string;
   readonly #compiler: Compiler;
-  /** Where two owners contain a line, such as a class and its method, the later one has it. */
+  /** A line belongs to the last owner that contains it: to a method rather than its class. */
   readonly #owners: readonly Owner[];
   readonly #edit: Owner | undefined;
   readonly #lineEnds: readonly number[];

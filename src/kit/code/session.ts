@@ -4,7 +4,6 @@ import { type History, run } from '../play/history.ts';
 import { type AnyAction, type AnyScenario, scenariosIn } from '../play/scenario.ts';
 import { progressPoster, serveCalls } from '../play/worker-calls.ts';
 import { callsIn } from './calls.ts';
-import { exceptionOf } from './guard.ts';
 import type { instrumentEdit } from './instrument.ts';
 import { callCountOf, guard, replacements } from './probes.ts';
 import {
@@ -72,7 +71,9 @@ function callsOf(setup: Setup, load: Load) {
         return undefined;
       } catch (thrown) {
         if (!setup.edit) throw thrown;
-        return thrown instanceof EditRejected ? thrown.fault : (guard.fault ?? exceptionOf(thrown));
+        return thrown instanceof EditRejected
+          ? thrown.fault
+          : (guard.fault ?? guard.blame((thrown as Error)?.message ?? String(thrown)));
       }
     },
     run: (history: History<AnyAction>) => session().run(history),

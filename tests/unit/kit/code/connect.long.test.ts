@@ -6,6 +6,7 @@ import { election } from '../../../../src/chapters/distribution/election/scenari
 import { scaling } from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
 import { load } from '../../../../src/chapters/operation/load/scenario.ts';
 import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
+import type { EditRejected } from '../../../../src/kit/code/protocol.ts';
 import type { AnyTrial } from '../../../../src/kit/code/trial.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
@@ -61,8 +62,12 @@ for (const { scenario, editable } of trials)
       ['for (;;);', 'endless loop'],
     ] as const) {
       const [edited, line] = withFirstLine(text, inserted);
-      const verdict = await (await opened(scenario.id, edited)).search(pressed(scenario), () => {});
-      expect(verdict).toMatchObject({ kind: 'error', error: { kind, line } });
+      // A scenario that runs the engine while it loads meets the fault then.
+      const outcome = await opened(scenario.id, edited).then(
+        (engine) => engine.search(pressed(scenario), () => {}),
+        ({ fault }: EditRejected) => ({ error: fault }),
+      );
+      expect(outcome).toMatchObject({ error: { kind, line } });
     }
     const [invalid, line] = withFirstLine(text, 'let = ;');
     await expect(opened(scenario.id, invalid)).rejects.toMatchObject({ fault: { line } });
