@@ -225,6 +225,7 @@ const ENTRY_POINTS = [
   /^engine\/sql\/adapters\/(drizzle|kysely)\.ts$/,
   /^src\/workshop\/(start\.ts|(raft\/)?solutions\/|project\/(files\/|(raft-)?judge\.ts))/,
   /^src\/(kit\/code\/(probes|session)|labs\/challenges\/all-scenarios)\.ts$/,
+  /^src\/chapters\/[^/]+\/[^/]+\/trial\.ts$/,
 ];
 
 /** Checkers and inspectors that only tests call, but that depend on their module's internals. */
