@@ -25,9 +25,6 @@ const OBSERVATIONS_MAX = 16;
 const DECISIONS_MAX = 3;
 /** A call without decisions ranks below all others. */
 const UNDECIDED_PENALTY = 100;
-/** The simulator takes part in every step of a cluster, and explains one only if nothing else does. */
-const SIMULATOR = /^engine\/sim\//;
-const SIMULATOR_PENALTY = 50;
 /** Functions that only report events. */
 const REPORTER = /(?:^|[.#])(?:trace|report|emit)\w*$/;
 /** The simulator delivers every event, so it explains a step only in its own chapter. */
@@ -111,7 +108,6 @@ function byScore(
     if (decisions === 0) return closeness - UNDECIDED_PENALTY;
     const isRelated = directoryOf(frame.probed.path) === directoryOf(preferred?.path ?? '');
     const routine = Math.log2(counts.get(frame.probed) ?? 1) / 2;
-    if (!isRelated && SIMULATOR.test(frame.probed.path)) return closeness - SIMULATOR_PENALTY;
     const bonus = (emitters.has(excerpt) ? 3 : 0) + (isRelated ? 2 : 0);
     return Math.min(decisions, DECISIONS_MAX) + 2 * closeness + bonus - routine;
   };
