@@ -67,7 +67,7 @@ const CASES: Record<string, Case> = {
   'log-bytes': {
     trial: logBytes,
     experiments: [
-      /Record 5 no longer matches its checksum.* serves .*ray = 43.* wrote .*ray = 42/,
+      /Record 5 no longer matches its checksum.* serves ray = 43, but the client wrote 42/,
       /damage in record \d for the end of the log.* lost \d acknowledged writes/,
     ],
     harmful: {

@@ -17,6 +17,7 @@ import {
   type LogBytesState,
   type LogState,
   projectLogBytes,
+  type RecoveryState,
   recoveryOf,
   type WrittenRecord,
 } from './projection.ts';
@@ -92,13 +93,22 @@ function harmOf(state: LogBytesState): string | undefined {
   }
   const operations = log.records.map(({ write }) => WRITES[write] as ClientOperation);
   const kept = longestPrefix(operations, new Map(entries));
-  if (kept === undefined) {
-    const expected = entriesText([...expectedAfter(operations)]);
-    return `The store reports no error and serves ${entriesText(entries)}, but the client wrote ${expected}.`;
-  }
+  if (kept === undefined) return describeWrongData(entries, expectedAfter(operations));
   if (kept > log.records.findLastIndex((record) => isIntact(log, record))) return undefined;
   const lost = plural(operations.length - kept, 'acknowledged write');
   return `The store reports no error, but has lost ${lost}. It now holds ${entriesText(entries)}.`;
+}
+
+function describeWrongData(
+  entries: RecoveryState['entries'],
+  expected: Map<string, string>,
+): string {
+  const wrong = entries.find(([key, value]) => expected.get(key) !== value);
+  if (wrong === undefined)
+    return `The store reports no error, but has lost an earlier write. It now holds ${entriesText(entries)}.`;
+  const value = expected.get(wrong[0]);
+  const truth = value === undefined ? 'that key should not exist' : `the client wrote ${value}`;
+  return `The store reports no error and serves ${entriesText([wrong])}, but ${truth}.`;
 }
 
 /** Finds the record that recovery misjudged. `entries` ends just before the recovery's outcome. */

@@ -41,7 +41,8 @@ function statusOf(row: LevelRow, index: number): string {
   if (reads > 0) parts.push(plural(reads, 'disk read'));
   else if (sources.length > 0) parts.push('cache hit');
   if (parts.length > 0 || !isGet) return parts.join(', ');
-  if (index < depth) return 'key out of range';
+  // Only an edited engine skips a source that may hold the key.
+  if (index < depth) return row.coversKey ? 'skipped' : 'key out of range';
   return now.reading?.value === undefined ? '' : 'not needed';
 }
 

@@ -29,6 +29,8 @@ export interface LevelRow {
   /** The positions of a memtable's keys. */
   readonly ticks: readonly number[];
   readonly boxes: readonly BlockBox[];
+  /** False if the key of the read is outside the key range of every table in this row. */
+  readonly coversKey: boolean;
   /** The read's probes in this row. */
   readonly asked: readonly AskedPlace[];
 }
@@ -41,6 +43,7 @@ export function placeOfKey(key: string): number {
 }
 
 export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
+  const key = reading?.key ?? '';
   const probed = (places: readonly string[]) => ({
     places,
     asked: (reading?.asked ?? []).filter(({ place }) => places.includes(place)),
@@ -50,6 +53,7 @@ export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
     isMemory: true,
     ticks: keys.map(placeOfKey),
     boxes: [],
+    coversKey: true,
     ...probed([`memtable-${number}`]),
   });
   const ofTables = (name: string, tables: readonly TablePlan[]): LevelRow => ({
@@ -57,6 +61,9 @@ export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
     isMemory: false,
     ticks: [],
     boxes: tables.flatMap(boxesOf),
+    coversKey: tables.some(
+      ({ smallestKey, largestKey }) => smallestKey <= key && key <= largestKey,
+    ),
     ...probed(tables.map(({ number }) => `table-${number}`)),
   });
   const level = (depth: number) => layout.tables.filter((table) => table.level === depth);
