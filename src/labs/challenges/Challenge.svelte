@@ -216,11 +216,11 @@ async function playSolution(): Promise<void> {
     grid-template-columns: minmax(0, 1fr) 23.5rem;
   }
 
-  .challenge.challenge :global(.figure-side > .figure-caption) {
+  .challenge.challenge :global(:where(.figure:not([data-code])) .figure-side > .figure-caption) {
     min-height: calc(4 * 1.45em + var(--space-4) + var(--space-2));
   }
 
-  .panel {
+  :global(.figure:not([data-code])) .panel {
     --move-gap: var(--space-2);
     --move-height: 3.25rem;
   }

@@ -20,7 +20,7 @@ interface Props {
 }
 let { scenario, answer, isStale, original }: Props = $props();
 
-const { calls, preferred, problem, question } = $derived(answer);
+const { calls, earlier, preferred, problem, question } = $derived(answer);
 const isEdited = ({ path, symbol }: { path: string; symbol: string }): boolean =>
   path === original?.path && symbol === original.symbol;
 
@@ -36,6 +36,7 @@ const labelOf = ({ symbol, node }: SourcedCall): string =>
 const note = $derived.by(() => {
   if (problem) return problem;
   if (question.end === 0) return 'Press a button in the figure, or Step, to see which lines run.';
+  if (!call && earlier) return 'The marked lines ran in an earlier step.';
   if (calls.length === 0) return 'This step ran none of the engine’s core code.';
   return call
     ? 'The marked lines ran in this step.'
@@ -58,7 +59,9 @@ const note = $derived.by(() => {
   {/if}
 </div>
 <Rows
-  rows={source ? rowsOf(source, call, isEdited(source) ? original?.text : undefined) : []}
+  rows={source
+    ? rowsOf(source, call ?? earlier, isEdited(source) ? original?.text : undefined)
+    : []}
   label="Source of {source?.symbol ?? 'the engine'}"
   {isStale}
 />

@@ -58,7 +58,8 @@ $effect(() => {
   const asked = { engine: applied?.engine ?? engine, preferred: applied ? edited : quoted };
   const events = eventsOf(player) ?? (isCurrent ? undefined : { first: 0, end: 0 });
   const { run } = player;
-  if (events) untrack(() => stepCalls.ask({ ...asked, ...events, run }));
+  if (events)
+    untrack(() => stepCalls.ask({ ...asked, ...events, run, isEdited: applied !== undefined }));
 });
 $effect(() => editing.followPlayer());
 $effect(() => {

@@ -19,6 +19,8 @@ export interface Question {
   readonly end: number;
   /** The function to show if it ran, or if nothing did. */
   readonly preferred: SymbolName | undefined;
+  /** Set if the reader has edited `preferred`. */
+  readonly isEdited: boolean;
 }
 
 export interface SourcedCall extends Call {
@@ -29,6 +31,8 @@ export interface Answer {
   readonly question: Question;
   readonly calls: readonly SourcedCall[];
   readonly preferred: FunctionSource | undefined;
+  /** A call of the edited function before the step, if the step has none. */
+  readonly earlier?: Call | undefined;
   /** The reason that the calls are unknown. */
   readonly problem?: string;
 }
@@ -97,7 +101,11 @@ export class StepCalls {
       ...call,
       source: await engine.sourceOf(call),
     });
-    return { ...answer, calls: await Promise.all(calls.map(withSource)) };
+    const isPreferred = ({ path, symbol }: Call) => path === name?.path && symbol === name.symbol;
+    const looksBack = question.isEdited && first > 0 && !calls.some(isPreferred);
+    const before = looksBack ? await engine.callsIn(run.history, 0, first, name) : [];
+    const earlier = before.find(isPreferred);
+    return { ...answer, earlier, calls: await Promise.all(calls.map(withSource)) };
   }
 
   /** On a page that quotes no function, returns the one on display, or else any that the run calls. */
