@@ -11,10 +11,12 @@ import { replication, slowDisk } from './scenario.ts';
 /** The leader of the first term with the figure's seed. */
 const LEADER = 3;
 const START = replication.script[0] as ClusterAction;
+const UNTIL_GIVEN_UP = CALL_TICKS_MAX + ms(100);
+const FAILOVER: ClusterAction = { do: 'crash', node: LEADER, forTicks: ms(500) };
 const GET: ClusterAction = { do: 'get', client: FIRST_CLIENT, key: 'x', forTicks: ms(800) };
 
 /** A write that lasts until its response, or until the client gives up. */
-function put(value: number, forTicks = CALL_TICKS_MAX + ms(100)): ClusterAction {
+function put(value: number, forTicks = UNTIL_GIVEN_UP): ClusterAction {
   const call = { client: FIRST_CLIENT, key: 'x', value: String(value) };
   return { do: 'put', ...call, stopsAtResponse: true, forTicks };
 }
@@ -22,8 +24,7 @@ function put(value: number, forTicks = CALL_TICKS_MAX + ms(100)): ClusterAction 
 /** Cuts the leader and some followers off, writes, and then reads from the other servers. */
 function writeToMinority(...minority: number[]): ClusterAction[] {
   const others = [1, 2, 3, 4, 5].filter((id) => !minority.includes(id));
-  const crash: ClusterAction = { do: 'crash', node: LEADER, forTicks: ms(500) };
-  return [START, { do: 'partition', groups: [minority, others] }, put(1, ms(200)), crash, GET];
+  return [START, { do: 'partition', groups: [minority, others] }, put(1, ms(200)), FAILOVER, GET];
 }
 
 const FIRST_TRIED: readonly (readonly ClusterAction[])[] = [
@@ -31,6 +32,7 @@ const FIRST_TRIED: readonly (readonly ClusterAction[])[] = [
   [START, { do: 'crash', node: 5 }, put(1)],
   writeToMinority(LEADER, 1),
   [START, { do: 'crash', node: 5 }, { do: 'crash', node: 4 }, put(1)],
+  [START, put(1), FAILOVER, { ...GET, forTicks: UNTIL_GIVEN_UP }],
 ];
 
 export const trial: ClusterTrial = {
@@ -40,7 +42,7 @@ export const trial: ClusterTrial = {
     { label: 'Commit without a majority', mutant: 'commit without a majority' },
     { label: 'Wait for every follower', mutant: 'commit waits for every follower' },
   ],
-  checks: 'Raft’s invariants, linearizable reads, and that a majority can acknowledge a write',
+  checks: 'Raft’s invariants, linearizable reads, and that a majority can serve the client',
   candidate(attempt, random) {
     const actions = FIRST_TRIED[attempt];
     if (actions) return { seed: replication.seed, actions };

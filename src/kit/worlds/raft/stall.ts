@@ -28,7 +28,7 @@ interface Wait {
   /** Changes when the period ends. */
   readonly key: string;
   readonly ticksMax: number;
-  /** Completes a sentence that says how long the wait has lasted. */
+  /** The reason that progress is possible. */
   readonly condition: string;
   readonly focus: readonly string[];
   describe(duration: string): string;
@@ -81,15 +81,16 @@ function waitOf(state: ClusterState): Wait | undefined {
       consequence: `the servers have reached term ${terms.at(-1)?.term ?? 0} and still have no leader, so the cluster can’t accept a write`,
     };
   }
-  const write = operations.at(-1);
-  if (write?.call !== 'put' || write.outcome !== 'open') return undefined;
-  const text = `${write.key} = ${write.value}`;
+  const latest = operations.at(-1);
+  if (latest?.outcome !== 'open') return undefined;
+  const { call, key, value, request, client } = latest;
+  const text = call === 'put' ? `its write ${key} = ${value}` : `its read of ${key}`;
   return {
-    key: `${write.request} in term ${leader.term}`,
+    key: `${request} in term ${leader.term}`,
     ticksMax: CALL_TICKS_MAX,
     condition: `${letterOf(leader.id)} leads and ${connected}`,
-    focus: partsOf([write.client]),
+    focus: partsOf([client]),
     describe: (duration) => `The client has waited ${duration} for ${text}`,
-    consequence: `the client gives up on ${text}. A majority was available throughout, but the write was never acknowledged`,
+    consequence: `the client gives up on ${text}, although a majority was available throughout`,
   };
 }
