@@ -19,7 +19,7 @@ const absence = (node: number): ClusterAction[] => [
 
 /** With these seeds, a follower hears from two candidates, and the absent server times out first. */
 const FIRST_TRIED = [
-  { seed: 19, actions: [START] },
+  { seed: 370, actions: [START] },
   { seed: 12, actions: absence(5) },
 ];
 

@@ -53,7 +53,7 @@ export const validation = defineScenario<
   actions: {
     run: {
       label: ({ read, others }) =>
-        `Ann reads: ${read}; Bob books ${listText(others.map(clock)) || 'nothing'}`,
+        `Ann reads (${read}), and Bob books ${listText(others.map(clock)) || 'nothing'}`,
       fields: { read: oneOf(READ_NAMES), others: areDistinctHours },
     },
   },
