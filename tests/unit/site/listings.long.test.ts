@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { restartAt } from '../../../src/chapters/durability/recovery/outcome.ts';
+import { HONEST_DISK } from '../../../src/chapters/durability/recovery/world.ts';
 import { type History, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { type AnyAction, type AnyScenario, scenariosIn } from '../../../src/kit/play/scenario.ts';
 import { opened } from '../kit/code/replays.ts';
@@ -18,6 +20,7 @@ const SCENARIO_IDS: Record<string, string> = {
 /** The suggested press, where the component declares it instead of the scenario. */
 const PRESSES: Record<string, readonly AnyAction[]> = {
   'durability/files-sync-crash': [{ do: 'cut' }, { do: 'restart', luck: 'any' } as AnyAction],
+  'durability/recovery': [{ do: 'cut' }, restartAt(0, HONEST_DISK)],
 };
 
 /** Returns the scenario that the page's first interactive component imports. */
