@@ -3,6 +3,7 @@
 //
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
+export { yieldIfDue } from '../../engine/api/scheduling.ts';
 export type {
   FigureControl,
   FigureHandle,
@@ -11,7 +12,9 @@ export type {
 } from '../../engine/console/figure/page-figure.ts';
 export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
+export { Directory, type StoredFile } from '../../engine/env/directory.ts';
 export * from '../../engine/index.ts';
+export { successor } from '../../engine/lsm/key-span.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
 export {
   type LoadResult,

@@ -4,8 +4,8 @@
 //     SQLite's copy ──rows copied──► pool ◄──compaction── store's files
 //                                     └────new tables────►
 
-import { Directory, type StoredFile } from '../../../../engine/env/directory.ts';
 import type { ScratchFile } from '../../../../engine/sql/transfer/load/scratch.ts';
+import { Directory, type StoredFile } from '../../../kit/engine.ts';
 
 /** SQLite's default page size. */
 const PAGE_BYTES = 4096;

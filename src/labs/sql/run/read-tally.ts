@@ -1,8 +1,7 @@
 // Sums up reads for each table and index, in memory that does not grow with the number of reads.
 
-import { successor } from '../../../../engine/lsm/key-span.ts';
 import type { KeyRange, Source, SqlRequest } from '../../../../engine/sql/requests.ts';
-import { compareBytes } from '../../../kit/engine.ts';
+import { compareBytes, successor } from '../../../kit/engine.ts';
 import { mergeStretches, type Read, type Stretch } from '../events.ts';
 import type { KeySpace } from './key-space.ts';
 

@@ -4,7 +4,7 @@
 // An action runs in slices, between which the worker can receive a request to stop. The stopped
 // action records the step at which it ended, so that a replay keeps the same commits.
 
-import { yieldIfDue } from '../../../../engine/api/scheduling.ts';
+import { yieldIfDue } from '../../../kit/engine.ts';
 import { type LabAction, type StartAction, startsDatabase } from '../actions.ts';
 import type { LabEvent, OnProgress } from '../events.ts';
 import type { FileContents } from '../files.ts';
