@@ -50,6 +50,7 @@ export function inspectAt<T>(
     create: (context) =>
       scenario.create({
         ...context,
+        isInspected: true,
         trace(event) {
           if (isReading) return;
           if (outcome === undefined && --eventsLeft <= 0) visit();

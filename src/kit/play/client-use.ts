@@ -16,7 +16,7 @@
 import type { ClientDirective } from 'astro';
 import { PROGRESS_KEY } from '../exercise/progress-key.ts';
 import { savesData } from './data-saver.ts';
-import { whenIdle } from './idle.ts';
+import { nextFrame, whenIdle } from './idle.ts';
 import { figureOfLink } from './link-figure.ts';
 
 const SIGNS = ['pointerover', 'pointerdown', 'focusin', 'dragenter'] as const;
@@ -88,10 +88,6 @@ const use: ClientDirective = (load, _options, island) => {
 const NEAR = '50%';
 /** On a small screen, the introduction can push the opening figure this far below the viewport. */
 const OPENING_NEAR = '100%';
-
-/** Resolves after the next frame has been painted. */
-const nextFrame = () =>
-  new Promise<void>((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
 /** An embed may show any figure of the page, so alone.ts starts that one. */
 function isOpening(island: HTMLElement): boolean {

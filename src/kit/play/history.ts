@@ -17,7 +17,7 @@
 //    events so far, and reports the reason.
 
 import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../engine.ts';
-import { nextTask } from './idle.ts';
+import { inSlices } from './idle.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
 /** Limits the length of a run, so that a share link cannot hang the page. */
@@ -90,9 +90,6 @@ const runners = new WeakMap<object, Map<string, unknown>>();
 
 const keyOf = ({ seed, actions }: History<AnyAction>): string => JSON.stringify([seed, actions]);
 
-/** Maximum time to block the main thread, unless a single step takes longer. */
-const SLICE_MS = 8;
-
 /**
  * Runs a history in time slices, and keeps the result for `run` as long as the page lives. If `run`
  * needs the result sooner, it finishes the remaining slices.
@@ -105,14 +102,7 @@ export async function prepare<W, A extends AnyAction, S, E extends AnyEvent>(
   const key = keyOf(history);
   const runner = (started.get(key) ?? new Runner(scenario, history)) as Runner<W, A, S, E>;
   runners.set(scenario, started.set(key, runner));
-  await nextTask();
-  let pauseMs = performance.now() + SLICE_MS;
-  for (const _ of runner.steps) {
-    if (performance.now() < pauseMs) continue;
-    await nextTask();
-    pauseMs = performance.now() + SLICE_MS;
-  }
-  await nextTask(); // yield before the figure starts
+  await inSlices(runner.steps);
 }
 
 /** Reports whether the scenario is slow enough that its figure has called `prepare`. */
@@ -152,6 +142,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#attempt(() => {
       this.#world = this.#scenario.create({ seed, trace: this.#trace, stamp: this.#stamp });
     });
+    if (!this.#error) yield* this.#attemptInSteps(() => this.#scenario.setUp?.(this.#world as W));
     for (let index = 0; index < actions.length && !this.#error; index++) {
       yield;
       yield* this.#apply(index);
@@ -199,16 +190,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     } else {
       if (isCut(next) && next.after !== undefined)
         this.#armed = { at: first + next.after, cut: next };
-      let steps = undefined as void | Iterator<void>;
-      this.#attempt(() => {
-        steps = this.#scenario.apply(this.#world as W, action);
-      });
-      while (steps !== undefined && !this.#error) {
-        yield;
-        this.#attempt(() => {
-          if ((steps as Iterator<void>).next().done) steps = undefined;
-        });
-      }
+      yield* this.#attemptInSteps(() => this.#scenario.apply(this.#world as W, action));
     }
     this.#armed = undefined;
     this.#muted = false;
@@ -245,6 +227,20 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
       if (!this.#muted && !this.#tooMany) this.#fail('threw', error);
     }
     if (this.#tooMany) this.#fail('too many events');
+  }
+
+  /** Attempts `work`, and then each step of the iterator that it may return. */
+  *#attemptInSteps(work: () => void | Iterator<void>): Generator<void> {
+    let steps = undefined as void | Iterator<void>;
+    this.#attempt(() => {
+      steps = work();
+    });
+    while (steps !== undefined && !this.#error) {
+      yield;
+      this.#attempt(() => {
+        if ((steps as Iterator<void>).next().done) steps = undefined;
+      });
+    }
   }
 
   #fail(kind: RunError['kind'], error?: unknown): void {

@@ -115,6 +115,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         action,
         index,
         count: drafts.length,
+        from: draft.from && Math.min(draft.from.index, reached),
         end: reached,
         caption: captionOf(draft.caption),
         focus: [draft.focus ?? []].flat(),

@@ -459,7 +459,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   }
 
   #begin(step: Step, motionMsMax: number, held = this.#caption): void {
-    const from = this.#cursor;
+    const from = Math.max(this.#cursor, step.from ?? 0);
     // A fault or a call takes effect at the press, so the idle time before its first event is skipped.
     const fromTicks = this.#ticksAt(this.#interrupts(step) ? from + 1 : from);
     const { ticksPerMs } = this.scenario;

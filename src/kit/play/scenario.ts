@@ -32,6 +32,8 @@ export interface Context<E> {
   readonly trace: (event: E) => void;
   /** Sets the node and virtual time of subsequent events, in a multi-node simulation. */
   readonly stamp: (node: number, timeTicks: number) => void;
+  /** Set if the console needs to see each system as it is created, so none may be built earlier. */
+  readonly isInspected?: boolean;
 }
 
 /** A button that applies an action. */
@@ -65,6 +67,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
 
   /** Builds the world. Events that it emits come before the first action. */
   create(context: Context<E>): World;
+  /** Does the slow part of building the world, in steps of a few milliseconds each. */
+  setUp?(world: World): Iterator<void>;
   /**
    * Applies one action. An exception ends the run, and its message is shown. A slow action should
    * return an iterator of steps of a few milliseconds each, so the page stays responsive.

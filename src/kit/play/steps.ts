@@ -88,6 +88,8 @@ export interface StepDraft {
   readonly caption: CaptionSource;
   readonly until?: Recorded<unknown> | number | undefined;
   readonly at?: Recorded<unknown> | number | undefined;
+  /** The first event that the drawing shows. The step's earlier events take no time. */
+  readonly from?: Recorded<unknown> | undefined;
   /** The parts of the drawing to highlight, as named by their `data-part` attributes. */
   readonly focus?: string | readonly string[] | undefined;
   /** Overrides the time in which the step's events play, at most the reading time by default. */
@@ -103,6 +105,8 @@ export interface Step {
   /** The step's position among the `count` steps of its action. */
   readonly index: number;
   readonly count: number;
+  /** The cursor position up to which the step's events take no time, if there is one. */
+  readonly from?: number | undefined;
   /** The cursor position after the step. */
   readonly end: number;
   readonly caption: Caption;

@@ -1,5 +1,11 @@
-<script lang="ts">
+<script lang="ts" module>
 // A challenge: the figure in which the reader makes moves, its solution, and the result of a win.
+import { prepareBank } from './opening.ts';
+
+await prepareBank();
+</script>
+
+<script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
 import { LINK_ACTIONS_MAX } from '../../kit/engine.ts';
 import { progress } from '../../kit/exercise/progress-store.svelte.ts';

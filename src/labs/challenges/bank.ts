@@ -81,9 +81,10 @@ const OPTIONS: DatabaseOptions = {
 };
 
 export class Bank {
-  readonly #context: Context<BankEvent>;
+  #context: Context<BankEvent>;
+  readonly #safeguards = new SafeguardSwitch();
   readonly #world: DatabaseWorld;
-  readonly #inspector: Inspector;
+  #inspector!: Inspector;
   /** The events since the last call of `#observe`. */
   #unseen: { readonly event: DatabaseWorldEvent; readonly node: number }[] = [];
   /** The laptops that have a request in progress. */
@@ -98,26 +99,35 @@ export class Bank {
   #replica = 0;
   #repeatsLeft = 0;
 
-  /** Opens the accounts with every safeguard on, and then turns `off` off. */
-  constructor(context: Context<BankEvent>, off: Safeguard | undefined) {
+  /** A bank accepts moves after `open` and `handOver`, which opening.ts calls. */
+  constructor(context: Context<BankEvent>) {
     this.#context = context;
-    const safeguards = new SafeguardSwitch();
     let node = 0;
     const stamp = (speaker: number, timeTicks: number): void => {
       node = speaker;
-      context.stamp(speaker, timeTicks);
+      this.#context.stamp(speaker, timeTicks);
     };
     const trace = (event: DatabaseWorldEvent): void => {
       this.#unseen.push({ event, node });
-      context.trace(event);
+      this.#context.trace(event);
     };
-    const options = { ...OPTIONS, wrap: safeguards.wrap };
+    const options = { ...OPTIONS, wrap: this.#safeguards.wrap };
     this.#world = new DatabaseWorld({ seed: SEED, trace, stamp }, options);
-    this.#openAccounts();
+  }
+
+  /** Opens the accounts with every safeguard on, one step of the simulator at a time. */
+  *open(): Generator<void> {
+    yield* this.#openAccounts();
     this.#unseen = [];
-    safeguards.off = off;
     this.#inspector = new Inspector(this.simulator, (server, event) => this.#emit(server, event));
     for (const server of SERVERS) this.#inspector.inspect(server);
+    this.#emit(0, { type: 'bank.open' });
+  }
+
+  /** Turns `off` off, and starts a run whose events go to `context`. */
+  handOver(context: Context<BankEvent>, off: Safeguard | undefined): void {
+    this.#context = context;
+    this.#safeguards.off = off;
     this.#emit(0, { type: 'bank.open' });
   }
 
@@ -149,16 +159,16 @@ export class Bank {
   }
 
   /** Every laptop also commits once, so that it knows the leader and has a session. */
-  #openAccounts(): void {
+  *#openAccounts(): Generator<void> {
     const world = this.#world;
     const open = { run: 'open', accounts: OWNERS.length, amount: OPENING_BALANCE };
-    world.run(ms(1_200));
+    yield* world.steps(ms(1_200));
     world.act({ do: 'command', node: laptopOf(BOB), command: open });
-    world.run(ms(500));
+    yield* world.steps(ms(500));
     for (const node of NODES.clients)
       for (const command of [{ run: 'put', key: `customer/${node}`, value: 'new' }, SUM])
         world.act({ do: 'command', node, command });
-    world.run(ms(1_200));
+    yield* world.steps(ms(1_200));
   }
 
   #request(account: number, command: object): void {

@@ -7,6 +7,7 @@ import { Player } from '../../kit/play/player.svelte.ts';
 import type { Bank, BankEvent } from './bank.ts';
 import type { Challenge } from './challenges.ts';
 import type { Move } from './moves.ts';
+import { prepareBank } from './opening.ts';
 import { challengeScenario, winOf } from './scenario.ts';
 import type { BankState, Finding } from './state.ts';
 import { summarizeMove } from './summary.ts';
@@ -44,11 +45,11 @@ export class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
     return run === this.#ownRun && this.#finalWin?.moves.length === run.history.actions.length;
   }
 
-  /** Runs the suggested first move in advance, so that it responds at once. */
+  /** Runs the suggested first move in advance, and opens a bank for any other first move. */
   override mount(figure: HTMLElement): () => void {
     const destroy = super.mount(figure);
     const actions = this.#challenge.solution.moves.slice(0, 1);
-    void prepare(this.scenario, { ...scriptOf(this.scenario), actions });
+    void prepare(this.scenario, { ...scriptOf(this.scenario), actions }).then(prepareBank);
     return destroy;
   }
   override act(move: Move): void {

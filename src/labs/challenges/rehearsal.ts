@@ -1,27 +1,23 @@
 // Runs moves without a figure, for code that chooses each move from the state before it.
 
 import type { Safeguard, World } from '../../kit/engine.ts';
-import { Bank, type BankEvent, SEED } from './bank.ts';
+import type { Bank } from './bank.ts';
 import { type Move, WAIT } from './moves.ts';
-import { type BankState, projectBank, UNOPENED } from './state.ts';
+import { openedState, recordingContext, takeBank } from './opening.ts';
+import { type BankState, projectBank } from './state.ts';
 
 /** Enough turns for a request to pass all of its stages twice. */
 const TURNS_MAX = 8;
 
 export class Rehearsal {
-  state: BankState = UNOPENED;
+  state: BankState = openedState();
   readonly #bank: Bank;
 
   constructor(off: Safeguard | undefined) {
-    let place = { index: 0, node: 0, timeTicks: 0 };
-    const stamp = (node: number, timeTicks: number): void => {
-      place = { ...place, node, timeTicks };
-    };
-    const trace = (event: BankEvent): void => {
-      this.state = projectBank(this.state, { ...place, event });
-      place.index++;
-    };
-    this.#bank = new Bank({ seed: SEED, trace, stamp }, off);
+    const context = recordingContext((entry) => {
+      this.state = projectBank(this.state, entry);
+    });
+    this.#bank = takeBank(context, off);
   }
 
   get simulator(): World {

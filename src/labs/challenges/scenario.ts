@@ -3,11 +3,11 @@
 import { DATABASE_BEHAVIOR_VERSION, type Safeguard } from '../../kit/engine.ts';
 import { defineScenario, type Scenario } from '../../kit/play/scenario.ts';
 import { LOOK_EVENTS } from '../../kit/worlds/database/look-events.ts';
-import { Bank, type BankEvent } from './bank.ts';
+import type { Bank, BankEvent } from './bank.ts';
 import { buttonsOf } from './buttons.ts';
 import type { Challenge } from './challenges.ts';
 import { MOVES, type Move } from './moves.ts';
-import { Rehearsal } from './rehearsal.ts';
+import { openedState, takeBank } from './opening.ts';
 import { type BankState, type Finding, projectBank } from './state.ts';
 import { BANK_EVENTS, narrateMove } from './story.ts';
 import { withVerdict } from './survival.ts';
@@ -16,29 +16,18 @@ export type BankScenario = Scenario<Bank, Move, BankState, BankEvent>;
 
 const TICKS_PER_PLAYED_MS = 60;
 
-/** The opening of the accounts is the same in every run, and is not part of any run's events. */
-let opened: BankState | undefined;
-
 export function bankScenario(
   id: string,
   off: Safeguard | undefined,
   opening: string,
 ): BankScenario {
-  opened ??= new Rehearsal(undefined).state;
   return defineScenario<Bank, Move, BankState, BankEvent>({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
     actions: MOVES,
-    create(context) {
-      let isOpen = false;
-      const trace = (event: BankEvent): void => {
-        isOpen ||= event.type === 'bank.open';
-        if (isOpen) context.trace(event);
-      };
-      return new Bank({ ...context, trace }, off);
-    },
+    create: (context) => takeBank(context, off),
     ticksPerMs: TICKS_PER_PLAYED_MS,
-    initial: opened,
+    initial: openedState(),
     project: projectBank,
     opening,
     narrate: narrateMove,

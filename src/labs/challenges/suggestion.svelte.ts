@@ -1,6 +1,7 @@
 // The suggested move at a player's position. It is worked out while the figure is paused, one
 // simulated move at a time, so that it delays neither a press nor the playback.
 
+import { nextFrame } from '../../kit/play/idle.ts';
 import type { Challenge } from './challenges.ts';
 import type { Move } from './moves.ts';
 import type { ChallengePlayer } from './player.svelte.ts';
@@ -20,13 +21,15 @@ export class Suggestion {
       const { moves } = player.state;
       if (JSON.stringify(moves) in this.#known) return;
       const search = suggestedMoves(challenge, moves);
+      let isCurrent = true;
       const advance = (): void => {
+        if (!isCurrent) return;
         const { done, value } = search.next();
         if (done) this.#learn(moves, value);
-        else timer = setTimeout(advance);
+        else setTimeout(advance);
       };
-      let timer = setTimeout(advance);
-      return () => clearTimeout(timer);
+      void nextFrame().then(advance); // the move appears first
+      return () => (isCurrent = false);
     });
   }
 

@@ -19,6 +19,7 @@ export const crashTransfer = defineScenario<CrashWorld, CrashAction, CrashState,
   seed: SEED,
   script: [{ do: 'transfer' }],
   create: (context) => new CrashWorld(context),
+  setUp: (world) => world.setUp(),
   actions: {
     transfer: { label: `Send $${AMOUNT}`, fields: { steps } },
     interrupt: { label: 'Crash the leader midway', fields: { steps } },

@@ -48,7 +48,15 @@ export class CrashWorld {
       },
       CLUSTER,
     );
-    for (const action of SETUP) this.#world.apply(action);
+  }
+
+  /** Opens the accounts, and starts the transfer. */
+  *setUp(): Generator<void> {
+    for (const action of SETUP) {
+      if (action.do === 'run') yield* this.#world.steps(action.ticks);
+      else this.#world.apply(action);
+      yield;
+    }
     this.#recorder.emit('ready');
     this.#world.apply({ ...PAY, forTicks: 0 });
   }

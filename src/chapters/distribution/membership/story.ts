@@ -46,6 +46,7 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
   return [
     joint && {
       caption: `${name} appends a joint configuration, an entry that lists the old and new sets of voters. Until it commits, decisions need a majority of each.`,
+      from: joint,
       at: joint,
       focus: ['old', 'new'],
     },

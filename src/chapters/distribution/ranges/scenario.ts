@@ -20,6 +20,7 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
   return defineScenario({
     ...rest,
     create: (context) => new RangesWorld(context, checksMap),
+    setUp: (world) => world.setUp(),
     actions: {
       read: `Client k reads ${KEY}`,
       write: `Client m writes ${KEY}`,

@@ -18,10 +18,15 @@ export function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>
     if (event.type === 'client.begin' || event.type === 'client.ask') return undefined;
     return passage.stepAt(entry, focusOf(event, passage.stateAfter(entry)));
   });
-  const ends = [passage.first, ...steps.map((step) => endOfDraft(step) ?? passage.end)];
+  const from = passage.find('client.begin') && passage.entries[1];
+  const ends = [
+    from?.index ?? passage.first,
+    ...steps.map((step) => endOfDraft(step) ?? passage.end),
+  ];
   if (steps.length > 0)
     return steps.map((step, i) => ({
       ...step,
+      from,
       motionMs: (ends[i + 1]! - ends[i]! - 1) * REQUEST_MS,
     }));
   const holder = holderIn(passage.after.ranges);

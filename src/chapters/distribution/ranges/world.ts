@@ -57,6 +57,7 @@ type Sent = Extract<WorldEvent, { type: 'net.send' }>;
 export class RangesWorld {
   readonly #cluster: SmallCluster;
   readonly #truth = new DatabaseOracle();
+  readonly #runTrace: (event: RangesEvent) => void;
   /** Undefined during setup. */
   #trace: ((event: RangesEvent) => void) | undefined;
   #value = FIRST_VALUE;
@@ -67,10 +68,16 @@ export class RangesWorld {
   constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
     const onEvent = (event: WorldEvent) => this.#onEvent(event);
     this.#cluster = new SmallCluster({ seed, clients: 2, server: { checksMap }, onEvent });
+    this.#runTrace = trace;
+  }
+
+  /** Assigns the ranges to the servers, and writes the first value. */
+  *setUp(): Generator<void> {
     this.#cluster.layOut(STARTS);
+    yield;
     this.#write();
-    this.#trace = trace;
-    trace({ type: 'map.begin', ranges: this.#cluster.ranges, value: this.#value });
+    this.#trace = this.#runTrace;
+    this.#trace({ type: 'map.begin', ranges: this.#cluster.ranges, value: this.#value });
   }
 
   apply(action: RangesAction): void {

@@ -81,6 +81,7 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
   return [
     {
       caption: sentence`B loses power before the fsync finishes, so its vote for ${candidate} is ${LOST}.`,
+      from: crash,
       at: crash,
       focus: 'memory',
     },

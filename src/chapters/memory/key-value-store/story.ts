@@ -32,6 +32,7 @@ export function narrate(passage: HashPassage): StepDrafts {
   return [
     {
       caption: sentence`The hash of ${keyPart(key)} ends in ${code(bitText(hash, bits))}. These ${bits} bits select one of the ${buckets} buckets.`,
+      from: pick,
       at: pick,
       focus: ['hash', `bucket-${bucket}`],
     },

@@ -30,7 +30,12 @@ export function narrate(passage: Passage<unknown, RaceState, RaceEvent>): StepDr
   const read = passage.find('sql.read');
   const write = passage.find('sql.write');
   return [
-    read && { caption: readCaption(read.event), at: read, focus: read.event.source.kind },
+    read && {
+      caption: readCaption(read.event),
+      from: read,
+      at: read,
+      focus: read.event.source.kind,
+    },
     write && {
       caption: `${write.event.who} writes ${writtenOrders(write.event.writes)}, but has not committed yet.`,
       at: write,

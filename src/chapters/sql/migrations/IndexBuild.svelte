@@ -1,10 +1,16 @@
-<script lang="ts">
+<script lang="ts" module>
 // Figure: an index is built in batches while the reader updates rows and cuts the power.
+import { prepare } from '../../../kit/play/history.ts';
+import { indexBuild } from './build-scenario.ts';
+
+await prepare(indexBuild);
+</script>
+
+<script lang="ts">
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import Backfill from './Backfill.svelte';
-import { indexBuild } from './build-scenario.ts';
 import { CREATE_INDEX } from './build-world.ts';
 
 const STATES = [

@@ -33,7 +33,7 @@ export function narrate(passage: Passage<RowsAction, RowsState, RowsEvent>): Ste
   const committed = ['record', 'new-row', 'new-entry'];
   return [
     passage.stepAt('shop.create', 'table'),
-    passage.stepAt(row, 'new-row'),
+    row && { caption: passage.describe(row), from: row, at: row, focus: 'new-row' },
     entries.length > 0 && {
       caption: entriesCaption(entries.map(({ event }) => event.key)),
       at: entries.at(-1),

@@ -90,6 +90,7 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
   return [
     {
       caption: `The LSM tree appends the ${plural(keys, 'key')} to its log as one record${flush}.`,
+      from: passage.find('client.write'),
       at: passage.entries.find(({ node }) => node === 2)?.index,
       focus: 'log',
     },

@@ -61,6 +61,7 @@ function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   return (
     at && {
       caption: 'The store freezes the memtable, and starts an empty one for new writes.',
+      from: at,
       at,
       focus: `memtable-${at.event.memtable}`,
     }

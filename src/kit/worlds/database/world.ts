@@ -179,6 +179,11 @@ export class DatabaseWorld {
   }
 
   run(ticks: number): void {
+    for (const _ of this.steps(ticks));
+  }
+
+  /** Runs for this long, and yields after each step of the simulator. */
+  *steps(ticks: number): Generator<void> {
     const { simulator } = this;
     const endTicks = simulator.nowTicks + ticks;
     while (!this.isOver && simulator.nowTicks < endTicks) {
@@ -187,6 +192,7 @@ export class DatabaseWorld {
       if (simulator.nowTicks < untilTicks) simulator.run(untilTicks - simulator.nowTicks, 1);
       else if (untilTicks === wakeAtTicks) this.driver?.wake();
       else this.#startTransaction();
+      yield;
     }
   }
 

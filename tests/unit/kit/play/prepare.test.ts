@@ -67,3 +67,40 @@ test('a figure can name the run that its suggested press substitutes', async () 
   expect(scenario.create).toHaveBeenCalledTimes(2);
   expect(player.hash).toBe(hashOf(OTHER));
 });
+
+test('prepare yields between the steps of setUp, whose events precede the first action', async () => {
+  let nowMs = 0;
+  vi.stubGlobal('performance', { now: () => nowMs });
+  const postTask = vi.fn(async () => {});
+  vi.stubGlobal('scheduler', { postTask });
+  const tasks = new Set<number>();
+  const scenario: typeof ledger = {
+    ...ledger,
+    *setUp(world) {
+      for (let step = 0; step < 3; step++) {
+        tasks.add(postTask.mock.calls.length);
+        world.trace({ type: 'end' });
+        nowMs += 10;
+        yield;
+      }
+    },
+  };
+  await prepare(scenario);
+  expect(tasks.size).toBe(3);
+  expect(run(scenario, scriptOf(scenario)).spans[0]?.first).toBe(3);
+});
+
+test('the first frame of a press shows the event that its step names as `from`', () => {
+  const frames: FrameRequestCallback[] = [];
+  vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));
+  vi.stubGlobal('performance', { now: () => 0 });
+  const scenario: typeof ledger = {
+    ...ledger,
+    narrate: (passage) => [{ caption: 'It is written.', from: passage.find('written') }],
+  };
+  const player = new Player(scenario);
+  const { length } = player.state.numbers;
+  player.act(WRITE);
+  frames.shift()!(16);
+  expect(player.state.numbers).toHaveLength(length + 1);
+});
