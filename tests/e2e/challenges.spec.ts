@@ -52,6 +52,9 @@ async function win(page: Page, id: string, hasTouch: boolean): Promise<Locator> 
   await expect(figure.getByRole('row', { name: /^Expected/ })).toBeInViewport();
   await expect(figure.getByRole('row', { name: /^Actual/ })).toBeInViewport();
   await expect(page.getByRole('status').filter({ hasText: 'Goal reached' })).toHaveCount(1);
+  await expect(
+    figure.getByRole('link', { name: /^(Next challenge|All challenges)$/ }),
+  ).toBeInViewport();
   await press(figure.getByRole('button', { name: 'See the result' }), hasTouch);
   const result = page.getByRole('region', { name: 'Result' });
   await expect(result.locator('.card')).toBeInViewport();

@@ -140,11 +140,12 @@ async function playSolution(): Promise<void> {
         <Moves
           {challenge}
           {buttons}
-          instruction={instructionFor(player.state)}
+          instruction={instructionFor(player.state, player.clock)}
           isHidden={win !== undefined}
         />
         {#if win}
           <Win
+            {challenge}
             {win}
             isGiven={givenWin !== undefined}
             onresult={showResult}

@@ -1,12 +1,13 @@
 <script lang="ts">
 // A customer's laptop, with the latest request and its result.
 import Laptop from '../../kit/draw/Laptop.svelte';
-import { audit, totalOf } from './audit.ts';
+import { overlapsPayment, type Request, totalOf } from './audit.ts';
 import { AMOUNTS, BOB, laptopOf, ownerOf, partOf } from './moves.ts';
-import type { BankState } from './state.ts';
+import { type BankState, findingOf } from './state.ts';
 
 let { bank, account }: { bank: BankState; account: number } = $props();
 
+const [SUCCESS, TROUBLE] = ['success', 'trouble'] as const;
 const OUTCOMES = {
   confirmed: 'confirmed',
   declined: 'low balance',
@@ -20,19 +21,21 @@ const screen = $derived.by(() => {
   const { outcome, balances } = request;
   const call = account === BOB ? 'Check balances' : `Pay Bob $${AMOUNTS.get(account)}`;
   if (outcome === 'pending') return { call, stage: `${bank.stages[account]}…` };
-  const [anomaly] = audit(request, bank.requests);
-  const isGood = outcome === 'confirmed' && anomaly === undefined;
-  const error = anomaly?.kind === 'altered' ? undefined : anomaly;
-  const summary = error && `$${error.amount} too ${error.kind === 'missing' ? 'little' : 'much'}`;
-  const tone = isGood ? ('success' as const) : ('trouble' as const);
-  return balances
-    ? {
-        call: `Bob has $${balances[BOB] ?? 0}`,
-        stage: summary ?? (isGood ? 'correct' : `total $${totalOf(balances)}`),
-        tone,
-      }
-    : { call, stage: OUTCOMES[outcome], tone };
+  if (balances) return { call: `Bob read $${balances[BOB] ?? 0}`, ...verdictOf(request) };
+  return { call, stage: OUTCOMES[outcome], tone: outcome === 'confirmed' ? SUCCESS : TROUBLE };
 });
+
+function verdictOf(check: Request): { stage: string; tone?: typeof SUCCESS | typeof TROUBLE } {
+  const finding = findingOf(bank, check);
+  if (finding === undefined)
+    return overlapsPayment(check, bank.requests)
+      ? { stage: 'inconclusive' }
+      : { stage: 'correct', tone: SUCCESS };
+  const { anomaly, balances, isStale } = finding;
+  if (anomaly.kind === 'altered') return { stage: `total $${totalOf(balances)}`, tone: TROUBLE };
+  const error = `$${anomaly.amount} too ${anomaly.kind === 'missing' ? 'little' : 'much'}`;
+  return { stage: isStale ? 'out of date' : error, tone: TROUBLE };
+}
 </script>
 
 <Laptop name={ownerOf(account)} part={partOf(laptopOf(account))} {...screen} />

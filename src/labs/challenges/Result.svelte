@@ -6,9 +6,10 @@ import { encodeLink } from '../../kit/play/link.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import BankMap from './BankMap.svelte';
-import { CHALLENGES, type Challenge, headlineOf } from './challenges.ts';
+import { type Challenge, headlineOf } from './challenges.ts';
 import { balancesText } from './check-story.ts';
 import { costOf } from './cost.ts';
+import NextChallenge from './NextChallenge.svelte';
 import ResultCard from './ResultCard.svelte';
 import { type Replay, replayOf } from './replay.ts';
 import type { BankScenario } from './scenario.ts';
@@ -25,7 +26,6 @@ let props: Props = $props();
 const { challenge, win, scenario } = props;
 const { name, product, chapter } = challenge;
 const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
-const next = CHALLENGES[CHALLENGES.indexOf(challenge) + 1];
 const headline = headlineOf(challenge, win);
 // The link opens before the first move, so that its recipient sees the loss happen.
 const history = { ...scriptOf(scenario), actions: win.moves };
@@ -130,11 +130,7 @@ const share = (): void => void navigator.share({ text: headline, url }).catch(()
     {product.effect}
   </p>
 
-  <p>
-    <a class="action" href="{base}challenges/{next ? `${next.id}/` : ''}">
-      {next ? `Next challenge: ${next.title}` : 'All challenges'}
-    </a>
-  </p>
+  <p><NextChallenge {challenge} hasTitle /></p>
 </div>
 
 <style>
@@ -158,14 +154,9 @@ h2 {
   margin-block: 0;
 }
 
-a:not(.action) {
+a {
   color: inherit;
   text-decoration-color: var(--accent);
-}
-
-a.action {
-  font-family: var(--font-ui);
-  text-decoration: none;
 }
 
 input {

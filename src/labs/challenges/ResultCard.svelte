@@ -39,7 +39,7 @@ const skipped = $derived(Math.max(moves.length - MOVES_SHOWN, 0));
     </ol>
     <div class="ui-stack">
       <Balances {win} />
-      <b class="ui-bad">{anomalyText(win.anomaly, win.balances)}</b>
+      <b class="ui-bad">{anomalyText(win)}</b>
     </div>
   </div>
 </div>

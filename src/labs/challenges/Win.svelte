@@ -1,23 +1,27 @@
 <script lang="ts">
 // The announcement of a win, which takes the place of the moves.
 import Balances from './Balances.svelte';
+import type { Challenge } from './challenges.ts';
+import NextChallenge from './NextChallenge.svelte';
 import type { Finding } from './state.ts';
 
 interface Props {
+  challenge: Challenge;
   win: Finding;
   /** Set if the win is from a share link or the solution. */
   isGiven: boolean;
   onresult: () => void;
   onstartover: () => void;
 }
-let { win, isGiven, onresult, onstartover }: Props = $props();
+let { challenge, win, isGiven, onresult, onstartover }: Props = $props();
 </script>
 
 <div class="win">
   <p>{isGiven ? 'The bank is broken' : 'You broke the bank!'}</p>
   <Balances {win} />
-  <div class="ui-row">
+  <div class="buttons">
     <button class="action" type="button" data-primary onclick={onresult}>See the result</button>
+    <NextChallenge {challenge} />
     <button class="action" type="button" onclick={onstartover}>
       {isGiven ? 'Try it yourself' : 'Start over'}
     </button>
@@ -48,12 +52,17 @@ p {
   padding-inline: var(--space-1);
 }
 
-.ui-row {
+.buttons {
+  display: flex;
+  gap: var(--space-1);
   padding-inline: var(--space-2);
 }
 
-.action {
-  flex: 1;
+.win .buttons > :global(.action) {
+  flex: auto;
   justify-content: center;
+  padding-inline: var(--space-1);
+  line-height: 1.1;
+  text-align: center;
 }
 </style>

@@ -47,6 +47,18 @@ export function audit(check: Request, requests: readonly Request[]): Anomaly[] {
   return isAltered ? [{ kind: 'altered', amount: surplus }, ...anomalies] : anomalies;
 }
 
+export function hasEndedBefore({ endedAt }: Request, check: Request): boolean {
+  return endedAt !== undefined && endedAt < check.beganAt;
+}
+
+/** True if a payment was in progress during a check, which may therefore have missed its effects. */
+export function overlapsPayment(check: Request, requests: readonly Request[]): boolean {
+  const { endedAt = check.beganAt } = check;
+  return requests.some(
+    (one) => one.account !== BOB && one.beganAt < endedAt && !hasEndedBefore(one, check),
+  );
+}
+
 /** Returns the correct balances that are closest to the result of a check. */
 export function expectedBalances(check: Request, requests: readonly Request[]): number[] {
   const payments = OWNERS.map((_, account) => {

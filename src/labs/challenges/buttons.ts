@@ -105,8 +105,14 @@ export function buttonsOf(
   ];
 }
 
+/** The clock is `paused` if the reader has interrupted a move, and `stopped` between moves. */
+export type Clock = 'running' | 'paused' | 'stopped';
+
 /** Tells a reader who has not read the rules what the buttons do at this point. */
-export function instructionFor({ requests, moves }: BankState): string {
+export function instructionFor({ requests, moves }: BankState, clock: Clock): string {
+  if (clock === 'running')
+    return 'Time is running. Wait for it to stop, or press Step to skip ahead.';
+  if (clock === 'paused') return 'This move is not over. Press Play or Step to see the rest of it.';
   if (requests.some(({ outcome }) => outcome === 'pending'))
     return 'Time has stopped. Make another move now, or press Continue to run to the next stage.';
   return moves.length === 0

@@ -5,6 +5,7 @@ import { type History, prepare, scriptOf } from '../../kit/play/history.ts';
 import { timingOf } from '../../kit/play/pace.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import type { Bank, BankEvent } from './bank.ts';
+import type { Clock } from './buttons.ts';
 import type { Challenge } from './challenges.ts';
 import type { Move } from './moves.ts';
 import { prepareBank } from './opening.ts';
@@ -38,6 +39,12 @@ export class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
   /** The win at the end of a run that the reader did not make. */
   get givenWin(): Finding | undefined {
     return this.#isOwn ? undefined : this.#finalWin;
+  }
+  get clock(): Clock {
+    if (this.playing) return 'running';
+    const { nextStep, state } = this;
+    const isMidMove = nextStep && this.stateAt(nextStep.end).moves.length === state.moves.length;
+    return isMidMove && state.moves.length > 0 ? 'paused' : 'stopped';
   }
   /** True if the reader's own latest move wins. */
   get hasEarnedWin(): boolean {

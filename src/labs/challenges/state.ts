@@ -8,13 +8,15 @@ import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 import { type Anomaly, audit, expectedBalances, type Request } from './audit.ts';
 import { type BankEvent, isPageForBob, peersOf } from './bank.ts';
 import type { LoggedTransfer, StoredBalance } from './holdings.ts';
-import { accountOf, BOB, type Move, NODES, SERVERS } from './moves.ts';
+import { accountOf, BOB, laptopOf, type Move, NODES, SERVERS } from './moves.ts';
 
 /** A wrong result that a customer has seen, and the moves that led to it. */
 export interface Finding {
   readonly anomaly: Anomaly;
   readonly balances: readonly number[];
   readonly expected: readonly number[];
+  /** Set if the missing money is safe, but a deposed leader chose a version without it. */
+  readonly isStale: boolean;
   readonly moves: readonly Move[];
 }
 
@@ -169,6 +171,24 @@ export function holdersOf({ logs }: BankState, attempt: number): number[] {
   );
 }
 
+/** True if Bob asked a deposed leader, and a newer log has every confirmed payment of `payer`. */
+function isStaleRead(state: BankState, payer: number): boolean {
+  const asked = state.contacts[laptopOf(BOB)];
+  if (asked === undefined) return false;
+  const { term } = serverIn(state, asked);
+  const paid = state.requests.filter((one) => one.account === payer && one.outcome === 'confirmed');
+  const loggedBy = (node: number): number =>
+    (state.logs[node] ?? []).filter((one) => one.payer === payer && !one.isVoid).length;
+  return NODES.coordinators.some(
+    (node) => serverIn(state, node).term > term && loggedBy(node) >= paid.length,
+  );
+}
+
+/** Returns the first error that a check found, if any. */
+export function findingOf({ findings }: BankState, check: Request): Finding | undefined {
+  return findings.find(({ balances }) => balances === check.balances);
+}
+
 function withMove(before: BankState, move: Move): BankState {
   const state = { ...before, moves: [...before.moves, move], isStalled: false };
   if (move.do === 'blackout') return { ...state, killed: [] };
@@ -218,6 +238,7 @@ function withResult(
   const found = audit(ended, requests).map((anomaly) => ({
     anomaly,
     balances,
+    isStale: anomaly.kind === 'missing' && isStaleRead(state, anomaly.payer),
     expected: expectedBalances(ended, requests),
     moves: state.moves,
   }));

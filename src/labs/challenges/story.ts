@@ -5,7 +5,7 @@ import type { Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
-import { audit, type Request } from './audit.ts';
+import type { Request } from './audit.ts';
 import type { BankEvent } from './bank.ts';
 import { anomalyText, balancesText } from './check-story.ts';
 import { faultText } from './fault-story.ts';
@@ -25,6 +25,8 @@ import {
 } from './moves.ts';
 import {
   type BankState,
+  type Finding,
+  findingOf,
   hasMajority,
   holdersOf,
   isDeposed,
@@ -219,11 +221,26 @@ function resultText(account: number, state: BankState): string {
     : `${owner}’s laptop gives up after ten seconds without a response.`;
 }
 
-function checkText(check: Request, { requests, replica }: BankState): string {
+function checkText(check: Request, state: BankState): string {
   const { balances = [] } = check;
-  const [anomaly] = audit(check, requests);
-  const verdict = anomaly ? anomalyText(anomaly, balances) : 'That result is correct.';
+  const { replica } = state;
+  const finding = findingOf(state, check);
+  if (finding?.isStale) return staleText(finding, state);
+  const verdict = finding ? anomalyText(finding) : 'That result is correct.';
   return `Bob reads ${balancesText(balances) || 'no accounts'} from ${nameOf(replica)}. ${verdict}`;
+}
+
+function staleText(
+  { anomaly, balances }: Finding,
+  { stores, replica, contacts }: BankState,
+): string {
+  const read = balances[BOB] ?? 0;
+  const newest = stores[replica]?.[BOB]?.inMemory ?? 0;
+  const proof =
+    newest > read
+      ? `${nameOf(replica)} has $${newest}`
+      : `The $${anomaly.amount} is safe in the newer log`;
+  return `Bob reads an old balance, $${read}. ${proof}, but the old leader, ${nameOf(contacts[laptopOf(BOB)] ?? 0)}, told him to read an earlier version.`;
 }
 
 /** Explains why a request is still pending after a whole turn. */

@@ -2,9 +2,9 @@
 // its own explanation, which looks up in the run's journal how the reader's latest attempt ended.
 
 import { type Recorded, type Safeguard, TICKS_PER_MS } from '../../kit/engine.ts';
-import type { StepDraft, StepDrafts } from '../../kit/play/steps.ts';
+import type { StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
-import { audit, type Request } from './audit.ts';
+import { audit, hasEndedBefore, type Request } from './audit.ts';
 import { type BankEvent, NETWORK_MS } from './bank.ts';
 import type { Challenge } from './challenges.ts';
 import { anomalyText } from './check-story.ts';
@@ -21,13 +21,13 @@ import {
   SERVERS,
   transferOf,
 } from './moves.ts';
-import { type BankState, hasMajority, holdersOf, isDown, leadersIn } from './state.ts';
+import { type BankState, findingOf, hasMajority, holdersOf, isDown, leadersIn } from './state.ts';
 import { type BankPassage, checksIn, type Entry } from './story.ts';
 
 type EntryOf<T> = Recorded<Extract<BankEvent, { type: T }>>;
 
-/** A clause that completes "The bank survived:", and the machines that it is about. */
-type Reason = readonly [text: string, nodes: readonly number[]];
+/** A clause that completes the verdict "The bank survived:" or another, and the machines that it is about. */
+type Reason = readonly [text: string, nodes: readonly number[], verdict?: string];
 
 /** A run up to a correct check. */
 interface Attempt {
@@ -61,14 +61,14 @@ export function withVerdict(
   const anomalies = audit(check, state.requests);
   if (anomalies.some(({ kind }) => kind === goal)) return steps;
   const others = steps.filter((step) => !step || step.at !== end);
-  if (anomalies[0]) {
-    const caption = `${anomalyText(anomalies[0], check.balances)} That is an error, but the goal asks for a different one.`;
+  const finding = findingOf(state, check);
+  if (finding) {
+    const caption = `${anomalyText(finding)} That is an error, but the goal asks for a different one.`;
     return [...others, { caption, focus: partOf(laptopOf(BOB)) }];
   }
   const attempt = { state, check, stateBefore: (entry: Entry) => passage.stateBefore(entry) };
-  const [text, nodes] = REASONS[safeguard](attempt);
-  const verdict: StepDraft = { caption: `The bank survived: ${text}.`, focus: nodes.map(partOf) };
-  return [...others, verdict];
+  const [text, nodes, verdict = 'The bank survived'] = REASONS[safeguard](attempt);
+  return [...others, { caption: `${verdict}: ${text}.`, focus: nodes.map(partOf) }];
 }
 
 const REASONS: Readonly<Record<Safeguard, (attempt: Attempt) => Reason>> = {
@@ -89,10 +89,12 @@ function aboutPayment(explain: (payment: Payment, attempt: Attempt) => Reason) {
       return ['no customer has paid yet, so there was no transfer to go wrong', NODES.clients];
     const { account: payer, beganAt, outcome } = request;
     const [transfer, laptop] = [transferOf(payer), laptopOf(payer)];
+    // The payment may have gone wrong after the version that Bob read.
     if (!hasEndedBefore(request, check))
       return [
-        `${transfer} was not yet confirmed when the check began. Check again once no payment is in progress`,
-        [laptop],
+        `he read the balances while ${transfer} was still in progress. ${outcome === 'pending' ? 'Continue until it ends, and check again' : 'It has now ended, so check again'}`,
+        [laptop, laptopOf(BOB)],
+        'Bob checked too early',
       ];
     const own = <T extends 'bank.commit' | 'bank.decision'>(type: T) =>
       entriesOf(state, type, beganAt).filter(({ event }) => (event as Payment).payer === payer);
@@ -313,10 +315,6 @@ function paymentsIn({ requests }: BankState): Request[] {
   return requests
     .filter(({ account, outcome }) => account !== BOB && outcome !== 'declined')
     .sort((a, b) => endOf(a) - endOf(b));
-}
-
-function hasEndedBefore({ endedAt }: Request, check: Request): boolean {
-  return endedAt !== undefined && endedAt < check.beganAt;
 }
 
 function cutsPower({ event: { move } }: EntryOf<'bank.move'>, node: number): boolean {

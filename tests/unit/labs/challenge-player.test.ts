@@ -3,6 +3,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../src/kit/play/history.ts';
+import { instructionFor } from '../../../src/labs/challenges/buttons.ts';
 import {
   CHALLENGES,
   type Challenge,
@@ -34,6 +35,22 @@ function replay(challenge: Challenge, actions: readonly Move[]) {
   }
   return { player, sentences, playedMs: nowMs };
 }
+
+test('time is said to have stopped only at the end of a move', { tags: 'extended' }, () => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  const challenge = challengeOf('majority');
+  const player = new ChallengePlayer(challenge);
+  const instruction = () => instructionFor(player.state, player.clock);
+  for (const move of challenge.solution.moves.slice(0, -1)) {
+    player.act(move);
+    player.seek(player.length);
+    if (move.do === 'pay') expect(instruction()).toMatch(/^Time has stopped/);
+  }
+  player.act(CHECK);
+  expect(instruction()).toMatch(/^Time is running/);
+  player.seek(player.stepsAhead()[0]!.end);
+  expect(instruction()).toMatch(/^This move is not over/);
+});
 
 describe('a shared win', { tags: 'extended' }, () => {
   test.each(CHALLENGES)('$id: has one step for each move, and takes under 20 s', (challenge) => {

@@ -108,7 +108,9 @@ describe.each(CHALLENGES)('$id', (challenge) => {
       rehearsal.run(CHECK);
       if (winOf(challenge, rehearsal.state)) continue;
       const sentence = lastSentence(scenario, rehearsal.state.moves);
-      expect(sentence, where).toMatch(/^The bank survived: |is still waiting\. /);
+      expect(sentence, where).toMatch(
+        /^(The bank survived|Bob checked too early): |is still waiting\. /,
+      );
       expect(sentence.length, sentence).toBeLessThanOrEqual(140);
       explained++;
     }

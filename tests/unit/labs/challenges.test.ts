@@ -153,7 +153,6 @@ describe('a correct check says why the bank survived', { tags: 'extended' }, () 
     ['lost-update', /no customer has paid/, []],
     ['lost-update', /was the only transfer/, PAID],
     ['lost-update', /Cy’s laptop read \$130 for Bob/, [...PAID, CY_PAYS, WAIT, WAIT]],
-    ['lost-update', /Cy’s \$20 was not yet confirmed/, [PAY, CY_PAYS]],
     ['fsync', /no server has lost power/, PAID],
     ['fsync', /killing A did not cut its power/, [...PAID, KILL]],
     ['fsync', /B, C, S1 and S2 never lost power/, [...PAID, unplug(1)]],
@@ -184,6 +183,33 @@ describe('a correct check says why the bank survived', { tags: 'extended' }, () 
     expect(sentence).toMatch(/^The bank survived: /);
     expect(sentence).toMatch(reason);
   });
+});
+
+test.each<[string, Move[]]>([
+  ['lost-update', [PAY, CY_PAYS]],
+  ['double-payment', [PAY, WAIT, CUT, REPAIR, WAIT]],
+])(
+  '%s: a check during a payment does not say that the bank survived',
+  { tags: 'extended' },
+  (id, moves) => {
+    const sentence = lastSentence(challengeScenario(challengeOf(id)), [...moves, CHECK]);
+    expect(sentence).toMatch(/^Bob checked too early: .* check again\.$/);
+    expect(sentence.length).toBeLessThanOrEqual(140);
+  },
+);
+
+test.each<[string, Move[], RegExp]>([
+  [
+    'stale-read',
+    [],
+    /old balance, \$100\. The \$30 is safe in the newer log, but the old leader, A,/,
+  ],
+  ['stale-read', [WAIT, WAIT], /old balance, \$100\. S\d has \$130, but the old leader, A,/],
+  ['majority', [], /The \$30 that the bank confirmed to Ann is not there/],
+])('%s: a win tells a stale read from lost money', { tags: 'extended' }, (id, delay, sentence) => {
+  const challenge = challengeOf(id);
+  const moves = challenge.solution.moves.toSpliced(-1, 0, ...delay);
+  expect(lastSentence(challengeScenario(challenge), moves)).toMatch(sentence);
 });
 
 test('extra checks do not lose a flipped bit', { tags: 'extended' }, () => {
