@@ -47,10 +47,11 @@ test('the first screen leads from a slow query to its index', { tag: '@long' }, 
   await expect(advice).toContainText('An index is missing', SLOW);
   await pressInView('Try this index');
   await expect(advice).toContainText('reads 12 keys instead of 10,000', SLOW);
+  await expect(advice).toContainText('The index helps');
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
   await page.setViewportSize({ width: 390, height: 700 });
-  for (const part of [editorOf(lab), button('Run')])
+  for (const part of [editorOf(lab), button('Run'), button('Typo')])
     await expect(part).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => scrollTo(0, 300));
   await expect(lab).toHaveAttribute('data-tall');

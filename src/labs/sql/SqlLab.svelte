@@ -6,7 +6,7 @@ import { onDestroy } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
 import { type RunAction, runAction } from './actions.ts';
-import { suggestionsOf } from './advice.ts';
+import { statusOf } from './advice.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
@@ -44,7 +44,8 @@ const latest = $derived(lab.statements.at(-1));
 const outcome = $derived(latest?.outcome);
 const problem = $derived(session.problem || lab.notice);
 const isFileTask = $derived(session.origin === 'file bar');
-const isIndexMissing = $derived(suggestionsOf(lab.tuning).length > 0);
+const isBusy = $derived(session.progress !== undefined);
+const isIndexMissing = $derived(statusOf(lab.tuning) === 'missing');
 const isUntouched = $derived(!lab.file && lab.statements.length <= 1);
 
 onDestroy(() => session.close());
@@ -113,7 +114,8 @@ function showLinked(): void {
 {/snippet}
 
 {#snippet result()}
-  <Panel title="Result" note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}>
+  {@const count = outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
+  <Panel title="Result" note={isBusy ? '' : count} isOutdated={isBusy} subject={outcome}>
     {#if problem && !isFileTask}
       <p class="problem" role="alert">{problem}</p>
     {:else}
@@ -123,22 +125,29 @@ function showLinked(): void {
 {/snippet}
 
 {#snippet keys()}
-  <Panel title="Keys read" note={latest ? counted(latest.keysRead, 'key') : ''}>
+  <Panel
+    title="Keys read"
+    note={latest && !isBusy ? counted(latest.keysRead, 'key') : ''}
+    isOutdated={isBusy}
+    subject={outcome}
+  >
     <KeyRanges {lab} reads={latest?.reads ?? []} />
   </Panel>
 {/snippet}
 
 {#snippet query()}
   <div class="ui-stack">
-    {@render fileBar()}
-    <Examples {lab} isPrimary={isUntouched} onrun={runExample} onsample={openSample} />
+    <div class="sources">
+      {@render fileBar()}
+      <Examples {lab} isPrimary={isUntouched && !isBusy} onrun={runExample} onsample={openSample} />
+    </div>
     <div class="row upper">
       {@render editor(!isUntouched && !isIndexMissing, false)}
       {#if isIndexMissing}
         <button
           class="action jump"
           type="button"
-          data-primary
+          data-primary={isBusy ? undefined : ''}
           onclick={() => reveal('Index advice')}
         >
           An index is missing: show the advice
@@ -150,7 +159,7 @@ function showLinked(): void {
     <div class="row lower query">
       <AdvicePanel
         tuning={lab.tuning}
-        isBusy={session.progress !== undefined}
+        {isBusy}
         ontry={(text) => session.act({ do: 'try', text })}
       />
       <Schema {lab} onrun={showRows} />
@@ -196,7 +205,7 @@ function showLinked(): void {
       {@render editor(false, !lab.isOnStore)}
       {@render result()}
       {#if !lab.isOnStore}
-        <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')}>
+        <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')} isOutdated={isBusy}>
           <LogRecords records={latest?.records ?? []} />
         </Panel>
       {/if}
@@ -204,7 +213,7 @@ function showLinked(): void {
   </div>
 {/snippet}
 
-<div class="lab" bind:this={root}>
+<div class="lab" class:busy={isBusy} bind:this={root}>
   <Figure
     {player}
     question="What does a SQL statement do?"
@@ -216,7 +225,7 @@ function showLinked(): void {
   >
     {#snippet controls()}
       <div class="plan">
-        <Panel title="Plan" grows>
+        <Panel title="Plan" grows isOutdated={isBusy}>
           {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
         </Panel>
       </div>
@@ -247,6 +256,12 @@ function showLinked(): void {
   padding-block: var(--space-2);
 }
 
+/* The caption still describes the previous statement. */
+.busy :global(.figure-caption) {
+  opacity: 0.3;
+  transition: opacity 0s 0.15s;
+}
+
 /* The panels are stacked, so a caption below them would be out of sight. */
 @media (width < 54rem) {
   .lab :global(.figure) {
@@ -261,6 +276,26 @@ function showLinked(): void {
   .lab :global(.figure-steps) {
     top: var(--space-1);
   }
+}
+
+.sources {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  align-items: center;
+}
+
+.sources > :global(*) {
+  flex: auto;
+  min-width: 0;
+}
+
+.sources > :global(:first-child) {
+  flex: 100 1 26rem;
+}
+
+.row :global([data-panel='Result']) {
+  --panel-height-max: 14.5rem;
 }
 
 .row {
@@ -296,11 +331,10 @@ function showLinked(): void {
 
   .upper {
     --panel-height: 14.5rem;
-    --rows-height: 11rem;
   }
 
   .lower {
-    --panel-height: 10.5rem;
+    --panel-height: 11.25rem;
   }
 
   .query > :global(:first-child) {

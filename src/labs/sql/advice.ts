@@ -31,7 +31,7 @@ export function summaryOf({ cost, advice, isOneOfSeveral }: Tuning): string {
   if (roundTrips >= ROUND_TRIPS_NOTABLE)
     summary += ` It waited for ${counted(roundTrips, 'round trip')}, because each range of keys takes its own request.`;
   if (advice.length > 0) return summary;
-  return `${summary} The planner has no index to suggest, but you can try your own.`;
+  return `${summary} The planner knows no index that would save many keys, but you can try your own.`;
 }
 
 /** Returns the CREATE INDEX statements that the planner suggests. */
@@ -39,10 +39,25 @@ export function suggestionsOf(tuning: Tuning | undefined): string[] {
   return [...new Set(tuning?.advice.flatMap(({ createIndex }) => createIndex ?? []))];
 }
 
-/** Says whether a trial helped. Durations vary with the network, so only a large change counts. */
+/** A trial that has helped takes precedence over any further advice. */
+export function statusOf(tuning: Tuning | undefined): 'helped' | 'missing' | undefined {
+  if (tuning?.trial && hasHelped(tuning.trial, tuning.cost)) return 'helped';
+  return suggestionsOf(tuning).length > 0 ? 'missing' : undefined;
+}
+
+function hasHelped({ before, index }: Trial, after: Cost): boolean {
+  if (index !== 'used' || !after.isComplete) return false;
+  return !before.isComplete || (after.keysRead < before.keysRead && !isSlower(before, after));
+}
+
+/** Durations vary with the network, so only a large change counts. */
+function isSlower(before: Cost, { roundTrips = 0, elapsedMs = 0 }: Cost): boolean {
+  return roundTrips >= ROUND_TRIPS_NOTABLE && elapsedMs > 2 * (before.elapsedMs ?? 0);
+}
+
+/** Says whether a trial helped. */
 export function verdictOf({ before, index }: Trial, after: Cost): string {
   const keys = counted(after.keysRead, 'key');
-  const { roundTrips = 0, elapsedMs = 0 } = after;
   if (!after.isComplete)
     return `The statement ${after.isStopped ? 'was stopped' : 'fails'} after reading ${keys}.`;
   if (!before.isComplete) return `The statement now finishes, and reads ${keys}.`;
@@ -52,8 +67,8 @@ export function verdictOf({ before, index }: Trial, after: Cost): string {
       : `reads ${keys} instead of ${grouped(before.keysRead)}`;
   if (index === 'dropped') return `Without the index, the statement ${change}.`;
   if (index === 'unused') return `The planner does not use this index. The statement ${change}.`;
-  if (roundTrips >= ROUND_TRIPS_NOTABLE && elapsedMs > 2 * (before.elapsedMs ?? 0))
-    return `The index makes it slower: the statement ${change}, in ${counted(roundTrips, 'round trip')}.`;
+  if (isSlower(before, after))
+    return `The index makes it slower: the statement ${change}, in ${counted(after.roundTrips ?? 0, 'round trip')}.`;
   if (after.keysRead < before.keysRead) return `With the index, the statement ${change}.`;
   if (after.keysRead === before.keysRead) return `The statement uses the index, but ${change}.`;
   return `The index makes it worse: the statement ${change}, counting both index entries and rows.`;

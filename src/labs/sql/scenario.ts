@@ -72,7 +72,7 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     project,
     opening: 'The database is not open yet.',
     prompt:
-      'A lookup by primary key reads one key. Run a slow query, and count the keys that it reads.',
+      'A lookup by primary key reads one key. Run a slow query to find out how many it reads.',
     prologue: (passage) => narrate(passage).slice(-1),
     narrate,
     events: LAB_EVENTS,

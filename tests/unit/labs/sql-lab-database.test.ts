@@ -5,7 +5,7 @@ import { Fold, utf8 } from '../../../engine/index.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { type LabAction, type OpenAction, runAction } from '../../../src/labs/sql/actions.ts';
-import { excerptOf, verdictOf } from '../../../src/labs/sql/advice.ts';
+import { excerptOf, statusOf, suggestionsOf, verdictOf } from '../../../src/labs/sql/advice.ts';
 import { type FileContents, readFiles } from '../../../src/labs/sql/files.ts';
 import { CLUSTER_BYTES_MAX, STORE_BYTES_MAX } from '../../../src/labs/sql/limits.ts';
 import { openDatabaseFile } from '../../../src/labs/sql/run/database-file.ts';
@@ -54,6 +54,21 @@ function testSession(open: OpenAction): void {
     expect(schema).toMatchObject([{ name: 'orders', rowCount: 100 }, { name: 'large' }]);
     expect(warnings).toEqual([expect.stringContaining('audit')]);
     expect(await rowsOf(runAction('SELECT extra FROM large'))).toEqual([['1.0']]);
+  });
+
+  test('advice that cannot save many keys is omitted, and an index that helps is a success', async () => {
+    const tuningOf = async (text: string) => (await act(runAction(text))).tuning;
+    expect(statusOf(await tuningOf('SELECT * FROM orders WHERE total > 10'))).toBeUndefined();
+    await tuningOf(`CREATE TABLE buyers (code INT, name TEXT); INSERT INTO buyers VALUES (7, 'a')`);
+    const join = await tuningOf(
+      "SELECT * FROM orders o JOIN buyers b ON b.code = o.buyer WHERE o.total = 7 AND b.name = 'a'",
+    );
+    expect(statusOf(join)).toBe('missing');
+    expect(suggestionsOf(join)).toEqual([expect.stringContaining('ON orders')]);
+    const { tuning } = await act({ do: 'try', text: suggestionsOf(join)[0]! });
+    expect(statusOf(tuning)).toBe('helped');
+    expect(tuning?.advice).toEqual([]);
+    await tuningOf(`${tuning?.trial?.undo}; DROP TABLE buyers`);
   });
 
   test('the advice marks the condition in the most expensive statement', async () => {

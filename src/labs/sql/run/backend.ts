@@ -28,6 +28,8 @@ export interface Watched {
   readonly result: Result;
   readonly keysRead: number;
   readonly indexesRead: ReadonlySet<string>;
+  /** The keys read from each table, including its indexes. */
+  readonly keysByTable: ReadonlyMap<string, number>;
   /** Only a cluster has a network and a simulated clock. */
   readonly network?: { readonly roundTrips: number; readonly elapsedMs: number };
 }

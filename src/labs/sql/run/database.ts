@@ -187,7 +187,7 @@ export class LabDatabase {
       this.#onProgress({ text: `${task}: ${grouped(keysRead)} keys read…` });
     };
     const watched = yield* backend.watch(who, text, { crashes, onRead });
-    const { result, keysRead, indexesRead, network } = watched;
+    const { result, keysRead, indexesRead, keysByTable, network } = watched;
 
     if (result.plan) log.emit({ type: 'lab.plan', plan: result.plan });
     const { inTransaction } = rollsBack ? backend.call(who, toCall('ROLLBACK')) : result;
@@ -207,7 +207,7 @@ export class LabDatabase {
       isComplete: failure === undefined,
       ...(failure?.code === STOPPED && { isStopped: true }),
     };
-    return { plan, cost, indexesRead, error: failure?.message };
+    return { plan, cost, indexesRead, keysByTable, error: failure?.message };
   }
 
   *#tryIndex(text: string): Work<void> {

@@ -24,6 +24,7 @@ export class ReadTally {
   /** The requests for tables and indexes. Reads of the catalog are not counted. */
   requestCount = 0;
   readonly indexesRead = new Set<string>();
+  readonly keysByTable = new Map<string, number>();
   readonly #keys: KeySpace;
   readonly #totals = new Map<string, Total>();
 
@@ -38,6 +39,7 @@ export class ReadTally {
     const keyCount = request.kind === 'get' ? request.keys.length : found.length;
     this.requestCount++;
     this.keysRead += keyCount;
+    this.keysByTable.set(source.table, (this.keysByTable.get(source.table) ?? 0) + keyCount);
     if (source.index !== undefined) this.indexesRead.add(source.index);
 
     const total = this.#totalOf(source);

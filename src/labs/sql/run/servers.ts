@@ -90,9 +90,9 @@ export class LabServers implements Backend {
       onRead(tally.keysRead);
     });
     this.log.isWatching = false;
-    const { keysRead, indexesRead, requestCount: roundTrips } = tally;
+    const { keysRead, indexesRead, keysByTable, requestCount: roundTrips } = tally;
     const network = { roundTrips, elapsedMs: this.nowMs - startMs };
-    return { result, keysRead, indexesRead, network };
+    return { result, keysRead, indexesRead, keysByTable, network };
   }
 
   switchServer(verb: 'crash' | 'restart', server: number): void {

@@ -77,7 +77,8 @@ export class LabStore implements Backend {
     const tally = new ReadTally(this.#keys);
     const result = yield* this.#run(who, { text }, tally, onRead);
     for (const read of tally.take()) this.log.emit({ type: 'lab.read', read });
-    return { result, keysRead: tally.keysRead, indexesRead: tally.indexesRead };
+    const { keysRead, indexesRead, keysByTable } = tally;
+    return { result, keysRead, indexesRead, keysByTable };
   }
 
   *#run(

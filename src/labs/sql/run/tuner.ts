@@ -16,6 +16,12 @@ import { withoutCode } from './outcome.ts';
 
 export const EXPLAIN = 'EXPLAIN ';
 
+/** Advice is offered only if it could save this many keys, and this share of all keys read. */
+const SAVED_KEYS_MIN = 50;
+const SAVED_SHARE_MIN = 0.1;
+/** A read through an index costs an entry and a row. */
+const KEYS_PER_INDEXED_ROW = 2;
+
 export interface LabStatement {
   readonly who: Connection;
   readonly text: string;
@@ -27,6 +33,7 @@ export interface Measurement {
   readonly plan: PlanNode | undefined;
   readonly cost: Cost;
   readonly indexesRead: ReadonlySet<string>;
+  readonly keysByTable: ReadonlyMap<string, number>;
   readonly error: string | undefined;
 }
 
@@ -49,9 +56,15 @@ export class Tuner {
   }
 
   /** Takes note of a statement of the reader's text. */
-  consider(statement: LabStatement, { plan, cost }: Measurement, isOneOfSeveral: boolean): void {
+  consider(statement: LabStatement, measurement: Measurement, isOneOfSeveral: boolean): void {
+    const { plan, cost } = measurement;
     if (plan !== undefined && cost.keysRead >= (this.tuning?.cost.keysRead ?? 0)) {
-      this.tuning = { text: statement.text, isOneOfSeveral, cost, advice: adviceOf(plan) };
+      this.tuning = {
+        text: statement.text,
+        isOneOfSeveral,
+        cost,
+        advice: usefulAdvice(measurement),
+      };
       this.#subject = statement;
       this.#isStale = false;
     }
@@ -84,7 +97,8 @@ export class Tuner {
     const { error, cost: build } = yield* this.#runner.run({ who, text, kind: change.kind });
     if (build.isStopped) throw invalid('its build was stopped');
     if (error !== undefined) throw invalid(error);
-    const { cost, plan, indexesRead } = yield* this.#measure(subject);
+    const after = yield* this.#measure(subject);
+    const { cost, indexesRead } = after;
     this.#isStale = false;
 
     const undo = `DROP INDEX ${quoteName(name)}`;
@@ -92,7 +106,7 @@ export class Tuner {
       change.kind === 'drop-index'
         ? { text, before, index: 'dropped' }
         : { text, before, index: indexesRead.has(name) ? 'used' : 'unused', undo };
-    const advice = plan ? adviceOf(plan) : [];
+    const advice = usefulAdvice(after);
     return { text: subject.text, isOneOfSeveral: tuning.isOneOfSeveral, cost, advice, trial };
   }
 
@@ -100,6 +114,15 @@ export class Tuner {
     const runner = this.#runner;
     return subject.kind === 'select' ? runner.run(subject) : runner.runAndRollBack(subject);
   }
+}
+
+/** The planner has no statistics, so its advice is weighed against what the statement really read. */
+function usefulAdvice({ plan, cost, keysByTable }: Measurement): IndexAdvice[] {
+  // The number of rows of a join does not show how many rows of one table were needed.
+  const needed = keysByTable.size === 1 ? KEYS_PER_INDEXED_ROW * cost.rowCount : 0;
+  const savedMin = Math.max(SAVED_KEYS_MIN, SAVED_SHARE_MIN * cost.keysRead);
+  const advice = plan ? adviceOf(plan) : [];
+  return advice.filter(({ table }) => (keysByTable.get(table) ?? 0) - needed >= savedMin);
 }
 
 /** Collects the advice of a plan, with ranges that refer to the text after `EXPLAIN`. */

@@ -2,7 +2,7 @@
 // The conditions that no index serves, a field for an index to try, and the result of the trial.
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
-import { costText, excerptOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
+import { costText, excerptOf, statusOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
 import type { Cost, Tuning } from '../events.ts';
 
 interface Props {
@@ -31,6 +31,7 @@ function drop(undo: string): void {
     <p class="ui-spread">{label} <b>{costText(shown)}</b></p>
     <div
       class="bar"
+      class:helped={shown === cost && statusOf(tuning) === 'helped'}
       style:width={cssPercent(shown.keysRead, Math.max(shown.keysRead, other.keysRead, 1))}
     ></div>
   </div>
@@ -47,6 +48,7 @@ function drop(undo: string): void {
     {:else}
       <p><b>{summaryOf(tuning)}</b></p>
     {/if}
+    {#if trial && suggestion}<p><b>Another index may help.</b></p>{/if}
     {#each advice as one, index (index)}
       <p>{one.reason}</p>
       <p class="ui-mono">
@@ -96,6 +98,10 @@ function drop(undo: string): void {
   min-width: 3px;
   height: 0.5rem;
   background: var(--c-current);
+}
+
+.helped {
+  background: var(--right);
 }
 
 mark {

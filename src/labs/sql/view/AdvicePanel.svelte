@@ -1,6 +1,6 @@
 <script lang="ts">
-// The frame of the index advice, which stands out while the planner has an index to suggest.
-import { suggestionsOf } from '../advice.ts';
+// The frame of the index advice, which stands out while an index is missing or has helped.
+import { statusOf } from '../advice.ts';
 import type { Tuning } from '../events.ts';
 import Advice from './Advice.svelte';
 import Panel from './Panel.svelte';
@@ -12,11 +12,19 @@ interface Props {
 }
 let { tuning, isBusy, ontry }: Props = $props();
 
-const isMissing = $derived(suggestionsOf(tuning).length > 0);
+const NOTES = { missing: 'An index is missing', helped: 'The index helps' };
+
+const status = $derived(isBusy ? undefined : statusOf(tuning));
 </script>
 
-<div class:missing={isMissing}>
-  <Panel title="Index advice" note={isMissing ? 'An index is missing' : ''} isUrgent>
+<div data-status={status}>
+  <Panel
+    title="Index advice"
+    note={status ? NOTES[status] : ''}
+    isUrgent
+    subject={tuning}
+    isOutdated={isBusy}
+  >
     {#if tuning}
       <Advice {tuning} {isBusy} {ontry} />
     {:else}
@@ -32,10 +40,17 @@ div {
   border-radius: var(--radius);
 }
 
-.missing {
-  background: var(--accent-wash);
-  outline: 2px solid var(--accent);
+[data-status] {
+  --panel-tone: var(--accent);
+  --panel-background: var(--accent-wash);
+  background: var(--panel-background);
+  outline: 2px solid var(--panel-tone);
   outline-offset: 6px;
-  box-shadow: 0 0 0 6px var(--accent-wash);
+  box-shadow: 0 0 0 6px var(--panel-background);
+}
+
+[data-status='helped'] {
+  --panel-tone: var(--right);
+  --panel-background: var(--surface);
 }
 </style>

@@ -63,7 +63,7 @@ function onkeydown(event: KeyboardEvent): void {
       <button
         class="action"
         type="button"
-        data-primary={isPrimary ? '' : undefined}
+        data-primary={isPrimary && !session.progress ? '' : undefined}
         disabled={draft.isTooLong}
         onclick={run}
       >
@@ -72,6 +72,7 @@ function onkeydown(event: KeyboardEvent): void {
       <button
         class="action stop"
         type="button"
+        data-primary={session.progress ? '' : undefined}
         aria-disabled={!session.progress || session.stopping === 'asked'}
         onclick={() => session.stop()}
       >

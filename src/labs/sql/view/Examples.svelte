@@ -38,12 +38,10 @@ const examples = $derived(
 </div>
 
 <style>
-div {
-  flex-wrap: nowrap;
-  padding: 4px;
-  margin: -4px;
-  overflow-x: auto;
-  white-space: nowrap;
+.action {
+  justify-content: center;
+  min-width: var(--target);
+  padding-inline: var(--space-3);
 }
 
 .back {
@@ -57,8 +55,13 @@ div {
     display: none;
   }
 
+  div {
+    gap: var(--space-1);
+  }
+
   .action {
-    padding-inline: var(--space-3);
+    flex: auto;
+    padding-inline: var(--space-1);
   }
 }
 </style>

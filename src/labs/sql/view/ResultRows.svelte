@@ -28,35 +28,27 @@ function around(text: string, offset: number): [string, string, string] {
 {:else if outcome.columns.length === 0}
   {outcome.changes > 0 ? `${counted(outcome.changes, 'row')} changed.` : 'The statement succeeded.'}
 {:else}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->
-  <div class="rows" role="group" aria-label="Result rows" tabindex="0">
-    <table>
-      <thead>
+  <table>
+    <thead>
+      <tr>
+        {#each outcome.columns as name, index (index)}<th>{name}</th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each outcome.rows as row, index (index)}
         <tr>
-          {#each outcome.columns as name, index (index)}<th>{name}</th>{/each}
+          {#each row as literal, column (column)}
+            <td class:null={literal === 'NULL'}>{bare(literal).replaceAll("''", "'")}</td>
+          {/each}
         </tr>
-      </thead>
-      <tbody>
-        {#each outcome.rows as row, index (index)}
-          <tr>
-            {#each row as literal, column (column)}
-              <td class:null={literal === 'NULL'}>{bare(literal).replaceAll("''", "'")}</td>
-            {/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-  </div>
+      {/each}
+    </tbody>
+  </table>
   {#if outcome.rowCount > outcome.rows.length}Only the first {outcome.rows.length} rows are shown.{/if}
 {/if}
 {#if outcome?.isRolledBack}This run was only a measurement, so it was rolled back.{/if}
 
 <style>
-.rows {
-  max-height: var(--rows-height, 8.5rem);
-  overflow: auto;
-}
-
 table {
   min-width: 100%;
   border-collapse: collapse;
@@ -65,7 +57,7 @@ table {
 
 th {
   position: sticky;
-  top: 0;
+  top: -4px; /* the panel's padding */
   background: var(--surface);
 }
 

@@ -7,6 +7,8 @@ import Panel from './Panel.svelte';
 
 /** A shorter list needs no filter. */
 const FILTERED_MIN = 7;
+/** A list of this length has room for the names of the columns. */
+const SHORT_MAX = 3;
 
 let { lab, onrun }: { lab: LabState; onrun: (text: string) => void } = $props();
 
@@ -14,6 +16,7 @@ let filter = $state('');
 
 const { schema } = $derived(lab);
 const hasFilter = $derived(schema.length >= FILTERED_MIN);
+const isShort = $derived(schema.length <= SHORT_MAX);
 const tableCount = $derived(counted(schema.filter(({ viewSql }) => !viewSql).length, 'table'));
 const wanted = $derived(hasFilter ? filter.trim().toLowerCase() : '');
 const matches = ({ name }: { name: string }) => name.toLowerCase().includes(wanted);
@@ -43,21 +46,28 @@ function noteOf(relation: Relation): string {
       />
     {/if}
   {/snippet}
-  <div class="list ui-columns" style:--column="10.5rem" style:--gap="0 var(--space-3)">
+  <div
+    class="list ui-columns"
+    style:--column={isShort ? '100%' : '10.5rem'}
+    style:--gap="0 var(--space-3)"
+  >
     {#each shown as relation (relation.name)}
       <details>
         <summary>
           <b class="ui-mono">{relation.name}</b>
           <span class="ui-note">{noteOf(relation)}</span>
+          {#if isShort}<span class="names ui-mono">
+              {relation.columns.map(({ name }) => name).join(', ')}
+            </span>{/if}
         </summary>
         <ul class="ui-mono">
           {#each relation.columns as { name, definition } (name)}
             <li>{name} <span class="ui-small">{definition}</span></li>
           {/each}
           {#each relation.indexes as { name, definition }, index (index)}
-            <li><b>Index</b> {name} <span class="ui-small">{definition}</span></li>
+            <li class="long"><b>Index</b> {name} <span class="ui-small">{definition}</span></li>
           {/each}
-          {#if relation.viewSql}<li>{relation.viewSql}</li>{/if}
+          {#if relation.viewSql}<li class="long">{relation.viewSql}</li>{/if}
         </ul>
         <button class="action" type="button" onclick={() => onrun(relation.preview)}>
           Show the first rows
@@ -98,7 +108,8 @@ input,
   }
 }
 
-details[open] {
+details[open],
+.long {
   grid-column: 1 / -1;
 }
 
@@ -113,6 +124,21 @@ summary {
 
 summary span {
   display: inline-block;
+}
+
+summary .names {
+  display: block;
+  padding-inline-start: var(--space-4);
+}
+
+details[open] .names {
+  display: none;
+}
+
+ul {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(10.5rem, 1fr));
+  column-gap: var(--space-3);
 }
 
 li {
