@@ -1,5 +1,11 @@
-<script lang="ts">
+<script lang="ts" module>
 // A challenge: the figure in which the reader makes moves, its solution, and the result of a win.
+import { prepareBank } from './opening.ts';
+
+await prepareBank();
+</script>
+
+<script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
 import { LINK_ACTIONS_MAX } from '../../kit/engine.ts';
 import { progress } from '../../kit/exercise/progress-store.svelte.ts';
@@ -136,11 +142,12 @@ async function playSolution(): Promise<void> {
         <Moves
           {challenge}
           {buttons}
-          instruction={instructionFor(player.state)}
+          instruction={instructionFor(player.state, player.clock)}
           isHidden={win !== undefined}
         />
         {#if win}
           <Win
+            {challenge}
             {win}
             isGiven={givenWin !== undefined}
             onresult={showResult}

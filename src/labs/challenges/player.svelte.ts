@@ -5,8 +5,10 @@ import { type History, prepare, scriptOf } from '../../kit/play/history.ts';
 import { timingOf } from '../../kit/play/pace.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import type { Bank, BankEvent } from './bank.ts';
+import type { Clock } from './buttons.ts';
 import type { Challenge } from './challenges.ts';
 import type { Move } from './moves.ts';
+import { prepareBank } from './opening.ts';
 import { challengeScenario, winOf } from './scenario.ts';
 import type { BankState, Finding } from './state.ts';
 import { summarizeMove } from './summary.ts';
@@ -38,17 +40,23 @@ export class ChallengePlayer extends Player<Bank, Move, BankState, BankEvent> {
   get givenWin(): Finding | undefined {
     return this.#isOwn ? undefined : this.#finalWin;
   }
+  get clock(): Clock {
+    if (this.playing) return 'running';
+    const { nextStep, state } = this;
+    const isMidMove = nextStep && this.stateAt(nextStep.end).moves.length === state.moves.length;
+    return isMidMove && state.moves.length > 0 ? 'paused' : 'stopped';
+  }
   /** True if the reader's own latest move wins. */
   get hasEarnedWin(): boolean {
     const { run } = this;
     return run === this.#ownRun && this.#finalWin?.moves.length === run.history.actions.length;
   }
 
-  /** Runs the suggested first move in advance, so that it responds at once. */
+  /** Runs the suggested first move in advance, and opens a bank for any other first move. */
   override mount(figure: HTMLElement): () => void {
     const destroy = super.mount(figure);
     const actions = this.#challenge.solution.moves.slice(0, 1);
-    void prepare(this.scenario, { ...scriptOf(this.scenario), actions });
+    void prepare(this.scenario, { ...scriptOf(this.scenario), actions }).then(prepareBank);
     return destroy;
   }
   override act(move: Move): void {

@@ -1,8 +1,7 @@
 // Sums up reads for each table and index, in memory that does not grow with the number of reads.
 
-import { successor } from '../../../../engine/lsm/key-span.ts';
 import type { KeyRange, Source, SqlRequest } from '../../../../engine/sql/requests.ts';
-import { compareBytes } from '../../../kit/engine.ts';
+import { compareBytes, successor } from '../../../kit/engine.ts';
 import { mergeStretches, type Read, type Stretch } from '../events.ts';
 import type { KeySpace } from './key-space.ts';
 
@@ -25,6 +24,7 @@ export class ReadTally {
   /** The requests for tables and indexes. Reads of the catalog are not counted. */
   requestCount = 0;
   readonly indexesRead = new Set<string>();
+  readonly keysByTable = new Map<string, number>();
   readonly #keys: KeySpace;
   readonly #totals = new Map<string, Total>();
 
@@ -39,6 +39,7 @@ export class ReadTally {
     const keyCount = request.kind === 'get' ? request.keys.length : found.length;
     this.requestCount++;
     this.keysRead += keyCount;
+    this.keysByTable.set(source.table, (this.keysByTable.get(source.table) ?? 0) + keyCount);
     if (source.index !== undefined) this.indexesRead.add(source.index);
 
     const total = this.#totalOf(source);
