@@ -127,5 +127,5 @@ function checkEvent(
   changed: Uint8Array | undefined,
 ): EngineEvent {
   const end = span === undefined ? 'alone' : span.end?.slice();
-  return { type: 'transaction.check', start: key.slice(), end, since, changed };
+  return { type: 'transaction.check', start: copyOf(key), end, since, changed };
 }
