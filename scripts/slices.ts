@@ -13,6 +13,7 @@ export const EXTRA_SLICE = SLICES + 1;
 const EXTRA_FILES = [
   'tests/cluster/procedures-on-log-servers.long.test.ts',
   'tests/conformance/level.long.browser.test.ts',
+  'tests/model/mutants.long.test.ts',
   'tests/sim/mutants.long.test.ts',
 ];
 /** The assumed duration of a file that tests/long-seconds.json does not list. */

@@ -9,9 +9,7 @@
 // kept and folded when it is read.
 
 import { compareBytes, concatBytes } from '../base/bytes.ts';
-import type { Batch } from '../lsm/batch.ts';
 import { fold, type OperatorName, operatorId, type UserMerge } from '../lsm/operators.ts';
-import type { ScanRange } from '../lsm/scan.ts';
 
 export type Entry = readonly [key: Uint8Array, value: Uint8Array];
 
@@ -25,18 +23,6 @@ export type Operation =
 /** The model's custom merge operator. It appends, up to a limit, so the order of merges matters. */
 export const appendBytes: UserMerge = (_key, base, operand) =>
   concatBytes(base ?? new Uint8Array(0), operand).slice(-20);
-
-/** Adds an operation to a batch. */
-export function encode(batch: Batch, operation: Operation): void {
-  if (operation.do === 'delete') batch.delete(operation.key);
-  else if (operation.do === 'merge')
-    batch.merge(operation.key, operation.operator, operation.operand);
-  else if (operation.do === 'delete range') {
-    const [from, to] = inOrder(operation);
-    batch.deleteRange(from, to);
-  } else if (operation.expiresMs === undefined) batch.put(operation.key, operation.value);
-  else batch.putExpiring(operation.key, operation.value, operation.expiresMs);
-}
 
 interface Known {
   readonly key: Uint8Array;
@@ -98,28 +84,6 @@ export class Model {
   }
 }
 
-/** Returns the result of a scan over `entries`, which must be in key order. */
-export function select(
-  entries: readonly Entry[],
-  { gte, gt, lte, lt, prefix, reverse, limit }: ScanRange,
-): Entry[] {
-  const inside = entries.filter(
-    ([key]) =>
-      (gte === undefined || compareBytes(key, gte) >= 0) &&
-      (gt === undefined || compareBytes(key, gt) > 0) &&
-      (lte === undefined || compareBytes(key, lte) <= 0) &&
-      (lt === undefined || compareBytes(key, lt) < 0) &&
-      (prefix === undefined || compareBytes(key.subarray(0, prefix.length), prefix) === 0),
-  );
-  const ordered = reverse ? inside.reverse() : inside;
-  return limit === undefined ? ordered : ordered.slice(0, limit);
-}
-
-/** Formats entries as one string, for fast comparison and for messages. */
-export function textOf(entries: readonly Entry[]): string {
-  return entries.map(([key, value]) => `${nameOf(key)}=${nameOf(value)}`).join('\n');
-}
-
 /** Converts each byte to one character, so that different bytes give different strings. */
 export function nameOf(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes);
@@ -134,6 +98,13 @@ function shownOf({ key, value, expiresMs, merges }: Known, nowMs: number): Uint8
   return shown;
 }
 
-function inOrder({ from, to }: { from: Uint8Array; to: Uint8Array }): [Uint8Array, Uint8Array] {
+/** Returns the bounds of a range delete, the lower one first. */
+export function inOrder({
+  from,
+  to,
+}: {
+  from: Uint8Array;
+  to: Uint8Array;
+}): [Uint8Array, Uint8Array] {
   return compareBytes(from, to) <= 0 ? [from, to] : [to, from];
 }

@@ -6,7 +6,6 @@ import { Random } from '../../engine/base/random.ts';
 import {
   appendBytes,
   type Entry,
-  encode,
   Model,
   nameOf,
   type Operation,
@@ -18,6 +17,7 @@ import { Batch } from '../../engine/lsm/batch.ts';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
+import { encode } from '../model/compare.ts';
 
 useDeflate();
 

@@ -54,8 +54,11 @@ function bytesOf(files: MemoryFiles, name: string): Uint8Array {
 
 const image = makeDatabase();
 
-/** Opens the damaged files in a mode, reads everything, and judges what came back. */
-function judge(damaged: Image, mode: RecoveryMode, where: string): void {
+/**
+ * Opens the damaged files in a mode, reads everything, and judges the result.
+ * @returns the store, unless it reported the damage with an error
+ */
+function judge(damaged: Image, mode: RecoveryMode, where: string): Store | undefined {
   const files = new MemoryFiles();
   for (const [name, bytes] of damaged) files.create(name).append(bytes);
   try {
@@ -68,10 +71,12 @@ function judge(damaged: Image, mode: RecoveryMode, where: string): void {
     }
     store.write(new Batch().put(utf8('after'), utf8('all')));
     store.close();
+    return store;
   } catch (error) {
     if (!isFerrisError(error, 'FERRIS_CORRUPTION') && !isFerrisError(error, 'FERRIS_UNSUPPORTED')) {
       throw new Error(`${where}: ${error}`, { cause: error });
     }
+    return undefined;
   }
 }
 
@@ -90,7 +95,14 @@ for (const [name, bytes] of image) {
       const damaged = bytes.slice();
       damaged[offset] = (damaged[offset] as number) ^ (1 << (offset & 7));
       const mode = MODES[offset % MODES.length] as RecoveryMode;
-      judge(withFile(name, damaged), mode, `${name} byte ${offset}, ${mode}`);
+      const where = `${name} byte ${offset}, ${mode}`;
+      const store = judge(withFile(name, damaged), mode, where);
+      // Checksums cover every byte of a log, so recovery must not take it for a shorter, intact one.
+      if (store && name.endsWith('.wal'))
+        expect(
+          store.report.logs.map(({ verdict }) => verdict),
+          where,
+        ).not.toEqual(['whole']);
     }
   });
 

@@ -15,8 +15,14 @@ const TIMEOUT_MS = 300_000;
 
 /** Returns the messages of the failed tests. A file that does not load has none. */
 async function failuresOf(copy: string, file: string, signal: AbortSignal): Promise<string[]> {
-  const options = ['--bail=1', `--testTimeout=${TIMEOUT_MS}`, '--reporter=json'];
-  const env = { ...process.env, TEST_SUITE: 'long', MODEL_SEED: '1' };
+  const options = ['--bail=1', '--no-strictTags', `--testTimeout=${TIMEOUT_MS}`, '--reporter=json'];
+  const env = {
+    ...process.env,
+    TEST_SUITE: 'long',
+    MODEL_SEED: '1',
+    MODEL_SHRINK: 'no',
+    CRASH_POINTS: '500',
+  };
   const command = [VITEST, 'run', file, ...options, '--outputFile=report.json'];
   await new Promise((done) =>
     execFile(process.execPath, command, { cwd: copy, env, signal }, done),

@@ -17,6 +17,8 @@ import { command, options } from './programs.ts';
 
 const RUNS = sampleSize(100, 300, 'MODEL_RUNS');
 const SEED = process.env['MODEL_SEED'];
+/** The mutation tests need only the failure, and shrinking it takes much longer than finding it. */
+const SHRINKS = process.env['MODEL_SHRINK'] !== 'no';
 
 /** Some seconds of work, on a machine that may have others. */
 const TIMEOUT_MS = 600_000;
@@ -29,7 +31,7 @@ test(
       fc.asyncProperty(options, commands, async (options, commands) => {
         await new Pair(await placeOf('memory', 1), options).run(commands);
       }),
-      { numRuns: RUNS, ...(SEED !== undefined && { seed: Number(SEED) }) },
+      { numRuns: RUNS, endOnFailure: !SHRINKS, ...(SEED !== undefined && { seed: Number(SEED) }) },
     );
   },
   TIMEOUT_MS,

@@ -48,10 +48,9 @@ const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction),
 const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
 
 describe('the figure of a merge', () => {
-  const actionsOf = (...names: MergeAction['do'][]): MergeAction[] =>
-    names.map((name) => ({ do: name }));
-  const stateAfter = (...names: MergeAction['do'][]) =>
-    resultOfRun(merge, actionsOf(...names)).state;
+  type Press = 'write' | 'read' | 'compact';
+  const actionsOf = (...names: Press[]): MergeAction[] => names.map((name) => ({ do: name }));
+  const stateAfter = (...names: Press[]) => resultOfRun(merge, actionsOf(...names)).state;
 
   test('the compaction explains an overwritten key and a deleted key, and ends on the gain', () => {
     const sentences = sentencesAfter(merge, (player) => {
