@@ -4,7 +4,6 @@
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
 export { yieldIfDue } from '../../engine/api/scheduling.ts';
-export { Model as StoreModel } from '../../engine/check/store-model.ts';
 export type {
   FigureControl,
   FigureHandle,
@@ -26,6 +25,7 @@ export {
 export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processor.ts';
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
 export { minimize } from '../../engine/sim/shrink.ts';
+export { Model as StoreModel } from '../../engine/sim/store-model.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
 export { observeSystems } from '../../engine/trace/systems.ts';

@@ -17,9 +17,9 @@
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import type { Operation } from '../../engine/check/store-model.ts';
 import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import type { Store } from '../../engine/lsm/store.ts';
+import type { Operation } from '../../engine/sim/store-model.ts';
 import type { EngineEvent } from '../../engine/trace/events.ts';
 import { CountedFiles } from '../counted-files.ts';
 import { sampleSize } from '../suite.ts';

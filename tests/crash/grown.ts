@@ -3,13 +3,6 @@
 import { utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import {
-  appendBytes,
-  type Entry,
-  Model,
-  nameOf,
-  type Operation,
-} from '../../engine/check/store-model.ts';
 import type { Files } from '../../engine/env/files.ts';
 import { MemoryFiles } from '../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
@@ -17,6 +10,13 @@ import { Batch } from '../../engine/lsm/batch.ts';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
+import {
+  appendBytes,
+  type Entry,
+  Model,
+  nameOf,
+  type Operation,
+} from '../../engine/sim/store-model.ts';
 import { encode } from '../model/compare.ts';
 
 useDeflate();

@@ -9,7 +9,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import { appendBytes, type Entry, Model, type Operation } from '../../engine/check/store-model.ts';
 import type { Files } from '../../engine/env/files.ts';
 import { MemoryFiles } from '../../engine/env/files-memory.ts';
 import type { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
@@ -21,6 +20,7 @@ import type { Scan } from '../../engine/lsm/scan.ts';
 import type { Snapshot } from '../../engine/lsm/snapshots.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
+import { appendBytes, type Entry, Model, type Operation } from '../../engine/sim/store-model.ts';
 import { encode, textOf } from '../model/compare.ts';
 
 useDeflate();

@@ -1,9 +1,9 @@
-// Helpers for running a store beside its reference model (engine/check/store-model.ts).
+// Helpers for running a store beside its reference model (engine/sim/store-model.ts).
 
 import { compareBytes } from '../../engine/base/bytes.ts';
-import { type Entry, inOrder, nameOf, type Operation } from '../../engine/check/store-model.ts';
 import type { Batch } from '../../engine/lsm/batch.ts';
 import type { ScanRange } from '../../engine/lsm/scan.ts';
+import { type Entry, inOrder, nameOf, type Operation } from '../../engine/sim/store-model.ts';
 
 /** Adds an operation to a batch. */
 export function encode(batch: Batch, operation: Operation): void {

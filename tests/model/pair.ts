@@ -4,13 +4,13 @@
 import assert from 'node:assert/strict';
 import { compareBytes, utf8 } from '../../engine/base/bytes.ts';
 import { Random } from '../../engine/base/random.ts';
-import { appendBytes, type Entry, Model, type Operation } from '../../engine/check/store-model.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import type { UserMerge } from '../../engine/lsm/operators.ts';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import type { Scan, ScanRange } from '../../engine/lsm/scan.ts';
 import type { Snapshot } from '../../engine/lsm/snapshots.ts';
 import { Store } from '../../engine/lsm/store.ts';
+import { appendBytes, type Entry, Model, type Operation } from '../../engine/sim/store-model.ts';
 import { CountedFiles } from '../counted-files.ts';
 import { Lender } from '../lent-bytes.ts';
 import { encode, select, textOf } from './compare.ts';

@@ -5,11 +5,11 @@
 
 import fc from 'fast-check';
 import { utf8 } from '../../engine/base/bytes.ts';
-import type { Operation } from '../../engine/check/store-model.ts';
 import { OPERATORS, type OperatorName } from '../../engine/lsm/operators.ts';
 import type { StoreOptions, TuningOptions } from '../../engine/lsm/options.ts';
 import type { ScanRange } from '../../engine/lsm/scan.ts';
 import { useDeflate } from '../../engine/lsm/table/deflate.ts';
+import type { Operation } from '../../engine/sim/store-model.ts';
 
 useDeflate();
 

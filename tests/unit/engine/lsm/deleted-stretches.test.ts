@@ -4,11 +4,11 @@
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
-import { Model, type Operation } from '../../../../engine/check/store-model.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 import type { ScanRange } from '../../../../engine/lsm/scan.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
+import { Model, type Operation } from '../../../../engine/sim/store-model.ts';
 import { encode, select } from '../../../model/compare.ts';
 
 const SEEDS = Number(process.env['MODEL_RUNS'] ?? 30);
