@@ -83,7 +83,7 @@ describe('the figure of a merge', () => {
   });
 
   test('the suggested button moves on after each press', () => {
-    const pressed: MergeAction['do'][] = ['write'];
+    const pressed: Press[] = ['write'];
     while (pressed.length < 5) {
       const available = merge.buttons(stateAfter(...pressed)).filter((one) => !one.unavailable);
       pressed.push((available.find((one) => one.isSuggested) ?? available[0]!).action.do);
