@@ -86,7 +86,7 @@ describe('the figure of a merge', () => {
     const pressed: Press[] = ['write'];
     while (pressed.length < 5) {
       const available = merge.buttons(stateAfter(...pressed)).filter((one) => !one.unavailable);
-      pressed.push((available.find((one) => one.isSuggested) ?? available[0]!).action.do);
+      pressed.push((available.find((one) => one.isSuggested) ?? available[0]!).action.do as Press);
     }
     expect(pressed).toEqual(['write', 'read', 'compact', 'write', 'read']);
   });
