@@ -173,7 +173,8 @@ test('every page lists the modules of its opening figure, and they are few and s
 test('every component that a script renders has its styles in the build', () => {
   const files = readdirSync(outDir, { recursive: true }).map(String);
   const textOf = (file: string) => readFileSync(join(outDir, file), 'utf8');
-  const styles = files.filter((file) => /\.(css|html)$/.test(file)).map(textOf);
+  // The Code panel's scripts contain their own styles.
+  const styles = files.filter((file) => /\.(css|html)$|_astro.*\.js$/.test(file)).map(textOf);
   const styled = new Set(
     [...styles.join().matchAll(/\.(svelte-[\da-z]+)/g)].map(([, name]) => name),
   );

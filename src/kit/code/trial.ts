@@ -38,7 +38,7 @@ export interface Trial<W, A extends AnyAction, S, E extends AnyEvent> {
   /** The function that the reader can edit, which the chapter quotes. */
   readonly editable: SymbolName;
   readonly experiments: readonly Experiment[];
-  /** What the checkers verify, for the verdict when nothing fails: "at most one leader per term". */
+  /** The properties that `check` verifies, such as "at most one leader per term". */
   readonly checks: string;
   /** Returns the history of the search's `attempt`-th run, counting from 0. */
   candidate(

@@ -3,7 +3,7 @@
 
 export interface CoreFile {
   readonly path: string;
-  /** What the file shows. */
+  /** A phrase that describes the file’s contents. */
   readonly subject: string;
 }
 

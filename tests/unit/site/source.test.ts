@@ -14,7 +14,7 @@ test('engine/README.md starts with the reading order of the core', () => {
   );
 });
 
-test('a file is published with the pages that refer to it, at an address of its own', () => {
+test('a file is published with the pages that refer to it, at a unique address', () => {
   const files = publishedFiles();
   expect(files.get('engine/raft/candidate.ts')).toContain('distribution/election');
   expect(new Set([...files.keys()].map(sourceSlug)).size).toBe(files.size);

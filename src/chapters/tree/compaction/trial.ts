@@ -123,7 +123,7 @@ function findingOf({ entries }: MergeRun, index: number, state: MergeState, key:
   const subject = isFlush ? 'The flush' : 'The compaction';
   const newest = newestOf(state, key);
   const isHeld = decision?.event.type === 'merge.key' && decision.event.kept !== undefined;
-  let sentence = `${subject} leaves a wrong entry for ${key} on top, with ${valueText(newest?.value ?? null)}.`;
+  let sentence = `After ${subject.toLowerCase()}, a read of ${key} would find ${valueText(newest?.value ?? null)}, which differs from the latest write.`;
   if (newest?.value && isHeld && state.hasSnapshot)
     sentence = `${subject} drops the tombstone of ${key}, but keeps the older value ${newest.value} for the snapshot.`;
   else if (newest?.value && !isHeld)
