@@ -30,7 +30,7 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   }
   await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
   await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
-  await expect(figure.locator('.link')).toBeVisible();
+  await expect(figure.locator('.link[data-piece="head"]')).toBeVisible();
   await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
 });
 
