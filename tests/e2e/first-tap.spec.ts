@@ -30,12 +30,23 @@ async function framesUntilChange(figure: HTMLElement): Promise<number> {
   }
 }
 
+/** Runs in the page. Scrolls until the suggested button has just come into view, as a reader does. */
+async function isUncoveredAtTheEdge(figure: HTMLElement): Promise<boolean> {
+  const button = figure.querySelector('[data-primary]') ?? figure.querySelector('.action:enabled')!;
+  scrollBy(0, button.getBoundingClientRect().bottom - innerHeight);
+  for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
+  const { x, y, width, height } = button.getBoundingClientRect();
+  return button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
 const pages = builtPages().filter(({ path }) => CHAPTERS.has(path) || /^challenges\/.+/.test(path));
 
 for (const { path, name } of inSlice(pages))
   test(`${name}: the suggested press has an effect at once`, { tag: '@long' }, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 700 });
     await page.goto(path);
     const figure = page.locator('.opening-figure .figure').first();
     await start(figure);
+    expect(await figure.evaluate(isUncoveredAtTheEdge), 'nothing covers the button').toBe(true);
     expect(await figure.evaluate(framesUntilChange)).toBeLessThanOrEqual(FRAMES_MAX);
   });

@@ -97,6 +97,15 @@ const buttons = $derived(
 let heightPx = $state(0);
 let isTall = $state(false);
 
+/** If all but the question and the transport fit, a pinned transport would cover the buttons. */
+function exceedsWindow(): boolean {
+  let excessPx = heightPx - (innerHeight - HEADER_PX);
+  if (excessPx <= 0) return false;
+  for (const part of root.querySelectorAll<HTMLElement>('.figure-head, .figure-controls'))
+    excessPx -= part.offsetHeight;
+  return excessPx > 0;
+}
+
 // Highlights the parts that the step names. An event or another tab may have added some.
 let hasHighlights = false;
 $effect(() => {
@@ -194,7 +203,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
 }
 </script>
 
-<svelte:window onscroll={() => (isTall = heightPx > innerHeight - HEADER_PX)} />
+<svelte:window onscroll={() => (isTall = exceedsWindow())} />
 
 <Frame
   {player}
