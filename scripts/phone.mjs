@@ -1,9 +1,9 @@
-// npx node scripts/phone.mjs [--figures | --tabs | --live] [page ...]       `npm run build` first
+// npx node scripts/phone.mjs [--visits N | --figures | --tabs | --live] [page ...]   `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. A reader leaves the page untouched for five seconds from the
 // start of the navigation, and then taps the opening figure's suggested button. The script reports
-// the median of three visits to each page:
+// the median of three visits to each page, or of N:
 //
 //     first tap     time from the touch until a frame shows a change in the drawing or the caption
 //     paint         time of the first contentful paint
@@ -42,7 +42,6 @@ const PAGES = [
 ];
 const SLOWER = 4;
 const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
-const VISITS = 3;
 const READING_MS = 5000;
 /** The reader scrolls to the button this long before the tap. */
 const AIMING_MS = 500;
@@ -146,10 +145,10 @@ function aim() {
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
-async function sayVisits(browser, home, paths) {
+async function sayVisits(browser, home, paths, count) {
   for (const path of paths) {
     const visits = [];
-    for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, home + path));
+    for (let i = 0; i < count; i++) visits.push(await visit(browser, home + path));
     const of = (name) => median(visits.map((one) => one[name])).toFixed(0);
     console.log(
       `${path || 'home'}: first tap ${of('responseMs')} ms, paint ${of('paintMs')} ms, ready ${of('readyMs')} ms, ${of('kilobytes')} kB in ${of('requests')} requests, longest task ${of('taskMs')} ms`,
@@ -269,7 +268,12 @@ const pagesThatPlay = () =>
     .sort();
 
 const { values, positionals } = parseArgs({
-  options: { figures: { type: 'boolean' }, tabs: { type: 'boolean' }, live: { type: 'boolean' } },
+  options: {
+    figures: { type: 'boolean' },
+    tabs: { type: 'boolean' },
+    live: { type: 'boolean' },
+    visits: { type: 'string', default: '3' },
+  },
   allowPositionals: true,
 });
 const named = positionals.length > 0 ? positionals : undefined;
@@ -279,6 +283,6 @@ const browser = await chromium.launch(await launchOptions());
 if (values.live) await sayLive(browser, site.home);
 else if (values.figures || values.tabs)
   await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
-else await sayVisits(browser, site.home, named ?? PAGES);
+else await sayVisits(browser, site.home, named ?? PAGES, Number(values.visits));
 await browser.close();
 await site.stop();

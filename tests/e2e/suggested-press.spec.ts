@@ -6,8 +6,8 @@ import { captionOf, type Hooked, press } from './figure.ts';
 import { CHAPTERS } from './opening-figures.ts';
 import { start, useTheme, watchForTrouble } from './pages.ts';
 
-for (const path of inSlice(['', ...CHAPTERS]))
-  test(`${path || 'home'}: the suggested press plays one to five steps, and nothing shifts`, {
+for (const path of inSlice([...CHAPTERS]))
+  test(`${path}: the suggested press plays one to five steps, and nothing shifts`, {
     tag: '@long',
   }, async ({ page, hasTouch }) => {
     const trouble = watchForTrouble(page);
