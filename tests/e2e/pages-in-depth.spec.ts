@@ -19,6 +19,8 @@ import {
 const MOMENTS_MAX = 75;
 /** More tab stops than this before the scrubber, and a figure is tiring: rows of things are one. */
 const TABS_MAX = 16;
+/** The SQL lab also has an editor, examples, and panels that the keyboard must be able to scroll. */
+const SQL_LAB_TABS_MAX = 24;
 
 for (const { path, name } of inSlice(builtPages())) {
   test(`${name}: passes axe, and its figures rewind, take keys and share links`, async ({
@@ -40,7 +42,7 @@ for (const { path, name } of inSlice(builtPages())) {
         await startWithEvents(figure);
         await isTheSameForwardAndBack(figure, id);
         await drawsEveryMoment(figure, trouble);
-        await isLedByKeys(figure);
+        await isLedByKeys(figure, path === 'lab/sql/' ? SQL_LAB_TABS_MAX : TABS_MAX);
         links.push(await linkOf(figure, id));
       });
     }
@@ -80,12 +82,12 @@ async function drawsEveryMoment(figure: Locator, trouble: readonly string[]): Pr
   expect(trouble, 'while it was stepped through').toEqual([]);
 }
 
-async function isLedByKeys(figure: Locator): Promise<void> {
+async function isLedByKeys(figure: Locator, tabsMax: number): Promise<void> {
   const { keyboard } = figure.page();
   const cursor = async () => (await moment(figure)).cursor;
   const scrubber = figure.getByRole('slider', { name: 'Event' });
   await figure.focus();
-  await tabTo(scrubber, TABS_MAX);
+  await tabTo(scrubber, tabsMax);
   await keyboard.press('Home');
   expect(await cursor()).toBe(0);
   await keyboard.press('Shift+ArrowRight');
