@@ -97,12 +97,12 @@ const buttons = $derived(
 let heightPx = $state(0);
 let isTall = $state(false);
 
-/** If all but the question and the transport fit, a pinned transport would cover the buttons. */
+/** If the drawing and the caption fit together, a pinned transport would only cover the buttons. */
 function exceedsWindow(): boolean {
   let excessPx = heightPx - (innerHeight - HEADER_PX);
   if (excessPx <= 0) return false;
-  for (const part of root.querySelectorAll<HTMLElement>('.figure-head, .figure-controls'))
-    excessPx -= part.offsetHeight;
+  const others = '.figure-head, .figure-side > .figure-actions, .figure-controls';
+  for (const part of root.querySelectorAll<HTMLElement>(others)) excessPx -= part.offsetHeight;
   return excessPx > 0;
 }
 

@@ -35,7 +35,7 @@ export const scatteredRows = defineScenario<
   ScatteredEvent
 >({
   id: 'scattered-rows',
-  actions: { query: 'Run the query', index: 'Add an index', next: 'Next customer' },
+  actions: { query: 'Run query', index: 'Add an index', next: 'Next customer' },
   create: (context) => new ScatteredWorld(context),
   initial: { customer: FIRST_CUSTOMER, entries: {}, read: UNREAD, costs: {} },
   project,
