@@ -100,10 +100,8 @@ test('a focused control is not hidden by the caption of a figure taller than the
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 600 });
-  await page.goto('tree/table/');
-  const figure = await startFigure(page, 'table-lookup');
-  await figure.getByRole('tab', { name: 'Bytes' }).click();
-  await expect(figure.getByRole('textbox')).toBeAttached();
+  await page.goto('sql/migrations/');
+  const figure = await startFigure(page, 'index-build');
   await figure.evaluate((root) => root.scrollIntoView());
   await expect(figure).toHaveAttribute('data-tall', '');
   const stops = figure.locator('.figure-stage :is(button, input, [tabindex="0"]):visible');

@@ -102,6 +102,7 @@ test('WebKit: pasted console lines print their results in order', async ({ baseU
     'not durable yet',
     'The power was cut. Writes: 2. Recovered: 1. Lost: 1, the newest.',
     'orange',
+    'The database is closed. The next call reopens it.',
   ]);
 });
 
