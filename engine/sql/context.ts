@@ -80,6 +80,8 @@ export interface SqlContext {
    * query/plan-cache.ts knows the type of a plan.
    */
   readonly plans: WeakMap<Select, unknown>;
+  /** The number of times that this client has stored statistics. Older cached plans are replaced. */
+  readonly analyses: { count: number };
   /** Reserved IDs, by table ID. */
   readonly idBlocks: Map<number, IdBlock>;
   /** The IDs of the loads that are running in any session of this client. */
@@ -108,6 +110,7 @@ export function createContext(
     isInterruptible: options.isInterruptible ?? false,
     tables: new Map(),
     plans: new WeakMap(),
+    analyses: { count: 0 },
     idBlocks: new Map(),
     runningLoads: new Set(),
   };

@@ -17,7 +17,8 @@ import type { Row } from './values/value.ts';
 
 /** The object that a request reads or writes, for EXPLAIN ANALYZE and figures. */
 export interface Source {
-  readonly kind: 'schema' | 'table' | 'index' | 'ids';
+  /** A read of `statistics` only informs the planner, so it must not join the read set. */
+  readonly kind: 'schema' | 'table' | 'index' | 'ids' | 'statistics';
   /** The table's name. It is empty for a schema key that belongs to no single table. */
   readonly table: string;
   readonly index?: string;

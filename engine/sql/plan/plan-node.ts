@@ -59,6 +59,8 @@ export interface PlanNode {
   /** For example, `using by_customer on orders (customer_id = 7)`. It may be empty. */
   detail: string;
   children: PlanNode[];
+  /** The number of rows that the planner expected the node to pass to its parent. */
+  estimatedRows?: number;
   /** Set only by EXPLAIN ANALYZE. */
   actual?: PlanActual;
   /** Set on a scan that reads more keys than an index for the query's conditions or order would. */
