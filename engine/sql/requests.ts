@@ -24,6 +24,11 @@ export interface Source {
   readonly index?: string;
 }
 
+/** Reports whether a read joins its transaction's read set, and whether a live query watches it. */
+export function isTracked({ kind }: Source): boolean {
+  return kind !== 'statistics';
+}
+
 /** A stored key and its value. The executor does not modify either. */
 export type Entry = readonly [key: Uint8Array, value: Uint8Array];
 

@@ -42,19 +42,24 @@ export class StoreTransaction {
   }
 
   /** Returns copies of the values of several keys. Throws the errors of `Store.get`. */
-  getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] {
-    const read = this.state.get(keys);
+  getMany(keys: readonly Uint8Array[], isTracked = true): (Uint8Array | undefined)[] {
+    const read = this.state.get(keys, isTracked);
     return read.values(read.storedKeys.map((key) => this.#store.get(key, this.#snapshot)?.slice()));
   }
 
   /** Yields the entries of a range. Only the part up to the last entry taken counts as read. */
-  scan(range: ScanRange = {}): Generator<KeyAndValue, void, void> {
+  scan(range: ScanRange = {}, isTracked = true): Generator<KeyAndValue, void, void> {
     const { limit = Number.POSITIVE_INFINITY, reverse = false, ...bounds } = range;
-    return this.#scan(boundsOf(bounds), reverse, limit);
+    return this.#scan(boundsOf(bounds), reverse, limit, isTracked);
   }
 
-  *#scan(span: KeySpan, reverse: boolean, limit: number): Generator<KeyAndValue, void, void> {
-    const scan = this.state.scan(span, reverse, limit);
+  *#scan(
+    span: KeySpan,
+    reverse: boolean,
+    limit: number,
+    isTracked: boolean,
+  ): Generator<KeyAndValue, void, void> {
+    const scan = this.state.scan(span, reverse, limit, isTracked);
     if (!scan.isAtLimit) yield* scan.merge(this.#storedEntries(span, reverse), true);
   }
 

@@ -12,7 +12,7 @@ import { BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { appendWrites } from '../drivers/common.ts';
 import { storedValueError } from '../limits.ts';
-import type { Entry, Source, SqlRequest, SqlWrite } from '../requests.ts';
+import { type Entry, isTracked, type Source, type SqlRequest, type SqlWrite } from '../requests.ts';
 
 type Values = readonly (Uint8Array | undefined)[];
 type GetRequest = Extract<SqlRequest, { kind: 'get' }>;
@@ -30,7 +30,7 @@ export interface Access {
 /** For a statement that makes only `separately` requests. */
 export const NO_ACCESS: Access = { get: unexpected, scan: unexpected, write: unexpected };
 
-/** Reads and writes in a transaction. Every read joins its read set. */
+/** Reads and writes in a transaction. Its reads join the read set, except those of statistics. */
 export class AttemptAccess implements Access {
   readonly #attempt: Attempt;
 
@@ -42,10 +42,10 @@ export class AttemptAccess implements Access {
     const { backend, state } = this.#attempt;
     const snapshot = this.#attempt.openSnapshot();
     if (state.writes.count === 0) {
-      state.addReadKeys(keys);
+      if (isTracked(source)) state.addReadKeys(keys);
       return readKeys(backend, source, keys, snapshot);
     }
-    const read = state.get(keys);
+    const read = state.get(keys, isTracked(source));
     if (read.storedKeys.length === 0) return read.values([]);
     const stored = readKeys(backend, source, read.storedKeys, snapshot);
     return stored instanceof Promise
@@ -53,8 +53,8 @@ export class AttemptAccess implements Access {
       : read.values(stored);
   }
 
-  scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
-    const request = { span: { start, end }, reverse, limit, isTracked: true };
+  scan({ source, start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
+    const request = { span: { start, end }, reverse, limit, isTracked: isTracked(source) };
     return readEntries(new TransactionPages(this.#attempt, request));
   }
 

@@ -8,7 +8,7 @@
 
 import { compareBytes, copyOf, sharedPrefixBytes } from '../../base/bytes.ts';
 import { successor } from '../../lsm/key-span.ts';
-import type { Entry, KeyRange, SqlRequest, Steps } from '../requests.ts';
+import { type Entry, isTracked, type KeyRange, type SqlRequest, type Steps } from '../requests.ts';
 
 /** On a cluster, each watch is renewed every second. */
 const WATCHES_MAX = 32;
@@ -24,8 +24,9 @@ export class ReadRanges {
     while (!step.done) {
       const request = step.value;
       const response = yield request;
-      if (request.kind === 'scan') this.#add(scannedRange(request, response as Entry[]));
-      else if (request.kind === 'get')
+      if (request.kind === 'scan' && isTracked(request.source))
+        this.#add(scannedRange(request, response as Entry[]));
+      else if (request.kind === 'get' && isTracked(request.source))
         for (const key of request.keys) this.#add({ start: key, end: successor(key) });
       step = steps.next(response);
     }

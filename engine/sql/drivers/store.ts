@@ -17,7 +17,7 @@ import type { Isolation } from '../../txn/transaction-state.ts';
 import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
 import type { SqlLimits } from '../limits.ts';
-import type { Outcome, SqlRequest, Steps } from '../requests.ts';
+import { isTracked, type Outcome, type SqlRequest, type Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement, TransactionControl } from '../syntax/ast.ts';
 import { parse, parseScript } from '../syntax/parse.ts';
@@ -209,8 +209,8 @@ function respond(
   tx: StoreTransaction,
   request: Extract<SqlRequest, { kind: 'get' | 'scan' | 'write' }>,
 ): unknown {
-  if (request.kind === 'get') return tx.getMany(request.keys);
+  if (request.kind === 'get') return tx.getMany(request.keys, isTracked(request.source));
   if (request.kind === 'write') return appendWrites(tx.writes, request.writes);
   const { start, end, reverse, limit } = request;
-  return [...tx.scan({ gte: start, lt: end, reverse, limit })];
+  return [...tx.scan({ gte: start, lt: end, reverse, limit }, isTracked(request.source))];
 }

@@ -11,7 +11,7 @@ import {
 import type { LayerHost, TracedAttempt } from '../../sim/workload/client-program.ts';
 import { appendWrites, SqlConflict } from '../drivers/common.ts';
 import { Savepoints } from '../drivers/savepoints.ts';
-import type { Entry, SeparateRequest, SqlRequest } from '../requests.ts';
+import { type Entry, isTracked, type SeparateRequest, type SqlRequest } from '../requests.ts';
 import type { SavepointControl } from '../syntax/ast.ts';
 
 /**
@@ -90,11 +90,11 @@ export class SimulatedTransaction {
   }
 
   *#read(request: Read): Steps<readonly unknown[]> {
-    const isTracked = !this.#skipsConflicts(request);
+    const canConflict = isTracked(request.source) && !this.#skipsConflicts(request);
     try {
-      if (request.kind === 'get') return yield* this.#tx.getMany(request.keys, isTracked);
+      if (request.kind === 'get') return yield* this.#tx.getMany(request.keys, canConflict);
       const { start, end, limit, reverse } = request;
-      return yield* this.#tx.scan({ start, end }, { limit, reverse, isTracked });
+      return yield* this.#tx.scan({ start, end }, { limit, reverse, isTracked: canConflict });
     } catch (error) {
       throw error instanceof TransactionFailed ? errorOf(error.failure) : error;
     }
