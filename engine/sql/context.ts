@@ -57,6 +57,8 @@ export interface SqlTransactionState {
   defersForeignKeys: boolean;
   /** COMMIT checks these against the rows as they are then, so ROLLBACK TO can leave them here. */
   readonly deferred: DeferredCheck[];
+  /** Reports whether the transaction has written anything that it has not rolled back. */
+  readonly hasWrites: () => boolean;
   /** Set once the transaction has created a temporary table (schema/temporary.ts). */
   hasTemporaryTables?: true;
 }
@@ -125,7 +127,11 @@ export function createSession(): Session {
  * Returns the context for all statements of one attempt at a transaction. It shares the session and
  * the caches. The driver must run `checkDeferredKeys` (change/deferred-keys.ts) before it commits.
  */
-export function transactionContext(context: SqlContext): SqlContext {
+export function transactionContext(
+  context: SqlContext,
+  hasWrites: () => boolean = () => true,
+): SqlContext {
   const { defersForeignKeys } = context.session;
-  return { ...context, inTransaction: true, transaction: { defersForeignKeys, deferred: [] } };
+  const transaction: SqlTransactionState = { defersForeignKeys, deferred: [], hasWrites };
+  return { ...context, inTransaction: true, transaction };
 }

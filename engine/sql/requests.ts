@@ -56,8 +56,10 @@ export type SqlRequest =
       end: Uint8Array;
       reverse: boolean;
       limit: number;
+      /** If set, the driver may also end the page once its values exceed this size. */
+      bytesMax?: number;
     }
-  /** Yielded at most once in each transaction of a statement, after every check has passed. */
+  /** Yielded after every check has passed, so that a statement that fails writes nothing. */
   | { kind: 'write'; writes: SqlWrite[] }
   | { kind: 'rows'; columns: string[]; rows: Row[] }
   | SeparateRequest;
@@ -69,7 +71,14 @@ export type SqlRequest =
  */
 export interface SeparateRequest {
   kind: 'separately';
-  purpose: 'reserve ids' | 'add index' | 'backfill index' | 'publish index' | 'cancel index';
+  purpose:
+    | 'reserve ids'
+    | 'add index'
+    | 'backfill index'
+    | 'publish index'
+    | 'cancel index'
+    | 'sample rows'
+    | 'store statistics';
   /** The number of consecutive attempts that have failed. A driver with a clock backs off by it. */
   failures: number;
   /** These steps yield only `get`, `scan` and `write` requests. */

@@ -63,7 +63,7 @@ export const TRANSACTION_MUTANTS: readonly Pick<Mutant, 'name' | 'edits'>[] = [
     name: 'a key that was not there counts as not read',
     edits: one(
       'txn/store-transaction.ts',
-      'this.state.get(keys)',
+      'this.state.get(keys, isTracked)',
       'this.state.get(keys, keys.some((key) => this.#store.get(key, this.#snapshot)))',
     ),
   },

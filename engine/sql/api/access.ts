@@ -53,9 +53,9 @@ export class AttemptAccess implements Access {
       : read.values(stored);
   }
 
-  scan({ source, start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
+  scan({ source, start, end, reverse, limit, bytesMax }: ScanRequest): Promise<Entry[]> {
     const request = { span: { start, end }, reverse, limit, isTracked: isTracked(source) };
-    return readEntries(new TransactionPages(this.#attempt, request));
+    return readEntries(new TransactionPages(this.#attempt, request), bytesMax);
   }
 
   /** Adds all of the writes, or none if one of them exceeds a limit of the transaction. */
@@ -64,11 +64,18 @@ export class AttemptAccess implements Access {
     attempt.assertOpen();
     for (const write of writes) {
       if (write.kind !== 'put') continue;
+      if (write.source.kind === 'statistics' && !this.#hasSpareRoom(write.value)) return;
       attempt.checkKey(write.key);
       if (write.value.length > attempt.limits.valueBytesMax)
         throw storedValueError(write.source, write.value.length, attempt.limits.valueBytesMax);
     }
     attempt.state.write((batch) => appendWrites(batch, writes));
+  }
+
+  /** Statistics are optional, so they leave half of the size limit to the other statements. */
+  #hasSpareRoom({ length }: Uint8Array): boolean {
+    const { limits, state } = this.#attempt;
+    return length <= limits.valueBytesMax && state.size + length <= limits.bytesMax / 2;
   }
 }
 
@@ -172,14 +179,16 @@ function readSchemaKey(
   return known.value;
 }
 
-/** Reads all pages of a scan. */
-async function readEntries(source: PageSource): Promise<Entry[]> {
+/** Reads the pages of a scan until it ends, or until their values exceed `bytesMax`. */
+async function readEntries(source: PageSource, bytesMax = Infinity): Promise<Entry[]> {
   const entries: Entry[] = [];
+  let sizeBytes = 0;
   try {
-    while (source.hasMore) {
+    while (source.hasMore && sizeBytes <= bytesMax) {
       for (const entry of await source.next()) {
         source.onEntry?.(entry[0]);
         entries.push(entry);
+        sizeBytes += entry[1].length;
       }
     }
   } finally {

@@ -1,5 +1,5 @@
-// Retries the separate transactions of ID reservations and index builds. Each of them is safe to
-// repeat, even after an attempt whose outcome is unknown.
+// Retries the separate transactions of ID reservations, index builds and ANALYZE. Each of them is
+// safe to repeat, even after an attempt whose outcome is unknown.
 
 import { type ErrorCode, isFerrisError } from '../../base/errors.ts';
 import { SqlError } from '../errors.ts';

@@ -17,7 +17,7 @@ import type { Isolation } from '../../txn/transaction-state.ts';
 import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
 import type { SqlLimits } from '../limits.ts';
-import { isTracked, type Outcome, type SqlRequest, type Steps } from '../requests.ts';
+import { type Entry, isTracked, type Outcome, type SqlRequest, type Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement, TransactionControl } from '../syntax/ast.ts';
 import { parse, parseScript } from '../syntax/parse.ts';
@@ -148,7 +148,8 @@ export class SqlConnection {
     checkControl(statement, this.inTransaction);
     const open = this.#open;
     if (open === undefined) {
-      const context = transactionContext(this.context);
+      const hasWrites = (): boolean => (this.#open?.tx?.writes.count ?? 0) > 0;
+      const context = transactionContext(this.context, hasWrites);
       this.#open = { ...this.#newTransaction(), context, savepoints: new Savepoints() };
       return;
     }
@@ -211,6 +212,13 @@ function respond(
 ): unknown {
   if (request.kind === 'get') return tx.getMany(request.keys, isTracked(request.source));
   if (request.kind === 'write') return appendWrites(tx.writes, request.writes);
-  const { start, end, reverse, limit } = request;
-  return [...tx.scan({ gte: start, lt: end, reverse, limit }, isTracked(request.source))];
+  const { source, start, end, reverse, limit, bytesMax = Infinity } = request;
+  const entries: Entry[] = [];
+  let sizeBytes = 0;
+  for (const entry of tx.scan({ gte: start, lt: end, reverse, limit }, isTracked(source))) {
+    entries.push(entry);
+    sizeBytes += entry[1].length;
+    if (sizeBytes > bytesMax) break;
+  }
+  return entries;
 }

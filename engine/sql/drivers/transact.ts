@@ -4,6 +4,7 @@
 //     statement            runs in
 //     SELECT               a snapshot, without a read set or a time limit
 //     CREATE INDEX         one `transact` for each batch of rows
+//     ANALYZE              one `transact` for each page of rows, and one for each table's statistics
 //     any other            one `transact`, which retries after a conflict
 //     in `sql.in(tx)`      the caller's transaction, after the statements that were called before it
 //
@@ -118,7 +119,8 @@ export class TransactDriver {
       );
     this.#outerWrites.onWrite();
     const { statement } = bound;
-    if (statement.kind === 'create-index') return this.#buildIndex(bound, sink);
+    if (statement.kind === 'create-index' || statement.kind === 'analyze')
+      return this.#runInSteps(bound, sink);
     if (statement.kind !== 'insert') return this.#change(bound, sink);
     return this.#inserts.run(statement.table.key, (onAttempt) =>
       this.#change(bound, sink, onAttempt),
@@ -267,13 +269,14 @@ export class TransactDriver {
   #contextOf(attempt: Attempt): SqlContext {
     let context = this.#transactionContexts.get(attempt);
     if (context === undefined) {
-      context = transactionContext(this.context);
+      context = transactionContext(this.context, () => attempt.state.writes.count > 0);
       this.#transactionContexts.set(attempt, context);
     }
     return context;
   }
 
-  async #buildIndex({ statement, parameters }: Bound, sink: RowSink): Promise<StatementResult> {
+  /** Runs a statement that requests its own transactions. */
+  async #runInSteps({ statement, parameters }: Bound, sink: RowSink): Promise<StatementResult> {
     return this.#drive(executeStatement(statement, parameters, this.context), NO_ACCESS, sink);
   }
 

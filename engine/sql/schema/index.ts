@@ -3,6 +3,7 @@
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import type { Steps } from '../requests.ts';
+import { analyze } from '../statistics/analyze.ts';
 import type { SchemaChange } from '../syntax/ast.ts';
 import type { SqlValue } from '../values/value.ts';
 import { addColumn, dropColumn } from './columns.ts';
@@ -43,8 +44,10 @@ export function* changeSchema(
     case 'drop-trigger':
       if (statement.ifExists) return;
       throw invalid(`no such trigger: ${statement.name.text}`, statement.name.span);
+    case 'analyze':
+      return yield* analyze(context, statement.name?.text);
     case 'maintenance':
-      // The planner has no statistics, collations never change, and compaction reclaims space.
+      // Collations never change, and compaction reclaims space.
       return;
   }
 }

@@ -150,7 +150,8 @@ class SimulatedConnection {
   *#control(statement: TransactionControl): Steps<void> {
     checkControl(statement, this.#open !== undefined);
     if (this.#open === undefined) {
-      this.#open = { tx: this.#newTransaction('sql'), context: transactionContext(this.#context) };
+      const tx = this.#newTransaction('sql');
+      this.#open = { tx, context: transactionContext(this.#context, () => tx.hasWrites) };
       return;
     }
     const { tx, context } = this.#open;

@@ -46,6 +46,10 @@ export class SimulatedTransaction {
     this.#tx = new SteppedTransaction(host.client, isWeak ? 'snapshot' : 'serializable');
   }
 
+  get hasWrites(): boolean {
+    return this.#tx.state.writes.count > 0;
+  }
+
   /** Answers a request of statement `id`. @throws FERRIS_TOO_OLD, FERRIS_NO_QUORUM */
   *respond(id: number, request: Read | Write): Steps<unknown> {
     const { trace } = this.#host;

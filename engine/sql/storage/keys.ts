@@ -9,6 +9,7 @@
 //     (0, 'ids', table ID)                       the last generated ID that has been reserved
 //     (0, 'build', table ID, index ID)           the key at which an index build continues
 //     (0, 'setting', name)                       the value of a pragma such as user_version
+//     (table ID, 'statistics')                   the result of ANALYZE (statistics/stored.ts)
 //     (table ID, 0, primary key...)              the row's other columns
 //     (table ID, index ID, columns..., primary key...)    empty
 //     (table ID, index ID, columns...)           the primary key, if the index is unique
@@ -50,6 +51,11 @@ export function schemaKey(
 export function dataPrefix(prefix: Uint8Array, tableId: number, indexId?: number): Uint8Array {
   const ids = indexId === undefined ? [tableId] : [tableId, indexId];
   return encodeValues(ids.map(BigInt), prefix);
+}
+
+/** Returns the key of a table's statistics, which precedes its rows. */
+export function statisticsKey(prefix: Uint8Array, tableId: number): Uint8Array {
+  return encodeValues([BigInt(tableId), 'statistics'], prefix);
 }
 
 /** Returns the range of the keys that start with `prefix`. */

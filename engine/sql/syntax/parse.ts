@@ -3,6 +3,7 @@
 import { FerrisError } from '../../base/errors.ts';
 import { invalid, unsupported } from '../errors.ts';
 import type {
+  Analyze,
   Explain,
   Expression,
   Maintenance,
@@ -166,9 +167,11 @@ function parsePragmaArgument(parser: Parser): string {
   return `${sign}${parser.advance().value}`;
 }
 
-function parseMaintenance(parser: Parser): Maintenance {
-  const start = parser.advance().span;
-  if (!parser.atStatementEnd() && !parser.at('INTO')) parser.objectName('a name');
+function parseMaintenance(parser: Parser): Analyze | Maintenance {
+  const { keyword, span: start } = parser.advance();
+  const hasName = !parser.atStatementEnd() && !parser.at('INTO');
+  const name = hasName ? parser.objectName('a name') : undefined;
   parser.reject({ INTO: ['VACUUM INTO', 'use a backup or a dump'] });
-  return { kind: 'maintenance', span: parser.spanFrom(start) };
+  const span = parser.spanFrom(start);
+  return keyword === 'ANALYZE' ? { kind: 'analyze', name, span } : { kind: 'maintenance', span };
 }

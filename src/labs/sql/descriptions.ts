@@ -14,6 +14,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'backfill index': 'A batch of index entries commits together with the build’s position',
   'publish index': 'The index is complete, and queries can now use it',
   'cancel index': 'The unfinished index is removed',
+  'store statistics': 'The client stores the statistics of a table',
 };
 
 export const LAB_EVENTS: Descriptions<LabEvent, LabState> = {

@@ -131,7 +131,13 @@ export interface RenameTable extends Node {
   readonly newName: Name;
 }
 
-/** ANALYZE, REINDEX or VACUUM, which have no effect. */
+export interface Analyze extends Node {
+  readonly kind: 'analyze';
+  /** A table, an index or `main`. */
+  readonly name?: Name | undefined;
+}
+
+/** REINDEX or VACUUM, which have no effect. */
 export interface Maintenance extends Node {
   readonly kind: 'maintenance';
 }
@@ -145,6 +151,7 @@ export type SchemaChange =
   | CreateView
   | Drop
   | AlterTable
+  | Analyze
   | Maintenance;
 
 // Statements

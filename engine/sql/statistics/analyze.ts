@@ -1,0 +1,102 @@
+// ANALYZE and PRAGMA optimize: which tables they analyze, and in which transactions.
+//
+// 1. They conflict with no writer. Their reads of rows join no read set, and no writer reads the
+//    key that they write.
+// 2. They normally run in separate transactions, one for each page of rows and one to store a
+//    table's statistics. A caller's transaction that has only read therefore stays read-only.
+// 3. A transaction that has written has rows and tables that no other can see, so they run in it.
+// 4. Statistics are optional. They skip an unknown name, and stop if the database is read-only or
+//    if they would use up the time limit of the caller's transaction.
+
+import { type ErrorCode, FerrisError, isFerrisError } from '../../base/errors.ts';
+import { commitSeparately } from '../change/retry.ts';
+import type { SqlContext } from '../context.ts';
+import { type Steps, write } from '../requests.ts';
+import { readIndex } from '../schema/indexes.ts';
+import { listTables, readTable } from '../storage/catalog.ts';
+import { statisticsKey } from '../storage/keys.ts';
+import { isUnusable } from '../storage/load-marks.ts';
+import { foldName, type Table } from '../storage/schema.ts';
+import { collect, type Run } from './collect.ts';
+import { readStatistics } from './stored.ts';
+import { subjectsOf } from './subjects.ts';
+
+/** A fifth of a transaction's default time limit. */
+const IN_TRANSACTION_MS_MAX = 1000;
+/** PRAGMA optimize analyzes a table this small again, which is quick unless the table has grown. */
+const SMALL_TABLE_ROWS = 1000;
+/** The database is read-only, or it has tables in a newer format. */
+const IGNORED_ERRORS: readonly ErrorCode[] = ['FERRIS_READ_ONLY', 'FERRIS_UNSUPPORTED'];
+
+class OutOfTime extends FerrisError {}
+
+/** Analyzes a table, the table of an index, or without a name, all tables. */
+export function analyze(context: SqlContext, name?: string): Steps<void> {
+  return analyzeTables(context, function* () {
+    if (name === undefined || foldName(name) === 'main') return yield* listTables(context);
+    const table =
+      (yield* readTable(context, name, 'schema')) ?? (yield* readIndex(context, name))?.table;
+    return table === undefined ? [] : [table];
+  });
+}
+
+/** Analyzes the tables that were small at their last analysis, or lack any of their statistics. */
+export function optimize(context: SqlContext): Steps<void> {
+  return analyzeTables(context, function* () {
+    const tables = yield* listTables(context);
+    const stored = yield* readStatistics(context, tables);
+    return tables.filter((table, i) => {
+      const { rows = 0, distributions = [] } = stored[i] ?? {};
+      return rows < SMALL_TABLE_ROWS || distributions.length < subjectsOf(table).length;
+    });
+  });
+}
+
+function* analyzeTables(context: SqlContext, choose: () => Steps<Table[]>): Steps<void> {
+  const { env, transaction } = context;
+  const isOwn = transaction?.hasWrites() ?? false;
+  const deadlineMs = context.inTransaction ? env.now() + IN_TRANSACTION_MS_MAX : Infinity;
+  const read: Run = (attempt) => {
+    if (env.now() > deadlineMs) throw new OutOfTime('FERRIS_TOO_OLD', 'ANALYZE ran out of time');
+    if (isOwn) return untracked(attempt(0));
+    return commitSeparately('sample rows', (failures) => untracked(attempt(failures)));
+  };
+  try {
+    for (const table of yield* read(choose)) {
+      if (isUnusable(context, table)) continue;
+      const value = yield* collect(context, table, read);
+      if (isOwn) yield* store(context, table, value);
+      else yield* commitSeparately('store statistics', () => storeIfExists(context, table, value));
+      context.analyses.count++;
+    }
+  } catch (error) {
+    const isIgnored = isFerrisError(error) && IGNORED_ERRORS.includes(error.code);
+    if (!isIgnored && !(error instanceof OutOfTime)) throw error;
+  }
+}
+
+/** Reading the descriptor conflicts with a concurrent DROP TABLE, so no key is left behind. */
+function* storeIfExists(context: SqlContext, table: Table, value?: Uint8Array): Steps<void> {
+  const current = yield* readTable(context, table.name, 'schema');
+  if (current?.id === table.id) yield* store(context, table, value);
+}
+
+function store({ prefix }: SqlContext, table: Table, value?: Uint8Array): Steps<void> {
+  const source = { kind: 'statistics', table: table.name } as const;
+  const key = statisticsKey(prefix, table.id);
+  return write([value ? { kind: 'put', source, key, value } : { kind: 'delete', source, key }]);
+}
+
+/** Runs `steps` without adding their reads to the read set. */
+function* untracked<T>(steps: Steps<T>): Steps<T> {
+  let step = steps.next();
+  while (!step.done) {
+    const request = step.value;
+    step = steps.next(
+      yield 'source' in request
+        ? { ...request, source: { ...request.source, kind: 'statistics' } }
+        : request,
+    );
+  }
+  return step.value;
+}
