@@ -1,10 +1,11 @@
 // Runs sqllogictest files against the SQL layer, each on a new database in memory.
 //
-//   npm run sqllogictest -- PATH...
+//   npm run sqllogictest -- [--analyze] PATH...
 //
 // A path is a file, or a directory that is searched for *.test and *.test.gz files. The suite is
 // not part of this repository; see https://sqlite.org/sqllogictest. The exit code is 1 if a result
-// is wrong. Statements that are rejected as unsupported are counted separately.
+// is wrong. Statements that are rejected as unsupported are counted separately. With --analyze,
+// the queries run with fresh statistics.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,7 +23,7 @@ function findFiles(path: string): string[] {
 }
 
 function fail(message: string): never {
-  console.error(`${message}\nusage: npm run sqllogictest -- PATH...`);
+  console.error(`${message}\nusage: npm run sqllogictest -- [--analyze] PATH...`);
   process.exit(2);
 }
 
@@ -32,7 +33,12 @@ function summarize({ queries, passed, failures }: Report): string {
   return `${passed} of ${queries} queries passed, ${wrong} wrong, ${unsupported} unsupported`;
 }
 
-const files = process.argv.slice(2).flatMap(findFiles).sort();
+const args = process.argv.slice(2);
+const analyzes = args.includes('--analyze');
+const files = args
+  .filter((arg) => arg !== '--analyze')
+  .flatMap(findFiles)
+  .sort();
 if (files.length === 0) fail('no test files were found');
 
 const total: Report = { queries: 0, passed: 0, failures: [] };
@@ -40,7 +46,7 @@ for (const file of files) {
   const bytes = readFileSync(file);
   const script = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
   const connection = connect('');
-  const report = runScript(script, (sql) => connection.run(sql).rows);
+  const report = runScript(script, (sql) => connection.run(sql).rows, analyzes);
   console.log(`${file}: ${summarize(report)}`);
   for (const { line, sql, message } of report.failures.slice(0, FAILURES_SHOWN_PER_FILE)) {
     console.log(`  line ${line}: ${sql}\n    ${message}`);

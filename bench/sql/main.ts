@@ -1,9 +1,10 @@
-// npm run bench:sql -- [--only compare|scale] [--record]
+// npm run bench:sql -- [--only compare|scale] [--record] [--tpch]
 //
 // 1. scale.ts measures FerrisDB's time and peak memory at 100,000 and 1,000,000 rows.
 // 2. compare.ts times lookups, scans and inserts in FerrisDB, sql.js and PGlite.
 //
-// --record runs both and writes recorded.json. ../README.md describes the method.
+// --record runs both and writes recorded.json. --tpch runs the queries of tpch/ instead.
+// ../README.md describes the method.
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -13,14 +14,28 @@ import { machineFacts, peerVersions } from '../facts.ts';
 import { compare, METHOD, type Timings, WORKLOADS } from './compare.ts';
 import type { EngineName } from './engines.ts';
 import type { ScaleStep } from './scale.ts';
+import { printTpch } from './tpch/run.ts';
 
 const SIZES = [100_000, 1_000_000];
 
 export async function main(args: string[]): Promise<number> {
-  const { only, record } = parseArgs({
+  const { only, record, tpch } = parseArgs({
     args,
-    options: { sql: { type: 'boolean' }, only: { type: 'string' }, record: { type: 'boolean' } },
+    options: {
+      sql: { type: 'boolean' },
+      only: { type: 'string' },
+      record: { type: 'boolean' },
+      tpch: { type: 'boolean' },
+    },
   }).values;
+  if (tpch && (record || only !== undefined)) {
+    console.error('--tpch cannot be combined with --only or --record');
+    return 2;
+  }
+  if (tpch) {
+    printTpch();
+    return 0;
+  }
   if (only !== undefined && (record || !['compare', 'scale'].includes(only))) {
     console.error('--only takes compare or scale, and cannot be combined with --record');
     return 2;

@@ -50,6 +50,17 @@ test('a correct script passes, and records for other engines are skipped', () =>
   expect(run(SCRIPT)).toEqual({ queries: 2, passed: 2, failures: [] });
 });
 
+test('ANALYZE runs once, after the statements that load the data', () => {
+  const connection = connect('');
+  const executed: string[] = [];
+  const execute = (sql: string) => {
+    executed.push(sql.split(' ')[0]!);
+    return connection.run(sql).rows;
+  };
+  expect(runScript(SCRIPT, execute, true).failures).toEqual([]);
+  expect(executed).toEqual(['CREATE', 'INSERT', 'SELECT', 'ANALYZE', 'SELECT', 'SELECT']);
+});
+
 test.each([
   ['a wrong value', '2.250', '2.251', 'wrong', 13],
   ['a wrong order', 'rowsort', 'nosort', 'wrong', 13],

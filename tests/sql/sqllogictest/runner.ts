@@ -38,13 +38,19 @@ interface TestRecord {
 
 type Execute = (sql: string) => Row[];
 
-/** Runs the records of `script` that apply to the engine `sqlite`. */
-export function runScript(script: string, execute: Execute): Report {
+/**
+ * Runs the records of `script` that apply to the engine `sqlite`.
+ * @param analyzes whether to run ANALYZE between a statement and the next query
+ */
+export function runScript(script: string, execute: Execute, analyzes = false): Report {
   const report: Report = { queries: 0, passed: 0, failures: [] };
+  let previousType: string | undefined;
   for (const record of readRecords(script)) {
     const [type] = record.header;
     if (type === 'halt') break;
     if (type === 'hash-threshold') continue;
+    if (analyzes && type === 'query' && previousType === 'statement') execute('ANALYZE');
+    previousType = type;
     const failure = runRecord(record, execute);
     if (failure) report.failures.push(failure);
     if (type === 'query') report.queries++;
