@@ -7,11 +7,18 @@ import { formatLiteral } from '../../../engine/sql/values/format.ts';
 import type { Row } from '../../../engine/sql/values/value.ts';
 import { sampleSize } from '../../suite.ts';
 import { connect } from './connect.ts';
-import { generateIndexes, generateTables, QueryGenerator } from './generate.ts';
+import {
+  ANALYZE_WITH_OTHER_ROWS,
+  generateIndexes,
+  generateTables,
+  QueryGenerator,
+} from './generate.ts';
 import { CompoundGenerator } from './generate-compounds.ts';
+import { statisticsMode } from './statistics-modes.ts';
 
 const SEEDS = sampleSize(6, 60, 'SQL_QUERY_SEEDS');
 const QUERIES_PER_SEED = 150;
+const STATISTICS = { missing: '', fresh: 'ANALYZE', stale: ANALYZE_WITH_OTHER_ROWS };
 
 function openSqlite(script: string): DatabaseSync {
   const sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
@@ -34,6 +41,7 @@ test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
     using sqlite = openSqlite(tables);
     const plain = connect(tables);
     const indexed = connect(`${tables};\n${indexes}`);
+    for (const ours of [plain, indexed]) ours.exec(STATISTICS[statisticsMode(seed)]);
     const generator = new QueryGenerator(random);
     for (let count = 0; count < QUERIES_PER_SEED; count++) {
       const { text, isOrdered } = generator.query();
@@ -54,6 +62,7 @@ test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
     const schema = generator.schema();
     using sqlite = openSqlite(schema);
     const ours = connect(schema);
+    if (statisticsMode(seed) !== 'missing') ours.run('ANALYZE');
     for (let count = 0; count < 50; count++) {
       const text = generator.query();
       const expected = formatRows(sqlite.prepare(text).all(), true);

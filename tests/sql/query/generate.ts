@@ -74,6 +74,19 @@ export function generateIndexes(random: Random): string {
   return statements.join(';\n');
 }
 
+/**
+ * Analyzes the tables while they have many more rows. The planner then chooses the plans for large
+ * tables, which it would otherwise consider too costly for these small ones.
+ */
+export const ANALYZE_WITH_OTHER_ROWS = [
+  ...TABLES.map(
+    (table) => `WITH k(i) AS (SELECT 100 UNION ALL SELECT i + 1 FROM k LIMIT 200)
+      INSERT INTO ${table} SELECT i, i, i, i, i, CAST(i AS BLOB), i, i, i FROM k`,
+  ),
+  'ANALYZE',
+  ...TABLES.map((table) => `DELETE FROM ${table} WHERE id >= 100`),
+].join(';\n');
+
 export interface GeneratedQuery {
   text: string;
   /** True if ORDER BY determines the order of the rows. */

@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { sampleSize } from '../../suite.ts';
+import { analyzesBefore } from '../query/statistics-modes.ts';
 import { Twins } from './twins.ts';
 
 const TABLES = ['t', 'u', '"a ""b"'];
@@ -112,6 +113,7 @@ test.each(SEEDS)('random schema changes match SQLite (seed %i)', (seed) => {
   twins.run(`PRAGMA foreign_keys = ${seed % 2}`);
   let accepted = 0;
   for (let step = 1; step <= 120; step++) {
+    if (analyzesBefore(seed, step, 120)) twins.ours.sql.run('ANALYZE');
     if (twins.run(statements.next())) accepted++;
     if (step % 30 === 0) twins.compare();
   }

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { sampleSize } from '../../suite.ts';
+import { analyzesBefore } from '../query/statistics-modes.ts';
 import { CHANGE_SCRIPTS } from './change-scripts.ts';
 import { Pair } from './pair.ts';
 import { RelatedTables, TABLE_NAMES } from './related-tables.ts';
@@ -86,7 +87,10 @@ class Statements {
     if (random.chance(1, 10)) return '';
     const column = random.pick(COLUMNS);
     if (random.chance(1, 8)) return ` WHERE id IN (SELECT a FROM ${random.pick(NAMES)})`;
-    return ` WHERE ${column} ${random.pick(['=', '=', '<', '>=', 'IS'])} ${this.#value(column)}`;
+    const term = (name: string): string =>
+      `${name} ${random.pick(['=', '=', '<', '>=', 'IS'])} ${this.#value(name)}`;
+    const others = random.chance(1, 4) ? this.#some(COLUMNS) : [];
+    return ` WHERE ${[column, ...others].map(term).join(' OR ')}`;
   }
 
   #some(items: string[]): string[] {
@@ -105,6 +109,7 @@ describe.each([false, true])('random changes (indexes: %s)', (withIndexes) => {
       for (const table of TABLES) pair.run(table);
       for (let i = 0; i < 150; i++) {
         if (withIndexes && i % 8 === 0) pair.run(statements.schemaChange());
+        if (analyzesBefore(seed, i, 150)) pair.ours.sql.run('ANALYZE');
         const change = statements.change();
         if (pair.run(change)) accepted++;
         pair.run(`SELECT * FROM ${/(?:INTO|UPDATE|FROM) (\w+)/.exec(change)?.[1]}`);
@@ -199,6 +204,7 @@ test('random changes to related tables match SQLite', { tags: 'extended' }, () =
     const pair = new Pair();
     for (const text of generator.schema()) expect(pair.run(text)).toBe(true);
     for (let round = 0; round < 25; round++) {
+      if (analyzesBefore(seed, round, 25)) pair.ours.sql.run('ANALYZE');
       const inTransaction = random.chance(1, 3) && pair.run('BEGIN');
       if (inTransaction && random.chance(1, 3)) pair.run('PRAGMA defer_foreign_keys = ON');
       for (let i = 0; i < 4; i++) {
