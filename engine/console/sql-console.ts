@@ -130,6 +130,7 @@ export async function sqlDescriber(database: Database<'utf8'>): Promise<Describe
     const table = tables.find((one) => one.name.toLowerCase() === name.toLowerCase());
     return unlessMalformed(() => {
       if (kind === 'index') return { key: text, value: `(index entry of ${name})` };
+      if (kind === 'statistics') return { key: text, value: `(statistics of ${name})` };
       if (kind === 'table' && table) return { key: text, value: rowText(table, key, value) };
       if (text.startsWith('schema/table/')) return { key: text, value: `(definition of ${name})` };
       return { key: text, value: decodeValues(value).map(formatLiteral).join(', ') };

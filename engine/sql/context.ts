@@ -59,6 +59,8 @@ export interface SqlTransactionState {
   readonly deferred: DeferredCheck[];
   /** Reports whether the transaction has written anything that it has not rolled back. */
   readonly hasWrites: () => boolean;
+  /** The time at which ANALYZE stops, to leave most of the time limit to other statements. */
+  readonly spareUntilMs: number;
   /** Set once the transaction has created a temporary table (schema/temporary.ts). */
   hasTemporaryTables?: true;
 }
@@ -126,12 +128,15 @@ export function createSession(): Session {
 /**
  * Returns the context for all statements of one attempt at a transaction. It shares the session and
  * the caches. The driver must run `checkDeferredKeys` (change/deferred-keys.ts) before it commits.
+ * @param ageMsMax the transaction's time limit
  */
 export function transactionContext(
   context: SqlContext,
-  hasWrites: () => boolean = () => true,
+  hasWrites: () => boolean,
+  ageMsMax = Infinity,
 ): SqlContext {
   const { defersForeignKeys } = context.session;
-  const transaction: SqlTransactionState = { defersForeignKeys, deferred: [], hasWrites };
+  const spareUntilMs = context.env.now() + ageMsMax / 4;
+  const transaction = { defersForeignKeys, deferred: [], hasWrites, spareUntilMs };
   return { ...context, inTransaction: true, transaction };
 }

@@ -1,7 +1,10 @@
 // Runs the SQL layer of release 9ec5d873, which knows only format version 1, on tables that the
-// current code created. It must use a table correctly or refuse it.
+// current code created. It must use a table correctly or refuse it. Releases that know no
+// statistics must also use an analyzed database.
 
 import { expect, test } from 'vitest';
+import { DEFAULT_PREFIX } from '../../engine/sql/context.ts';
+import { statisticsKey } from '../../engine/sql/storage/keys.ts';
 import { TestDatabase } from '../sql/storage/harness.ts';
 import { checkOut, importFrom } from './checkout.ts';
 
@@ -67,3 +70,36 @@ test('release 9ec5d873 uses version 1 tables and refuses newer ones', async (con
     expect(() => connection.run(statement), change).toThrow(/UNSUPPORTED.*format version 2/);
   }
 });
+
+test.for(['9ec5d873', '752fe175'])(
+  'release %s uses an analyzed database',
+  async (commit, context) => {
+    const checkout = checkOut(commit, context);
+    const { SqlConnection } = await importFrom(checkout, 'engine/sql/drivers/store.ts');
+    const { checkIndexes } = await importFrom(checkout, 'engine/sql/storage/check-indexes.ts');
+    const { sqlDatabase, dumpSql } = await importFrom(checkout, 'engine/sql/index.ts');
+    const { open, memoryFiles } = await importFrom(checkout, 'engine/index.ts');
+    async function dump(from: TestDatabase): Promise<string[]> {
+      const copy = await open({ files: memoryFiles() });
+      for (const [key, value] of from.entries()) await copy.put(key, value);
+      return Array.fromAsync<string>(dumpSql(sqlDatabase(copy))).finally(() => copy.close());
+    }
+    const db = new TestDatabase(`${VERSION_1}; ANALYZE`);
+    expect(await dump(db)).toEqual(await dump(new TestDatabase(VERSION_1)));
+
+    const old = new SqlConnection(db.store, db.committer);
+    old.exec(`INSERT INTO p (k) VALUES ('c'); UPDATE p SET n = 1; ALTER TABLE p ADD z INTEGER;
+    CREATE INDEX by_z ON p (z, n); DROP TABLE c; DROP INDEX by_k`);
+    expect(old.run('SELECT k FROM p').rows.flat()).toEqual(['a', 'b', 'c']);
+    expect(db.transact(checkIndexes(old.context))).toEqual([]);
+    expect(db.store.get(statisticsKey(DEFAULT_PREFIX, 2))).toBeUndefined();
+    const described = 'SELECT column_name FROM pragma_statistics';
+    expect(db.column(described)).toEqual(['id', 'k', 'n', 'b']);
+    if (commit === '9ec5d873') return; // it cannot drop or rename a column
+
+    old.exec('DROP INDEX by_z; ALTER TABLE p DROP n; ALTER TABLE p RENAME b TO n; ANALYZE');
+    expect(old.run('PRAGMA integrity_check').rows).toEqual([['ok']]);
+    expect(db.column(described)).toEqual(['id', 'k', 'n']);
+    expect(db.column(`${described} WHERE common_values = 'X''01'''`)).toEqual(['n']);
+  },
+);

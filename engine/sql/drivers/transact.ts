@@ -269,7 +269,9 @@ export class TransactDriver {
   #contextOf(attempt: Attempt): SqlContext {
     let context = this.#transactionContexts.get(attempt);
     if (context === undefined) {
-      context = transactionContext(this.context, () => attempt.state.writes.count > 0);
+      const { versionWindowMs = Infinity } = this.#backend.facts;
+      const ageMsMax = Math.min(attempt.limits.ageMsMax, versionWindowMs);
+      context = transactionContext(this.context, () => attempt.state.writes.count > 0, ageMsMax);
       this.#transactionContexts.set(attempt, context);
     }
     return context;

@@ -54,6 +54,9 @@ export type SqlResultEvent = Extract<SqlEvent, { type: 'sql.result' }> & {
   readonly plan: PlanNode | undefined;
 };
 
+/** The time for which a cluster keeps a read version by default. */
+const AGE_MS_MAX = 5000;
+
 type Result = StatementResult & { readonly rows: Row[] };
 
 /** Like `databaseWorld`, but the clients also accept `{ run: 'sql' }`. */
@@ -151,7 +154,8 @@ class SimulatedConnection {
     checkControl(statement, this.#open !== undefined);
     if (this.#open === undefined) {
       const tx = this.#newTransaction('sql');
-      this.#open = { tx, context: transactionContext(this.#context, () => tx.hasWrites) };
+      const context = transactionContext(this.#context, () => tx.hasWrites, AGE_MS_MAX);
+      this.#open = { tx, context };
       return;
     }
     const { tx, context } = this.#open;

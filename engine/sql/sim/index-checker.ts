@@ -4,7 +4,7 @@
 //
 // 1. A readable index has exactly one entry for each row, so a unique one has no duplicates.
 // 2. A write-only index may lack entries, but each entry that it has belongs to a row.
-// 3. A table's range contains nothing else, such as the entries of an index that was dropped.
+// 3. A table's range contains nothing else but its statistics, so a dropped index has no entries.
 
 import { compareBytes, copyOf, equalBytes, hex } from '../../base/bytes.ts';
 import { readBatch } from '../../lsm/batch.ts';
@@ -14,7 +14,7 @@ import { DEFAULT_PREFIX } from '../context.ts';
 import type { Entry, KeyRange } from '../requests.ts';
 import { isTable } from '../storage/catalog.ts';
 import { decodeDescriptor } from '../storage/descriptor.ts';
-import { dataPrefix, prefixRange, schemaKey } from '../storage/keys.ts';
+import { dataPrefix, prefixRange, schemaKey, statisticsKey } from '../storage/keys.ts';
 import { indexEntry, rowDecoder } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 
@@ -72,6 +72,7 @@ export class IndexChecker {
         return `index ${index.name} has an entry that matches no row`;
       explained += matching;
     }
+    if (this.#entries.has(hex(statisticsKey(DEFAULT_PREFIX, table.id)))) explained++;
     const all = this.#within(prefixRange(dataPrefix(DEFAULT_PREFIX, table.id)));
     return all.length > explained ? `table ${table.name} has entries of no index` : undefined;
   }

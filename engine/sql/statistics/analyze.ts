@@ -8,7 +8,7 @@
 // 4. Statistics are optional. They skip an unknown name, and stop if the database is read-only or
 //    if they would use up the time limit of the caller's transaction.
 
-import { type ErrorCode, FerrisError, isFerrisError } from '../../base/errors.ts';
+import { type ErrorCode, isFerrisError } from '../../base/errors.ts';
 import { commitSeparately } from '../change/retry.ts';
 import type { SqlContext } from '../context.ts';
 import { type Steps, write } from '../requests.ts';
@@ -16,24 +16,22 @@ import { readIndex } from '../schema/indexes.ts';
 import { listTables, readTable } from '../storage/catalog.ts';
 import { statisticsKey } from '../storage/keys.ts';
 import { isUnusable } from '../storage/load-marks.ts';
-import { foldName, type Table } from '../storage/schema.ts';
+import type { Table } from '../storage/schema.ts';
 import { collect, type Run } from './collect.ts';
 import { readStatistics } from './stored.ts';
 import { subjectsOf } from './subjects.ts';
 
-/** A fifth of a transaction's default time limit. */
-const IN_TRANSACTION_MS_MAX = 1000;
 /** PRAGMA optimize analyzes a table this small again, which is quick unless the table has grown. */
 const SMALL_TABLE_ROWS = 1000;
 /** The database is read-only, or it has tables in a newer format. */
 const IGNORED_ERRORS: readonly ErrorCode[] = ['FERRIS_READ_ONLY', 'FERRIS_UNSUPPORTED'];
 
-class OutOfTime extends FerrisError {}
+class OutOfTime extends Error {}
 
 /** Analyzes a table, the table of an index, or without a name, all tables. */
 export function analyze(context: SqlContext, name?: string): Steps<void> {
   return analyzeTables(context, function* () {
-    if (name === undefined || foldName(name) === 'main') return yield* listTables(context);
+    if (name === undefined) return yield* listTables(context);
     const table =
       (yield* readTable(context, name, 'schema')) ?? (yield* readIndex(context, name))?.table;
     return table === undefined ? [] : [table];
@@ -55,9 +53,9 @@ export function optimize(context: SqlContext): Steps<void> {
 function* analyzeTables(context: SqlContext, choose: () => Steps<Table[]>): Steps<void> {
   const { env, transaction } = context;
   const isOwn = transaction?.hasWrites() ?? false;
-  const deadlineMs = context.inTransaction ? env.now() + IN_TRANSACTION_MS_MAX : Infinity;
+  const deadlineMs = transaction?.spareUntilMs ?? Infinity;
   const read: Run = (attempt) => {
-    if (env.now() > deadlineMs) throw new OutOfTime('FERRIS_TOO_OLD', 'ANALYZE ran out of time');
+    if (env.now() > deadlineMs) throw new OutOfTime();
     if (isOwn) return untracked(attempt(0));
     return commitSeparately('sample rows', (failures) => untracked(attempt(failures)));
   };

@@ -125,6 +125,7 @@ export function estimateDistinct(counts: readonly number[], share: number): numb
   const coverage = 1 - ((1 - share) * singles) / rows;
   const uniform = rare.length / coverage;
   const skew = Math.max(0, (uniform * pairs) / rows ** 2 + (uniform * share) / rows - 1);
+  // The paper has -ln(1 - share) / share, but `Math.log` differs between JavaScript engines.
   const missedBySkew = (singles * (1 - share) * skew) / (1 - share / 2) / coverage;
   return counts.length - rare.length + Math.min(uniform + missedBySkew, rows / share);
 }

@@ -3,18 +3,20 @@
 //     orders/7                  the row of orders with primary key 7
 //     by_customer/3/7           its entry in the index by_customer
 //     schema/table/orders       the descriptor of orders
+//     statistics/orders         its statistics
 
-import { sharedPrefixBytes, show } from '../../base/bytes.ts';
+import { equalBytes, sharedPrefixBytes, show } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import { DEFAULT_PREFIX } from '../context.ts';
 import { formatLiteral } from '../values/format.ts';
 import type { SqlValue } from '../values/value.ts';
 import { decodeValues, encodeValues, ValueReader } from './codec.ts';
 import { readPart } from './key-parts.ts';
+import { statisticsKey } from './keys.ts';
 import { columnNames, type Index, type Table } from './schema.ts';
 
 export interface KeyDescription {
-  readonly kind: 'schema' | 'table' | 'index' | 'ids' | 'unknown';
+  readonly kind: 'schema' | 'table' | 'index' | 'ids' | 'statistics' | 'unknown';
   /** Empty if the key belongs to no single table. */
   readonly table: string;
   readonly index?: string;
@@ -38,6 +40,11 @@ export function describeKey(
   for (const table of tables)
     for (const index of [table.primaryKey, ...table.indexes])
       if (startsWith(key, index.prefix)) return describeEntry(key, table, index);
+  const analyzed = tables.find(({ id }) => equalBytes(key, statisticsKey(prefix, id)))?.name;
+  if (analyzed !== undefined) {
+    const text = `statistics/${analyzed}`;
+    return { kind: 'statistics', table: analyzed, values: [], columns: [], text };
+  }
   const catalog = encodeValues([0n], prefix);
   const values = startsWith(key, catalog) && decoded(() => decodeValues(key, catalog.length));
   if (!values) return { kind: 'unknown', table: '', values: [], columns: [], text: show(key) };

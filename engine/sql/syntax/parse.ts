@@ -170,8 +170,10 @@ function parsePragmaArgument(parser: Parser): string {
 function parseMaintenance(parser: Parser): Analyze | Maintenance {
   const { keyword, span: start } = parser.advance();
   const hasName = !parser.atStatementEnd() && !parser.at('INTO');
+  const isQualified = hasName && parser.peek().text === '.';
   const name = hasName ? parser.objectName('a name') : undefined;
   parser.reject({ INTO: ['VACUUM INTO', 'use a backup or a dump'] });
   const span = parser.spanFrom(start);
-  return keyword === 'ANALYZE' ? { kind: 'analyze', name, span } : { kind: 'maintenance', span };
+  if (keyword !== 'ANALYZE') return { kind: 'maintenance', span };
+  return { kind: 'analyze', name: name?.key === 'main' && !isQualified ? undefined : name, span };
 }

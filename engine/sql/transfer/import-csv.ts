@@ -3,7 +3,7 @@
 // 1. The rows are read twice. The first pass validates them and infers the column types, and writes
 //    nothing. The second pass inserts them. Neither keeps more than one batch in memory.
 // 2. Each batch is its own transaction, because a file can exceed the limit on one commit. A new
-//    table is therefore marked as incomplete until the end (load-session.ts).
+//    table is therefore marked as incomplete until it is filled and analyzed (load-session.ts).
 // 3. If an import fails, it drops the table that it created. An error says what remains.
 
 import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
@@ -25,7 +25,7 @@ import {
   type TextRow,
 } from './import-plan.ts';
 import { withLoadSession } from './load-session.ts';
-import { quoteName } from './quote.ts';
+import { analyzeStatement, quoteName } from './quote.ts';
 import { readSchema, selectTables } from './snapshot.ts';
 
 /**
@@ -150,6 +150,7 @@ async function fill(sql: SqlStatements, job: ImportJob): Promise<void> {
     }
     if (rows !== job.rows)
       throw invalid(`the source returned ${job.rows} rows at first, and then ${rows}`);
+    if (create && rows > 0) await sql.query(analyzeStatement(table));
   } catch (error) {
     const outcome = create ? await dropTable(sql, table, rows) : appendOutcome(rows, error);
     // A cell that was read in the wrong format often explains why a row was rejected.

@@ -8,3 +8,8 @@ export function quoteName(name: string): string {
 export function quoteNames(names: readonly string[]): string {
   return names.map(quoteName).join(', ');
 }
+
+/** Returns the statement that analyzes one table, even if its name is `main`. */
+export function analyzeStatement(table: string): string {
+  return `ANALYZE main.${quoteName(table)}`;
+}

@@ -52,6 +52,7 @@ test.each([
   expect(tables).toEqual([{ name: 'notes', rows: 2 }]);
   expect(warnings.join()).toMatch(/virtual table "search" .* "search_stat".*triggers.*"touch"/);
   await sql`INSERT INTO notes DEFAULT VALUES`;
+  expect(await sql`SELECT DISTINCT row_count FROM pragma_statistics`).toEqual([{ row_count: 2 }]);
   const { rows } = await sql.query('SELECT * FROM notes ORDER BY id');
   expect(rows.flat()).toEqual([1, 'a;\nb', 2, 'c\nd', 6, null]);
 });

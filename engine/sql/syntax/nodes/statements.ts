@@ -133,7 +133,7 @@ export interface RenameTable extends Node {
 
 export interface Analyze extends Node {
   readonly kind: 'analyze';
-  /** A table, an index or `main`. */
+  /** A table or an index. It is undefined for the whole database. */
   readonly name?: Name | undefined;
 }
 

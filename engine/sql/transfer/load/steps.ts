@@ -1,4 +1,4 @@
-// The steps of a load: tables and indexes first, then rows, ID counters and views.
+// The steps of a load: tables and indexes first, then rows, ID counters, views and statistics.
 //
 // 1. A load only adds objects. If the name of a table or view is taken, it writes nothing.
 // 2. It takes many transactions. If it fails, it drops the objects that it created. In case it is
@@ -8,7 +8,7 @@
 import { invalid } from '../../errors.ts';
 import { foldName } from '../../storage/schema.ts';
 import { STORED_SETTINGS } from '../../system/settings.ts';
-import { quoteName, quoteNames } from '../quote.ts';
+import { analyzeStatement, quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import { columnsToCopy, RowCopier } from './copy-rows.ts';
 import { createTable } from './create-table.ts';
@@ -69,6 +69,7 @@ class Load {
     yield* this.#copySequences();
     const views = yield* this.#createViews();
     yield* this.#copySettings();
+    for (const { name, rows } of tables) if (rows > 0) yield* run(analyzeStatement(name));
     const rows = tables.reduce((sum, table) => sum + table.rows, 0);
     return { tables, views, rows, warnings: this.#warnings };
   }
