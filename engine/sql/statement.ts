@@ -92,6 +92,7 @@ function* explain(
   context: SqlContext,
 ): Steps<StatementResult> {
   const execution = new Execution(context, parameters, analyze);
+  execution.isExplained = true;
   let plan: PlanNode;
   let changes = 0;
   if (statement.kind === 'select') {

@@ -1,24 +1,20 @@
 // Chooses how to read one table: through its primary key or through which index, and which ranges.
 //
-// An index can answer equalities on its first columns, followed by bounds on the next one. The
-// planner has no statistics. It prefers, in this order, the path that:
+// An index can answer equalities on its first columns, followed by bounds on the next one. Each
+// index therefore offers one access path, and the planner takes the path with the lowest cost:
 //
-//   1. gives every column of the primary key or of a unique index, and so needs only point reads
-//   2. has equalities on the most columns
-//   3. has the most bounds on the next column, up to two
-//   4. uses a join condition
-//   5. returns rows in the order of ORDER BY, read forward or backward
-//   6. is a partial index, which has fewer entries
-//   7. is the primary key, or else an index that contains every column that the query uses
+//     conditions ──> ranges of each index ──> entries (estimate.ts) ──> cost (cost.ts)
 //
 // An OR becomes several ranges of one index. In keyset pagination, the ranges of
 // `created > 5 OR (created = 5 AND id > 70)` are adjacent, so they are read as one.
 
-import type { PlannedExpression } from '../query/operator.ts';
+import type { Estimate, PlannedExpression } from '../query/operator.ts';
 import { coveredColumns } from '../storage/rows.ts';
 import type { Index, KeyPart, Table } from '../storage/schema.ts';
 import type { Collation } from '../values/collation.ts';
-import type { Alternative, Condition, Term } from './conditions.ts';
+import { type Alternative, type Condition, isEquality, type Term } from './conditions.ts';
+import { keysLookedUp, scanCost } from './cost.ts';
+import { type Estimator, valueCount } from './estimate.ts';
 import { expressionId, type KeyId, partId } from './index-keys.ts';
 import { containsAllMatches } from './partial-indexes.ts';
 import type { Relation } from './relation.ts';
@@ -38,7 +34,7 @@ export interface AccessPath {
   readonly index: Index;
   /** The path reads the keys that satisfy any of these. */
   readonly alternatives: readonly KeyCondition[];
-  /** The selectivity of the ranges, by rules 1 to 3. Zero means the whole index. */
+  /** Grows with the number of columns that narrow the ranges. Zero means the whole index. */
   readonly rank: number;
   /** True if every alternative gives complete keys. */
   readonly isLookup: boolean;
@@ -47,6 +43,18 @@ export interface AccessPath {
   /** True if rows arrive in the requested order. */
   readonly isOrdered: boolean;
   readonly reverse: boolean;
+  /** It is computed when the path is first compared. */
+  size?: PathSize;
+}
+
+/** The estimated number of ranges or keys that one run of a path reads, and of their entries. */
+interface PathSize {
+  readonly ranges: number;
+  readonly entries: number;
+}
+
+export interface CostedPath extends Estimate {
+  readonly path: AccessPath;
 }
 
 /** One term of the order in which the query wants its rows. */
@@ -93,39 +101,61 @@ export function usableTerms(
   return { terms, disjunctions };
 }
 
-/** Returns the best way to read a table, by the rules at the top of this file. */
-export function chooseAccessPath(request: PathRequest): AccessPath {
-  const { relation, conditions, available, scope } = request;
+/** Returns the paths that are worth comparing. The one through the primary key comes first. */
+export function accessPaths(request: PathRequest): AccessPath[] {
+  const { relation, conditions, available, order, scope } = request;
   const table = relation.table!;
   const alternatives = conditions.map((condition) => condition.alternatives(relation));
   const usable = usableTerms(alternatives, available);
-  let best = pathThrough(table.primaryKey, usable, request);
-  if (best.isLookup && best.isOrdered) return best;
+  const paths = [pathThrough(table.primaryKey, usable, request)];
   for (const index of table.indexes) {
     // An index that is still being built lacks the entries of some rows.
     if (index.state !== 'readable') continue;
     if (!containsAllMatches(index, relation, conditions, scope)) continue;
     const path = pathThrough(index, usable, request);
-    if (isBetter(scoreOf(path), scoreOf(best))) best = path;
+    if (!readsEveryRow(path) || (order.length > 0 && path.isOrdered)) paths.push(path);
+  }
+  return paths;
+}
+
+/** Returns the cheapest of the paths, for a scan that runs `runs` times. */
+export function chooseAccessPath(
+  paths: readonly AccessPath[],
+  relation: Relation,
+  estimator: Estimator,
+  runs = 1,
+): CostedPath | undefined {
+  let best: CostedPath | undefined;
+  for (const path of paths) {
+    // The estimator predicts how many entries of the index are in the path's ranges.
+    path.size ??= sizeOf(path, relation, estimator);
+    const rows = runs * path.size.entries;
+    // The cost model converts that to a cost, which is higher if each entry needs its row.
+    const cost = scanCost({
+      ranges: path.isLookup ? 0 : runs * path.size.ranges,
+      entries: path.isLookup
+        ? keysLookedUp(runs * path.size.ranges, estimator.rows(relation))
+        : rows,
+      fetchesRows: path.kind === 'index',
+      isWholeTable: readsEveryRow(path),
+    });
+    if (best === undefined || cost < best.cost) best = { path, rows, cost };
   }
   return best;
 }
 
-function scoreOf({ rank, usesOuterRow, isOrdered, kind, index }: AccessPath): number[] {
-  const isPartial = index.whereSql !== undefined;
-  return [
-    rank,
-    Number(usesOuterRow),
-    Number(isOrdered),
-    Number(isPartial),
-    Number(kind !== 'index'),
-  ];
+function sizeOf(path: AccessPath, relation: Relation, estimator: Estimator): PathSize {
+  let ranges = 0;
+  let entries = 0;
+  for (const { equalities, bounds } of path.alternatives) {
+    ranges += equalities.reduce((product, term) => product * valueCount(term), 1);
+    entries += estimator.entries(relation, path.storedIndex, [...equalities, ...bounds]);
+  }
+  return { ranges, entries: Math.min(entries, estimator.rows(relation)) };
 }
 
-/** Compares two lists of scores. The first difference decides. */
-export function isBetter(scores: readonly number[], others: readonly number[]): boolean {
-  const first = scores.findIndex((score, at) => score !== others[at]);
-  return first >= 0 && scores[first]! > others[first]!;
+export function readsEveryRow({ rank, index }: AccessPath): boolean {
+  return rank === 0 && index.whereSql === undefined;
 }
 
 /** Returns the best way to read one index. */
@@ -205,7 +235,7 @@ function matchIndex(keys: readonly KeyId[], terms: readonly Term[]): KeyConditio
   for (const key of keys) {
     const candidates = terms.filter((term) => term.key === key);
     const fits = (term: Term): boolean =>
-      combinations === 1 || combinations * valueCount(term) <= COMBINATIONS_MAX;
+      combinations === 1 || combinations * valuesAtMost(term) <= COMBINATIONS_MAX;
     const equality =
       candidates.find(isEquality) ??
       candidates.find((term) => term.operator === 'IN' && fits(term));
@@ -214,7 +244,7 @@ function matchIndex(keys: readonly KeyId[], terms: readonly Term[]): KeyConditio
     if (equality === undefined)
       return { equalities, bounds: candidates.filter((term) => term.operator !== 'IN') };
     equalities.push(equality);
-    combinations *= valueCount(equality);
+    combinations *= valuesAtMost(equality);
   }
   return { equalities, bounds: [] };
 }
@@ -288,32 +318,30 @@ export function termsOf({ alternatives }: AccessPath): Term[] {
 
 /** Formats what PostgreSQL calls the index condition. Returns '' for a scan of the whole index. */
 export function formatKeyConditions({ alternatives }: AccessPath): string {
-  const formatTerm = ({ column, operand, operator, values, list }: Term): string => {
+  const formatTerm = ({ column, operand, operator, values, list, pattern }: Term): string => {
+    if (pattern) return pattern();
     const text = values.map((value) => value.format()).join(', ');
     const right = operator === 'IN' && !list ? `(${text})` : text;
     return `${column ?? operand.format()} ${operator} ${right}`;
   };
   const texts = alternatives.map(({ equalities, bounds }) => {
-    const terms = [...equalities, ...bounds].map(formatTerm);
-    return terms.length > 1 && alternatives.length > 1
-      ? `(${terms.join(' AND ')})`
-      : terms.join(' AND ');
+    const terms = [...new Set([...equalities, ...bounds].map(formatTerm))];
+    return { text: terms.join(' AND '), isCompound: terms.length > 1 };
   });
-  return [...new Set(texts)].join(' OR ');
+  const distinct = [...new Map(texts.map((each) => [each.text, each])).values()];
+  return distinct
+    .map(({ text, isCompound }) => (isCompound && distinct.length > 1 ? `(${text})` : text))
+    .join(' OR ');
 }
 
 function uses({ equalities, bounds }: KeyCondition, term: Term): boolean {
   return equalities.includes(term) || bounds.includes(term);
 }
 
-export function isEquality({ operator }: Term): boolean {
-  return operator === '=' || operator === 'IS';
-}
-
 function needsOuterRow({ needs }: Term): boolean {
   return needs !== 0;
 }
 
-function valueCount({ values, list }: Term): number {
+function valuesAtMost({ values, list }: Term): number {
   return (list ?? values).length;
 }

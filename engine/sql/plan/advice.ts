@@ -1,9 +1,8 @@
 // Finds the part of a query that no index serves, for EXPLAIN and the SQL lab.
 //
 // It proposes an index by the usual rule: first the keys of equalities, and then either the sort
-// keys or one key with bounds. The proposal is reported only if the planner would prefer it to the
-// path that it chose. The planner has no statistics, so the index may still read more keys than a
-// scan, if most rows match.
+// keys or one key with bounds. The proposal is reported only if it would cost less than the path
+// that the planner chose. That is only a guess unless the table has statistics.
 
 import type { PlannedExpression } from '../query/operator.ts';
 import { findIndex, type Index, type KeyPart, type Table } from '../storage/schema.ts';
@@ -12,9 +11,8 @@ import { quoteIfNeeded } from '../syntax/parser.ts';
 import { findNode, withoutCollate } from '../syntax/walk.ts';
 import {
   type AccessPath,
+  chooseAccessPath,
   enforces,
-  isBetter,
-  isEquality,
   type OrderRequest,
   type PathRequest,
   pathThrough,
@@ -22,13 +20,26 @@ import {
   type UsableTerms,
   usableTerms,
 } from './access-path.ts';
-import { COMMUTED, type Condition, type Term, TermFinder } from './conditions.ts';
+import { COMMUTED, type Condition, isEquality, type Term, TermFinder } from './conditions.ts';
+import { rowsCost, shareBeforeLimit } from './cost.ts';
+import type { Estimator } from './estimate.ts';
 import { formatExpression } from './format-expression.ts';
 import { partId, positionOf } from './index-keys.ts';
 import type { IndexAdvice } from './plan-node.ts';
 
-/** Returns advice for the scan that reads `current`, if there is something to improve or explain. */
-export function adviseIndex(request: PathRequest, current: AccessPath): IndexAdvice | undefined {
+/** A scan, and the use that its query makes of it. */
+interface ScanUse {
+  readonly current: AccessPath;
+  readonly estimator: Estimator;
+  /** The number of rows for which a join could make lookups instead. */
+  readonly outerRows: number;
+  /** The number of rows that the query needs, or Infinity. */
+  readonly limit: number;
+}
+
+/** Returns advice for a scan, if there is something to improve or explain. */
+export function adviseIndex(request: PathRequest, use: ScanUse): IndexAdvice | undefined {
+  const { current } = use;
   if (current.isLookup) return undefined;
   const { relation, conditions, available, order, scope } = request;
   const table = relation.table!;
@@ -40,18 +51,17 @@ export function adviseIndex(request: PathRequest, current: AccessPath): IndexAdv
       condition.test.relations & relation.bit && !enforces(current, relation, condition),
   );
 
-  const scoreOf = ({ rank, isOrdered }: AccessPath): number[] => [
-    rank,
-    Number(order.length > 0 && isOrdered),
-  ];
   let best = current;
+  let isTooCommon = false;
   for (const parts of proposeKeys(usable, request)) {
     const path = pathThrough(
       { ...table.primaryKey, id: -1, unique: false, parts },
       usable,
       request,
     );
-    if (isBetter(scoreOf(path), scoreOf(best))) best = path;
+    if (path.rank <= best.rank && (best.isOrdered || !path.isOrdered)) continue;
+    if (costOf(path, request, use) < costOf(best, request, use)) best = path;
+    else isTooCommon = true;
   }
   if (best === current) {
     if (current.rank > 0 || current.index.whereSql !== undefined || unserved.length === 0)
@@ -59,7 +69,7 @@ export function adviseIndex(request: PathRequest, current: AccessPath): IndexAdv
     return {
       table: table.name,
       expressions: [locateCondition(unserved[0]!)],
-      reason: whyNoIndex(unserved[0]!.expression),
+      reason: isTooCommon ? TOO_COMMON : whyNoIndex(unserved[0]!.expression),
     };
   }
 
@@ -88,6 +98,21 @@ export function adviseIndex(request: PathRequest, current: AccessPath): IndexAdv
     reason: `No usable index on ${table.name} starts with (${keys}), so the query ${consequence}.`,
     createIndex: `CREATE INDEX ${nameFor(table, best.storedIndex)} ON ${quoteIfNeeded(table.name)} (${keys})`,
   };
+}
+
+const TOO_COMMON =
+  'The planner expects this condition to match so many of the rows that a scan costs less than an index would.';
+
+function costOf(path: AccessPath, request: PathRequest, use: ScanUse): number {
+  const { relation, conditions, order } = request;
+  const { estimator, outerRows, limit } = use;
+  const runs = path.usesOuterRow ? outerRows : 1;
+  const { rows, cost } = chooseAccessPath([path], relation, estimator, runs)!;
+  if (order.length === 0) return cost;
+  if (!path.isOrdered) return cost + rowsCost(rows);
+  const own = conditions.filter(({ test }) => test.relations === relation.bit);
+  const matches = estimator.rows(relation) * estimator.selectivity(relation, own);
+  return cost * shareBeforeLimit(limit, matches);
 }
 
 /** Returns the keys of the indexes that are worth trying, shortest first. */
@@ -174,9 +199,8 @@ function whyNoIndex(node: Expression): string {
   if (('negated' in node && node.negated) || ['<>', 'IS NOT', 'NOT'].includes(operator))
     return 'An index finds the values that a condition names, but this condition only excludes values.';
   if (node.kind === 'like' || (node.kind === 'call' && node.name === 'glob'))
-    return "The planner does not use an index for a pattern. A prefix can be written as a range, such as name >= 'ab' AND name < 'ac', but text in the middle of a value always needs a scan.";
-  if (operator === 'OR')
-    return 'A scan uses only one index, and no single index serves every side of this OR. A UNION of one query for each side can use several.';
+    return "An index serves a pattern only if it starts with fixed text, as in 'ab%', and the column is declared as text. Text in the middle of a value always needs a scan.";
+  if (operator === 'OR') return 'Indexes serve an OR only if there is one for each of its sides.';
   if (COMMUTED[operator])
     return 'An index needs a column on one side of the comparison, and on the other side a value of the same type that does not depend on the row.';
   return 'An index serves only a comparison with a value, such as =, <, BETWEEN or IN, so this condition is tested on every row.';

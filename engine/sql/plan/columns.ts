@@ -98,7 +98,7 @@ export function referenceTo(matches: readonly ColumnMatch[], span: Span): Column
 }
 
 /** The values of the references that `bindReference` has created. */
-export const boundValues = new WeakMap<ColumnReference, CompiledExpression>();
+export const boundValues = new WeakMap<ColumnReference, PlannedExpression>();
 
 /** Returns a reference that means `value` in any query, whatever the names of its columns. */
 export function bindReference(value: PlannedExpression, span: Span): ColumnReference {
@@ -106,7 +106,7 @@ export function bindReference(value: PlannedExpression, span: Span): ColumnRefer
   const column = { key: '', span };
   Object.defineProperty(column, 'text', { get: value.format });
   const reference: ColumnReference = { kind: 'column', column: column as Name, slots: [], span };
-  boundValues.set(reference, value.compiled);
+  boundValues.set(reference, value);
   return reference;
 }
 

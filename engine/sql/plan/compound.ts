@@ -2,14 +2,17 @@
 // unlike in the standard, these operators have equal precedence and apply from left to right.
 
 import { invalid } from '../errors.ts';
-import { computed, type Operator } from '../query/operator.ts';
+import type { Execution } from '../query/execution.ts';
+import { computed, type Estimate, type Operator } from '../query/operator.ts';
 import { Append, SetOperation } from '../query/set-operations.ts';
 import { Sort, type SortKey } from '../query/sort.ts';
 import { Limit, type RowCount } from '../query/streaming.ts';
 import type { Expression, Select } from '../syntax/ast.ts';
-import { withoutCollate } from '../syntax/walk.ts';
+import { isConstant, withoutCollate } from '../syntax/walk.ts';
 import { comparisonAffinity } from '../values/affinity.ts';
 import type { Collations } from '../values/order.ts';
+import { heldRowsCost } from './cost.ts';
+import { factsOf } from './facts.ts';
 import type { RelationColumn, ResolvedQuery, Restriction } from './relation.ts';
 import { type QueryScope, sortKey } from './scope.ts';
 import { ordinalPosition } from './select-list.ts';
@@ -21,7 +24,7 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
   const columns = combineColumns(queries, select.compound);
   const collations = compoundCollations(select, queries);
   const sortKeys = planCompoundOrder(select, queries, collations.order);
-  const applyLimit = resolveLimit(select, scope);
+  const limit = resolveLimit(select, scope);
   /** A condition can move into the queries only if all of them compare its column in the same way. */
   const canMove = ({ position }: Restriction): boolean => {
     const { affinity, collation } = columns[position]!;
@@ -37,22 +40,42 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
     operands: queries.at(-1)!.operands ?? queries.at(-1)!.columns,
     correlated: queries.some(({ correlated }) => correlated),
     findOutput: (expression) => findOutput(expression, queries),
-    plan(request) {
-      const restrictions = request?.restrictions?.filter(canMove) ?? [];
-      let inputs = [queries[0]!.plan({ restrictions })];
+    *plan({ restrictions = [], isCompared } = {}) {
+      const request = { restrictions: restrictions.filter(canMove), isCompared };
+      let inputs = [yield* queries[0]!.plan(request)];
       for (const [at, { operator }] of select.compound.entries()) {
-        inputs.push(queries[at + 1]!.plan({ restrictions }));
+        inputs.push(yield* queries[at + 1]!.plan(request));
         if (select.compound[at + 1]?.operator === operator) continue;
-        inputs = [
+        const { rows, cost } = totalEstimate(inputs);
+        const combined =
           operator === 'UNION ALL'
             ? new Append(inputs)
-            : new SetOperation(operator, inputs, collations.distinct, execution),
-        ];
+            : new SetOperation(operator, inputs, collations.distinct, execution);
+        const isUnion = operator.startsWith('UNION');
+        inputs = [combined.expect(isUnion ? rows : inputs[0]!.estimate.rows, cost)];
       }
-      if (sortKeys.length === 0) return applyLimit(inputs[0]!);
-      return applyLimit(new Sort(inputs[0]!, sortKeys, select.limit !== undefined, execution));
+      return limit.apply(sorted(inputs[0]!, sortKeys, select, execution));
     },
   };
+}
+
+export function totalEstimate(inputs: readonly Operator[]): Estimate {
+  const total = (field: keyof Estimate): number =>
+    inputs.reduce((sum, { estimate }) => sum + estimate[field], 0);
+  return { rows: total('rows'), cost: total('cost') };
+}
+
+/** Adds the sort for the ORDER BY of any query, unless there are no keys. */
+export function sorted(
+  input: Operator,
+  keys: readonly SortKey[],
+  { limit }: Select,
+  execution: Execution,
+): Operator {
+  if (keys.length === 0) return input;
+  const { rows, cost } = input.estimate;
+  const sort = new Sort(input, keys, limit !== undefined, execution);
+  return sort.expect(rows, cost + heldRowsCost(rows, Infinity));
 }
 
 /** Returns the first `count` queries of a compound, without its ORDER BY and LIMIT. */
@@ -173,17 +196,36 @@ function findOutput(expression: Expression, queries: readonly ResolvedQuery[]): 
   return -1;
 }
 
-/** Resolves the LIMIT and OFFSET of any query, and returns a function that adds them to a plan. */
-export function resolveLimit(
-  { limit, offset }: Select,
-  scope: QueryScope,
-): (input: Operator) => Operator {
-  if (limit === undefined) return (input) => input;
+/** The LIMIT and OFFSET of a query. */
+export interface ResolvedLimit {
+  /** Estimates the number of rows that the query reads from its input, or returns Infinity. */
+  wanted(): number;
+  /** Adds the clauses to a plan. */
+  apply(input: Operator): Operator;
+}
+
+const NO_LIMIT: ResolvedLimit = { wanted: () => Infinity, apply: (input) => input };
+/** The number of rows that is assumed for a LIMIT or OFFSET that is not a constant. */
+const COUNT_GUESS = 100;
+
+export function resolveLimit({ limit, offset }: Select, scope: QueryScope): ResolvedLimit {
+  if (limit === undefined) return NO_LIMIT;
   const plan = (count: Expression): RowCount => ({
     expression: scope.planConstant(count, 'LIMIT'),
     position: count.span,
   });
   const skipped = offset && plan(offset);
   const returned = plan(limit);
-  return (input) => new Limit(input, returned, skipped);
+  const estimate = ({ expression: { node, compiled } }: RowCount): number =>
+    factsOf(scope.execution).estimate(() => {
+      const count = isConstant(node!) ? Number(compiled.evaluate([])) : COUNT_GUESS;
+      return count >= 0 ? count : Infinity;
+    });
+  return {
+    wanted: () => estimate(returned) + (skipped ? estimate(skipped) : 0),
+    apply: (input) => {
+      const { rows, cost } = input.estimate;
+      return new Limit(input, returned, skipped).expect(Math.min(rows, estimate(returned)), cost);
+    },
+  };
 }

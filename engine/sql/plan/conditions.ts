@@ -4,17 +4,20 @@
 // `total > 20` is a term on the column `total`. `total + 1 > 21` is a term on the expression
 // `total + 1`, so an index on the column cannot answer it.
 
+import { isFerrisError } from '../../base/errors.ts';
 import { type Conversion, conversionFor } from '../expression/comparisons.ts';
 import { computed, type PlannedExpression } from '../query/operator.ts';
 import type { Steps } from '../requests.ts';
 import type { Expression, InList, InSelect, Literal, Parameter, Span } from '../syntax/ast.ts';
 import { expandRows } from '../syntax/rows.ts';
-import { isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
-import { type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
-import type { Collation } from '../values/collation.ts';
+import { findNode, isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
+import { applyAffinity, type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
+import { type Collation, collationKey } from '../values/collation.ts';
 import type { Row, SqlValue } from '../values/value.ts';
+import { boundValues } from './columns.ts';
 import { formatExpression } from './format-expression.ts';
-import { expressionId, type KeyId } from './index-keys.ts';
+import { expressionId, type KeyId, positionOf } from './index-keys.ts';
+import { globRanges, likeRanges } from './patterns.ts';
 import type { Relation } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
 
@@ -33,11 +36,20 @@ export interface Term {
   /** One value, or the list of IN. With `list`, it is one expression that is only displayed. */
   readonly values: readonly PlannedExpression[];
   /** The values of IN, if they come from a subquery or are all constants. */
-  readonly list?: { readonly length: number; read(outer: Row): Steps<SqlValue[]> };
+  readonly list?: {
+    /** Infinity for a subquery. */
+    readonly length: number;
+    estimatedLength(): number;
+    read(outer: Row): Steps<SqlValue[]>;
+  };
   /** The conversion that the comparison applies to the values. */
   readonly affinity: ComparisonAffinity;
   /** The relations that the values depend on. They must be read before the column's table. */
   readonly needs: number;
+  /** If the term is a bound that a pattern implies, the LIKE or GLOB, which EXPLAIN shows instead. */
+  readonly pattern?: () => string;
+  /** Set for the range of the BLOBs in a TEXT column, which is almost always empty. */
+  readonly isUnlikely?: true;
 }
 
 /** Terms that are all true. If `isExact`, nothing else is required. */
@@ -72,6 +84,10 @@ export class Condition {
   readonly after: number = 0;
   /** The condition's place in the statement, unless it is in a view. */
   span: Span | undefined;
+  /** True if the condition comes from a join outside the view, and only some plans have it. */
+  isTentative = false;
+  #sides: readonly [PlannedExpression, PlannedExpression] | undefined;
+  #negation: Condition | undefined;
   readonly #scope: QueryScope;
   readonly #alternativesByOffset: (readonly Alternative[])[] = [];
 
@@ -93,6 +109,77 @@ export class Condition {
       this.expression,
     );
     return this.#alternativesByOffset[relation.offset]!;
+  }
+
+  /** The operands, if the condition is an equality of two values. */
+  get sides(): readonly [PlannedExpression, PlannedExpression] | undefined {
+    const node = this.expression;
+    if (node.kind !== 'binary' || node.operator !== '=') return undefined;
+    const scope = this.#scope;
+    const { left, right } = node;
+    const isRow =
+      left.kind === 'subquery' &&
+      scope.planSubquery(left.select, WHERE).subquery.columns.length > 1;
+    if (!isRow) this.#sides ??= [scope.plan(left, WHERE), scope.plan(right, WHERE)];
+    return this.#sides;
+  }
+
+  /** For a condition such as `a <> 1` or `a NOT IN (1, 2)`, the condition that it negates. */
+  get negation(): Condition | undefined {
+    const positive = withoutNot(this.expression);
+    if (positive) this.#negation ??= new Condition(positive, this.#scope, undefined);
+    return this.#negation;
+  }
+}
+
+function withoutNot(node: Expression): Expression | undefined {
+  if ('negated' in node) return node.negated ? { ...node, negated: false } : undefined;
+  if (node.kind === 'unary') return node.operator === 'NOT' ? node.operand : undefined;
+  if (node.kind !== 'binary') return undefined;
+  if (node.operator === '<>') return { ...node, operator: '=' };
+  return node.operator === 'IS NOT' ? { ...node, operator: 'IS' } : undefined;
+}
+
+export function isEquality({ operator }: Term): boolean {
+  return operator === '=' || operator === 'IS';
+}
+
+export function isBound(term: Term): boolean {
+  return term.operator !== 'IN' && !isEquality(term);
+}
+
+/** Reports whether two terms come from the same comparison in the statement. */
+export function sameTerm(a: Term, b: Term): boolean {
+  return (
+    a.operator === b.operator &&
+    a.operand.node === b.operand.node &&
+    a.values[0]?.node === b.values[0]?.node
+  );
+}
+
+/** Reports whether a value can be computed before the query runs. */
+export function isFixed({ node, compiled }: PlannedExpression): boolean {
+  if (compiled.hasSubquery || compiled.isVolatile) return false;
+  const varies = (part: Expression): boolean => {
+    if (part.kind !== 'column') return false;
+    const bound = boundValues.get(part);
+    return bound === undefined || !isFixed(bound);
+  };
+  return node === undefined || findNode(node, varies) === undefined;
+}
+
+/** Returns a term's values as an index would hold them, if they are known before the query runs. */
+export function fixedValuesOf(term: Term): SqlValue[] | undefined {
+  if (!term.values.every(isFixed)) return undefined;
+  try {
+    const values = term.list
+      ? (term.list.read([]).next().value as SqlValue[])
+      : term.values.map(({ compiled }) => compiled.evaluate([]) ?? null);
+    return values.map((value) => collationKey(applyAffinity(value, term.affinity), term.collation));
+  } catch (error) {
+    // The query itself reports the error, if it ever evaluates the expression.
+    if (isFerrisError(error)) return undefined;
+    throw error;
   }
 }
 
@@ -134,6 +221,10 @@ export class TermFinder {
       );
     if (node.kind === 'in-list' && !node.negated) return only(this.#inList(node));
     if (node.kind === 'in-select' && !node.negated) return this.#inSelect(node);
+    if (node.kind === 'like' && !node.negated)
+      return this.#pattern(node, node.operand, node.pattern, node.escape);
+    if (node.kind === 'call' && node.name === 'glob')
+      return this.#pattern(node, node.args[1]!, node.args[0]!);
     if (node.kind !== 'binary') return NO_TERMS;
     if (COMMUTED[node.operator])
       return this.#compare(node.left, node.operator as Comparison, node.right);
@@ -174,18 +265,58 @@ export class TermFinder {
     scope.execution.planMemory.add(RANGE_BYTES * list.length);
     const format = (): string => formatExpression({ kind: 'row', elements: list, span }, scope);
     const term = this.#term(operand, 'IN', [computed(format, () => null)], conversion);
-    return (
-      term && {
-        ...term,
-        list: { length: list.length, read: () => constantValues(list, scope.parameters) },
-      }
-    );
+    const { length } = list;
+    const read = (): Steps<SqlValue[]> => constantValues(list, scope.parameters);
+    return term && { ...term, list: { length, estimatedLength: () => length, read } };
+  }
+
+  /** Finds the ranges that contain the matches of LIKE or GLOB on a TEXT column (patterns.ts). */
+  #pattern(
+    node: Expression,
+    operandNode: Expression,
+    patternNode: Expression,
+    escapeNode?: Expression,
+  ): readonly Alternative[] {
+    const scope = this.#scope;
+    const { columns, primaryKey, indexes } = this.#relation.table!;
+    const position = positionOf(operandNode, this.#relation, scope) ?? -1;
+    if (columns[position]?.type !== 'TEXT') return NO_TERMS;
+    const parts = [primaryKey, ...indexes].flatMap((index) => index.parts);
+    const indexed = parts.filter(({ column }) => column === position);
+    // A plan that has read a parameter cannot be reused, so that is done only if it may help.
+    const textOf = (value: Expression): string | undefined => {
+      if (!isConstant(value)) return undefined;
+      const mayRead = indexed.length > 0 || scope.execution.isExplained;
+      const text =
+        value.kind === 'literal' ? value.value : mayRead && scope.parameters[value.index];
+      return typeof text === 'string' ? text : undefined;
+    };
+    const text = textOf(patternNode);
+    const escapeCharacter = escapeNode && textOf(escapeNode);
+    if (text === undefined || (escapeNode && escapeCharacter?.length !== 1)) return NO_TERMS;
+
+    const isLike = node.kind === 'like';
+    const hasOnlyBinary = indexed.length > 0 && indexed.every((part) => !part.collation);
+    const collation = isLike && !hasOnlyBinary ? 'NOCASE' : 'BINARY';
+    const ranges = isLike ? likeRanges(text, escapeCharacter, collation) : globRanges(text);
+    if (ranges.length === 0) return NO_TERMS;
+    const operand = scope.plan(operandNode, WHERE);
+    const bound = (operator: Comparison, value: SqlValue): Term => {
+      const limit = scope.plan({ kind: 'literal', value, span: node.span }, WHERE);
+      const term = this.#term(operand, operator, [limit], { affinity: undefined, collation })!;
+      return { ...term, pattern: () => formatExpression(node, scope) };
+    };
+    const alternatives = ranges.map(({ start, end }) => [bound('>=', start), bound('<', end)]);
+    // A pattern also matches the bytes of a BLOB, and BLOBs sort after all text.
+    if (columns[position].flexible)
+      alternatives.push([{ ...bound('>=', new Uint8Array(0)), isUnlikely: true }]);
+    return alternatives.map((terms) => ({ terms, isExact: false }));
   }
 
   /** For `(a, b) IN (SELECT x, y ...)`, `a` must be some `x` and `b` some `y`, but that is not enough. */
   #inSelect({ operand, select, span }: InSelect): readonly Alternative[] {
     const scope = this.#scope;
-    const { subquery } = scope.planSubquery(select, WHERE);
+    const { subquery, subplan } = scope.planSubquery(select, WHERE);
     const elements = operand.kind === 'row' ? operand.elements : [operand];
     const width = elements.length;
     const terms = elements.flatMap((node, position) => {
@@ -204,7 +335,8 @@ export class TermFinder {
       );
       const read = (outer: Row): Steps<SqlValue[]> =>
         columnOf(subquery.run(outer, Infinity), position);
-      return term ? { ...term, list: { length: Infinity, read } } : [];
+      const estimatedLength = (): number => subplan.estimate.rows;
+      return term ? { ...term, list: { length: Infinity, estimatedLength, read } } : [];
     });
     return [{ terms, isExact: width === 1 && terms.length === 1 }];
   }

@@ -12,7 +12,8 @@ import {
   WorkTableScan,
 } from '../query/common-tables.ts';
 import { Execution, MemoryAccount } from '../query/execution.ts';
-import { BATCH_ROWS_MAX } from '../query/operator.ts';
+import { BATCH_ROWS_MAX, type Operator } from '../query/operator.ts';
+import { finished, type Steps } from '../requests.ts';
 import { foldName, type View } from '../storage/schema.ts';
 import type { CommonTable, Name, Select, TableReference } from '../syntax/ast.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
@@ -23,13 +24,18 @@ import {
   firstParts,
   planCompoundOrder,
   resolveLimit,
+  totalEstimate,
 } from './compound.ts';
+import { rowsCost } from './cost.ts';
 import type { ResolvedQuery } from './relation.ts';
 import { QueryScope } from './scope.ts';
 import { readTables } from './tables.ts';
 
 /** A reference needs about as much stack as this many levels of an expression. */
 const REFERENCE_HEIGHT = 5;
+
+/** A recursion is assumed to take this many steps, with this many rows in each. */
+const RECURSION_GUESS = 10;
 
 /** The types that SQLite reports for computed columns. */
 export const TYPE_NAMES = {
@@ -159,11 +165,15 @@ function store(table: CommonTable, query: ResolvedQuery, execution: Execution): 
     `the result of ${name}`,
     'declare it AS NOT MATERIALIZED',
   );
-  const stored: StoredResult = { name, input: query.plan(), memory };
-  const shared = {
+  const stored: StoredResult = { name, memory };
+  const shared: ResolvedQuery = {
     columns: query.columns,
     correlated: false,
-    plan: () => new CommonTableScan(stored),
+    *plan(request) {
+      stored.input ??= yield* query.plan({ isCompared: request?.isCompared });
+      const { rows } = stored.input.estimate;
+      return new CommonTableScan(stored).expect(rows, rowsCost(rows));
+    },
   };
   execution.onReset(() => {
     stored.rows = undefined;
@@ -202,12 +212,12 @@ function resolveRecursion(
     firstParts(select, select.compound.length + 1 - steps.length),
     scope,
   );
-  const workTable = new WorkTableScan();
+  const workTable = new WorkTableScan().expect(RECURSION_GUESS, 0);
   const self = {
     columns: initial.columns,
     correlated: false,
     isWorkTable: true,
-    plan: () => workTable,
+    plan: () => finished(workTable),
   };
   const stepQueries = steps.map((step) => {
     knownIn(execution).set(selfReference(table, step.select)!, self);
@@ -222,14 +232,16 @@ function resolveRecursion(
   const columns = combineColumns(queries, steps);
   const collations = firstCollations(queries);
   const order = planCompoundOrder(select, queries, collations);
-  const applyLimit = resolveLimit(select, scope);
+  const limit = resolveLimit(select, scope);
 
-  const plan = (): RecursiveUnion =>
-    new RecursiveUnion(
+  function* plan(): Steps<Operator> {
+    const inputs: Operator[] = [];
+    for (const query of queries) inputs.push(yield* query.plan());
+    const recursion = new RecursiveUnion(
       {
         name: table.name.text,
-        initial: initial.plan(),
-        steps: stepQueries.map((query) => query.plan()),
+        initial: inputs[0]!,
+        steps: inputs.slice(1),
         workTable,
         distinct: steps[0]!.operator === 'UNION' ? collations : undefined,
         order,
@@ -237,11 +249,10 @@ function resolveRecursion(
       },
       execution,
     );
-  return {
-    columns,
-    correlated: queries.some(({ correlated }) => correlated),
-    plan: () => applyLimit(plan()),
-  };
+    const { rows, cost } = totalEstimate(inputs);
+    return limit.apply(recursion.expect(RECURSION_GUESS * rows, RECURSION_GUESS * cost));
+  }
+  return { columns, correlated: queries.some(({ correlated }) => correlated), plan };
 }
 
 /** SQLite steps from one row at a time. Batches save round trips, if they give the same result. */

@@ -17,7 +17,8 @@ export function simplifyLeftJoins(conditions: readonly Condition[], scope: Query
     if (relation.join !== 'left') continue;
     if (
       !conditions.some(
-        ({ outerJoin, expression }) => !outerJoin && rejectsNulls(expression, relation, scope),
+        ({ outerJoin, isTentative, expression }) =>
+          !outerJoin && !isTentative && rejectsNulls(expression, relation, scope),
       )
     )
       continue;

@@ -9,6 +9,7 @@ export type OperatorName =
   | 'Key Range Scan' // ranges of the primary key
   | 'Index Scan' // ranges of an index, and then the row of each entry
   | 'Index Only Scan' // ranges of an index that holds every column that the query needs
+  | 'Index Union' // one scan for each side of an OR
   | 'Subquery Scan' // a subquery, view or common table in FROM
   | 'Values Scan'
   | 'Function Scan' // computed rows, as of json_each or sqlite_master
@@ -81,23 +82,25 @@ export interface IndexAdvice {
 /**
  * Returns the result of EXPLAIN: one row for each node, with the counts if the plan has them.
  *
- *     plan                                                     rows  keys  round_trips  conflict_ranges
- *     Top-N Sort by total DESC                                 3     0     0            0
- *     -> Index Scan using by_customer on orders (customer = 7) 6     12    2            7
+ *     plan                       rows  keys  round_trips  conflict_ranges  estimated_rows
+ *     Top-N Sort by total DESC   3     0     0            0                5
+ *     -> Index Scan using ...    6     12    2            7                5
  */
 export function planRows(plan: PlanNode): { columns: string[]; rows: Row[] } {
   const hasCounts = plan.actual !== undefined;
   const rows: Row[] = [];
-  const visit = ({ operator, detail, children, actual }: PlanNode, depth: number): void => {
+  const visit = (node: PlanNode, depth: number): void => {
+    const { operator, detail, children, actual, estimatedRows } = node;
     const indent = depth === 0 ? '' : `${'   '.repeat(depth - 1)}-> `;
     const row: Row = [`${indent}${operator} ${detail}`.trimEnd()];
     if (hasCounts) for (const count of COUNTS) row.push(actual ? BigInt(actual[count]) : null);
+    row.push(estimatedRows === undefined ? null : BigInt(estimatedRows));
     rows.push(row);
     for (const child of children) visit(child, depth + 1);
   };
   visit(plan, 0);
   const counts = hasCounts ? ['rows', 'keys', 'round_trips', 'conflict_ranges'] : [];
-  return { columns: ['plan', ...counts], rows };
+  return { columns: ['plan', ...counts, 'estimated_rows'], rows };
 }
 
 const COUNTS = ['rows', 'keys', 'roundTrips', 'conflictRanges'] as const;

@@ -3,10 +3,12 @@
 //     SELECT * FROM (SELECT customer_id AS c, sum(total) FROM orders GROUP BY 1) WHERE c = 7
 //
 // reads only the orders of customer 7. The subquery decides which conditions are safe (select.ts),
-// and the enclosing query still checks all of them. A condition is offered only if it compares a
-// column with values that are fixed while the query runs, so a join computes the whole view.
+// and the enclosing query still checks all of them. A join condition can be offered too. The
+// subquery then runs once for each outer row, whose values it treats as constants.
 
 import { conversionFor } from '../expression/comparisons.ts';
+import type { PlannedExpression } from '../query/operator.ts';
+import type { OuterRow } from '../query/streaming.ts';
 import type { Binary, Expression } from '../syntax/ast.ts';
 import { isConstant, operandsOf } from '../syntax/walk.ts';
 import type { OrderRequest } from './access-path.ts';
@@ -16,44 +18,45 @@ import { positionOf } from './index-keys.ts';
 import type { OfferedOrder, Relation, Restriction } from './relation.ts';
 import type { QueryScope } from './scope.ts';
 
-export function restrictionsFor(
+/**
+ * Returns a condition in the form in which `relation` can apply it, if there is one.
+ * @param outer the row from which a join condition gets its values while the subquery runs
+ */
+export function restrictionFor(
   relation: Relation,
-  conditions: readonly Condition[],
+  condition: Condition,
   scope: QueryScope,
-): Restriction[] {
-  const restrictions: Restriction[] = [];
-  for (const { expression: node, test, span } of conditions) {
-    if (test.relations !== relation.bit || test.compiled.hasSubquery || test.compiled.isVolatile)
-      continue;
-    if (node.kind === 'between' || node.kind === 'in-list') {
-      const position = positionOf(node.operand, relation, scope);
-      if (position !== undefined && operandsOf(node).slice(1).every(isConstant))
-        restrictions.push({ position, span, applyTo: (operand) => ({ ...node, operand }) });
-    }
-    if (node.kind !== 'binary' || !COMMUTED[node.operator]) continue;
-    for (const [side, other] of [
-      ['left', 'right'],
-      ['right', 'left'],
-    ] as const) {
-      const position = positionOf(node[side], relation, scope);
-      if (position === undefined) continue;
-      const value = fixedValue(node, other, scope);
-      if (value)
-        restrictions.push({
-          position,
-          span,
-          applyTo: (column) => ({ ...node, [side]: column, [other]: value }),
-        });
-    }
+  outer: OuterRow,
+): Restriction | undefined {
+  const { expression: node, test, span } = condition;
+  if (test.compiled.hasSubquery || test.compiled.isVolatile) return undefined;
+  const isTentative = condition.isTentative || test.relations !== relation.bit;
+  if (node.kind === 'between' || node.kind === 'in-list') {
+    const position = positionOf(node.operand, relation, scope);
+    if (position !== undefined && operandsOf(node).slice(1).every(isConstant))
+      return { position, span, isTentative, applyTo: (operand) => ({ ...node, operand }) };
   }
-  return restrictions;
+  if (node.kind !== 'binary' || !COMMUTED[node.operator]) return undefined;
+  for (const [side, other] of [
+    ['left', 'right'],
+    ['right', 'left'],
+  ] as const) {
+    const position = positionOf(node[side], relation, scope);
+    const value = position !== undefined && valueFor(relation, node, other, scope, outer);
+    if (!value) continue;
+    const applyTo = (column: Expression): Binary => ({ ...node, [side]: column, [other]: value });
+    return { position, span, isTentative, applyTo };
+  }
+  return undefined;
 }
 
-/** Returns one side of a comparison in a form that the subquery can evaluate, if it is fixed. */
-function fixedValue(
+/** Returns one side of a comparison in a form that the subquery can evaluate, if that is safe. */
+function valueFor(
+  { bit }: Relation,
   node: Binary,
   side: 'left' | 'right',
   scope: QueryScope,
+  outer: OuterRow,
 ): Expression | undefined {
   if (isConstant(node[side])) return node[side];
   const left = scope.plan(node.left, WHERE);
@@ -64,14 +67,21 @@ function fixedValue(
   const own = conversionFor(column.compiled);
   const isSafe =
     (actual.affinity ?? own.affinity) === own.affinity && actual.collation === own.collation;
-  return isSafe && value.relations === 0 ? bindReference(value, node[side].span) : undefined;
+  if (!isSafe || value.relations & bit) return undefined;
+  return bindReference(value.relations === 0 ? value : inRow(value, outer), node[side].span);
+}
+
+function inRow(value: PlannedExpression, outer: OuterRow): PlannedExpression {
+  const { evaluate } = value.compiled;
+  const compiled = { ...value.compiled, evaluate: () => evaluate(outer.row), isJson: undefined };
+  return { ...value, compiled };
 }
 
 /** Returns `order` in terms of the relation's columns, if every key is one of them. */
 export function orderFor(
   { bit, offset }: Relation,
   order: readonly OrderRequest[],
-  isLimited: boolean,
+  limit: number,
 ): OfferedOrder | undefined {
   if (order.some(({ expression }) => expression.slot === undefined || expression.relations !== bit))
     return undefined;
@@ -79,5 +89,5 @@ export function orderFor(
     ...key,
     position: expression.slot! - offset,
   }));
-  return { keys, isLimited, isProvided: keys.length === 0 };
+  return { keys, limit, isProvided: keys.length === 0 };
 }

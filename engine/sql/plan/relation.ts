@@ -2,6 +2,7 @@
 
 import type { Comparand } from '../expression/scope.ts';
 import type { Operator, PlannedExpression } from '../query/operator.ts';
+import type { Steps } from '../requests.ts';
 import { foldName, type Table } from '../storage/schema.ts';
 import type { Expression, FromItem, Name, Span } from '../syntax/ast.ts';
 import type { TableFunction, ViewPlanner } from '../table-function.ts';
@@ -35,14 +36,16 @@ export interface ResolvedQuery {
   readonly isWorkTable?: boolean;
   /** Returns the position of the result column that has this alias or expression, or -1. */
   findOutput?(expression: Expression): number;
-  /** Chooses the operators. Call it only once. */
-  plan(request?: PlanRequest): Operator;
+  /** Chooses the operators. An enclosing join may call it again, with tentative restrictions. */
+  plan(request?: PlanRequest): Steps<Operator>;
 }
 
 export interface PlanRequest {
   /** The query may omit rows that fail these conditions. */
   readonly restrictions?: readonly Restriction[];
   readonly order?: OfferedOrder | undefined;
+  /** True if an enclosing join compares plans by this one's estimate, which is then worth probes. */
+  readonly isCompared?: boolean | undefined;
   /** If true, a query of one column may append the value that `Subquery.columns` describes. */
   readonly reportsJson?: boolean;
 }
@@ -55,17 +58,21 @@ export interface OfferedOrder {
     readonly descending: boolean;
     readonly nullsFirst: boolean | undefined;
   }[];
-  /** True if it needs only the first rows. */
-  readonly isLimited: boolean;
+  /** The number of rows that it needs, or Infinity. */
+  readonly limit: number;
   /** The query sets this if it returns its rows in that order. */
   isProvided: boolean;
 }
 
-/** A comparison of one result column with fixed values, in the enclosing query (pushdown.ts). */
+/** A comparison of one result column with other values, in the enclosing query (pushdown.ts). */
 export interface Restriction {
   readonly position: number;
   /** The comparison's place in the statement, unless it is in a view. */
   readonly span: Span | undefined;
+  /** See `Condition.isTentative`. */
+  readonly isTentative: boolean;
+  /** The query sets this if it applies the comparison. */
+  isApplied?: true;
   /** Returns the comparison, with `column` in place of the result column. */
   applyTo(column: Expression): Expression;
 }

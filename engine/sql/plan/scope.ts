@@ -185,7 +185,8 @@ export class QueryScope implements FormatContext {
     const references = new ExpressionScope(this, clause);
     const query = this.resolveQuery(select, this.execution, references);
     const { correlated } = query;
-    const subplan = new SubPlan(query.plan({ reportsJson: true }), correlated, this.execution);
+    const subplan = new SubPlan(correlated, this.execution);
+    this.execution.unplanned.push(subplan.plan(query.plan({ reportsJson: true })));
     const subquery: Subquery = {
       columns: query.operands ?? query.columns,
       correlated,
@@ -260,7 +261,7 @@ export class ExpressionScope implements Scope {
     const matches = query.findColumns(reference);
     if (matches.length === 1) return this.#read(matches[0]!);
     if (matches.length > 1) return this.#coalesce(matches);
-    if (reference.slots) return boundValues.get(reference)!;
+    if (reference.slots) return boundValues.get(reference)!.compiled;
     const aliased = this.#findAlias(reference);
     if (aliased !== undefined) return this.#alias(aliased);
     if (query.outer === undefined) throw unknownColumn(reference);

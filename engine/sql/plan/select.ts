@@ -22,19 +22,21 @@ import {
   type Operator,
   type PlannedExpression,
 } from '../query/operator.ts';
-import { Sort, type SortKey } from '../query/sort.ts';
+import type { SortKey } from '../query/sort.ts';
 import { Distinct, Filter, Project, ValuesScan } from '../query/streaming.ts';
 import { type PlannedWindow, WindowAggregate } from '../query/window.ts';
+import { finished, type Steps } from '../requests.ts';
 import type { Expression, OrderTerm, Select, Values } from '../syntax/ast.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { plainValues } from '../syntax/queries.ts';
 import { withoutCollate } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import type { OrderRequest } from './access-path.ts';
-import { resolveCompound, resolveLimit } from './compound.ts';
+import { type ResolvedLimit, resolveCompound, resolveLimit, sorted } from './compound.ts';
 import { Condition } from './conditions.ts';
+import { heldRowsCost, rowsCost } from './cost.ts';
 import { addRelations, planConditions } from './from.ts';
-import { type PlannedFrom, planFrom } from './joins.ts';
+import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
 import { simplifyLeftJoins } from './outer-joins.ts';
 import type {
   OfferedOrder,
@@ -98,7 +100,7 @@ function resolveValues(values: Values, scope: QueryScope): ResolvedQuery {
     })),
     operands: rows.at(-1)!.map(({ compiled }) => compiled),
     correlated: scope.correlated,
-    plan: () => new ValuesScan(rows),
+    plan: () => finished(new ValuesScan(rows).expect(rows.length, rowsCost(rows.length))),
   };
 }
 
@@ -113,12 +115,12 @@ class SimpleSelect implements ResolvedQuery {
   /** The result columns, followed by the sort keys that are not among them. */
   readonly #values: PlannedExpression[];
   readonly #isGrouped: boolean;
-  readonly #conditions: Condition[];
+  readonly #conditions: readonly Condition[];
   readonly #sortKeys: readonly SortKey[];
   readonly #groupKeys: readonly PlannedExpression[];
   readonly #having: PlannedExpression | undefined;
   readonly #windows: readonly PlannedWindow[];
-  readonly #applyLimit: (input: Operator) => Operator;
+  readonly #limit: ResolvedLimit;
 
   constructor(select: Select, scope: QueryScope) {
     this.#select = select;
@@ -140,7 +142,7 @@ class SimpleSelect implements ResolvedQuery {
     this.#groupKeys = select.groupBy.map((expression) => this.#planGroupKey(expression));
     this.#having = select.having && scope.plan(select.having, HAVING);
     this.#windows = planWindows(select, scope);
-    this.#applyLimit = resolveLimit(select, scope);
+    this.#limit = resolveLimit(select, scope);
     this.columns = this.#outputs.map(({ column }) => column);
     this.correlated = scope.correlated;
     this.summarizes = this.#isGrouped || this.#windows.length > 0;
@@ -172,21 +174,29 @@ class SimpleSelect implements ResolvedQuery {
     );
   }
 
-  plan({ restrictions = [], order, reportsJson = false }: PlanRequest = {}): Operator {
+  *plan({ restrictions = [], order, isCompared, reportsJson }: PlanRequest = {}): Steps<Operator> {
     const { distinct, limit } = this.#select;
     const { execution } = this.#scope;
-    for (const restriction of restrictions) this.#restrict(restriction);
-    simplifyLeftJoins(this.#conditions, this.#scope);
+    const added = restrictions.flatMap((restriction) => this.#restrict(restriction) ?? []);
+    const from: FromRequest = { conditions: [...this.#conditions, ...added], isCompared };
+    simplifyLeftJoins(from.conditions, this.#scope);
     const hasOwnOrder = this.summarizes || distinct || limit || this.#sortKeys.length > 0;
-    const input = order && !hasOwnOrder ? this.#planRowsIn(order) : this.#planRows();
+    const input = yield* order && !hasOwnOrder
+      ? this.#planRowsIn(order, from)
+      : this.#planRows(from);
     const needsSort = this.#sortKeys.length > 0 && !input.isOrdered;
     const results = this.#values.slice(0, this.columns.length);
     const unsorted = reportsJson ? withJsonFlag(results) : results;
 
+    const { rows, cost } = input.root.estimate;
     let root: Operator = new Project(input.root, needsSort ? this.#values : unsorted);
-    if (distinct) root = new Distinct(root, collationsOf(results), execution);
-    if (needsSort) root = new Sort(root, this.#sortKeys, limit !== undefined, execution);
-    root = this.#applyLimit(root);
+    root.expect(rows, cost);
+    if (distinct) {
+      root = new Distinct(root, collationsOf(results), execution);
+      root.expect(Math.min(rows, input.countGroups(results)), cost + rowsCost(rows));
+    }
+    if (needsSort) root = sorted(root, this.#sortKeys, this.#select, execution);
+    root = this.#limit.apply(root);
     if (!needsSort || this.#values.length === results.length) return root;
     const withoutSortKeys = this.columns.map(({ name }, at) =>
       computed(
@@ -194,49 +204,56 @@ class SimpleSelect implements ResolvedQuery {
         (row) => row[at]!,
       ),
     );
-    return new Project(root, withoutSortKeys);
+    return new Project(root, withoutSortKeys).expect(root.estimate.rows, root.estimate.cost);
   }
 
-  /** Adds a condition of the enclosing query to WHERE, if that cannot change the other rows. */
-  #restrict({ position, span, applyTo }: Restriction): void {
-    const { source, value } = this.#outputs[position]!;
-    if (value.slot === undefined || this.#select.limit) return;
+  /** Returns a condition of the enclosing query for WHERE, if it cannot change the other rows. */
+  #restrict(restriction: Restriction): Condition | undefined {
+    const { source, value } = this.#outputs[restriction.position]!;
+    if (value.slot === undefined || this.#select.limit) return undefined;
     const isAmong = (keys: readonly PlannedExpression[]): boolean =>
       keys.some(({ slot }) => slot === value.slot);
-    if (this.#isGrouped && !isAmong(this.#groupKeys)) return;
-    if (!this.#windows.every(({ partitionBy }) => isAmong(partitionBy))) return;
-    const condition = new Condition(applyTo(source), this.#scope, undefined);
-    condition.span = span;
-    this.#conditions.push(condition);
+    if (this.#isGrouped && !isAmong(this.#groupKeys)) return undefined;
+    if (!this.#windows.every(({ partitionBy }) => isAmong(partitionBy))) return undefined;
+    const condition = new Condition(restriction.applyTo(source), this.#scope, undefined);
+    condition.span = restriction.span;
+    condition.isTentative = restriction.isTentative;
+    restriction.isApplied = true;
+    return condition;
   }
 
   /** Like `#planRows`, but tries to provide the order of the enclosing query. */
-  #planRowsIn(order: OfferedOrder): PlannedFrom {
+  *#planRowsIn(order: OfferedOrder, from: FromRequest): Steps<PlannedFrom> {
     const keys = order.keys.map((key) => ({ ...key, expression: this.#values[key.position]! }));
-    const input = planFrom(this.#scope, this.#conditions, keys, order.isLimited);
+    const input = yield* planFrom(this.#scope, { ...from, order: keys, limit: order.limit });
     order.isProvided = input.isOrdered;
     return input;
   }
 
   /** Plans the rows from which the select list is computed. */
-  #planRows(): PlannedFrom {
+  *#planRows(from: FromRequest): Steps<PlannedFrom> {
     const scope = this.#scope;
-    const order = this.#windows.length > 0 ? [] : this.#sortKeys;
-    const isLimited = this.#select.limit !== undefined;
-    const input = this.#isGrouped
-      ? this.#planGroups()
-      : planFrom(scope, this.#conditions, order, isLimited);
+    if (!this.summarizes)
+      return yield* planFrom(scope, {
+        ...from,
+        order: this.#sortKeys,
+        limit: this.#limit.wanted(),
+      });
+    const input = yield* this.#isGrouped ? this.#planGroups(from) : planFrom(scope, from);
     if (this.#windows.length === 0) return input;
     // As in SQLite, the first window is computed last, so the rows stay in its order.
     const width = scope.windowSlot(scope.windowCalls.length);
     let { root } = input;
-    for (const window of this.#windows.toReversed())
+    for (const window of this.#windows.toReversed()) {
+      const { rows, cost } = root.estimate;
       root = new WindowAggregate(root, window, width, scope.execution);
-    return { root, isOrdered: false };
+      root.expect(rows, cost + heldRowsCost(rows, Infinity));
+    }
+    return { ...input, root, isOrdered: false };
   }
 
   /** Plans everything up to and including HAVING, for a query with GROUP BY or aggregates. */
-  #planGroups(): PlannedFrom {
+  *#planGroups(from: FromRequest): Steps<PlannedFrom> {
     const keys = this.#groupKeys;
     const { aggregates, width, execution } = this.#scope;
     // A lone min or max of a column is the first value in that column's order.
@@ -250,15 +267,19 @@ class SimpleSelect implements ResolvedQuery {
         nullsFirst: undefined,
       });
     }
-    const input = planFrom(this.#scope, this.#conditions, order, order.length > 0);
+    const limit = order.length > 0 ? 1 : Infinity;
+    const input = yield* planFrom(this.#scope, { ...from, order, limit, needsSort: false });
     const stopsAtFirstValue = order.length > 0 && input.isOrdered;
     const groups = new Aggregate(
       input.root,
       { keys, aggregates, width, stopsAtFirstValue },
       execution,
     );
-    const root = this.#having ? new Filter(groups, [this.#having]) : groups;
-    return { root, isOrdered: keys.length === 0 };
+    const { rows, cost } = input.root.estimate;
+    const count = keys.length === 0 ? 1 : Math.min(rows, input.countGroups(keys));
+    let root: Operator = groups.expect(count, cost + rowsCost(rows));
+    if (this.#having) root = new Filter(root, [this.#having]).expect(count / 2, root.estimate.cost);
+    return { ...input, root, isOrdered: keys.length === 0 };
   }
 }
 

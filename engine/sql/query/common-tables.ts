@@ -21,7 +21,8 @@ import { firstOccurrences } from './streaming.ts';
 /** The result of a common table, which all of its references share. */
 export interface StoredResult {
   readonly name: string;
-  readonly input: Operator;
+  /** It is set when the first reference is planned. */
+  input?: Operator;
   readonly memory: MemoryAccount;
   rows?: Row[] | undefined;
   /** The reference under which EXPLAIN shows `input`. */
@@ -39,14 +40,14 @@ export class CommonTableScan extends Operator {
 
   *run(sink: Sink): Steps<void> {
     const stored = this.#stored;
-    stored.rows ??= yield* collectRows(stored.input, stored.memory);
+    stored.rows ??= yield* collectRows(stored.input!, stored.memory);
     yield* this.emitAll(stored.rows, sink);
   }
 
   explain(execution: Execution): PlanNode {
     const stored = this.#stored;
     stored.explainedBy ??= this;
-    const inputs = stored.explainedBy === this ? [stored.input] : [];
+    const inputs = stored.explainedBy === this ? [stored.input!] : [];
     return this.planNode(execution, { operator: 'CTE Scan', detail: `on ${stored.name}`, inputs });
   }
 }

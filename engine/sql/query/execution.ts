@@ -3,6 +3,7 @@
 import type { Session, SqlContext } from '../context.ts';
 import type { Environment } from '../expression/scope.ts';
 import { memoryError, PLAN_BYTES_FREE } from '../limits.ts';
+import type { Steps } from '../requests.ts';
 import type { Table, View } from '../storage/schema.ts';
 import type { ColumnReference, CommonTable } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
@@ -12,6 +13,10 @@ export class Execution implements Environment {
   context: SqlContext;
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
+  /** True for any EXPLAIN, which shows estimates even if the plan did not depend on them. */
+  isExplained = false;
+  /** The planning of the subqueries that have been resolved, innermost first. */
+  readonly unplanned: Steps<void>[] = [];
   /** The tables and views whose descriptors the planner has read, by folded name. */
   readonly tables = new Map<string, Table | View>();
   /** The estimated size of the rows that all operators are holding. */

@@ -1,7 +1,7 @@
 // The entry points through which the rest of the SQL layer runs queries.
 //
 //   const execution = new Execution(context, parameters, analyze);   // once per statement
-//   const query = yield* planSelect(select, execution);              // reads only table descriptors
+//   const query = yield* planSelect(select, execution);              // reads descriptors and statistics
 //   yield* sendRows(query);                                          // or forEachBatch
 //   const plan = query.explain();                                    // has `actual` if `analyze`
 
@@ -57,13 +57,19 @@ const CHANGE: Clause = {
 
 export function* planSelect(select: Select, execution: Execution): Steps<Query> {
   yield* readTables([select], execution);
-  return planWithTables(select, execution);
+  return yield* planWithTables(select, execution);
 }
 
 /** Plans a SELECT whose descriptors are already in `execution.tables`. */
-export function planWithTables(select: Select, execution: Execution): Query {
+export function* planWithTables(select: Select, execution: Execution): Steps<Query> {
   const query = resolveQuery(select, execution, undefined);
-  return createQuery(query.plan(), query.columns, execution);
+  yield* planSubqueries(execution);
+  return createQuery(yield* query.plan(), query.columns, execution);
+}
+
+/** Planning can make requests, so a subquery cannot be planned while its expression is compiled. */
+function* planSubqueries({ unplanned }: Execution): Steps<void> {
+  for (const planning of unplanned.splice(0)) yield* planning;
 }
 
 /** Plans the search of an UPDATE or DELETE. Its rows have `table.columns`, all decoded, in order. */
@@ -76,7 +82,10 @@ export function* planMatches(
   yield* readTables([where], execution);
   const { columns } = target.table;
   for (const position of columns.keys()) scope.relations[0]!.usedColumns.add(position);
-  return createQuery(planFrom(scope, splitConditions(where, scope), []).root, columns, execution);
+  const conditions = splitConditions(where, scope);
+  yield* planSubqueries(execution);
+  const { root } = yield* planFrom(scope, { conditions, isChange: true });
+  return createQuery(root, columns, execution);
 }
 
 /** Returns the planner of the views that a PRAGMA describes. Its errors point to `name`. */
@@ -92,6 +101,7 @@ export function* planExpressions(
   const scope = createScope(tables, execution);
   yield* readTables(expressions, execution);
   const planned = expressions.map((expression) => scope.plan(expression, CHANGE));
+  if (execution.unplanned.length > 0) yield* planSubqueries(execution);
   return {
     evaluate: (row) => evaluateRow(planned, row),
     explain: () => explainSubplans(planned, execution),

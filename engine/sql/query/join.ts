@@ -6,6 +6,7 @@
 //     Nested Loop     the same with no join columns, so every pair of rows is a candidate
 //
 // A right or full join ends with the inner rows that matched nothing, so it never uses lookups.
+// A hash join whose inner table is far larger than estimated changes to lookups, if it has an index.
 
 import { type Conversion, convert } from '../expression/comparisons.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
@@ -15,7 +16,6 @@ import { PAUSE, type Steps } from '../requests.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
-import type { FunctionScan } from './function-scan.ts';
 import {
   BATCH_ROWS_MAX,
   findMatches,
@@ -27,7 +27,16 @@ import {
   type Sink,
   withValues,
 } from './operator.ts';
-import type { JoinSink, Scan } from './scan.ts';
+import type { JoinSink } from './scan.ts';
+
+/** The inner input of a lookup join. */
+export interface Lookup extends Operator {
+  /** Finds the rows for each outer row, in order. Returns false if `sink` did. */
+  lookUp(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean>;
+}
+
+/** A hash join changes to lookups once the statement holds this share of its memory limit. */
+const MEMORY_SHARE_MAX = 0.5;
 
 export interface JoinInputs<Inner extends Operator> {
   readonly outer: Operator;
@@ -47,7 +56,7 @@ export interface HashKey {
 }
 
 abstract class Join<Inner extends Operator> extends Operator {
-  protected readonly inputs: JoinInputs<Inner>;
+  readonly inputs: JoinInputs<Inner>;
   protected readonly isLeft: boolean;
 
   constructor(inputs: JoinInputs<Inner>) {
@@ -72,14 +81,11 @@ abstract class Join<Inner extends Operator> extends Operator {
 
   /** Returns false if `sink` did. */
   protected joinOuterRows(sink: Sink, wanted: number): Steps<boolean> {
-    return runUntilStopped(
-      this.inputs.outer,
-      (rows) => this.#joinBatch(rows, sink, wanted),
-      wanted,
-    );
+    return runUntilStopped(this.inputs.outer, (rows) => this.joinBatch(rows, sink, wanted), wanted);
   }
 
-  *#joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
+  /** Joins one batch of outer rows. Returns false if `sink` did. */
+  *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
     // A left join also returns each outer row that has no match. Its inner columns are still NULL.
     let firstUnmatched = 0;
     const unmatchedBefore = (owner: number): Row[] => {
@@ -112,7 +118,7 @@ abstract class Join<Inner extends Operator> extends Operator {
  * Looks up the inner rows for a batch of outer rows. Complete keys take one round trip for the
  * whole batch. A range of an index takes one round trip for each outer row.
  */
-export class LookupJoin extends Join<Scan | FunctionScan> {
+export class LookupJoin extends Join<Lookup> {
   protected findCandidates(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
     return this.inputs.inner.lookUp(outerRows, sink, wanted);
   }
@@ -138,6 +144,10 @@ const OPERATOR_NAMES: Record<Relation['join'], [hash: OperatorName, loop: Operat
 
 /** A hash join, or a nested loop if there are no keys. */
 export class HashJoin extends Join<Operator> {
+  /** The same join by lookups, if that is possible. */
+  fallback: LookupJoin | undefined;
+  /** True if the inner rows did not fit in memory, and `fallback` has taken over. */
+  #hasOverflowed = false;
   readonly #keys: readonly HashKey[];
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
@@ -179,12 +189,19 @@ export class HashJoin extends Join<Operator> {
     this.#memory.release();
   }
 
+  override *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
+    if (!this.#hasOverflowed) this.#buckets ??= yield* this.#readInner();
+    if (!this.#hasOverflowed) return yield* super.joinBatch(outerRows, sink, wanted);
+    this.#buckets = undefined;
+    this.#memory.release();
+    return yield* this.fallback!.joinBatch(outerRows, (rows) => this.emit(rows, sink), wanted);
+  }
+
   protected override onMatch(position: number): void {
     this.#unmatched?.delete(this.#candidates[position]!);
   }
 
   protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
-    this.#buckets ??= yield* this.#readInner();
     const { offset } = this.inputs.relation;
     const { isInterruptible } = this.#execution.context;
     if (isInterruptible) yield PAUSE;
@@ -192,7 +209,7 @@ export class HashJoin extends Join<Operator> {
     let owners: number[] = [];
     for (const [owner, key] of (yield* this.#hashKeys('outer', outerRows)).entries()) {
       if (key === undefined) continue;
-      for (const values of this.#buckets.get(key) ?? []) {
+      for (const values of this.#buckets!.get(key) ?? []) {
         this.#candidates[rows.length] = values;
         rows.push(withValues(outerRows[owner]!, offset, values));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
@@ -216,7 +233,10 @@ export class HashJoin extends Join<Operator> {
     for (const [position, key] of (yield* this.#hashKeys('inner', rows)).entries()) {
       if (key === undefined && this.#unmatched === undefined) continue;
       const values = rows[position]!.slice(offset, offset + columns.length);
-      this.#memory.add(rowBytes(values));
+      const bytes = rowBytes(values);
+      this.#hasOverflowed = this.fallback !== undefined && !this.#fits(bytes);
+      if (this.#hasOverflowed) return false;
+      this.#memory.add(bytes);
       this.#unmatched?.add(values);
       if (key === undefined) continue;
       const bucket = buckets.get(key);
@@ -225,6 +245,11 @@ export class HashJoin extends Join<Operator> {
       if (bucket === undefined) this.#memory.add(hashEntryBytes(key));
     }
     return true;
+  }
+
+  #fits(bytes: number): boolean {
+    const { memoryBytes, context } = this.#execution;
+    return memoryBytes + bytes <= MEMORY_SHARE_MAX * context.limits.memoryBytesMax;
   }
 
   /** Returns each row's key, or undefined if the key contains a NULL, which equals nothing. */
@@ -244,7 +269,7 @@ export class HashJoin extends Join<Operator> {
     return this.planNode(execution, {
       operator: this.#keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),
-      inputs: [outer, inner],
+      inputs: this.#hasOverflowed ? [outer, inner, this.fallback!.inputs.inner] : [outer, inner],
       expressions,
     });
   }

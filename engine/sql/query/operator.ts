@@ -22,6 +22,8 @@ import { type Execution, type MemoryAccount, rowBytes } from './execution.ts';
 /** The largest batch. It bounds both the size of a response and the memory of a streaming query. */
 export const BATCH_ROWS_MAX = 1000;
 
+const ESTIMATED_ROWS_MAX = 1e15;
+
 /** Receives a batch that is not empty, and returns false if it needs no more rows. */
 export type Sink = (rows: Row[]) => boolean | Steps<boolean>;
 
@@ -50,7 +52,14 @@ export interface Description {
   expressions?: readonly PlannedExpression[];
 }
 
+/** What the planner expects of an operator. The cost includes that of its inputs (plan/cost.ts). */
+export interface Estimate {
+  readonly rows: number;
+  readonly cost: number;
+}
+
 export abstract class Operator {
+  estimate: Estimate = { rows: 1, cost: 0 };
   protected readonly actual: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };
 
   /**
@@ -62,6 +71,12 @@ export abstract class Operator {
 
   /** Returns the plan below this operator, with its counts so far if `execution.analyze` is set. */
   abstract explain(execution: Execution): PlanNode;
+
+  /** Sets the estimate, and returns the operator. */
+  expect(rows: number, cost: number): this {
+    this.estimate = { rows, cost };
+    return this;
+  }
 
   /** Counts `rows` and sends them to `sink`. Returns false if the operator should stop. */
   protected emit(rows: Row[], sink: Sink): Steps<boolean> {
@@ -81,10 +96,21 @@ export abstract class Operator {
     const { operator, detail = '', inputs = [], expressions = [] } = description;
     const children = inputs.map((input) => input.explain(execution));
     children.push(...explainSubplans(expressions, execution));
-    const node: PlanNode = { operator, detail, children };
+    const estimatedRows = Math.min(Math.max(1, Math.round(this.estimate.rows)), ESTIMATED_ROWS_MAX);
+    const node: PlanNode = { operator, detail, children, estimatedRows };
     if (execution.analyze) node.actual = { ...this.actual };
     return node;
   }
+}
+
+/** Multiplies the estimates of a plan that has run several times, because its counts are totals. */
+export function overRuns(node: PlanNode, runs: number): PlanNode {
+  if (runs <= 1) return node;
+  const estimatedRows = Math.min(node.estimatedRows! * runs, ESTIMATED_ROWS_MAX);
+  // A subquery has already counted its own runs.
+  const scale = (child: PlanNode): PlanNode =>
+    child.operator === 'SubPlan' ? child : overRuns(child, runs);
+  return { ...node, estimatedRows, children: node.children.map(scale) };
 }
 
 /** Returns the plans of the subqueries in `expressions`. */

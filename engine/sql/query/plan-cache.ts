@@ -1,15 +1,16 @@
 // Runs a SELECT with the plan of its previous run, if that plan still applies.
 //
-// The planner has no statistics, so a plan depends only on the statement and on the descriptors of
-// its tables. Every run still reads those descriptors, and so makes the same requests with a cached
-// plan as without one. The statement is planned again if:
+// Every run reads the descriptors of its tables, so it has the same read set with a cached plan as
+// without one. The statement is planned again if:
 //
 // - a descriptor has changed
+// - the estimates from which the plan was chosen are old, or do not suit the parameters (plan/facts.ts)
 // - the plan is in use, or its last run did not finish, because operators hold the state of a run
 // - the plan is large enough to count toward the memory limit
 // - the planner used the value of a parameter, as it does to choose a partial index
 
 import type { SqlContext } from '../context.ts';
+import { type Facts, factsByExecution } from '../plan/facts.ts';
 import { type DescriptorRead, readTables } from '../plan/tables.ts';
 import type { Steps } from '../requests.ts';
 import { readDescriptor } from '../storage/catalog.ts';
@@ -23,6 +24,7 @@ interface CachedPlan {
   readonly reads: readonly DescriptorRead[];
   readonly execution: Execution;
   readonly query: Query;
+  readonly facts: Facts | undefined;
   isIdle: boolean;
 }
 
@@ -45,10 +47,14 @@ export function* runSelect(
   if (plan?.isIdle) {
     plan.isIdle = false;
     plan.execution.bind(context, parameters);
-  } else {
+    if (plan.facts !== undefined && !(yield* plan.facts.stillHold())) plan = undefined;
+  } else plan = undefined;
+
+  if (plan === undefined) {
     const execution = new Execution(context, parameters);
     const reads = yield* readTables([select], execution, descriptors);
-    plan = { reads, execution, query: planWithTables(select, execution), isIdle: false };
+    const query = yield* planWithTables(select, execution);
+    plan = { reads, execution, query, facts: factsByExecution.get(execution), isIdle: false };
     if (execution.memoryBytes === 0 && !execution.hasReadParameters)
       context.plans.set(select, plan);
   }

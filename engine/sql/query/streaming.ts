@@ -16,11 +16,14 @@ import {
   hasSubquery,
   nullRow,
   Operator,
+  overRuns,
   type PlannedExpression,
   project,
+  runUntilStopped,
   type Sink,
   withValues,
 } from './operator.ts';
+import type { JoinSink } from './scan.ts';
 
 /** Produces the single, empty row of a SELECT without FROM. */
 export class Result extends Operator {
@@ -53,15 +56,23 @@ export class ValuesScan extends Operator {
   }
 }
 
+/** The current outer row of a join, for the conditions that have moved into its inner subquery. */
+export interface OuterRow {
+  row: Row;
+}
+
 /** Places the rows of a subquery in FROM at `offset` in rows of the enclosing query. */
 export class SubqueryScan extends Operator {
   readonly #input: Operator;
   readonly #name: string;
   readonly #offset: number;
   readonly #blank: Row;
+  readonly #outer: OuterRow;
+  #lookups = 0;
 
-  constructor(input: Operator, name: string, offset: number, width: number) {
+  constructor(input: Operator, name: string, offset: number, width: number, outer: OuterRow) {
     super();
+    this.#outer = outer;
     this.#input = input;
     this.#name = name;
     this.#offset = offset;
@@ -73,9 +84,25 @@ export class SubqueryScan extends Operator {
     return this.#input.run((rows) => this.emit(rows.map(widen), sink), wanted);
   }
 
+  /** Runs the subquery for each outer row of a join, in order. Returns false if `sink` did. */
+  *lookUp(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
+    for (const [owner, outerRow] of outerRows.entries()) {
+      this.#outer.row = outerRow;
+      this.#lookups++;
+      const extend = (rows: Row[]): Steps<boolean> => {
+        this.actual.rows += rows.length;
+        const joined = rows.map((row) => withValues(outerRow, this.#offset, row));
+        return sink(joined, new Array(rows.length).fill(owner));
+      };
+      if (!(yield* runUntilStopped(this.#input, extend, wanted))) return false;
+    }
+    return true;
+  }
+
   explain(execution: Execution): PlanNode {
     const detail = this.#name && `on ${this.#name}`;
-    return this.planNode(execution, { operator: 'Subquery Scan', detail, inputs: [this.#input] });
+    const node = this.planNode(execution, { operator: 'Subquery Scan', detail });
+    return { ...node, children: [overRuns(this.#input.explain(execution), this.#lookups)] };
   }
 }
 

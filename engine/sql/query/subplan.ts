@@ -4,21 +4,21 @@ import type { PlanNode } from '../plan/plan-node.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
-import { Operator, type Sink } from './operator.ts';
+import { Operator, overRuns, type Sink } from './operator.ts';
 
 export class SubPlan extends Operator {
   /** The number by which EXPLAIN refers to the subquery. */
   readonly id: number;
-  readonly #input: Operator;
+  #input!: Operator;
+  #runs = 0;
   readonly #correlated: boolean;
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   #result: Row[] | undefined;
 
-  constructor(input: Operator, correlated: boolean, execution: Execution) {
+  constructor(correlated: boolean, execution: Execution) {
     super();
     this.id = ++execution.subplanCount;
-    this.#input = input;
     this.#correlated = correlated;
     this.#execution = execution;
     this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
@@ -26,6 +26,13 @@ export class SubPlan extends Operator {
       this.#result = undefined;
       this.#memory.release();
     });
+  }
+
+  /** Completes the operator. Its cost is that of each use, so it is zero if it runs only once. */
+  *plan(planning: Steps<Operator>): Steps<void> {
+    this.#input = yield* planning;
+    const { rows, cost } = this.#input.estimate;
+    this.expect(rows, this.#correlated ? cost : 0);
   }
 
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
@@ -47,11 +54,13 @@ export class SubPlan extends Operator {
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
+    this.#runs++;
     return this.#input.run((rows) => this.emit(rows, sink), wanted);
   }
 
   explain(execution: Execution): PlanNode {
     const detail = `${this.id} (runs ${this.#correlated ? 'for each row' : 'once'})`;
-    return this.planNode(execution, { operator: 'SubPlan', detail, inputs: [this.#input] });
+    const node = this.planNode(execution, { operator: 'SubPlan', detail, inputs: [this.#input] });
+    return overRuns(node, this.#runs);
   }
 }

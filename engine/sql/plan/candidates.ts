@@ -1,0 +1,105 @@
+// Lists the ways to read a stored table. They depend only on the statement and the schema, so the
+// planner knows from them whether it has a choice, and needs no estimate if it has none.
+
+import { hasSingleKey } from '../query/key-ranges.ts';
+import type { PlannedExpression } from '../query/operator.ts';
+import { splitAt } from '../syntax/walk.ts';
+import {
+  type AccessPath,
+  accessPaths,
+  enforces,
+  type PathRequest,
+  readsEveryRow,
+  termsOf,
+} from './access-path.ts';
+import { type Condition, splitConditions, WHERE } from './conditions.ts';
+
+/** An OR that has paths for each of its sides (query/index-union.ts). */
+export interface UnionCandidate {
+  readonly condition: Condition;
+  readonly branches: readonly { test: PlannedExpression; paths: readonly AccessPath[] }[];
+}
+
+export interface Candidates {
+  readonly paths: readonly AccessPath[];
+  readonly unions: readonly UnionCandidate[];
+}
+
+/** @param isLimited true if the query needs only its first rows */
+export function candidatesFor(request: PathRequest, isLimited: boolean): Candidates {
+  let paths = accessPaths(request);
+  // Nothing can be much better than reading one key.
+  const point = paths.find(hasSingleKey);
+  if (point?.isOrdered) return { paths: [point], unions: [] };
+
+  // A scan of every row cannot beat a lookup of keys, unless it can stop early.
+  if (paths.some(({ isLookup }) => isLookup)) paths = withoutFullScans(paths, request, isLimited);
+  // A sort has to fit in memory, so a table is not scanned and sorted if an index has the order.
+  if (request.scope.relations.length === 1 && paths.some(({ isOrdered }) => isOrdered))
+    paths = paths.filter((path) => path.isOrdered || !readsEveryRow(path));
+  const unions = request.conditions.flatMap((each) => unionFor(each, paths, request) ?? []);
+  return { paths, unions };
+}
+
+/** Removes the scans of every row if an index can narrow the search, unless they can stop early. */
+export function preferringIndexes(
+  candidates: Candidates,
+  request: PathRequest,
+  isLimited: boolean,
+): Candidates {
+  const { paths, unions } = candidates;
+  if (unions.length === 0 && paths.every(readsEveryRow)) return candidates;
+  return { paths: withoutFullScans(paths, request, isLimited), unions };
+}
+
+function withoutFullScans(
+  paths: readonly AccessPath[],
+  { order }: PathRequest,
+  isLimited: boolean,
+): AccessPath[] {
+  const stopsEarly = isLimited && order.length > 0;
+  return paths.filter((path) => !readsEveryRow(path) || (stopsEarly && path.isOrdered));
+}
+
+function unionFor(
+  condition: Condition,
+  paths: readonly AccessPath[],
+  request: PathRequest,
+): UnionCandidate | undefined {
+  const { relation, conditions, available, scope } = request;
+  const { relations, compiled } = condition.test;
+  const sides = splitAt('OR', condition.expression);
+  if (sides.length < 2 || condition.alternatives(relation).length < 2) return undefined;
+  if (compiled.isVolatile || relations & ~(available | relation.bit)) return undefined;
+  if (paths.some((path) => enforces(path, relation, condition))) return undefined;
+
+  const others = conditions.filter((other) => other !== condition);
+  const branches = sides.map((side) => {
+    const own = splitConditions(side, scope);
+    const ownTerms = own.flatMap((part) =>
+      part.alternatives(relation).flatMap(({ terms }) => terms),
+    );
+    const found = accessPaths({ ...request, conditions: [...own, ...others], order: [] });
+    const paths = found.filter((path) => termsOf(path).some((term) => ownTerms.includes(term)));
+    return { test: scope.plan(side, WHERE), paths };
+  });
+  return branches.every((branch) => branch.paths.length > 0) ? { condition, branches } : undefined;
+}
+
+/** Returns every path of some candidates, including those of the sides of an OR. */
+export function allPaths({ paths, unions }: Candidates): AccessPath[] {
+  return [...paths, ...unions.flatMap(({ branches }) => branches.flatMap(({ paths }) => paths))];
+}
+
+/** Reports whether the best candidate depends on the data, because no path subsumes all others. */
+export function compete({ paths, unions }: Candidates): boolean {
+  const subsumes = (path: AccessPath, other: AccessPath): boolean => {
+    const terms = termsOf(path);
+    if (other.index.whereSql !== path.index.whereSql && other.index.whereSql) return false;
+    return (path.isOrdered || !other.isOrdered) && termsOf(other).every((t) => terms.includes(t));
+  };
+  const areRivals = (list: readonly AccessPath[]): boolean =>
+    list.length > 1 && !list.some((path) => list.every((other) => subsumes(path, other)));
+  if (unions.length === 0) return areRivals(paths);
+  return paths.length + unions.length > 1 || unions[0]!.branches.some((b) => areRivals(b.paths));
+}

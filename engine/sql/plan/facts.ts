@@ -1,0 +1,98 @@
+// What the planner has learned about the data for one statement, and for how long a plan that was
+// chosen from it may be reused (query/plan-cache.ts).
+//
+// A plan is always correct, whatever the data and the parameters. It stops being a good choice when:
+//
+// - the data or the statistics change. Checking would cost a read in every run, so the plan expires
+//   after a second, or as soon as this client has run ANALYZE.
+// - a parameter is much rarer or more common than before. Each estimate that used a parameter is an
+//   assumption, which is computed again before every run.
+
+import type { Execution } from '../query/execution.ts';
+import { finished, type Steps } from '../requests.ts';
+import { readStatistics, type TableStatistics } from '../statistics/stored.ts';
+import { isTable } from '../storage/catalog.ts';
+import type { Table } from '../storage/schema.ts';
+
+const PLAN_LIFETIME_MS = 1000;
+/** An assumption holds if the numbers of rows differ by at most this factor, or are both small. */
+const TOLERANCE = 3;
+const FEW_ROWS = 4;
+
+/** A number of rows on which the plan depends, and the way to compute it for other parameters. */
+interface Assumption {
+  readonly rows: number;
+  measure(): Steps<number>;
+}
+
+export class Facts {
+  /** The number of probes and of alternative plans for views so far. Both are limited. */
+  readonly spent = { probes: 0, viewPlans: 0 };
+  readonly #execution: Execution;
+  readonly #statistics = new Map<Table, TableStatistics | undefined>();
+  readonly #assumptions: Assumption[] = [];
+  readonly #analyses: number;
+  #readAtMs: number | undefined;
+
+  constructor(execution: Execution) {
+    this.#execution = execution;
+    this.#analyses = execution.context.analyses.count;
+  }
+
+  /** Reads the statistics of all of the statement's tables, in one request. */
+  *readStatistics(): Steps<void> {
+    const { context, tables } = this.#execution;
+    const missing = [...tables.values()].filter(isTable).filter((t) => !this.#statistics.has(t));
+    if (missing.length === 0) return;
+    this.#readAtMs ??= context.env.now();
+    const found = yield* readStatistics(context, missing);
+    for (const [at, table] of missing.entries()) this.#statistics.set(table, found[at]);
+  }
+
+  statisticsOf(table: Table): TableStatistics | undefined {
+    return this.#statistics.get(table);
+  }
+
+  /** Returns the result of `read`, and whether it depends on the value of a parameter. */
+  watch<T>(read: () => T): [result: T, usesParameters: boolean] {
+    const execution = this.#execution;
+    const before = execution.hasReadParameters;
+    execution.hasReadParameters = false;
+    const watched: [T, boolean] = [read(), execution.hasReadParameters];
+    execution.hasReadParameters = before;
+    return watched;
+  }
+
+  /** Returns a number of rows, which becomes an assumption if it depends on a parameter. */
+  estimate(countRows: () => number): number {
+    const [rows, usesParameters] = this.watch(countRows);
+    if (usesParameters) this.assume(rows, () => finished(countRows()));
+    return rows;
+  }
+
+  assume(rows: number, measure: Assumption['measure']): void {
+    this.#assumptions.push({ rows, measure });
+  }
+
+  /** Reports whether the plan is still a good choice for the parameters that are now bound. */
+  *stillHold(): Steps<boolean> {
+    const { analyses, env } = this.#execution.context;
+    if (this.#readAtMs !== undefined) {
+      if (analyses.count !== this.#analyses) return false;
+      if (Math.abs(env.now() - this.#readAtMs) > PLAN_LIFETIME_MS) return false;
+    }
+    for (const { rows, measure } of this.#assumptions) {
+      const now = yield* measure();
+      if (Math.max(now, rows) > TOLERANCE * Math.max(FEW_ROWS, Math.min(now, rows))) return false;
+    }
+    return true;
+  }
+}
+
+/** A statement whose plan needed no estimate has no entry. */
+export const factsByExecution = new WeakMap<Execution, Facts>();
+
+export function factsOf(execution: Execution): Facts {
+  if (!factsByExecution.has(execution)) factsByExecution.set(execution, new Facts(execution));
+  return factsByExecution.get(execution)!;
+}

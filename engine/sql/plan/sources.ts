@@ -1,0 +1,313 @@
+// The ways to read each relation of one SELECT, with their costs. A source is independent if it runs
+// once, and dependent if a lookup join runs it for each outer row.
+//
+//     relation         independent                     dependent
+//     stored table     the cheapest access path        the cheapest path that uses the outer row
+//     view, subquery   its plan                        its plan with the join conditions inside
+//     function         a call                          a call with arguments from the outer row
+//
+// Statistics are read only if there is a choice, and probes are made only if indexes or join orders
+// compete. Without either, an index is always preferred to a scan of the table.
+
+import { FunctionScan } from '../query/function-scan.ts';
+import { IndexUnion } from '../query/index-union.ts';
+import type { Lookup } from '../query/join.ts';
+import { hasSingleKey } from '../query/key-ranges.ts';
+import type { Estimate } from '../query/operator.ts';
+import { Scan } from '../query/scan.ts';
+import { type OuterRow, SubqueryScan } from '../query/streaming.ts';
+import type { Steps } from '../requests.ts';
+import {
+  type AccessPath,
+  type CostedPath,
+  chooseAccessPath,
+  enforces,
+  type OrderRequest,
+  type PathRequest,
+  readsEveryRow,
+} from './access-path.ts';
+import {
+  allPaths,
+  type Candidates,
+  candidatesFor,
+  compete,
+  preferringIndexes,
+  type UnionCandidate,
+} from './candidates.ts';
+import type { Condition } from './conditions.ts';
+import { rowsCost } from './cost.ts';
+import { Estimator } from './estimate.ts';
+import { factsOf } from './facts.ts';
+import { probeTable } from './probe.ts';
+import { orderFor, restrictionFor } from './pushdown.ts';
+import type { OfferedOrder, Relation } from './relation.ts';
+import type { QueryScope } from './scope.ts';
+
+export interface FromRequest {
+  readonly conditions: readonly Condition[];
+  /** The order in which the query wants its rows. */
+  readonly order?: readonly OrderRequest[];
+  /** False if rows in another order need no sort, as for a lone `min` or `max`. */
+  readonly needsSort?: boolean;
+  /** The number of rows that the query needs, if it needs only the first ones in `order`. */
+  readonly limit?: number;
+  /** See `PlanRequest.isCompared`. */
+  readonly isCompared?: boolean | undefined;
+  /** True for UPDATE and DELETE, where a scan of the table would conflict with every writer. */
+  readonly isChange?: boolean;
+}
+
+/** One way to read a relation. Its estimate is for all of its runs. */
+export interface Source extends Estimate {
+  readonly isOrdered: boolean;
+  /** Set if the source is one scan of a stored table. */
+  readonly path?: AccessPath;
+  /** Reports whether every row passes `condition`, which then needs no filter. */
+  enforces(condition: Condition): boolean;
+  /** The conditions that the estimate of a view includes, although they are checked again. */
+  readonly applied?: readonly Condition[];
+  build(): Lookup;
+}
+
+/** Views multiply when each is planned in several ways, so a statement has this many extra plans. */
+const VIEW_PLANS_MAX = 100;
+/** The number of rows that a table-valued function is assumed to return. */
+const FUNCTION_ROWS = 10;
+
+export class Sources {
+  readonly estimator: Estimator;
+  readonly #scope: QueryScope;
+  readonly #request: FromRequest;
+  readonly #candidates = new Map<string, Candidates>();
+  readonly #viewPlans = new Map<string, Source>();
+  /** True if the estimates are good enough to plan a view by them. */
+  #isCompared: boolean | undefined;
+
+  constructor(scope: QueryScope, request: FromRequest) {
+    this.#scope = scope;
+    this.#request = request;
+    this.estimator = new Estimator(scope, request.conditions);
+  }
+
+  /** Returns the conditions that may decide which rows of `relation` are read. */
+  conditionsFor(relation: Relation): Condition[] {
+    const { bit, isPreserved, isOuterJoin } = relation;
+    if (isPreserved) return [];
+    return this.#request.conditions.filter(
+      ({ outerJoin, after, test }) =>
+        test.relations & bit && outerJoin === (isOuterJoin ? relation : undefined) && after < bit,
+    );
+  }
+
+  /** Reports whether at most one row of `relation` can match, whatever the other relations hold. */
+  isPoint(relation: Relation): boolean {
+    return (
+      relation.table !== undefined && this.#candidatesFor(relation, 0).paths.some(hasSingleKey)
+    );
+  }
+
+  /**
+   * Reads the statistics, or makes the probes, that the choice of a plan needs.
+   * @param starters the relations with which a join can start
+   */
+  *gatherFacts(starters: readonly Relation[]): Steps<void> {
+    const { relations, execution, outer } = this.#scope;
+    const { isCompared, isChange } = this.#request;
+    const tables = relations.filter(({ table }) => table !== undefined);
+    const ordersCompete = starters.length > 1 && !starters.some((one) => this.isPoint(one));
+    this.#isCompared = isCompared || ordersCompete || tables.some((one) => this.#hasRivals(one));
+    const hasChoice =
+      this.#isCompared ||
+      relations.length > 1 ||
+      (!isChange && tables.some((one) => allPaths(this.#candidatesFor(one, 0, true)).length > 1));
+    // The size of a subquery's result can affect the plan of the enclosing query.
+    if (!hasChoice && outer === undefined && !execution.isExplained) return;
+
+    const facts = factsOf(execution);
+    yield* facts.readStatistics();
+    for (const relation of tables) {
+      let known = facts.statisticsOf(relation.table!);
+      if (this.#isCompared)
+        known ??= yield* probeTable(relation.table!, this.#pathsToProbe(relation), facts);
+      if (known !== undefined) this.estimator.tables.set(relation, known);
+    }
+  }
+
+  #hasRivals(relation: Relation): boolean {
+    if (this.isPoint(relation)) return false;
+    const own = this.#narrowed(relation, 0, true);
+    if (compete(own) || this.#scope.relations.length === 1) return compete(own);
+    // An index on a join column competes with any index on the table's own conditions.
+    const linked = this.#narrowed(relation, ~relation.bit, false);
+    const isNarrow = !allPaths(own).every(readsEveryRow);
+    return compete(linked) || (isNarrow && allPaths(linked).some((path) => path.usesOuterRow));
+  }
+
+  #pathsToProbe(relation: Relation): AccessPath[] {
+    const others = this.#scope.relations.filter((other) => other !== relation);
+    const masks = [0, ~relation.bit, ...others.map(({ bit }) => bit)];
+    const all = new Set(masks.map((available) => this.#candidatesFor(relation, available)));
+    return [...all].flatMap(allPaths);
+  }
+
+  /**
+   * Returns the cheapest source that runs once. For the first relation, it also returns the
+   * cheapest one that provides the requested order.
+   */
+  *independent(relation: Relation, isFirst: boolean): Steps<Source[]> {
+    if (relation.call) return [this.#functionSource(relation, 1)];
+    const { order = [], limit = Infinity } = this.#request;
+    if (relation.query) {
+      const isWanted = isFirst && (order.length > 0 || limit < Infinity);
+      const offered = isWanted ? orderFor(relation, order, limit) : undefined;
+      const source = yield* this.#viewSource(relation, 0, offered);
+      return [{ ...source, isOrdered: offered ? source.isOrdered : order.length === 0 }];
+    }
+    const { paths, unions } = this.#usable(relation, 0, isFirst);
+    const ordered = paths.filter(({ isOrdered }) => isOrdered);
+    const cheapest = this.#cheapest(relation, { paths, unions }, 1)!;
+    if (cheapest.isOrdered || ordered.length === 0) return [cheapest];
+    return [this.#cheapest(relation, { paths: ordered, unions: [] }, 1)!, cheapest];
+  }
+
+  /** Returns the cheapest source that uses each of `runs` rows of the `joined` relations, if any. */
+  *dependent(relation: Relation, joined: number, runs: number): Steps<Source | undefined> {
+    if (relation.call)
+      return relation.needs === 0 ? undefined : this.#functionSource(relation, runs);
+    if (relation.query) return yield* this.#dependentView(relation, joined, runs);
+    const { paths, unions } = this.#candidatesFor(relation, joined);
+    const usesOuterRow = ({ condition }: UnionCandidate): boolean =>
+      condition.test.relations !== relation.bit;
+    const linked = {
+      paths: paths.filter((p) => p.usesOuterRow),
+      unions: unions.filter(usesOuterRow),
+    };
+    return this.#cheapest(relation, linked, runs);
+  }
+
+  pathRequest(relation: Relation, available: number, isFirst: boolean): PathRequest {
+    const order = (isFirst && this.#request.order) || [];
+    const conditions = this.conditionsFor(relation);
+    return { relation, conditions, available, order, scope: this.#scope };
+  }
+
+  #candidatesFor(relation: Relation, available: number, isFirst = false): Candidates {
+    const request = this.pathRequest(relation, available, isFirst);
+    const key = `${relation.bit} ${available & linksOf(request.conditions)} ${request.order.length}`;
+    if (!this.#candidates.has(key))
+      this.#candidates.set(key, candidatesFor(request, this.#isLimited));
+    return this.#candidates.get(key)!;
+  }
+
+  #narrowed(relation: Relation, available: number, isFirst: boolean): Candidates {
+    const candidates = this.#candidatesFor(relation, available, isFirst);
+    const request = this.pathRequest(relation, available, isFirst);
+    return preferringIndexes(candidates, request, this.#isLimited);
+  }
+
+  /** Only statistics can show that a scan of the table beats an index. */
+  #usable(relation: Relation, available: number, isFirst: boolean): Candidates {
+    const facts = this.estimator.tables.get(relation);
+    const hasStatistics = facts !== undefined && facts.probed === undefined;
+    return hasStatistics && !this.#request.isChange
+      ? this.#candidatesFor(relation, available, isFirst)
+      : this.#narrowed(relation, available, isFirst);
+  }
+
+  get #isLimited(): boolean {
+    return (this.#request.limit ?? Infinity) < Infinity;
+  }
+
+  #cheapest(relation: Relation, { paths, unions }: Candidates, runs: number): Source | undefined {
+    const best = chooseAccessPath(paths, relation, this.estimator, runs);
+    const sources = unions.map((union) => this.#unionSource(relation, union, runs));
+    if (best) sources.unshift(this.#scanSource(relation, best));
+    return sources.reduce((a, b) => (b.cost < a!.cost ? b : a), sources[0]);
+  }
+
+  #scanSource(relation: Relation, { path, rows, cost }: CostedPath): Source & { build(): Scan } {
+    return {
+      rows,
+      cost,
+      path,
+      isOrdered: path.isOrdered,
+      enforces: (condition) => enforces(path, relation, condition),
+      build: () => new Scan(relation, path, this.#scope.width).expect(rows, cost),
+    };
+  }
+
+  #unionSource(relation: Relation, { condition, branches }: UnionCandidate, runs: number): Source {
+    const scans = branches.map(({ paths }) =>
+      this.#scanSource(relation, chooseAccessPath(paths, relation, this.estimator, runs)!),
+    );
+    const rows = scans.reduce((sum, scan) => sum + scan.rows, 0);
+    const cost = scans.reduce((sum, scan) => sum + scan.cost, rowsCost(rows));
+    const build = (): Lookup => {
+      const inputs = branches.map(({ test }, at) => ({ test, scan: scans[at]!.build() as Scan }));
+      return new IndexUnion(condition.test, inputs, this.#scope.width).expect(rows, cost);
+    };
+    const isOrdered = !this.#request.order?.length;
+    return { rows, cost, isOrdered, enforces: (other) => other === condition, build };
+  }
+
+  #functionSource(relation: Relation, runs: number): Source {
+    const { width, execution } = this.#scope;
+    const rows = runs * FUNCTION_ROWS;
+    return {
+      rows,
+      cost: rows,
+      isOrdered: !this.#request.order?.length,
+      enforces: () => false,
+      build: () => new FunctionScan(relation, width, execution).expect(rows, rows),
+    };
+  }
+
+  *#dependentView(relation: Relation, joined: number, runs: number): Steps<Source | undefined> {
+    const links = joined & linksOf(this.conditionsFor(relation));
+    const { spent } = factsOf(this.#scope.execution);
+    const isPlanned = this.#viewPlans.has(`${relation.bit} ${links} false`);
+    if (links === 0 || (!isPlanned && spent.viewPlans++ >= VIEW_PLANS_MAX)) return undefined;
+    const whole = yield* this.#viewSource(relation, 0, undefined);
+    const source = yield* this.#viewSource(relation, links, undefined);
+    // Unless the conditions have reached an index, each run would read the whole view.
+    if (source.cost > whole.cost / 2) return undefined;
+    const [rows, cost] = [runs * source.rows, runs * source.cost];
+    return { ...source, rows, cost, build: () => source.build().expect(rows, cost) };
+  }
+
+  /** Plans a view or subquery with the conditions that involve only it and the `links`. */
+  *#viewSource(relation: Relation, links: number, order: OfferedOrder | undefined): Steps<Source> {
+    const key = `${relation.bit} ${links} ${order !== undefined}`;
+    const known = this.#viewPlans.get(key);
+    if (known !== undefined) return known;
+    const scope = this.#scope;
+    const outer: OuterRow = { row: [] };
+    const offered = this.conditionsFor(relation)
+      .filter(({ test }) => (test.relations & ~(links | relation.bit)) === 0)
+      .map((condition) => ({ condition, as: restrictionFor(relation, condition, scope, outer) }));
+    const restrictions = offered.flatMap(({ as }) => as ?? []);
+    const input = yield* relation.query!.plan({
+      restrictions,
+      order,
+      isCompared: this.#isCompared,
+    });
+    const { rows, cost } = input.estimate;
+    if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, rows));
+    const { name, offset } = relation;
+    const source: Source = {
+      rows,
+      cost,
+      isOrdered: order?.isProvided ?? false,
+      enforces: () => false,
+      applied: offered.flatMap(({ condition, as }) => (as?.isApplied ? condition : [])),
+      build: () => new SubqueryScan(input, name, offset, scope.width, outer).expect(rows, cost),
+    };
+    this.#viewPlans.set(key, source);
+    return source;
+  }
+}
+
+/** Returns the relations that some conditions refer to. */
+export function linksOf(conditions: readonly Condition[]): number {
+  return conditions.reduce((union, { test }) => union | test.relations, 0);
+}

@@ -1,0 +1,77 @@
+// Reads the rows that satisfy an OR through a different index for each of its sides:
+//
+//     user_id = 42 OR created = 990      Index Union
+//                                        -> Index Scan using by_user (user_id = 42)
+//                                        -> Index Scan using by_time (created = 990)
+//
+// Both scans find a row that satisfies both sides. Only the scan of the first side that a row
+// satisfies returns it, so the operator need not remember the rows that it has returned.
+
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Steps } from '../requests.ts';
+import type { Row } from '../values/value.ts';
+import type { Execution } from './execution.ts';
+import { findMatches, nullRow, Operator, type PlannedExpression, type Sink } from './operator.ts';
+import type { JoinSink, Scan } from './scan.ts';
+
+/** One side of the OR, and a scan that finds at least the rows that satisfy it. */
+export interface UnionBranch {
+  readonly test: PlannedExpression;
+  readonly scan: Scan;
+}
+
+export class IndexUnion extends Operator {
+  readonly #condition: PlannedExpression;
+  readonly #branches: readonly UnionBranch[];
+  readonly #width: number;
+
+  /** `width` is the number of values in a row of the query. */
+  constructor(condition: PlannedExpression, branches: readonly UnionBranch[], width: number) {
+    super();
+    this.#condition = condition;
+    this.#branches = branches;
+    this.#width = width;
+  }
+
+  *run(sink: Sink, wanted: number): Steps<void> {
+    yield* this.#read(nullRow(this.#width), (rows) => this.emit(rows, sink), wanted);
+  }
+
+  /** Finds the rows for each outer row of a join, in order. Returns false if `sink` did. */
+  *lookUp(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
+    for (const [owner, outerRow] of outerRows.entries()) {
+      const send = (rows: Row[]): Steps<boolean> => {
+        this.actual.rows += rows.length;
+        return sink(rows, new Array(rows.length).fill(owner));
+      };
+      if (!(yield* this.#read(outerRow, send, wanted))) return false;
+    }
+    return true;
+  }
+
+  *#read(outerRow: Row, send: (rows: Row[]) => Steps<boolean>, wanted: number): Steps<boolean> {
+    for (const [position, { scan }] of this.#branches.entries()) {
+      const sink: JoinSink = (rows) => this.#sendOwn(position, rows, send);
+      if (!(yield* scan.lookUp([outerRow], sink, wanted))) return false;
+    }
+    return true;
+  }
+
+  /** Sends the rows that satisfy the side at `position`, and no earlier side. */
+  *#sendOwn(position: number, found: Row[], send: (rows: Row[]) => Steps<boolean>): Steps<boolean> {
+    let rows = found;
+    for (let side = 0; side <= position; side++) {
+      const matches = new Set(yield* findMatches([this.#branches[side]!.test], rows));
+      rows = rows.filter((_, at) => matches.has(at) === (side === position));
+    }
+    return yield* send(rows);
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, {
+      operator: 'Index Union',
+      detail: this.#condition.format(),
+      inputs: this.#branches.map(({ scan }) => scan),
+    });
+  }
+}
