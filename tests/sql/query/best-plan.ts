@@ -70,6 +70,12 @@ export class CountingDatabase {
     }
   }
 
+  /** Returns the operators of a statement's plan, without their estimates. */
+  planOf(text: string, parameters: readonly SqlValue[]): string {
+    const { rows } = this.connection.run(`EXPLAIN ${text}`, parameters);
+    return rows.map(([line]) => String(line).replaceAll('+', '')).join('\n');
+  }
+
   #count(request: SqlRequest, response: unknown): void {
     if (request.kind !== 'get' && request.kind !== 'scan') return;
     const { length } = response as Entry[];
@@ -135,10 +141,14 @@ export class Sample {
     const isSmall = (relation: Relation): boolean =>
       Number(sqlite.prepare(countText(query, relation)).get()![0]) <= SMALL_ROWS_MAX;
     const small = query.relations.filter(isSmall);
+    const tried = new Set<string>();
     for (const forced of forcedTexts(query, (relation) => small.includes(relation))) {
-      const statement = parse(forced);
       // The planner may decline a visible index, and its reasons differ between the databases.
-      for (const mode of MODES) run(mode, statement, best.keys);
+      for (const mode of MODES) {
+        const plan = this.databases[mode].planOf(forced, parameters);
+        if (!tried.has(plan)) run(mode, parse(forced), best.keys);
+        tried.add(plan);
+      }
     }
     return { text, parameters, chosen, best };
   }

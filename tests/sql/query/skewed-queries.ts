@@ -10,7 +10,6 @@ import {
   LIVE,
   type SkewedSchema,
   type SkewedTable,
-  shuffled,
   type Value,
 } from './skewed-schema.ts';
 
@@ -51,6 +50,15 @@ export function viewFilters({ alias, view }: Relation): string[] {
 
 export function generateQuery(random: Random, schema: SkewedSchema): SkewedQuery {
   return new Builder(random, schema).query();
+}
+
+/**
+ * Lists each column as often as conditions should use it. Applications index the columns that they
+ * search, and a lookup of an ID leaves the planner little to decide.
+ */
+function filterColumns({ columns, indexes }: SkewedTable): string[] {
+  const indexed = indexes.slice(1).flat();
+  return [...Object.keys(columns), ...indexed, ...indexed, 'status', 'status'];
 }
 
 class Builder {
@@ -143,14 +151,17 @@ class Builder {
   #addFilters(): void {
     const random = this.#random;
     const candidates = this.#relations.filter(({ view }) => view?.kind !== 'grouped');
-    const unfiltered = candidates.flatMap((relation) =>
-      Object.keys(relation.table.columns).map((column) => ({ relation, column })),
+    let unfiltered = candidates.flatMap((relation) =>
+      filterColumns(relation.table).map((column) => ({ relation, column })),
     );
-    const count = random.pick([1, 2, 2, 2, 3, 3, 4]);
-    for (const { relation, column } of shuffled(random, unfiltered).slice(0, count)) {
+    for (let count = random.pick([1, 2, 2, 2, 3, 3, 4]); count > 0; count--) {
+      const { relation, column } = random.pick(unfiltered);
+      unfiltered = unfiltered.filter(
+        (each) => each.relation !== relation || each.column !== column,
+      );
       let filter = this.#comparison(relation, column);
       if (random.chance(1, 8)) {
-        const other = random.pick(Object.keys(relation.table.columns));
+        const other = random.pick(filterColumns(relation.table));
         filter = `(${filter} OR ${this.#comparison(relation, other)})`;
       }
       relation.filters.push(filter);
