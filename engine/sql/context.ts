@@ -75,6 +75,8 @@ export interface SqlContext {
   readonly inTransaction: boolean;
   /** Whether operators yield `PAUSE` (requests.ts) while they compute without reading. */
   readonly isInterruptible: boolean;
+  /** Whether every SELECT also returns the plan that EXPLAIN ANALYZE would. */
+  readonly measuresQueries: boolean;
   /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
   readonly transaction?: SqlTransactionState | undefined;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
@@ -102,6 +104,7 @@ export function createContext(
     limits?: Partial<SqlLimits> | undefined;
     env?: SqlEnv | undefined;
     isInterruptible?: boolean | undefined;
+    measuresQueries?: boolean | undefined;
   } = {},
 ): SqlContext {
   const random = new Random(1);
@@ -112,6 +115,7 @@ export function createContext(
     session: createSession(),
     inTransaction: false,
     isInterruptible: options.isInterruptible ?? false,
+    measuresQueries: options.measuresQueries ?? false,
     tables: new Map(),
     plans: new WeakMap(),
     analyses: { count: 0 },

@@ -7,7 +7,14 @@ import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
 import type { PlanActual, PlanNode } from './plan/plan-node.ts';
-import { Execution, forEachBatch, planRows, planSelect, viewPlanner } from './query/index.ts';
+import {
+  Execution,
+  forEachBatch,
+  planRows,
+  planSelect,
+  sendRows,
+  viewPlanner,
+} from './query/index.ts';
 import { runSelect } from './query/plan-cache.ts';
 import { type Entry, finished, type Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
@@ -25,7 +32,7 @@ export interface StatementResult {
   changes: number;
   /** The INTEGER PRIMARY KEY of the last row inserted, if the table has one. */
   lastInsertId?: bigint;
-  /** Set by EXPLAIN. */
+  /** Set by EXPLAIN, and by a SELECT if the context has `measuresQueries`. */
   plan?: PlanNode;
 }
 
@@ -39,8 +46,21 @@ export function executeStatement(
   parameters: readonly SqlValue[],
   context: SqlContext,
 ): Steps<StatementResult> {
-  if (statement.kind === 'select') return runSelect(statement, parameters, context);
-  return executeCommand(statement, parameters, context);
+  if (statement.kind !== 'select') return executeCommand(statement, parameters, context);
+  if (context.measuresQueries) return measureSelect(statement, parameters, context);
+  return runSelect(statement, parameters, context);
+}
+
+function* measureSelect(
+  select: Select,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
+): Steps<StatementResult> {
+  const execution = new Execution(context, parameters, true);
+  execution.isExplained = true;
+  const query = yield* planSelect(select, execution);
+  yield* sendRows(query);
+  return { columns: query.columns, changes: 0, plan: query.explain() };
 }
 
 function* executeCommand(

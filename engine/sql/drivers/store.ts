@@ -42,6 +42,8 @@ export interface ConnectionOptions {
   readonly onRows?: ((rows: readonly Row[]) => void) | undefined;
   /** Makes `start` also pause in a statement that computes for long without a request. */
   readonly isInterruptible?: boolean | undefined;
+  /** Adds the plan of EXPLAIN ANALYZE to the result of every SELECT, which is then not cached. */
+  readonly measuresQueries?: boolean | undefined;
   /** The prefix of every key. Default: the tuple `('sql')`. */
   readonly prefix?: Uint8Array | undefined;
   readonly limits?: Partial<SqlLimits> | undefined;

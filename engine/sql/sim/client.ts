@@ -45,6 +45,8 @@ export interface SimulatedSqlOptions {
   readonly env?: SqlEnv | undefined;
   /** A statement that returns more rows fails with FERRIS_TOO_LARGE. Default: no limit. */
   readonly rowsMax?: number | undefined;
+  /** Adds the plan of EXPLAIN ANALYZE to the result of every SELECT, which is then not cached. */
+  readonly measuresQueries?: boolean | undefined;
   /** A deliberate bug, for showing that it corrupts indexes. */
   readonly shortcut?: Shortcut | undefined;
 }
