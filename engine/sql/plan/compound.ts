@@ -13,7 +13,7 @@ import { comparisonAffinity } from '../values/affinity.ts';
 import type { Collations } from '../values/order.ts';
 import { heldRowsCost } from './cost.ts';
 import { factsOf } from './facts.ts';
-import type { RelationColumn, ResolvedQuery, Restriction } from './relation.ts';
+import type { RelationColumn, ResolvedQuery } from './relation.ts';
 import { type QueryScope, sortKey } from './scope.ts';
 import { ordinalPosition } from './select-list.ts';
 
@@ -26,7 +26,7 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
   const sortKeys = planCompoundOrder(select, queries, collations.order);
   const limit = resolveLimit(select, scope);
   /** A condition can move into the queries only if all of them compare its column in the same way. */
-  const canMove = ({ position }: Restriction): boolean => {
+  const canMove = (position: number): boolean => {
     const { affinity, collation } = columns[position]!;
     const own = queries.map((query) => query.columns[position]!);
     return (
@@ -41,7 +41,8 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
     correlated: queries.some(({ correlated }) => correlated),
     findOutput: (expression) => findOutput(expression, queries),
     *plan({ restrictions = [], isCompared } = {}) {
-      const request = { restrictions: restrictions.filter(canMove), isCompared };
+      const movable = restrictions.filter(({ positions }) => positions.every(canMove));
+      const request = { restrictions: movable, isCompared };
       let inputs = [yield* queries[0]!.plan(request)];
       for (const [at, { operator }] of select.compound.entries()) {
         inputs.push(yield* queries[at + 1]!.plan(request));

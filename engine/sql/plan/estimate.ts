@@ -35,6 +35,8 @@ export interface TableFacts extends TableStatistics {
 const GUESS = {
   tableRows: 1000,
   equality: 0.01,
+  /** Probes cover the indexed columns, and the others tend to have few values. */
+  unprobedEquality: 0.1,
   oneBound: 1 / 4,
   twoBounds: 1 / 64,
   pattern: 0.05,
@@ -174,7 +176,8 @@ export class Estimator {
     // In a join, the side with fewer distinct values is assumed to refer only to those of the other.
     const others = terms.map(({ values }) => this.distinct(values[0]!) ?? 0);
     const most = Math.max(distinct ?? 0, ...others);
-    const each = most > 0 ? (1 - (distribution?.nullShare ?? 0)) / most : GUESS.equality;
+    const guess = this.tables.has(relation) ? GUESS.unprobedEquality : GUESS.equality;
+    const each = most > 0 ? (1 - (distribution?.nullShare ?? 0)) / most : guess;
     return { terms, share: count * each };
   }
 

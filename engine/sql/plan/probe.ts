@@ -3,14 +3,13 @@
 // A probe reads the first entries of a range. If there are more, it also reads the last ones, and
 // extrapolates from the part of the key space that the two pages cover:
 //
-//     status = 'done'    ids 1 to 32 ............................ ids 99,969 to 100,000
-//                        32 entries in 0.03% of the range, so there are about 100,000
+//     status = 'done'    ids 1 to 16 ............................ ids 99,985 to 100,000
+//                        16 entries in 0.016% of the range, so there are about 100,000
 //
 // A probe joins no read set, and its entries are never used as rows.
 
-import { compareBytes } from '../../base/bytes.ts';
 import { scanRanges } from '../query/key-ranges.ts';
-import { type KeyRange, type Source, type Steps, scanPage } from '../requests.ts';
+import { type KeyRange, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
 import type { Distribution } from '../statistics/stored.ts';
 import { ValueReader } from '../storage/codec.ts';
 import { readPart } from '../storage/key-parts.ts';
@@ -24,14 +23,16 @@ import type { TableFacts } from './estimate.ts';
 import type { Facts } from './facts.ts';
 import { positionBetween } from './interpolate.ts';
 
-const PAGE_ENTRIES = 32;
+const PAGE_ENTRIES = 16;
+/** Primary keys are usually spread evenly, so fewer of them show the size of a table. */
+const TABLE_PAGE_ENTRIES = 5;
 /** The number of probes for one statement, after which the remaining estimates are guesses. */
 const PROBES_MAX = 100;
 /** The number of values of an IN list that are probed. The others are assumed to be similar. */
 const RANGES_MAX = 8;
 /** The limits of an extrapolation, and its result if the keys give no clue. */
 const ENTRIES_MAX = 1e7;
-const ENTRIES_GUESS = 3000;
+const ENTRIES_GUESS = 10_000;
 
 interface Probe {
   readonly entries: number;
@@ -48,8 +49,9 @@ export function* probeTable(
   facts: Facts,
 ): Steps<TableFacts | undefined> {
   if (facts.spent.probes >= PROBES_MAX) return undefined;
-  const whole = (index: Index): Steps<Probe> => probe(index, prefixRange(index.prefix), facts);
-  const rows = Math.max(1, (yield* whole(table.primaryKey)).entries);
+  const whole = (index: Index, page?: number): Steps<Probe> =>
+    probe(index, prefixRange(index.prefix), facts, page);
+  const rows = Math.max(1, (yield* whole(table.primaryKey, TABLE_PAGE_ENTRIES)).entries);
   const probed: ProbedTerms[] = [];
   const distributions: Distribution[] = [];
   const assumptions: Parameters<Facts['assume']>[] = [];
@@ -72,13 +74,13 @@ export function* probeTable(
       const parts = path.index.parts.slice(0, condition.equalities.length);
       if (parts.length === 0 || distributions.some((other) => sameParts(other.parts, parts)))
         continue;
-      const distinct = countDistinct(yield* whole(path.index), parts.length);
+      const distinct = countDistinct(yield* whole(path.index), parts.length, rows);
       distributions.push({ parts, distinct, nullShare: 0, common: [], histogram: [] });
     }
   }
 
   // While a plan reads a short range, the sizes of the long ones do not matter.
-  const short = assumptions.filter(([entries]) => entries < PAGE_ENTRIES);
+  const short = assumptions.filter(([entries]) => entries < 2 * PAGE_ENTRIES);
   for (const assumption of short.length > 0 ? short : assumptions) facts.assume(...assumption);
   probed.sort((a, b) => b.terms.length - a.terms.length);
   return { rows, distributions, partialEntries: new Map(), probed };
@@ -99,35 +101,42 @@ function* countEntries(
   return entries * Math.max(1, ranges.length / RANGES_MAX);
 }
 
-function* probe(index: Index, range: KeyRange, facts: Facts): Steps<Probe> {
+function* probe(index: Index, range: KeyRange, facts: Facts, page = PAGE_ENTRIES): Steps<Probe> {
   facts.spent.probes++;
   const source: Source = { ...index.source, kind: 'statistics' };
-  const first = yield* scanPage(source, range, PAGE_ENTRIES);
-  const isComplete = first.length < PAGE_ENTRIES;
-  const last = isComplete ? [] : yield* scanPage(source, range, PAGE_ENTRIES, true);
-  const later = last.filter(([key]) => compareBytes(key, first.at(-1)![0]) > 0).reverse();
-  const keys = [...first, ...later].map(([key]) => valuesOfKey(index, key));
-  return { keys, entries: later.length < PAGE_ENTRIES ? keys.length : extrapolate(keys) };
+  const first = yield* scanPage(source, range, page);
+  const last =
+    first.length < page
+      ? []
+      : yield* scanPage(source, rangeAfter(range, first.at(-1)![0]), page, true);
+  const keys = [...first, ...last.toReversed()].map(([key]) => valuesOfKey(index, key));
+  return { keys, entries: last.length < page ? keys.length : extrapolate(keys, page) };
 }
 
-/** Estimates the number of entries in a range from its first and its last page. */
-function extrapolate(keys: readonly Row[]): number {
+/** Estimates the number of entries in a range from the keys of its first and its last page. */
+function extrapolate(keys: readonly Row[], page: number): number {
   const first = keys[0]!;
   const last = keys.at(-1)!;
-  const part = first.findIndex((value, at) => compareValues(value, last[at] ?? null) !== 0);
+  const part = first.findIndex((value, at) => compareValues(value, last[at]!) !== 0);
   const positionOf = (key: Row): number =>
     positionBetween(first[part] ?? null, last[part] ?? null, key[part] ?? null) ?? NaN;
-  const covered = positionOf(keys[PAGE_ENTRIES - 1]!) + 1 - positionOf(keys[PAGE_ENTRIES]!);
-  const entries = covered > 0 ? (keys.length - 2) / covered : ENTRIES_GUESS;
-  return Math.min(ENTRIES_MAX, Math.max(keys.length, entries));
+  const entriesIf = (covered: number): number =>
+    covered > 0 ? Math.min(ENTRIES_MAX, 1 + (page - 1) / covered) : ENTRIES_GUESS;
+  // With skewed values, one page suggests far too many entries and the other far too few.
+  const product = entriesIf(positionOf(keys[page - 1]!)) * entriesIf(1 - positionOf(keys[page]!));
+  return Math.max(keys.length, Math.round(Math.sqrt(product)));
 }
 
 /** Estimates the number of distinct values of the first `count` columns of an index. */
-function countDistinct({ keys, entries }: Probe, count: number): number {
+function countDistinct({ keys, entries }: Probe, count: number, rows: number): number {
   const seen = new Set(keys.map((key) => rowHashKey(key.slice(0, count)))).size;
   if (entries === keys.length || seen === 1) return Math.max(1, seen);
-  // If each page has a single value, the runs of equal values are only known to be longer than that.
-  return seen > 2 ? (entries * seen) / keys.length : Math.max(2, Math.sqrt(entries / PAGE_ENTRIES));
+  const atMost = Math.max(seen, (rows * seen) / keys.length);
+  if (seen > 2) return atMost;
+  // Each page has a single value, so the runs of equal values are longer than a page.
+  const [least, greatest] = [keys[0]![0], keys.at(-1)![0]];
+  if (typeof least !== 'bigint' || typeof greatest !== 'bigint') return Math.sqrt(2 * atMost);
+  return Math.min(atMost, Math.abs(Number(greatest - least)) + seen - 1);
 }
 
 function valuesOfKey({ prefix, parts }: Index, key: Uint8Array): Row {

@@ -18,6 +18,9 @@ import { positionOf } from './index-keys.ts';
 import type { OfferedOrder, Relation, Restriction } from './relation.ts';
 import type { QueryScope } from './scope.ts';
 
+/** A condition in terms of a relation's columns, which the subquery replaces with its own. */
+type Template = Restriction['applyTo'];
+
 /**
  * Returns a condition in the form in which `relation` can apply it, if there is one.
  * @param outer the row from which a join condition gets its values while the subquery runs
@@ -28,48 +31,81 @@ export function restrictionFor(
   scope: QueryScope,
   outer: OuterRow,
 ): Restriction | undefined {
-  const { expression: node, test, span } = condition;
+  const { expression, test, span } = condition;
   if (test.compiled.hasSubquery || test.compiled.isVolatile) return undefined;
+  const finder = new TemplateFinder(relation, scope, outer);
+  const applyTo = finder.find(expression);
   const isTentative = condition.isTentative || test.relations !== relation.bit;
-  if (node.kind === 'between' || node.kind === 'in-list') {
-    const position = positionOf(node.operand, relation, scope);
-    if (position !== undefined && operandsOf(node).slice(1).every(isConstant))
-      return { position, span, isTentative, applyTo: (operand) => ({ ...node, operand }) };
-  }
-  if (node.kind !== 'binary' || !COMMUTED[node.operator]) return undefined;
-  for (const [side, other] of [
-    ['left', 'right'],
-    ['right', 'left'],
-  ] as const) {
-    const position = positionOf(node[side], relation, scope);
-    const value = position !== undefined && valueFor(relation, node, other, scope, outer);
-    if (!value) continue;
-    const applyTo = (column: Expression): Binary => ({ ...node, [side]: column, [other]: value });
-    return { position, span, isTentative, applyTo };
-  }
-  return undefined;
+  return applyTo && { positions: finder.positions, span, isTentative, applyTo };
 }
 
-/** Returns one side of a comparison in a form that the subquery can evaluate, if that is safe. */
-function valueFor(
-  { bit }: Relation,
-  node: Binary,
-  side: 'left' | 'right',
-  scope: QueryScope,
-  outer: OuterRow,
-): Expression | undefined {
-  if (isConstant(node[side])) return node[side];
-  const left = scope.plan(node.left, WHERE);
-  const right = scope.plan(node.right, WHERE);
-  const [value, column] = side === 'left' ? [left, right] : [right, left];
-  // The comparison must treat as equal the same values as a GROUP BY or DISTINCT on the column.
-  const actual = conversionFor(left.compiled, right.compiled);
-  const own = conversionFor(column.compiled);
-  const isSafe =
-    (actual.affinity ?? own.affinity) === own.affinity && actual.collation === own.collation;
-  if (!isSafe || value.relations & bit) return undefined;
-  return bindReference(value.relations === 0 ? value : inRow(value, outer), node[side].span);
+/**
+ * Accepts only the conditions that treat as equal the same values as a GROUP BY or DISTINCT on the
+ * column does, because the subquery may apply them before it groups its rows.
+ */
+class TemplateFinder {
+  /** The columns that the templates so far refer to. */
+  readonly positions: number[] = [];
+  readonly #relation: Relation;
+  readonly #scope: QueryScope;
+  readonly #outer: OuterRow;
+
+  constructor(relation: Relation, scope: QueryScope, outer: OuterRow) {
+    this.#relation = relation;
+    this.#scope = scope;
+    this.#outer = outer;
+  }
+
+  find(node: Expression): Template | undefined {
+    if (node.kind === 'between' || node.kind === 'in-list' || node.kind === 'like') {
+      const position = this.#column(node.operand);
+      if (position === undefined || !operandsOf(node).slice(1).every(isConstant)) return undefined;
+      const { affinity, collation } = this.#relation.columns[position]!;
+      if (node.kind === 'like' && (affinity !== 'TEXT' || collation === 'RTRIM')) return undefined;
+      return (columns) => ({ ...node, operand: columns[position]! });
+    }
+    if (node.kind !== 'binary') return undefined;
+    if (COMMUTED[node.operator])
+      return this.#comparison(node, 'left', 'right') ?? this.#comparison(node, 'right', 'left');
+    if (node.operator !== 'AND' && node.operator !== 'OR') return undefined;
+    const left = this.find(node.left);
+    const right = left && this.find(node.right);
+    return right && ((columns) => ({ ...node, left: left(columns), right: right(columns) }));
+  }
+
+  #comparison(node: Binary, side: Side, other: Side): Template | undefined {
+    const position = this.#column(node[side]);
+    const value = position !== undefined && this.#value(node, other);
+    return value
+      ? (columns) => ({ ...node, [side]: columns[position], [other]: value })
+      : undefined;
+  }
+
+  #column(node: Expression): number | undefined {
+    const position = positionOf(node, this.#relation, this.#scope);
+    if (position !== undefined) this.positions.push(position);
+    return position;
+  }
+
+  /** Returns one side of a comparison in a form that the subquery can evaluate, if that is safe. */
+  #value(node: Binary, side: Side): Expression | undefined {
+    if (isConstant(node[side])) return node[side];
+    const left = this.#scope.plan(node.left, WHERE);
+    const right = this.#scope.plan(node.right, WHERE);
+    const [value, column] = side === 'left' ? [left, right] : [right, left];
+    const actual = conversionFor(left.compiled, right.compiled);
+    const own = conversionFor(column.compiled);
+    const isSafe =
+      (actual.affinity ?? own.affinity) === own.affinity && actual.collation === own.collation;
+    if (!isSafe || value.relations & this.#relation.bit) return undefined;
+    return bindReference(
+      value.relations === 0 ? value : inRow(value, this.#outer),
+      node[side].span,
+    );
+  }
 }
+
+type Side = 'left' | 'right';
 
 function inRow(value: PlannedExpression, outer: OuterRow): PlannedExpression {
   const { evaluate } = value.compiled;

@@ -64,17 +64,18 @@ export interface OfferedOrder {
   isProvided: boolean;
 }
 
-/** A comparison of one result column with other values, in the enclosing query (pushdown.ts). */
+/** A condition of the enclosing query on the result columns (pushdown.ts). */
 export interface Restriction {
-  readonly position: number;
-  /** The comparison's place in the statement, unless it is in a view. */
+  /** The result columns that it refers to. */
+  readonly positions: readonly number[];
+  /** The condition's place in the statement, unless it is in a view. */
   readonly span: Span | undefined;
   /** See `Condition.isTentative`. */
   readonly isTentative: boolean;
-  /** The query sets this if it applies the comparison. */
+  /** The query sets this if it applies the condition. */
   isApplied?: true;
-  /** Returns the comparison, with `column` in place of the result column. */
-  applyTo(column: Expression): Expression;
+  /** Returns the condition, with an element of `columns` in place of each result column. */
+  applyTo(columns: readonly Expression[]): Expression;
 }
 
 /** The description of a relation, which has one of `table`, `query` and `call`. */

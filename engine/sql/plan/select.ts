@@ -209,13 +209,16 @@ class SimpleSelect implements ResolvedQuery {
 
   /** Returns a condition of the enclosing query for WHERE, if it cannot change the other rows. */
   #restrict(restriction: Restriction): Condition | undefined {
-    const { source, value } = this.#outputs[restriction.position]!;
-    if (value.slot === undefined || this.#select.limit) return undefined;
-    const isAmong = (keys: readonly PlannedExpression[]): boolean =>
-      keys.some(({ slot }) => slot === value.slot);
-    if (this.#isGrouped && !isAmong(this.#groupKeys)) return undefined;
-    if (!this.#windows.every(({ partitionBy }) => isAmong(partitionBy))) return undefined;
-    const condition = new Condition(restriction.applyTo(source), this.#scope, undefined);
+    const canMove = (position: number): boolean => {
+      const { slot } = this.#outputs[position]!.value;
+      const isAmong = (keys: readonly PlannedExpression[]): boolean =>
+        keys.some((key) => key.slot === slot);
+      if (slot === undefined || (this.#isGrouped && !isAmong(this.#groupKeys))) return false;
+      return this.#windows.every(({ partitionBy }) => isAmong(partitionBy));
+    };
+    if (this.#select.limit || !restriction.positions.every(canMove)) return undefined;
+    const sources = this.#outputs.map(({ source }) => source);
+    const condition = new Condition(restriction.applyTo(sources), this.#scope, undefined);
     condition.span = restriction.span;
     condition.isTentative = restriction.isTentative;
     restriction.isApplied = true;

@@ -151,7 +151,7 @@ export class HashJoin extends Join<Operator> {
   readonly #keys: readonly HashKey[];
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
-  /** The inner rows by key. They are read when the first outer row arrives. */
+  /** The inner rows by key, once they have been read. */
   #buckets: Map<string, Row[]> | undefined;
   /** In a right or full join, the inner rows that have had no match so far. */
   readonly #unmatched: Set<Row> | undefined;
@@ -176,7 +176,12 @@ export class HashJoin extends Join<Operator> {
   }
 
   override *run(sink: Sink, wanted: number): Steps<void> {
-    if ((yield* this.joinOuterRows(sink, wanted)) && this.#unmatched) {
+    // If either input is empty, the other need not be read, so the cheaper one starts.
+    const { outer, inner } = this.inputs;
+    if (!this.isLeft && !this.#hasOverflowed && inner.estimate.cost < outer.estimate.cost)
+      this.#buckets = yield* this.#readInner();
+    const isEmpty = this.#buckets?.size === 0 && !this.#hasOverflowed;
+    if ((isEmpty || (yield* this.joinOuterRows(sink, wanted))) && this.#unmatched) {
       this.#buckets ??= yield* this.#readInner();
       const { offset } = this.inputs.relation;
       const blank = nullRow(this.#width);
