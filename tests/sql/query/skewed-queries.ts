@@ -61,6 +61,20 @@ function filterColumns({ columns, indexes }: SkewedTable): string[] {
   return [...Object.keys(columns), ...indexed, ...indexed, 'status', 'status'];
 }
 
+/** Joining several tables to one parent multiplies their rows. Larger joins are not ordinary. */
+const COMBINATIONS_MAX = 20_000;
+
+/** Returns the number of rows in the join of a parent with those of `tables` that refer to it. */
+function combinations(parent: SkewedTable, tables: readonly SkewedTable[]): number {
+  const children = tables
+    .filter(({ parents }) => parents.includes(parent))
+    .map(({ columns }) => Map.groupBy(columns[foreignKey(parent)]!, (id) => id));
+  let total = 0;
+  for (const id of parent.columns['id']!)
+    total += children.reduce((product, rows) => product * (rows.get(id)?.length ?? 1), 1);
+  return total;
+}
+
 class Builder {
   readonly #random: Random;
   readonly #schema: SkewedSchema;
@@ -110,6 +124,8 @@ class Builder {
         if (other.table.parents.includes(table))
           return [{ table, link: `{${alias}.id} = {${other.alias}.${foreignKey(table)}}` }];
         if (!table.parents.includes(other.table)) return [];
+        const used = this.#relations.map((relation) => relation.table);
+        if (combinations(other.table, [table, ...used]) > COMBINATIONS_MAX) return [];
         const link = `{${alias}.${foreignKey(other.table)}} = {${other.alias}.id}`;
         return [{ table, link, parent: other.table }];
       }),
