@@ -12,7 +12,13 @@ import type { Estimate, PlannedExpression } from '../query/operator.ts';
 import { coveredColumns } from '../storage/rows.ts';
 import type { Index, KeyPart, Table } from '../storage/schema.ts';
 import type { Collation } from '../values/collation.ts';
-import { type Alternative, type Condition, isEquality, type Term } from './conditions.ts';
+import {
+  type Alternative,
+  type Condition,
+  isEquality,
+  sameTerms,
+  type Term,
+} from './conditions.ts';
 import { keysLookedUp, scanCost } from './cost.ts';
 import { type Estimator, valueCount } from './estimate.ts';
 import { expressionId, type KeyId, partId } from './index-keys.ts';
@@ -145,11 +151,16 @@ export function chooseAccessPath(
 }
 
 function sizeOf(path: AccessPath, relation: Relation, estimator: Estimator): PathSize {
+  const counted: Term[][] = [];
   let ranges = 0;
   let entries = 0;
   for (const { equalities, bounds } of path.alternatives) {
+    const terms = [...equalities, ...bounds];
+    // Every side of an OR may repeat the same join condition.
+    if (counted.some((other) => sameTerms(other, terms))) continue;
+    counted.push(terms);
     ranges += equalities.reduce((product, term) => product * valueCount(term), 1);
-    entries += estimator.entries(relation, path.storedIndex, [...equalities, ...bounds]);
+    entries += estimator.entries(relation, path.storedIndex, terms);
   }
   return { ranges, entries: Math.min(entries, estimator.rows(relation)) };
 }

@@ -10,11 +10,10 @@ import { computed, type PlannedExpression } from '../query/operator.ts';
 import type { Steps } from '../requests.ts';
 import type { Expression, InList, InSelect, Literal, Parameter, Span } from '../syntax/ast.ts';
 import { expandRows } from '../syntax/rows.ts';
-import { findNode, isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
+import { isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
 import { applyAffinity, type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
 import { type Collation, collationKey } from '../values/collation.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { boundValues } from './columns.ts';
 import { formatExpression } from './format-expression.ts';
 import { expressionId, type KeyId, positionOf } from './index-keys.ts';
 import { globRanges, likeRanges } from './patterns.ts';
@@ -148,39 +147,46 @@ export function isBound(term: Term): boolean {
   return term.operator !== 'IN' && !isEquality(term);
 }
 
-/** Reports whether two terms come from the same comparison in the statement. */
+/** Reports whether two terms make the same comparison. */
 export function sameTerm(a: Term, b: Term): boolean {
-  return (
-    a.operator === b.operator &&
-    a.operand.node === b.operand.node &&
-    a.values[0]?.node === b.values[0]?.node
-  );
+  if (a.key !== b.key || a.operator !== b.operator) return false;
+  const [x, y] = [a.values[0], b.values[0]];
+  if (a.operator !== 'IN' && x!.slot !== undefined) return x!.slot === y!.slot;
+  return a.operand.node === b.operand.node && x?.node === y?.node;
 }
 
-/** Reports whether a value can be computed before the query runs. */
-export function isFixed({ node, compiled }: PlannedExpression): boolean {
-  if (compiled.hasSubquery || compiled.isVolatile) return false;
-  const varies = (part: Expression): boolean => {
-    if (part.kind !== 'column') return false;
-    const bound = boundValues.get(part);
-    return bound === undefined || !isFixed(bound);
-  };
-  return node === undefined || findNode(node, varies) === undefined;
+export function includesTerms(terms: readonly Term[], wanted: readonly Term[]): boolean {
+  return wanted.every((term) => terms.some((other) => sameTerm(term, other)));
+}
+
+export function sameTerms(a: readonly Term[], b: readonly Term[]): boolean {
+  return a.length === b.length && includesTerms(a, b);
+}
+
+/** Reports whether the planner can evaluate an expression, given a row of the `relations`. */
+export function isComputable(value: PlannedExpression, relations = 0): boolean {
+  const { hasSubquery, isVolatile } = value.compiled;
+  return value.relations === relations && !value.isCorrelated && !hasSubquery && !isVolatile;
+}
+
+/** Returns the result of `evaluate`, unless it fails. The query reports that, if it gets that far. */
+export function unlessFailing<T>(evaluate: () => T): T | undefined {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (isFerrisError(error)) return undefined;
+    throw error;
+  }
 }
 
 /** Returns a term's values as an index would hold them, if they are known before the query runs. */
 export function fixedValuesOf(term: Term): SqlValue[] | undefined {
-  if (!term.values.every(isFixed)) return undefined;
-  try {
-    const values = term.list
-      ? (term.list.read([]).next().value as SqlValue[])
-      : term.values.map(({ compiled }) => compiled.evaluate([]) ?? null);
-    return values.map((value) => collationKey(applyAffinity(value, term.affinity), term.collation));
-  } catch (error) {
-    // The query itself reports the error, if it ever evaluates the expression.
-    if (isFerrisError(error)) return undefined;
-    throw error;
-  }
+  const { values, list, affinity, collation } = term;
+  if (!values.every((value) => isComputable(value))) return undefined;
+  const given = list
+    ? (list.read([]).next().value as SqlValue[])
+    : unlessFailing(() => values.map(({ compiled }) => compiled.evaluate([])));
+  return given?.map((value) => collationKey(applyAffinity(value, affinity), collation));
 }
 
 /** Returns the conditions of WHERE, or of the ON clause of the relation `joined`. */

@@ -18,7 +18,14 @@ import type { Distribution, TableStatistics } from '../statistics/stored.ts';
 import type { Index, Table } from '../storage/schema.ts';
 import { compareValues } from '../values/compare.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type Condition, fixedValuesOf, isBound, sameTerm, type Term } from './conditions.ts';
+import {
+  type Condition,
+  fixedValuesOf,
+  includesTerms,
+  isBound,
+  sameTerms,
+  type Term,
+} from './conditions.ts';
 import { factsOf } from './facts.ts';
 import { type KeyId, partId } from './index-keys.ts';
 import { positionBetween } from './interpolate.ts';
@@ -29,14 +36,14 @@ import type { QueryScope } from './scope.ts';
 export interface TableFacts extends TableStatistics {
   /** The number of entries that an index has for some terms. */
   readonly probed?: readonly { index: Index; terms: readonly Term[]; entries: number }[];
+  /** The share of a few rows that passed each condition that no index serves. */
+  readonly sampled?: ReadonlyMap<Condition, number>;
 }
 
 /** The values that the estimator assumes when it knows nothing. */
 const GUESS = {
   tableRows: 1000,
   equality: 0.01,
-  /** Probes cover the indexed columns, and the others tend to have few values. */
-  unprobedEquality: 0.1,
   oneBound: 1 / 4,
   twoBounds: 1 / 64,
   pattern: 0.05,
@@ -67,10 +74,8 @@ export class Estimator {
   /** Returns the number of entries of `index` that satisfy `terms`. */
   entries(relation: Relation, index: Index, terms: readonly Term[]): number {
     const facts = this.tables.get(relation);
-    const probed = facts?.probed?.find(
-      (probe) => probe.index === index && includesAll(probe.terms, terms),
-    );
-    if (probed?.terms.length === terms.length) return probed.entries;
+    const probed = facts?.probed?.find((one) => one.index === index && sameTerms(one.terms, terms));
+    if (probed) return probed.entries;
     const rows = this.rows(relation);
     const partial = facts?.partialEntries.get(index.id) ?? rows * GUESS.partialIndex;
     return (index.whereSql === undefined ? rows : partial) * this.#shareOfTerms(relation, terms);
@@ -82,8 +87,10 @@ export class Estimator {
     let share = 1;
     for (const condition of conditions) {
       const [only, other] = relation.table ? condition.alternatives(relation) : [];
+      const sampled = this.tables.get(relation)?.sampled?.get(condition);
+      if (sampled !== undefined) share *= sampled;
       // Terms are estimated together, because two bounds on one column are not independent.
-      if (only !== undefined && only.terms.length > 0 && other === undefined)
+      else if (only !== undefined && only.terms.length > 0 && other === undefined)
         terms.push(...only.terms);
       else share *= this.#shareOfCondition(relation, condition);
     }
@@ -148,7 +155,7 @@ export class Estimator {
     if (unique) return this.#equalities(relation, termsOn(unique), undefined, rows);
 
     for (const probe of this.tables.get(relation)?.probed ?? [])
-      if (probe.index.whereSql === undefined && includesAll(terms, probe.terms))
+      if (probe.index.whereSql === undefined && includesTerms(terms, probe.terms))
         return { terms: probe.terms, share: probe.entries / rows };
 
     const keys = equalities.map(({ key }) => key);
@@ -176,8 +183,7 @@ export class Estimator {
     // In a join, the side with fewer distinct values is assumed to refer only to those of the other.
     const others = terms.map(({ values }) => this.distinct(values[0]!) ?? 0);
     const most = Math.max(distinct ?? 0, ...others);
-    const guess = this.tables.has(relation) ? GUESS.unprobedEquality : GUESS.equality;
-    const each = most > 0 ? (1 - (distribution?.nullShare ?? 0)) / most : guess;
+    const each = most > 0 ? (1 - (distribution?.nullShare ?? 0)) / most : GUESS.equality;
     return { terms, share: count * each };
   }
 
@@ -271,10 +277,6 @@ function keysOf({ table }: Relation, { parts }: Distribution): KeyId[] {
 /** Returns the number of values that a term compares its key with. */
 export function valueCount({ values, list }: Term): number {
   return list?.estimatedLength() ?? values.length;
-}
-
-function includesAll(terms: readonly Term[], wanted: readonly Term[]): boolean {
-  return wanted.every((term) => terms.some((other) => sameTerm(term, other)));
 }
 
 function combinations(lists: readonly SqlValue[][]): Row[] {

@@ -9,10 +9,11 @@
 //   assumption, which is computed again before every run.
 
 import type { Execution } from '../query/execution.ts';
-import { finished, type Steps } from '../requests.ts';
+import { type Entry, finished, type Steps } from '../requests.ts';
 import { readStatistics, type TableStatistics } from '../statistics/stored.ts';
 import { isTable } from '../storage/catalog.ts';
 import type { Table } from '../storage/schema.ts';
+import type { Row } from '../values/value.ts';
 
 const PLAN_LIFETIME_MS = 1000;
 /** An assumption holds if the numbers of rows differ by at most this factor, or are both small. */
@@ -25,9 +26,20 @@ interface Assumption {
   measure(): Steps<number>;
 }
 
+/** The result of a probe (probe.ts). */
+export interface Probe {
+  /** The estimated number of entries in the range. */
+  readonly entries: number;
+  /** The entries that were read, and the values of their keys. */
+  readonly read: readonly Entry[];
+  readonly keys: readonly Row[];
+}
+
 export class Facts {
-  /** The number of probes and of alternative plans for views so far. Both are limited. */
-  readonly spent = { probes: 0, viewPlans: 0 };
+  /** The probes so far, by range. A view that is planned several times repeats none of them. */
+  readonly probes = new Map<string, Probe>();
+  /** The alternative plans for views that are being made, and those made inside another so far. */
+  readonly viewPlans = { open: 0, nested: 0 };
   readonly #execution: Execution;
   readonly #statistics = new Map<Table, TableStatistics | undefined>();
   readonly #assumptions: Assumption[] = [];

@@ -12,14 +12,19 @@ import type {
   TableReference,
 } from '../syntax/ast.ts';
 import { binary } from '../syntax/build.ts';
+import { isConstant, operandsOf, splitAt } from '../syntax/walk.ts';
 import { type ColumnMatch, referenceTo } from './columns.ts';
-import { type Condition, splitConditions } from './conditions.ts';
+import { COMMUTED, Condition, splitConditions } from './conditions.ts';
+import { positionOf } from './index-keys.ts';
 import { resolveCommonTable, resolveView, viewColumns } from './named-queries.ts';
 import type { Relation, RelationSource } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
 import { findTableFunction } from './tables.ts';
 
 const FROM: Clause = { name: 'FROM', allowsAliases: false, allowsAggregates: false };
+
+/** A longer OR would become a deep expression, whose evaluation would also be repeated. */
+const IMPLIED_SIDES_MAX = 16;
 
 type Content = Pick<RelationSource, 'table' | 'query' | 'call'>;
 
@@ -104,7 +109,42 @@ export function planConditions({ from, where }: Select, scope: QueryScope): Cond
       conditions.push(condition);
     }
   }
-  return conditions.concat(splitConditions(where, scope));
+  const written = conditions.concat(splitConditions(where, scope));
+  return written.concat(written.flatMap((condition) => impliedConditions(condition, scope)));
+}
+
+/**
+ * Derives conditions on single tables from an OR that involves several, so that each table can be
+ * filtered before the join. `(a.x = 1 AND b.y = 2) OR (a.x = 3 AND b.y = 4)` implies `a.x IN (1, 3)`.
+ */
+function impliedConditions(condition: Condition, scope: QueryScope): Condition[] {
+  const { expression, test, outerJoin } = condition;
+  const sides = splitAt('OR', expression);
+  if (sides.length < 2 || sides.length > IMPLIED_SIDES_MAX) return [];
+  if (outerJoin || scope.relations.some(({ isPreserved }) => isPreserved)) return [];
+  const joinAll = (operator: 'AND' | 'OR', parts: Expression[]): Expression =>
+    parts.reduce((left, right) => binary(left, operator, right, expression.span));
+  return scope.relations.flatMap((relation) => {
+    if ((test.relations & relation.bit) === 0 || test.relations === relation.bit) return [];
+    // Only plain comparisons qualify, because they cannot fail on the rows that the join discards.
+    const isOwn = (part: Expression): boolean => {
+      const [first, ...others] = operandsOf(part);
+      const isComparison =
+        part.kind === 'binary' ? part.operator in COMMUTED : /^(between|in-list)$/.test(part.kind);
+      return (
+        isComparison &&
+        positionOf(first!, relation, scope) !== undefined &&
+        others.every(isConstant)
+      );
+    };
+    const own = sides.map((side) => splitAt('AND', side).filter(isOwn));
+    if (own.some((parts) => parts.length === 0)) return [];
+    const implied = joinAll(
+      'OR',
+      own.map((parts) => joinAll('AND', parts)),
+    );
+    return new Condition(implied, scope, undefined);
+  });
 }
 
 function usingCondition(

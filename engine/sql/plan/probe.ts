@@ -6,111 +6,173 @@
 //     status = 'done'    ids 1 to 16 ............................ ids 99,985 to 100,000
 //                        16 entries in 0.016% of the range, so there are about 100,000
 //
-// A probe joins no read set, and its entries are never used as rows.
+// The rows that a probe of the table has read also serve as a small sample for the conditions that
+// no index serves. A probe joins no read set, so its entries never become rows of the result.
 
+import { hex } from '../../base/bytes.ts';
 import { scanRanges } from '../query/key-ranges.ts';
+import { nullRow } from '../query/operator.ts';
 import { type KeyRange, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
 import type { Distribution } from '../statistics/stored.ts';
 import { ValueReader } from '../storage/codec.ts';
 import { readPart } from '../storage/key-parts.ts';
 import { prefixRange } from '../storage/keys.ts';
+import { rowDecoder } from '../storage/rows.ts';
 import type { Index, Table } from '../storage/schema.ts';
 import { compareValues, rowHashKey } from '../values/compare.ts';
+import { isTrue } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';
-import type { AccessPath, KeyCondition } from './access-path.ts';
-import { fixedValuesOf, sameTerm, type Term } from './conditions.ts';
+import { type AccessPath, type KeyCondition, readsEveryRow } from './access-path.ts';
+import {
+  type Condition,
+  fixedValuesOf,
+  isComputable,
+  sameTerms,
+  unlessFailing,
+} from './conditions.ts';
 import type { TableFacts } from './estimate.ts';
-import type { Facts } from './facts.ts';
+import type { Facts, Probe } from './facts.ts';
 import { positionBetween } from './interpolate.ts';
+import type { Relation } from './relation.ts';
 
 const PAGE_ENTRIES = 16;
-/** Primary keys are usually spread evenly, so fewer of them show the size of a table. */
+/** The values of a one-column primary key are usually spread evenly, so fewer of them show the size of a table. */
 const TABLE_PAGE_ENTRIES = 5;
 /** The number of probes for one statement, after which the remaining estimates are guesses. */
 const PROBES_MAX = 100;
 /** The number of values of an IN list that are probed. The others are assumed to be similar. */
 const RANGES_MAX = 8;
-/** The limits of an extrapolation, and its result if the keys give no clue. */
+/** The limit of an extrapolation, and its result if the keys give no clue. */
 const ENTRIES_MAX = 1e7;
 const ENTRIES_GUESS = 10_000;
 
-interface Probe {
-  readonly entries: number;
-  /** The values of the keys that were read. */
-  readonly keys: readonly Row[];
-}
-
 type ProbedTerms = NonNullable<TableFacts['probed']>[number];
 
-/** Estimates the size of a table, and the entries that each of the paths would read. */
+/**
+ * Estimates the size of a table, the entries that each of the paths would read, and the share of the
+ * rows that pass each of the `filters`.
+ */
 export function* probeTable(
-  table: Table,
+  relation: Relation,
   paths: readonly AccessPath[],
+  filters: readonly Condition[],
   facts: Facts,
 ): Steps<TableFacts | undefined> {
-  if (facts.spent.probes >= PROBES_MAX) return undefined;
-  const whole = (index: Index, page?: number): Steps<Probe> =>
-    probe(index, prefixRange(index.prefix), facts, page);
-  const rows = Math.max(1, (yield* whole(table.primaryKey, TABLE_PAGE_ENTRIES)).entries);
-  const probed: ProbedTerms[] = [];
-  const distributions: Distribution[] = [];
-  const assumptions: Parameters<Facts['assume']>[] = [];
+  if (facts.probes.size >= PROBES_MAX) return undefined;
+  const table = relation.table!;
+  const isShort = filters.length === 0 && table.primaryKey.parts.length === 1;
+  const page = isShort ? TABLE_PAGE_ENTRIES : PAGE_ENTRIES;
+  const whole = yield* probe(table.primaryKey, undefined, facts.probes, page);
+  const rows = Math.max(1, whole.entries);
+  const ranges = paths.filter((path) => !path.isLookup && !readsEveryRow(path));
+  return {
+    rows,
+    probed: yield* probeKnownRanges(table, ranges, rows, facts),
+    distributions: yield* probeDistinctValues(ranges, rows, facts),
+    sampled: new Map(filters.map((each) => [each, sampleShare(each, relation, whole, facts)])),
+    partialEntries: new Map(),
+  };
+}
 
+/** Probes the ranges whose bounds are known. The result starts with those of the most terms. */
+function* probeKnownRanges(
+  table: Table,
+  paths: readonly AccessPath[],
+  rows: number,
+  facts: Facts,
+): Steps<ProbedTerms[]> {
+  const probed: ProbedTerms[] = [];
+  const assumptions: Parameters<Facts['assume']>[] = [];
   for (const path of paths) {
-    if (path.isLookup || facts.spent.probes >= PROBES_MAX) continue;
     for (const condition of path.alternatives) {
+      const index = path.storedIndex;
       const terms = [...condition.equalities, ...condition.bounds];
-      if (terms.length === 0 && path.index.whereSql === undefined) continue;
-      if (probed.some((other) => isSame(other, path.storedIndex, terms))) continue;
+      if (probed.some((other) => other.index === index && sameTerms(other.terms, terms))) continue;
       const [isKnown, usesParameters] = facts.watch(() => terms.every(fixedValuesOf));
-      if (isKnown) {
-        const measure = (): Steps<number> => countEntries(table, path, condition, facts);
-        const entries = yield* measure();
-        probed.push({ index: path.storedIndex, terms, entries: Math.min(entries, rows) });
-        if (usesParameters) assumptions.push([entries, measure]);
-        continue;
-      }
-      // The values come from another table or a subquery, so the best guess is an average one.
-      const parts = path.index.parts.slice(0, condition.equalities.length);
-      if (parts.length === 0 || distributions.some((other) => sameParts(other.parts, parts)))
-        continue;
-      const distinct = countDistinct(yield* whole(path.index), parts.length, rows);
-      distributions.push({ parts, distinct, nullShare: 0, common: [], histogram: [] });
+      if (!isKnown || facts.probes.size >= PROBES_MAX) continue;
+      const entries = yield* countEntries(table, path, condition, facts.probes);
+      probed.push({ index, terms, entries: Math.min(entries, rows) });
+      if (usesParameters) assumptions.push([entries, () => countEntries(table, path, condition)]);
     }
   }
-
   // While a plan reads a short range, the sizes of the long ones do not matter.
   const short = assumptions.filter(([entries]) => entries < 2 * PAGE_ENTRIES);
   for (const assumption of short.length > 0 ? short : assumptions) facts.assume(...assumption);
-  probed.sort((a, b) => b.terms.length - a.terms.length);
-  return { rows, distributions, partialEntries: new Map(), probed };
+  return probed.sort((a, b) => b.terms.length - a.terms.length);
+}
+
+/** A value that comes from another table or a subquery is assumed to be an average one. */
+function* probeDistinctValues(
+  paths: readonly AccessPath[],
+  rows: number,
+  facts: Facts,
+): Steps<Distribution[]> {
+  const found = new Map<string, Distribution>();
+  for (const { index, alternatives } of paths) {
+    const { equalities } = alternatives[0]!;
+    const name = equalities.map(({ key }) => key).join();
+    const isKnown = equalities.every(({ values }) => values.every((value) => isComputable(value)));
+    if (isKnown || found.has(name) || facts.probes.size >= PROBES_MAX) continue;
+    const parts = index.parts.slice(0, equalities.length);
+    const whole = yield* probe(index, undefined, facts.probes);
+    const distinct = countDistinct(whole, parts.length, rows);
+    found.set(name, { parts, distinct, nullShare: 0, common: [], histogram: [] });
+  }
+  return [...found.values()];
+}
+
+/** Tests a condition on the rows that a probe has read. Half a match stands for a rare one. */
+function sampleShare({ test }: Condition, relation: Relation, whole: Probe, facts: Facts): number {
+  const decode = rowDecoder(relation.table!, relation.usedColumns);
+  const before = nullRow(relation.offset);
+  const rows = whole.read.map(([key, value]) => before.concat(decode(key, value)));
+  const passes = (row: Row): boolean =>
+    isTrue(unlessFailing(() => test.compiled.evaluate(row)) ?? null);
+  return (
+    Math.max(
+      0.5,
+      facts.estimate(() => rows.filter(passes).length),
+    ) / Math.max(1, rows.length)
+  );
 }
 
 function* countEntries(
   table: Table,
   path: AccessPath,
   condition: KeyCondition,
-  facts: Facts,
+  earlier?: Facts['probes'],
 ): Steps<number> {
   // A cached plan runs this with other parameters, for which a value may fail to compute.
   if (![...condition.equalities, ...condition.bounds].every(fixedValuesOf)) return Infinity;
   const ranges = yield* scanRanges(table, { ...path, alternatives: [condition] }, []);
   let entries = 0;
   for (const range of ranges.slice(0, RANGES_MAX))
-    entries += (yield* probe(path.index, range, facts)).entries;
+    entries += (yield* probe(path.index, range, earlier)).entries;
   return entries * Math.max(1, ranges.length / RANGES_MAX);
 }
 
-function* probe(index: Index, range: KeyRange, facts: Facts, page = PAGE_ENTRIES): Steps<Probe> {
-  facts.spent.probes++;
+/** Probes a range, by default the whole index, unless that is among the `earlier` probes. */
+function* probe(
+  index: Index,
+  range: KeyRange = prefixRange(index.prefix),
+  earlier?: Facts['probes'],
+  page = PAGE_ENTRIES,
+): Steps<Probe> {
+  const name = earlier && `${hex(range.start)} ${hex(range.end)} ${page}`;
+  if (name && earlier.has(name)) return earlier.get(name)!;
   const source: Source = { ...index.source, kind: 'statistics' };
   const first = yield* scanPage(source, range, page);
-  const last =
-    first.length < page
-      ? []
-      : yield* scanPage(source, rangeAfter(range, first.at(-1)![0]), page, true);
-  const keys = [...first, ...last.toReversed()].map(([key]) => valuesOfKey(index, key));
-  return { keys, entries: last.length < page ? keys.length : extrapolate(keys, page) };
+  const rest = first.length === page && rangeAfter(range, first.at(-1)![0]);
+  const last = rest ? yield* scanPage(source, rest, page, true) : [];
+  const read = [...first, ...last.toReversed()];
+  const keys = read.map(([key]) => valuesOfKey(index, key));
+  const result = {
+    read,
+    keys,
+    entries: last.length < page ? keys.length : extrapolate(keys, page),
+  };
+  if (name) earlier.set(name, result);
+  return result;
 }
 
 /** Estimates the number of entries in a range from the keys of its first and its last page. */
@@ -136,23 +198,11 @@ function countDistinct({ keys, entries }: Probe, count: number, rows: number): n
   // Each page has a single value, so the runs of equal values are longer than a page.
   const [least, greatest] = [keys[0]![0], keys.at(-1)![0]];
   if (typeof least !== 'bigint' || typeof greatest !== 'bigint') return Math.sqrt(2 * atMost);
-  return Math.min(atMost, Math.abs(Number(greatest - least)) + seen - 1);
+  return Math.min(atMost, Math.abs(Number(greatest - least)) + 1);
 }
 
 function valuesOfKey({ prefix, parts }: Index, key: Uint8Array): Row {
   const reader = new ValueReader();
   reader.reset(key, prefix.length);
   return parts.map((part) => readPart(reader, part));
-}
-
-function isSame(probed: ProbedTerms, index: Index, terms: readonly Term[]): boolean {
-  return (
-    probed.index === index &&
-    probed.terms.length === terms.length &&
-    probed.terms.every((term, at) => sameTerm(term, terms[at]!))
-  );
-}
-
-function sameParts(a: Distribution['parts'], b: Distribution['parts']): boolean {
-  return a.length === b.length && a.every((part, at) => part === b[at]);
 }

@@ -214,6 +214,7 @@ export class ExpressionScope implements Scope {
   #clause: Clause;
   #relations = 0;
   #usesOuterQuery = false;
+  #usesBoundRow = false;
   #lastSlot: number | undefined;
   #lastAlias: Expression | undefined;
   readonly #slots: number[] = [];
@@ -243,6 +244,7 @@ export class ExpressionScope implements Scope {
       compiled,
       node: (expression.kind === 'column' && this.#lastAlias) || expression,
       relations: this.#relations,
+      isCorrelated: this.#usesOuterQuery || this.#usesBoundRow,
       slot: expression.kind === 'column' ? this.#lastSlot : undefined,
       slots: this.#slots,
       subplans: this.#subplans,
@@ -261,7 +263,7 @@ export class ExpressionScope implements Scope {
     const matches = query.findColumns(reference);
     if (matches.length === 1) return this.#read(matches[0]!);
     if (matches.length > 1) return this.#coalesce(matches);
-    if (reference.slots) return boundValues.get(reference)!.compiled;
+    if (reference.slots) return this.#bound(boundValues.get(reference)!);
     const aliased = this.#findAlias(reference);
     if (aliased !== undefined) return this.#alias(aliased);
     if (query.outer === undefined) throw unknownColumn(reference);
@@ -275,6 +277,11 @@ export class ExpressionScope implements Scope {
     this.#lastSlot = slotOf(match);
     this.#slots.push(this.#lastSlot);
     return readColumn(match);
+  }
+
+  #bound({ compiled, relations, isCorrelated = false }: PlannedExpression): Operand {
+    this.#usesBoundRow ||= relations !== 0 || isCorrelated;
+    return compiled;
   }
 
   /** Reads a column of FULL JOIN ... USING, which comes from whichever table has a row. */

@@ -55,6 +55,8 @@ const VALUES: Clause = {
   allowsAggregates: true,
   allowsWindows: true,
 };
+/** The share of the groups that is assumed to pass HAVING. */
+const HAVING_GUESS = 0.1;
 const GROUP_BY: Clause = { name: 'GROUP BY', allowsAliases: true, allowsAggregates: false };
 const HAVING: Clause = { name: 'HAVING', allowsAliases: true, allowsAggregates: true };
 const GROUPED_ORDER_BY: Clause = { ...HAVING, name: 'ORDER BY', allowsWindows: true };
@@ -281,7 +283,8 @@ class SimpleSelect implements ResolvedQuery {
     const { rows, cost } = input.root.estimate;
     const count = keys.length === 0 ? 1 : Math.min(rows, input.countGroups(keys));
     let root: Operator = groups.expect(count, cost + rowsCost(rows));
-    if (this.#having) root = new Filter(root, [this.#having]).expect(count / 2, root.estimate.cost);
+    if (this.#having)
+      root = new Filter(root, [this.#having]).expect(count * HAVING_GUESS, root.estimate.cost);
     return { ...input, root, isOrdered: keys.length === 0 };
   }
 }

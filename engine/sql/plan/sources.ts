@@ -25,6 +25,7 @@ import {
   type OrderRequest,
   type PathRequest,
   readsEveryRow,
+  termsOf,
 } from './access-path.ts';
 import {
   allPaths,
@@ -34,9 +35,9 @@ import {
   preferringIndexes,
   type UnionCandidate,
 } from './candidates.ts';
-import type { Condition } from './conditions.ts';
+import { type Condition, isComputable } from './conditions.ts';
 import { rowsCost } from './cost.ts';
-import { Estimator } from './estimate.ts';
+import { Estimator, type TableFacts } from './estimate.ts';
 import { factsOf } from './facts.ts';
 import { probeTable } from './probe.ts';
 import { orderFor, restrictionFor } from './pushdown.ts';
@@ -69,8 +70,8 @@ export interface Source extends Estimate {
   build(): Lookup;
 }
 
-/** Views multiply when each is planned in several ways, so a statement has this many extra plans. */
-const VIEW_PLANS_MAX = 100;
+/** Alternative plans for the views inside an alternative plan would multiply, so they are limited. */
+const NESTED_VIEW_PLANS_MAX = 50;
 /** The number of rows that a table-valued function is assumed to return. */
 const FUNCTION_ROWS = 10;
 
@@ -127,8 +128,7 @@ export class Sources {
     yield* facts.readStatistics();
     for (const relation of tables) {
       let known = facts.statisticsOf(relation.table!);
-      if (this.#isCompared)
-        known ??= yield* probeTable(relation.table!, this.#pathsToProbe(relation), facts);
+      if (this.#isCompared) known ??= yield* this.#probe(relation);
       if (known !== undefined) this.estimator.tables.set(relation, known);
     }
   }
@@ -143,11 +143,24 @@ export class Sources {
     return compete(linked) || (isNarrow && allPaths(linked).some((path) => path.usesOuterRow));
   }
 
-  #pathsToProbe(relation: Relation): AccessPath[] {
+  #probe(relation: Relation): Steps<TableFacts | undefined> {
     const others = this.#scope.relations.filter((other) => other !== relation);
     const masks = [0, ~relation.bit, ...others.map(({ bit }) => bit)];
     const all = new Set(masks.map((available) => this.#candidatesFor(relation, available)));
-    return [...all].flatMap(allPaths);
+    const indexed = allPaths(this.#candidatesFor(relation, 0)).flatMap(termsOf);
+    const isIndexed = (condition: Condition): boolean =>
+      condition.alternatives(relation).some(({ terms }) => terms.some((t) => indexed.includes(t)));
+    // A filter affects the choice only through the rows that it leaves for a join or a limit.
+    const matters = others.length > 0 || this.#isLimited || this.#request.isCompared;
+    const filters = this.conditionsFor(relation).filter(
+      (condition) => matters && isComputable(condition.test, relation.bit) && !isIndexed(condition),
+    );
+    return probeTable(
+      relation,
+      [...all].flatMap(allPaths),
+      filters,
+      factsOf(this.#scope.execution),
+    );
   }
 
   /**
@@ -264,11 +277,14 @@ export class Sources {
 
   *#dependentView(relation: Relation, joined: number, runs: number): Steps<Source | undefined> {
     const links = joined & linksOf(this.conditionsFor(relation));
-    const { spent } = factsOf(this.#scope.execution);
-    const isPlanned = this.#viewPlans.has(`${relation.bit} ${links} false`);
-    if (links === 0 || (!isPlanned && spent.viewPlans++ >= VIEW_PLANS_MAX)) return undefined;
+    if (links === 0) return undefined;
     const whole = yield* this.#viewSource(relation, 0, undefined);
+    const { viewPlans } = factsOf(this.#scope.execution);
+    const isNested = viewPlans.open > 0 && !this.#viewPlans.has(`${relation.bit} ${links} false`);
+    if (isNested && viewPlans.nested++ >= NESTED_VIEW_PLANS_MAX) return undefined;
+    viewPlans.open++;
     const source = yield* this.#viewSource(relation, links, undefined);
+    viewPlans.open--;
     // Unless the conditions have reached an index, each run would read the whole view.
     if (source.cost > whole.cost / 2) return undefined;
     const [rows, cost] = [runs * source.rows, runs * source.cost];

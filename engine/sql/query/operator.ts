@@ -34,6 +34,8 @@ export interface PlannedExpression {
   readonly node?: Expression;
   /** The FROM items that it refers to, as the union of their `Relation.bit`. */
   readonly relations: number;
+  /** True if it uses a value from the current row of an enclosing query. */
+  readonly isCorrelated?: boolean;
   /** If the expression is only a column of this query, the column's position in a row. */
   readonly slot: number | undefined;
   /** The positions of the columns that it reads outside its subqueries, if they are known. */

@@ -55,6 +55,7 @@ export function* runSelect(
     const reads = yield* readTables([select], execution, descriptors);
     const query = yield* planWithTables(select, execution);
     plan = { reads, execution, query, facts: factsByExecution.get(execution), isIdle: false };
+    plan.facts?.probes.clear();
     if (execution.memoryBytes === 0 && !execution.hasReadParameters)
       context.plans.set(select, plan);
   }
