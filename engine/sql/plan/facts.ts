@@ -38,7 +38,7 @@ export interface Probe {
 export class Facts {
   /** The probes so far, by range. A view that is planned several times repeats none of them. */
   readonly probes = new Map<string, Probe>();
-  /** The alternative plans for views that are being made, and those made inside another so far. */
+  /** The alternative plans for views that are being made, and those made inside the outermost. */
   readonly viewPlans = { open: 0, nested: 0 };
   readonly #execution: Execution;
   readonly #statistics = new Map<Table, TableStatistics | undefined>();

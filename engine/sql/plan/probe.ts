@@ -88,11 +88,13 @@ function* probeKnownRanges(
       const index = path.storedIndex;
       const terms = [...condition.equalities, ...condition.bounds];
       if (probed.some((other) => other.index === index && sameTerms(other.terms, terms))) continue;
-      const [isKnown, usesParameters] = facts.watch(() => terms.every(fixedValuesOf));
-      if (!isKnown || facts.probes.size >= PROBES_MAX) continue;
-      const entries = yield* countEntries(table, path, condition, facts.probes);
+      const [ranges, usesParameters] = facts.watch(() => knownRanges(table, path, condition));
+      if (ranges === undefined || facts.probes.size >= PROBES_MAX) continue;
+      const entries = yield* countEntries(path.index, ranges, facts.probes);
       probed.push({ index, terms, entries: Math.min(entries, rows) });
-      if (usesParameters) assumptions.push([entries, () => countEntries(table, path, condition)]);
+      const measure = (): Steps<number> =>
+        countEntries(path.index, knownRanges(table, path, condition) ?? []);
+      if (usesParameters) assumptions.push([entries, measure]);
     }
   }
   // While a plan reads a short range, the sizes of the long ones do not matter.
@@ -136,18 +138,20 @@ function sampleShare({ test }: Condition, relation: Relation, whole: Probe, fact
   );
 }
 
-function* countEntries(
+/** Returns the ranges of one alternative of a path, if computing them needs no row and no request. */
+function knownRanges(
   table: Table,
   path: AccessPath,
   condition: KeyCondition,
-  earlier?: Facts['probes'],
-): Steps<number> {
-  // A cached plan runs this with other parameters, for which a value may fail to compute.
-  if (![...condition.equalities, ...condition.bounds].every(fixedValuesOf)) return Infinity;
-  const ranges = yield* scanRanges(table, { ...path, alternatives: [condition] }, []);
+): KeyRange[] | undefined {
+  if (![...condition.equalities, ...condition.bounds].every(fixedValuesOf)) return undefined;
+  return scanRanges(table, { ...path, alternatives: [condition] }, []).next().value as KeyRange[];
+}
+
+function* countEntries(index: Index, ranges: KeyRange[], earlier?: Facts['probes']): Steps<number> {
   let entries = 0;
   for (const range of ranges.slice(0, RANGES_MAX))
-    entries += (yield* probe(path.index, range, earlier)).entries;
+    entries += (yield* probe(index, range, earlier)).entries;
   return entries * Math.max(1, ranges.length / RANGES_MAX);
 }
 

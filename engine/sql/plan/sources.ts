@@ -13,7 +13,7 @@ import { FunctionScan } from '../query/function-scan.ts';
 import { IndexUnion } from '../query/index-union.ts';
 import type { Lookup } from '../query/join.ts';
 import { hasSingleKey } from '../query/key-ranges.ts';
-import type { Estimate } from '../query/operator.ts';
+import type { Estimate, Operator } from '../query/operator.ts';
 import { Scan } from '../query/scan.ts';
 import { type OuterRow, SubqueryScan } from '../query/streaming.ts';
 import type { Steps } from '../requests.ts';
@@ -74,6 +74,9 @@ export interface Source extends Estimate {
 const NESTED_VIEW_PLANS_MAX = 50;
 /** The number of rows that a table-valued function is assumed to return. */
 const FUNCTION_ROWS = 10;
+
+/** The plan of a view without conditions, which every plan of the enclosing query can share. */
+const plainPlans = new WeakMap<Relation, Operator>();
 
 export class Sources {
   readonly estimator: Estimator;
@@ -282,7 +285,7 @@ export class Sources {
     const { viewPlans } = factsOf(this.#scope.execution);
     const isNested = viewPlans.open > 0 && !this.#viewPlans.has(`${relation.bit} ${links} false`);
     if (isNested && viewPlans.nested++ >= NESTED_VIEW_PLANS_MAX) return undefined;
-    viewPlans.open++;
+    if (viewPlans.open++ === 0) viewPlans.nested = 0;
     const source = yield* this.#viewSource(relation, links, undefined);
     viewPlans.open--;
     // Unless the conditions have reached an index, each run would read the whole view.
@@ -302,11 +305,10 @@ export class Sources {
       .filter(({ test }) => (test.relations & ~(links | relation.bit)) === 0)
       .map((condition) => ({ condition, as: restrictionFor(relation, condition, scope, outer) }));
     const restrictions = offered.flatMap(({ as }) => as ?? []);
-    const input = yield* relation.query!.plan({
-      restrictions,
-      order,
-      isCompared: this.#isCompared,
-    });
+    const isPlain = restrictions.length === 0 && order === undefined;
+    const request = { restrictions, order, isCompared: this.#isCompared };
+    const input = (isPlain && plainPlans.get(relation)) || (yield* relation.query!.plan(request));
+    if (isPlain) plainPlans.set(relation, input);
     const { rows, cost } = input.estimate;
     if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, rows));
     const { name, offset } = relation;

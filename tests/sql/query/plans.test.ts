@@ -106,7 +106,7 @@ describe('joins', () => {
   const leftJoin = join.replace('JOIN', 'LEFT JOIN');
 
   test.for<Case>([
-    [join, 'Lookup Join, Seq Scan, Key Lookup', 2650, 6],
+    [join, 'Hash Join, Seq Scan, Seq Scan', 2550, 4],
     [`${join} WHERE c.id = 7`, 'Lookup Join, Key Lookup, Index Scan', 101, 3],
     [`${join} WHERE o.id = 7`, 'Lookup Join, Key Lookup, Key Lookup', 2, 2],
     [`${join} WHERE city = 'city1'`, 'Lookup Join, Filter, Seq Scan, Index Scan', 550, 7],
@@ -144,13 +144,13 @@ describe('EXPLAIN', () => {
   const text = `SELECT c.email, sum(total) AS spent FROM customers c JOIN orders o ON customer = c.id
     WHERE c.id IN (?, 2) AND (total > (SELECT 47) OR total < 0) GROUP BY 1 ORDER BY spent DESC LIMIT 1`;
 
-  test('returns the plan as rows, and reads only the schema', () => {
+  test('returns the plan as rows, and reads only the schema and the statistics', () => {
     const kinds = new Set<string>();
     const connection = connect(`${SHOP};${INDEXES}`, {
       onRequest: (request) => 'source' in request && kinds.add(request.source.kind),
     });
     kinds.clear();
-    expect(connection.run(`EXPLAIN ${text}`, [1n]).rows.flat()).toEqual([
+    expect(connection.run(`EXPLAIN ${text}`, [1n]).rows.map(([line]) => line)).toEqual([
       'Limit 1',
       '-> Top-N Sort by sum(total) DESC',
       '   -> HashAggregate sum(total) by c.email',
@@ -160,13 +160,20 @@ describe('EXPLAIN', () => {
       '         -> SubPlan 1 (runs once)',
       '            -> Result',
     ]);
-    expect([...kinds]).toEqual(['schema']);
+    expect([...kinds]).toEqual(['schema', 'statistics']);
   });
 
   test('ANALYZE adds the counts of each node', () => {
     const { columns, rows } = indexed.run(`EXPLAIN ANALYZE ${text}`, [1n]);
-    expect(columns).toEqual(['plan', 'rows', 'keys', 'round_trips', 'conflict_ranges']);
-    expect(rows.slice(3, 6).map((row) => row.slice(1))).toEqual([
+    expect(columns).toEqual([
+      'plan',
+      'rows',
+      'keys',
+      'round_trips',
+      'conflict_ranges',
+      'estimated_rows',
+    ]);
+    expect(rows.slice(3, 6).map((row) => row.slice(1, 5))).toEqual([
       [4n, 0n, 0n, 0n],
       [2n, 2n, 1n, 2n],
       [100n, 200n, 3n, 102n],

@@ -88,7 +88,7 @@ describe('index advice', () => {
   test.for<[string, string]>([
     ["email LIKE '%7'", 'pattern'],
     ["email <> ''", 'only excludes'],
-    ["email = '' OR profile = ''", 'every side of this OR'],
+    ["email = '' OR profile = ''", 'each of its sides'],
     ["julianday('now') - julianday(email) > 7", 'a column on one side'],
   ])('no index is proposed for %s', ([condition, reason]) => {
     const [advice] = analyze(
