@@ -52,6 +52,8 @@ const GUESS = {
 };
 /** The values of a longer IN list are taken to be average. */
 const LIST_VALUES_MAX = 200;
+/** The number of recent estimates for each table that are searched before one is computed. */
+const ESTIMATES_KEPT = 16;
 
 /** Estimates the rows of the relations of one SELECT. */
 export class Estimator {
@@ -61,6 +63,7 @@ export class Estimator {
   readonly queryRows = new Map<Relation, number>();
   readonly #scope: QueryScope;
   readonly #conditions: readonly Condition[];
+  readonly #estimates = new Map<Relation, Group[]>();
 
   constructor(scope: QueryScope, conditions: readonly Condition[]) {
     this.#scope = scope;
@@ -124,10 +127,16 @@ export class Estimator {
 
   #shareOfTerms(relation: Relation, terms: readonly Term[]): number {
     if (terms.length === 0) return 1;
-    const rows = this.rows(relation);
     if (!this.tables.has(relation)) return this.#multiplyShares(relation, terms);
-    const { execution } = this.#scope;
-    return factsOf(execution).estimate(() => rows * this.#multiplyShares(relation, terms)) / rows;
+    // A cached plan repeats each estimate for new parameters, so none is made twice.
+    const made = this.#estimates.get(relation) ?? [];
+    const earlier = made.find((estimate) => sameTerms(estimate.terms, terms));
+    if (earlier) return earlier.share;
+    const rows = this.rows(relation);
+    const countRows = (): number => rows * this.#multiplyShares(relation, terms);
+    const share = factsOf(this.#scope.execution).estimate(countRows) / rows;
+    this.#estimates.set(relation, [{ terms, share }, ...made.slice(0, ESTIMATES_KEPT)]);
+    return share;
   }
 
   /** Divides terms into groups whose shares are known, and assumes that those are independent. */
@@ -206,6 +215,7 @@ export class Estimator {
   }
 }
 
+/** Some terms, and the share of the rows that satisfy all of them. */
 interface Group {
   readonly terms: readonly Term[];
   readonly share: number;

@@ -38,8 +38,8 @@ export interface Probe {
 export class Facts {
   /** The probes so far, by range. A view that is planned several times repeats none of them. */
   readonly probes = new Map<string, Probe>();
-  /** The alternative plans for views that are being made, and those made inside the outermost. */
-  readonly viewPlans = { open: 0, nested: 0 };
+  /** The number of plans for joined views that are being made for lookups, and of all so far. */
+  readonly viewPlans = { open: 0, count: 0 };
   readonly #execution: Execution;
   readonly #statistics = new Map<Table, TableStatistics | undefined>();
   readonly #assumptions: Assumption[] = [];

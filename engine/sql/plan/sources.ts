@@ -70,8 +70,8 @@ export interface Source extends Estimate {
   build(): Lookup;
 }
 
-/** Alternative plans for the views inside an alternative plan would multiply, so they are limited. */
-const NESTED_VIEW_PLANS_MAX = 50;
+/** Alternative plans for nested views multiply. After this many, they are not nested any more. */
+const VIEW_PLANS_MAX = 300;
 /** The number of rows that a table-valued function is assumed to return. */
 const FUNCTION_ROWS = 10;
 
@@ -125,7 +125,8 @@ export class Sources {
       relations.length > 1 ||
       (!isChange && tables.some((one) => allPaths(this.#candidatesFor(one, 0, true)).length > 1));
     // The size of a subquery's result can affect the plan of the enclosing query.
-    if (!hasChoice && outer === undefined && !execution.isExplained) return;
+    const isSizeUsed = outer !== undefined && !tables.every((one) => this.isPoint(one));
+    if (!hasChoice && !isSizeUsed && !execution.isExplained) return;
 
     const facts = factsOf(execution);
     yield* facts.readStatistics();
@@ -284,8 +285,8 @@ export class Sources {
     const whole = yield* this.#viewSource(relation, 0, undefined);
     const { viewPlans } = factsOf(this.#scope.execution);
     const isNested = viewPlans.open > 0 && !this.#viewPlans.has(`${relation.bit} ${links} false`);
-    if (isNested && viewPlans.nested++ >= NESTED_VIEW_PLANS_MAX) return undefined;
-    if (viewPlans.open++ === 0) viewPlans.nested = 0;
+    if (isNested && viewPlans.count > VIEW_PLANS_MAX) return undefined;
+    viewPlans.open++;
     const source = yield* this.#viewSource(relation, links, undefined);
     viewPlans.open--;
     // Unless the conditions have reached an index, each run would read the whole view.
@@ -309,6 +310,7 @@ export class Sources {
     const request = { restrictions, order, isCompared: this.#isCompared };
     const input = (isPlain && plainPlans.get(relation)) || (yield* relation.query!.plan(request));
     if (isPlain) plainPlans.set(relation, input);
+    else if (scope.relations.length > 1) factsOf(scope.execution).viewPlans.count++;
     const { rows, cost } = input.estimate;
     if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, rows));
     const { name, offset } = relation;
