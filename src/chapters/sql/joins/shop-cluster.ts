@@ -60,23 +60,24 @@ export class ShopCluster {
 class Meter implements Traffic {
   tripCount = 0;
   keyCount = 0;
-  #readsRows = false;
+  /** The kind of the latest read. The planner's reads of statistics are not counted. */
+  #kind: string | undefined;
   #inFlight = 0;
 
   observe(event: WorldEvent): void {
     switch (event.type) {
       case 'sql.request':
-        if (event.request.kind !== 'write')
-          this.#readsRows = event.request.source.kind !== 'schema';
+        if (event.request.kind !== 'write') this.#kind = event.request.source.kind;
         break;
       case 'sql.response':
-        if (this.#readsRows) this.keyCount += event.found.length;
+        if (this.#kind === 'table' || this.#kind === 'index') this.keyCount += event.found.length;
         break;
       case 'net.send':
         if (event.from === FIRST_CLIENT) this.#inFlight++;
         break;
       case 'net.deliver':
-        if (event.to === FIRST_CLIENT && --this.#inFlight === 0) this.tripCount++;
+        if (event.to === FIRST_CLIENT && --this.#inFlight === 0 && this.#kind !== 'statistics')
+          this.tripCount++;
         break;
     }
   }

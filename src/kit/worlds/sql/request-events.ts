@@ -15,12 +15,13 @@ const PREFIX_BYTES = createContext().prefix.length;
 /** Type codes are below this value, and a descending column inverts them. */
 const DESCENDING_CODE_MIN = 0x80;
 
-/** Returns the event for a read or a write. Other requests have none. */
+/** Returns the event for a read or a write. Other requests, and the planner's own, have none. */
 export function requestEvent(
   who: string,
   request: SqlRequest,
   response: unknown,
 ): SqlEvent | undefined {
+  if ('source' in request && request.source.kind === 'statistics') return undefined;
   switch (request.kind) {
     case 'get':
       return getEvent(who, request);
