@@ -4,7 +4,6 @@
 
 import { onDestroy } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
-import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
 import { type RunAction, runAction } from './actions.ts';
 import { statusOf } from './advice.ts';
 import { counted } from './counted.ts';
@@ -21,6 +20,7 @@ import KeyRanges from './view/KeyRanges.svelte';
 import LogRecords from './view/LogRecords.svelte';
 import Panel from './view/Panel.svelte';
 import Placement from './view/Placement.svelte';
+import PlanPanel from './view/PlanPanel.svelte';
 import ResultRows from './view/ResultRows.svelte';
 import Schema from './view/Schema.svelte';
 import Servers from './view/Servers.svelte';
@@ -223,11 +223,11 @@ function showLinked(): void {
     actions="none"
   >
     {#snippet controls()}
-      <div class="plan">
-        <Panel title="Plan" grows isOutdated={isBusy}>
-          {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
-        </Panel>
-      </div>
+      <PlanPanel
+        statement={latest}
+        {isBusy}
+        onrun={(text) => runExample(runAction(text, latest?.who))}
+      />
     {/snippet}
   </Figure>
 </div>
@@ -310,11 +310,6 @@ function showLinked(): void {
 
 .jump {
   justify-content: center;
-}
-
-.plan {
-  --panel-height: 4.25rem;
-  width: 100%;
 }
 
 .problem {

@@ -2,6 +2,7 @@
 
 import type { Descriptions } from '../../kit/events/description.ts';
 import { code, sentence } from '../../kit/play/sentence.ts';
+import { firstMisestimate } from '../../kit/worlds/sql/misestimate.ts';
 import { suggestionsOf, verdictOf } from './advice.ts';
 import { counted, durationText } from './counted.ts';
 import { type LabEvent, type Outcome, STOPPED, type Tuning } from './events.ts';
@@ -55,7 +56,7 @@ function openCaption({ schema, isOnStore, lookups }: LabState): string {
 }
 
 function resultCaption(outcome: Outcome, { statements, isOnStore, tuning }: LabState): string {
-  const { who, text, keysRead, records, elapsedMs } = statements.at(-1) as StatementState;
+  const { who, text, keysRead, records, elapsedMs, plan } = statements.at(-1) as StatementState;
   const { failure, columns, rowCount, changes, inTransaction } = outcome;
   const keys = counted(keysRead, 'key');
   if (failure?.code === STOPPED)
@@ -65,7 +66,8 @@ function resultCaption(outcome: Outcome, { statements, isOnStore, tuning }: LabS
     const before = statements.slice(0, -1).findLast((earlier) => earlier.text === text);
     const differs = before?.outcome && !before.outcome.failure && before.keysRead !== keysRead;
     const time = (words: string, ms: number) => (isOnStore ? '' : `${words} ${durationText(ms)}`);
-    let remark = suggestionsOf(tuning).length > 0 ? ' An index is missing.' : '';
+    let remark = plan && firstMisestimate(plan) ? ' An estimate in its plan is wrong.' : '';
+    if (suggestionsOf(tuning).length > 0) remark = ' An index is missing.';
     if (differs)
       remark = ` Last time, it read ${counted(before.keysRead, 'key')}${time(' in', before.elapsedMs)}.`;
     return `The statement reads ${keys} to return ${counted(rowCount, 'row')}${time(', and takes', elapsedMs)}.${remark}`;

@@ -148,7 +148,14 @@ export type LabStep =
       readonly purpose: string;
       readonly record: LogRecord;
     }
-  | { readonly type: 'lab.result'; readonly outcome: Outcome }
+  | {
+      readonly type: 'lab.result';
+      readonly outcome: Outcome;
+      /** The plan of a query, with the measurements of its operators. */
+      readonly plan?: PlanNode;
+      /** Analyzes the tables that a query has read, if any has changed since it was analyzed. */
+      readonly analyzeSql?: string;
+    }
   | { readonly type: 'lab.crash' | 'lab.restart' | 'lab.leader'; readonly server: number }
   | {
       readonly type: 'lab.rejected';

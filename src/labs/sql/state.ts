@@ -21,7 +21,8 @@ export interface StatementState {
   readonly text: string;
   readonly startMs: number;
   readonly elapsedMs: number;
-  readonly plan?: PlanNode;
+  readonly plan?: PlanNode | undefined;
+  readonly analyzeSql?: string | undefined;
   /** One for each table or index. */
   readonly reads: readonly Read[];
   readonly keysRead: number;
@@ -140,8 +141,10 @@ function advance(statement: StatementState, event: LabEvent): StatementState {
       const loggedBytes = statement.loggedBytes + event.record.sizeBytes;
       return { ...statement, records: [...statement.records, event.record], loggedBytes };
     }
-    case 'lab.result':
-      return { ...statement, outcome: event.outcome };
+    case 'lab.result': {
+      const { outcome, plan = statement.plan, analyzeSql } = event;
+      return { ...statement, outcome, plan, analyzeSql };
+    }
     default:
       return statement;
   }

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Fold, utf8 } from '../../../engine/index.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { firstMisestimate } from '../../../src/kit/worlds/sql/misestimate.ts';
 import { type LabAction, type OpenAction, runAction } from '../../../src/labs/sql/actions.ts';
 import { excerptOf, statusOf, suggestionsOf, verdictOf } from '../../../src/labs/sql/advice.ts';
 import { type FileContents, readFiles } from '../../../src/labs/sql/files.ts';
@@ -85,14 +86,36 @@ function testSession(open: OpenAction): void {
     expect(await tryIndex(advice[0]!.createIndex!)).toContain('reads 10 keys instead of 100');
   });
 
+  test('an index that most rows match is ignored', async () => {
+    const { tuning } = await act(runAction('ANALYZE; SELECT * FROM orders WHERE total > 0'));
+    expect(tuning?.cost.keysRead).toBe(100);
+  });
+
+  test('a wrong estimate comes with ANALYZE, but only while the statistics are stale', async () => {
+    const latestOf = async (text: string) => (await act(runAction(text))).statements.at(-1)!;
+    const query = 'SELECT count(*) FROM jobs WHERE state = 2';
+    const fresh = await latestOf(`CREATE TABLE jobs AS SELECT 1 AS state FROM orders, large, (
+      VALUES (1), (2)); ANALYZE; ${query}`);
+    expect([firstMisestimate(fresh.plan!), fresh.analyzeSql]).toEqual([undefined, undefined]);
+    const stale = await latestOf(`UPDATE Jobs SET state = 2; ${query}`);
+    expect(firstMisestimate(stale.plan!)).toMatchObject({ estimated: 1, actual: 200 });
+    expect(stale.analyzeSql).toBe('ANALYZE jobs;');
+    const fixed = await latestOf(`${stale.analyzeSql} ${query}`);
+    expect([firstMisestimate(fixed.plan!), fixed.analyzeSql]).toEqual([undefined, undefined]);
+    const change = await latestOf('EXPLAIN ANALYZE DELETE FROM jobs WHERE state = 2');
+    expect(change.analyzeSql).toBeUndefined();
+    await latestOf('DROP TABLE jobs');
+  });
+
   test('an index that reads more keys is reported as worse', async () => {
-    await act(runAction('SELECT * FROM orders WHERE total > 0'));
+    // The statistics miss these values, so the planner expects the index to match few rows.
+    await act(runAction('UPDATE orders SET total = -total; SELECT * FROM orders WHERE total < 0'));
     expect(await tryIndex('DROP INDEX a')).toContain('reads 100 keys instead of 200');
     expect(await tryIndex('CREATE INDEX a ON orders (total)')).toContain('makes it worse');
   });
 
   test('a trial does not repeat a change', async () => {
-    await act(runAction('UPDATE orders SET extra = extra + 1 WHERE total = 5'));
+    await act(runAction('UPDATE orders SET extra = extra + 1 WHERE total = -5'));
     expect(await tryIndex('DROP INDEX a')).toContain('reads 100 keys instead of 2');
     expect(await rowsOf(runAction('SELECT max(extra) FROM orders'))).toEqual([['2.0']]);
     await act(runAction('BEGIN; SELECT * FROM orders', 'B'));

@@ -1,20 +1,37 @@
 <script lang="ts">
 // A query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
-import { plural } from '../../ui/format.ts';
+import { grouped } from '../../ui/format.ts';
+import { firstMisestimate } from './misestimate.ts';
 
-let { plan }: { plan: PlanNode } = $props();
+interface Props {
+  plan: PlanNode;
+  /** Adds the estimated rows of each operator, and marks the first that is badly wrong. */
+  hasEstimates?: boolean;
+}
+let { plan, hasEstimates = false }: Props = $props();
+
+const wrong = $derived(hasEstimates ? firstMisestimate(plan)?.node : undefined);
+
+const counted = (count: number, unit: string): string =>
+  `${grouped(count)} ${unit}${count === 1 ? '' : 's'}`;
 </script>
 
-{#snippet branch({ operator, detail, actual, children }: PlanNode)}
+{#snippet branch(node: PlanNode)}
+  {@const { operator, detail, actual, children } = node}
+  {@const estimated = hasEstimates ? node.estimatedRows : undefined}
   <li>
-    <div class="operator">
+    <div class="operator" class:wraps={hasEstimates} class:wrong={node === wrong}>
       <span><b>{operator}</b> <span class="detail ui-break">{detail}</span></span>
       {#if actual}
         <span class="actual">
-          {#if actual.keys > 0}{plural(actual.keys, 'key')} →{/if}
-          {plural(actual.rows, 'row')}
+          {#if node === wrong}<span role="img" aria-label="Wrong estimate:">✗</span>{/if}
+          {#if actual.keys > 0}{counted(actual.keys, 'key')} →{/if}
+          {counted(actual.rows, 'row')}
+          {#if estimated !== undefined}(estimated {grouped(estimated)}){/if}
         </span>
+      {:else if estimated !== undefined}
+        <span class="actual">estimated {counted(estimated, 'row')}</span>
       {/if}
     </div>
     {#if children.length > 0}
@@ -65,5 +82,24 @@ li li::before {
   color: var(--ink-soft);
   font-variant-numeric: tabular-nums;
   white-space: nowrap;
+}
+
+.wraps {
+  flex-wrap: wrap;
+  row-gap: 0;
+}
+
+.wraps .actual {
+  margin-inline-start: auto;
+  white-space: normal;
+}
+
+.wrong {
+  background: var(--c-corrupt-wash);
+}
+
+.wrong .actual {
+  color: var(--ink);
+  font-weight: 700;
 }
 </style>

@@ -26,6 +26,7 @@ import {
 import { type Cost, type CsvImport, type LabEvent, type OnProgress, STOPPED } from '../events.ts';
 import type { FileContents } from '../files.ts';
 import { OPENING_QUERY, SHOP } from '../sample.ts';
+import { AnalyzedTables } from './analyzed-tables.ts';
 import { type Backend, type Call, finish, load, type Work } from './backend.ts';
 import { planCsv } from './csv.ts';
 import { loadDatabase, type OpenFile } from './database-file.ts';
@@ -56,6 +57,7 @@ export class LabDatabase {
   /** Undefined on a store. */
   readonly #servers: LabServers | undefined;
   readonly #log: EventLog;
+  readonly #analyzed: AnalyzedTables;
   readonly #inTransaction = new Set<Connection>();
   readonly #tuner = new Tuner({
     run: (statement) => this.#runStatement(statement),
@@ -81,6 +83,7 @@ export class LabDatabase {
     this.#servers = file?.isOnStore ? undefined : new LabServers(file && FILE_TRANSACTION_MS_MAX);
     this.#backend = this.#servers ?? new LabStore(pool);
     this.#log = this.#backend.log;
+    this.#analyzed = new AnalyzedTables(this.#log.keys);
   }
 
   /**
@@ -124,6 +127,8 @@ export class LabDatabase {
     this.#backend.timeMs = file.timeMs;
     const lookups = source ? findLookups(source) : [];
     const warnings = source ? yield* loadDatabase(source, this.#backend, this.#onProgress) : [];
+    // A load analyzes its tables.
+    this.#analyzed.add();
     this.#log.emit({ type: 'lab.open', file, warnings, lookups });
     if (source) return;
     this.#missing = file;
@@ -189,17 +194,21 @@ export class LabDatabase {
     const watched = yield* backend.watch(who, text, { crashes, onRead });
     const { result, keysRead, indexesRead, keysByTable, network } = watched;
 
-    if (result.plan) log.emit({ type: 'lab.plan', plan: result.plan });
+    if (result.plan && kind === 'explain') log.emit({ type: 'lab.plan', plan: result.plan });
     const { inTransaction } = rollsBack ? backend.call(who, toCall('ROLLBACK')) : result;
     if (inTransaction) this.#inTransaction.add(who);
     else this.#inTransaction.delete(who);
     const outcome = outcomeOf({ ...result, inTransaction }, log.keys);
+    const { failure } = outcome;
+    const analyzeSql =
+      failure || rollsBack ? '' : this.#analyzed.consider(text, keysByTable.keys());
     log.emit({
       type: 'lab.result',
       outcome: rollsBack ? { ...outcome, isRolledBack: true } : outcome,
+      ...(result.plan && { plan: result.plan }),
+      ...(analyzeSql && { analyzeSql }),
     });
 
-    const { failure } = outcome;
     const cost: Cost = {
       keysRead,
       ...network,
@@ -254,6 +263,8 @@ export class LabDatabase {
       rowCount += load(this.#backend, call).changes;
       this.#onProgress({ text: `Loading ${table}: ${grouped(rowCount)} rows…` });
     }
+    load(this.#backend, { text: `ANALYZE ${quoteName(table)}` });
+    this.#analyzed.add(table);
     this.#log.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
 

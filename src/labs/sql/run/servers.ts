@@ -43,7 +43,7 @@ export class LabServers implements Backend {
       // Share links replay these runs, and grouping would reorder their events.
       coordinator: { ...window, groupsAppends: false },
       server: window,
-      sql: sqlLayer({ ...SQL_OPTIONS, env }),
+      sql: sqlLayer({ ...SQL_OPTIONS, env, measuresQueries: true }),
       describe: this.log.describe,
       trace: (event: WorldEvent) => {
         if (event.type === 'sql.result') this.#result = event as SqlResultEvent;

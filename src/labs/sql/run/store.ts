@@ -132,6 +132,7 @@ export class LabStore implements Backend {
         limits: LIMITS,
         env: { now: () => this.timeMs, random: () => this.#random.below(2 ** 32) },
         isInterruptible: true,
+        measuresQueries: true,
         onRequest: (request, response) => this.#onRequest(request, response),
         onRows: (rows) => this.#onRows(rows),
       });

@@ -16,11 +16,9 @@ import { withoutCode } from './outcome.ts';
 
 export const EXPLAIN = 'EXPLAIN ';
 
-/** Advice is offered only if it could save this many keys, and this share of all keys read. */
-const SAVED_KEYS_MIN = 50;
-const SAVED_SHARE_MIN = 0.1;
-/** A read through an index costs an entry and a row. */
-const KEYS_PER_INDEXED_ROW = 2;
+/** Advice is offered only for a table that supplied this many keys, and this share of all keys. */
+const TABLE_KEYS_MIN = 50;
+const TABLE_SHARE_MIN = 0.1;
 
 export interface LabStatement {
   readonly who: Connection;
@@ -116,13 +114,11 @@ export class Tuner {
   }
 }
 
-/** The planner has no statistics, so its advice is weighed against what the statement really read. */
+/** The planner suggests any index that is cheaper, even for a table that hardly matters. */
 function usefulAdvice({ plan, cost, keysByTable }: Measurement): IndexAdvice[] {
-  // The number of rows of a join does not show how many rows of one table were needed.
-  const needed = keysByTable.size === 1 ? KEYS_PER_INDEXED_ROW * cost.rowCount : 0;
-  const savedMin = Math.max(SAVED_KEYS_MIN, SAVED_SHARE_MIN * cost.keysRead);
+  const keysMin = Math.max(TABLE_KEYS_MIN, TABLE_SHARE_MIN * cost.keysRead);
   const advice = plan ? adviceOf(plan) : [];
-  return advice.filter(({ table }) => (keysByTable.get(table) ?? 0) - needed >= savedMin);
+  return advice.filter(({ table }) => (keysByTable.get(table) ?? 0) >= keysMin);
 }
 
 /** Collects the advice of a plan, with ranges that refer to the text after `EXPLAIN`. */
