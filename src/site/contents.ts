@@ -92,6 +92,7 @@ const CHAPTERS: Record<string, ChapterDeclaration> = {
   'sql/indexes': { after: ['sql/rows'] },
   'sql/pagination': { after: ['sql/indexes'] },
   'sql/joins': { after: ['sql/indexes'], preview: 'roundTrips' },
+  'sql/planner': { after: ['sql/joins'] },
   'sql/conflicts': { after: ['transactions/serializable', 'sql/indexes'], preview: 'conflict' },
   'sql/locks': { after: ['transactions/races', 'sql/conflicts'], preview: 'deadlock' },
   'sql/migrations': { after: ['sql/conflicts', 'sql/locks'] },

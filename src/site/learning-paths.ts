@@ -14,6 +14,7 @@ export const PATHS: readonly Path[] = [
       'sql/rows',
       'sql/indexes',
       'sql/joins',
+      'sql/planner',
       'transactions/mvcc',
       'transactions/isolation',
       'transactions/races',

@@ -209,6 +209,23 @@ test('sql/joins: a foreign key has no index', () => {
   expect(planOf('SELECT * FROM orders WHERE customer_id = 1')).toBe('SCAN orders');
 });
 
+test('sql/planner: statistics change only on request, and hold an average for each index', () => {
+  db.exec(`${ORDERS}; CREATE INDEX by_status ON orders (status); ${FILL};
+    INSERT INTO orders (status) SELECT iif(rowid = 1, 'new', 'sent') FROM t`);
+  const planFor = (status: string) => planOf(`SELECT * FROM orders WHERE status = '${status}'`);
+  const statistics = () => value(db, "SELECT stat FROM sqlite_stat1 WHERE idx = 'by_status'");
+  planFor('new');
+  expect(statistics).toThrow('no such table');
+  db.exec('PRAGMA optimize');
+  expect(statistics()).toBe('1000 500');
+  db.exec("INSERT INTO orders (status) SELECT 'sent' FROM t");
+  expect(statistics()).toBe('1000 500');
+  db.exec('ANALYZE');
+  expect(statistics()).toBe('2000 1000');
+  if (!value(db, "SELECT sqlite_compileoption_used('ENABLE_STAT4')"))
+    expect(planFor('new')).toBe(planFor('sent'));
+});
+
 test('sql/conflicts: writers of different rows conflict, even with an index', () => {
   db.exec(`${ORDERS}; CREATE INDEX by_customer ON orders (customer_id)`);
   db.exec('BEGIN; UPDATE orders SET total = 0 WHERE customer_id = 1');

@@ -18,6 +18,8 @@ import { type Outcome, openDatabase, RecordedConnection } from './recorded-conne
 
 type SqlParameters = Parameters<RecordedConnection['run']>[1];
 
+type Kinds = Statement['kind'] | readonly Statement['kind'][];
+
 /** A statement of the reader's answer. */
 export interface AnswerStatement {
   readonly text: string;
@@ -79,21 +81,19 @@ export class Trial {
   }
 
   /** Runs the statements of an answer, which must satisfy `statementsOf`. */
-  runAnswer(answer: string, kind: Statement['kind'], countMax: number): void {
-    for (const { text } of statementsOf(answer, kind, countMax)) this.query(text);
+  runAnswer(answer: string, kinds: Kinds, countMax: number): void {
+    for (const { text } of statementsOf(answer, kinds, countMax)) this.query(text);
   }
 }
 
-/** Parses an answer. Throws `WrongAnswer` unless it has 1 to `countMax` statements of this kind. */
-export function statementsOf(
-  answer: string,
-  kind: Statement['kind'],
-  countMax: number,
-): AnswerStatement[] {
+/** Parses an answer. Throws `WrongAnswer` unless it has 1 to `countMax` statements of these kinds. */
+export function statementsOf(answer: string, kinds: Kinds, countMax: number): AnswerStatement[] {
   const statements = parseScript(answer);
-  const isValid = statements.every((statement) => statement.kind === kind);
+  const allowed = [kinds].flat();
+  const isValid = statements.every(({ kind }) => allowed.includes(kind));
   if (!isValid || statements.length === 0 || statements.length > countMax) {
-    const wanted = plural(countMax, `${kind.replace('-', ' ').toUpperCase()} statement`);
+    const names = allowed.map((kind) => kind.replace('-', ' ').toUpperCase());
+    const wanted = plural(countMax, `${names.join(' or ')} statement`);
     throw new WrongAnswer(`Write ${countMax > 1 ? 'at most ' : ''}${wanted} and nothing else.`);
   }
   return statements.map((statement) => {

@@ -6,6 +6,7 @@ const ROWS = 'sql/rows';
 const INDEXES = 'sql/indexes';
 const PAGINATION = 'sql/pagination';
 const JOINS = 'sql/joins';
+const PLANNER = 'sql/planner';
 const LOCKS = 'sql/locks';
 const MIGRATIONS = 'sql/migrations';
 
@@ -105,6 +106,27 @@ export const sql: readonly Term[] = [
     text: 'A join that loads one input into a hash table and matches the rows of the other input against it. It needs no index, but reads both inputs in full.',
     page: JOINS,
     markedIn: ['sql'],
+  },
+  {
+    word: 'planner statistics',
+    also: ['table statistics'],
+    text: 'A summary of a table from which the query planner estimates row counts: the number of rows, and the distribution of each column. ANALYZE collects it, and later writes do not update it.',
+    page: PLANNER,
+  },
+  {
+    word: 'selectivity',
+    text: 'The fraction of a table’s rows that satisfy a condition. The query planner estimates it to compare the costs of plans.',
+    page: PLANNER,
+  },
+  {
+    word: 'cost model',
+    text: 'The formulas with which a query planner converts estimated row counts into one number for each plan, so that it can choose the cheapest.',
+    page: PLANNER,
+  },
+  {
+    word: 'correlated columns',
+    text: 'Columns whose values depend on each other, such as a city and its country. A planner that assumes them to be independent misjudges how many rows match conditions on both.',
+    page: PLANNER,
   },
   {
     word: 'row lock',

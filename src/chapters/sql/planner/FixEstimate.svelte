@@ -1,0 +1,50 @@
+<script lang="ts">
+// Exercise: find the wrong estimate in a join, and correct it.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../kit/exercise/Exercise.svelte';
+import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
+import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import { QUERY, type RemedyAttempt, SOLUTION, START, tryRemedy } from './check.ts';
+
+let { label, children }: { label: string; children?: Snippet } = $props();
+
+const exercise = { id: 'planner/fix-estimate', title: 'Fix a join that starts at the wrong table' };
+const hints = [
+  'Press Run and read the plan. Which operator is the first to return far more rows than estimated?',
+  'A brand makes products of one category, so the second condition on products removes no rows.',
+  'ANALYZE records two columns together if an index starts with both, so the index must exist first.',
+];
+
+let attempt: RemedyAttempt | undefined = $state.raw();
+</script>
+
+<Exercise {...exercise} {label} {hints} {children} check={(made: RemedyAttempt) => made}>
+  {#snippet arena(judge, changed)}
+    <div class="query"><Statement text={QUERY} /></div>
+    <SqlAnswer
+      id={exercise.id}
+      label="Statements to run before the query"
+      start={START}
+      onrun={(text) => judge((attempt = tryRemedy(text)))}
+      onedit={() => {
+        attempt = undefined;
+        changed();
+      }}
+    />
+    {#if attempt?.plan}<PlanTree plan={attempt.plan} hasEstimates />{/if}
+  {/snippet}
+  {#snippet solution()}
+    <Statement text={SOLUTION} />
+    <p>
+      The planner now knows how many products match, so it starts from the day’s sales instead. The
+      new plan does not even read the new index.
+    </p>
+  {/snippet}
+</Exercise>
+
+<style>
+.query {
+  margin-block-end: var(--space-3);
+}
+</style>

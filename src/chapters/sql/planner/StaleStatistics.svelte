@@ -1,0 +1,95 @@
+<script lang="ts" module>
+import { prepare } from '../../../kit/play/history.ts';
+import { staleStatistics } from './scenario.ts';
+
+await prepare(staleStatistics);
+</script>
+
+<script lang="ts">
+// Figure: the planner chooses an index by the entries that it expects, and the query pays for the
+// entries that the index holds.
+import Table from '../../../kit/draw/Table.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
+import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import Entries from './Entries.svelte';
+import { CONDITIONS, IMPORTED, INDEXES, QUERY } from './world.ts';
+
+const CAPACITY = { by_customer: 1, by_status: IMPORTED + 1 };
+const PHASES = [
+  ['before', 'At first'],
+  ['stale', 'After the import'],
+  ['analyzed', 'After ANALYZE'],
+] as const;
+</script>
+
+<Figure scenario={staleStatistics} question="Which index does the planner choose?">
+  {#snippet stage({ state })}
+    <div class="ui-stack">
+      <Statement text={QUERY} />
+      {#each INDEXES as index (index)}
+        {@const scan = state.scan?.index === index ? state.scan : undefined}
+        <div class="index">
+          <Table name="Index {index}" note={CONDITIONS[index]}>
+            <div class="sides ui-equal">
+              <Entries
+                kind="estimated"
+                {index}
+                count={state.estimated[index]}
+                capacity={CAPACITY[index]}
+              />
+              <Entries
+                kind="actual"
+                {index}
+                count={state.actual[index]}
+                read={scan?.entries}
+                capacity={CAPACITY[index]}
+              />
+            </div>
+          </Table>
+          {#if scan}<b class="chosen">Chosen</b>{/if}
+        </div>
+      {/each}
+      <div class="costs ui-equal">
+        {#each PHASES as [phase, label] (phase)}
+          {@const keys = state.costs[phase]}
+          <p data-part={phase}>
+            <span class="ui-note">{label}</span>
+            <b class:ui-bad={phase === 'stale' && keys}>{keys ? `${grouped(keys)} keys` : '–'}</b>
+          </p>
+        {/each}
+      </div>
+    </div>
+  {/snippet}
+</Figure>
+
+<style>
+.index {
+  position: relative;
+}
+
+.chosen {
+  position: absolute;
+  inset: 0 0 auto auto;
+  padding: 2px var(--space-2);
+  background: var(--c-current);
+  color: var(--on-solid);
+  font-size: var(--text-label);
+}
+
+.sides {
+  gap: var(--space-3);
+}
+
+.costs p {
+  display: grid;
+  line-height: 1.2;
+  text-align: center;
+}
+
+@container figure (width >= 36rem) {
+  .costs b {
+    font-size: var(--text-h3);
+  }
+}
+</style>

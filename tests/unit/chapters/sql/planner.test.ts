@@ -1,0 +1,45 @@
+// The figure of stale statistics, and the statements that its chapter makes about FerrisDB.
+
+import { expect, test } from 'vitest';
+import { CORRELATED } from '../../../../src/chapters/sql/planner/facts.ts';
+import { staleStatistics } from '../../../../src/chapters/sql/planner/scenario.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { sentencesAfter } from '../sentences.ts';
+
+type Name = 'query' | 'import' | 'analyze';
+const actionsOf = (names: Name[]) => names.map((name) => ({ do: name }));
+const stateAfter = (...names: Name[]) => resultOfRun(staleStatistics, actionsOf(names)).state;
+
+test('an import makes the query a thousand times as expensive, until ANALYZE', () => {
+  expect(stateAfter('query', 'import')).toEqual({
+    phase: 'stale',
+    estimated: { by_customer: 5, by_status: 1 },
+    actual: { by_customer: 5, by_status: 1001 },
+    scan: { index: 'by_status', entries: 1001 },
+    costs: { before: 2, stale: 2002 },
+  });
+  const fixed = stateAfter('import', 'analyze');
+  expect(fixed.estimated).toEqual(fixed.actual);
+  expect(fixed).toMatchObject({ scan: { index: 'by_customer' }, costs: { analyzed: 10 } });
+});
+
+test('a link with actions that the buttons do not offer changes nothing', () => {
+  expect(stateAfter('analyze')).toEqual(stateAfter('query'));
+  expect(stateAfter('import', 'import')).toEqual(stateAfter('import'));
+});
+
+test('the import is narrated with the estimate that is wrong', () => {
+  expect(sentencesAfter(staleStatistics, (player) => player.act({ do: 'import' }))).toEqual([
+    expect.stringContaining('but not the statistics'),
+    'The planner still expects 1 entry in by_status and 5 in by_customer, so it chooses by_status.',
+    expect.stringContaining('every new order'),
+    'The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.',
+  ]);
+});
+
+test('each of two correlated columns is estimated well, but both only with an index', () => {
+  const { city, country, both, fixed } = CORRELATED;
+  for (const good of [city, country, fixed]) expect(good?.estimated).toBe(good?.actual);
+  expect(both.actual).toBe(city?.actual);
+  expect(both.actual).toBe(20 * (both.estimated as number));
+});
