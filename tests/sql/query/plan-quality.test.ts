@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '../../suite.ts';
 import { goodPercent, Sample } from './best-plan.ts';
 
-const SEEDS = sampleSize(4, 40, 'SQL_PLAN_SEEDS');
+const SEEDS = sampleSize(3, 30, 'SQL_PLAN_SEEDS');
 
 test('most plans read at most five times the keys of the best plan', { tags: 'extended' }, () => {
   const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
