@@ -7,6 +7,7 @@ import { openBackend } from '../../engine/api/open.ts';
 import { Session } from '../../engine/api/shared/session.ts';
 import { TabBackend } from '../../engine/api/shared/tab-backend.ts';
 import { idbFiles } from '../../engine/env/idb/files-idb.ts';
+import { BatchHeader } from '../../engine/lsm/batch.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
 import { versionstampOf } from '../../engine/txn/versionstamp.ts';
 
@@ -221,4 +222,20 @@ test.each([1, 2, 3])('an index build survives a takeover before its commit %d', 
   await sql`CREATE INDEX by_n ON t (n)`;
   const { plan } = await sql.query('EXPLAIN ANALYZE SELECT n FROM t WHERE n > 0');
   expect(plan).toMatchObject({ operator: 'Index Only Scan', actual: { rows: 2 } });
+});
+
+test('ANALYZE survives a takeover before it stores the statistics', async () => {
+  const { owner, client } = await openTabs();
+  const sql = sqlDatabase(client);
+  await sql.exec('CREATE TABLE t (n INTEGER); INSERT INTO t VALUES (1), (2)');
+  const backend = Database.backendOf(client);
+  const send = backend.commit.bind(backend);
+  let writes = 0;
+  vi.spyOn(backend, 'commit').mockImplementation(async (request, sync) => {
+    if (request.writes.length > BatchHeader.size && ++writes === 1) await owner.crash();
+    return send(request, sync);
+  });
+  await sql`ANALYZE`;
+  expect(writes).toBeGreaterThan(0);
+  expect(await sql`SELECT row_count FROM pragma_statistics`).toEqual([{ row_count: 2 }]);
 });

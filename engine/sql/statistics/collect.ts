@@ -52,8 +52,7 @@ export function* collect(
   const distributions: Uint8Array[] = [];
   for (const subject of subjects) {
     const at = subject.parts.map((part) => positions.get(identityOf([part])) as number);
-    const values = sampled.map((row) => at.map((position) => row[position]!));
-    const key = new KeySample(values, rows);
+    const key = new KeySample(sampled, at, rows);
     const keyEnds = ends.get(identityOf(subject.parts)) ?? [];
     distributions.push(encodeWithin(unitBytes * weightOf(subject), subject, key, keyEnds));
     yield PAUSE;

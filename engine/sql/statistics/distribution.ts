@@ -6,7 +6,8 @@
 //
 // The common values describe a skewed column, and the histogram describes the values that remain.
 
-import { compareValues, rowHashKey } from '../values/compare.ts';
+import { Random } from '../../base/random.ts';
+import { compareValues, hashKey, rowHashKey } from '../values/compare.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { isLong, truncate } from './sample.ts';
 import type { Distribution } from './stored.ts';
@@ -26,20 +27,24 @@ const RARE_COUNT_MAX = 50;
 
 export class KeySample {
   readonly sampledRows: number;
-  /** The group of each sampled row without a NULL, in random order. */
+  /** The group of each sampled row without a NULL. */
   readonly #rows: Group[] = [];
   /** In descending order of their counts. */
   readonly #groups: Group[];
   readonly #sampledShare: number;
   readonly #distinct: number;
 
-  /** @param sample the key's values in some of the table's `tableRows` rows, in random order */
-  constructor(sample: readonly Row[], tableRows: number) {
-    const groups = new Map<string, Group>();
-    for (const values of sample) {
-      if (values.includes(null)) continue;
-      const key = rowHashKey(values);
-      const group = groups.get(key) ?? { values, count: 0 };
+  /**
+   * @param sample some of the table's `tableRows` rows
+   * @param positions the positions of the key's parts in a sampled row
+   */
+  constructor(sample: readonly Row[], positions: readonly number[], tableRows: number) {
+    const valuesOf = (row: Row): Row => positions.map((position) => row[position]!);
+    const groups = new Map<unknown, Group>();
+    for (const row of sample) {
+      if (positions.some((position) => row[position] === null)) continue;
+      const key = positions.length === 1 ? mapKey(row[positions[0]!]!) : rowHashKey(valuesOf(row));
+      const group = groups.get(key) ?? { values: valuesOf(row), count: 0 };
       if (group.count++ === 0) groups.set(key, group);
       this.#rows.push(group);
     }
@@ -92,7 +97,9 @@ export class KeySample {
     const excluded = new Set(common);
     const others = this.#rows.filter((row) => !excluded.has(row)).map(({ values }) => values[0]!);
     if (others.length === 0) return [];
-    const sorted = others.slice(0, detail * SORTED_PER_BUCKET).sort(compareValues);
+    const random = new Random(2);
+    const isChosen = (): boolean => random.chance(detail * SORTED_PER_BUCKET, others.length);
+    const sorted = others.filter(isChosen).sort(compareValues);
     const last = sorted.length - 1;
     const buckets = Math.max(1, Math.min(detail, last));
     const bounds: SqlValue[] = [];
@@ -100,12 +107,19 @@ export class KeySample {
 
     const isOther = (end: SqlValue): boolean =>
       common.every(({ values }) => compareValues(values[0]!, end) !== 0);
-    for (const value of [...others, ...ends.filter(isOther)]) {
+    for (const value of others.concat(ends.filter(isOther))) {
       if (compareValues(value, bounds[0]!) < 0) bounds[0] = value;
       else if (compareValues(value, bounds[buckets]!) > 0) bounds[buckets] = value;
     }
     return bounds.map(truncate);
   }
+}
+
+/** Like `hashKey`, but several times faster, because most values need no new string. */
+function mapKey(value: SqlValue): unknown {
+  if (typeof value === 'bigint') return compareValues(value, Number(value)) ? value : Number(value);
+  // Text never contains a lone surrogate.
+  return value instanceof Uint8Array ? `\ud800${hashKey(value)}` : value;
 }
 
 /**

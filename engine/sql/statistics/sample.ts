@@ -18,7 +18,8 @@ import { parseExpression } from '../syntax/parse.ts';
 import { collationKey } from '../values/collation.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
-export const SAMPLE_ROWS_MAX = 16_000;
+/** A value in 1% of the rows is then sampled about 100 times, which gives its share within 20%. */
+const SAMPLE_ROWS_MAX = 10_000;
 const SAMPLE_BYTES_MAX = 32 << 20;
 /** A sample of this many rows is kept even if it exceeds the memory limit. */
 const SAMPLE_ROWS_MIN = 30;
@@ -61,9 +62,8 @@ export class Sample {
     while (this.#isOverfull()) this.#shrink();
   }
 
-  /** Returns the sampled rows in random order. */
   rows(): Row[] {
-    return this.#rows.toSorted((a, b) => a.draw - b.draw).map(({ values }) => values);
+    return this.#rows.map(({ values }) => values);
   }
 
   #isOverfull(): boolean {

@@ -73,3 +73,23 @@ test('an index builds on real servers while one of them stops', { tags: 'extende
   expect(plan).toMatchObject({ operator: 'Index Only Scan', actual: { rows: 12, keys: 12 } });
   expect(await db.get('moved')).toBe('12');
 });
+
+test('ANALYZE outlasts the version window', { tags: 'extended' }, async () => {
+  let reads = 0;
+  const cluster = new SimulatedCluster({
+    seed: 1,
+    onAct(action) {
+      // Twelve seconds pass before every fifth read.
+      const isRead = action.do === 'command' && (action.command as { ask: string }).ask === 'read';
+      if (isRead && reads > 0 && ++reads % 5 === 0) cluster.world.run(12_000 * TICKS_PER_MS);
+    },
+  });
+  const sql = sqlDatabase(cluster.open('utf8'));
+  await fill(sql);
+  reads = 1;
+  await sql`ANALYZE`;
+  expect(reads).toBeGreaterThan(10);
+  reads = 0;
+  const { rows } = await sql.query('SELECT row_count, distinct_count FROM pragma_statistics');
+  expect(rows.flat()).toEqual([ROWS, ROWS, ROWS, 10]);
+});

@@ -43,7 +43,7 @@ describe('distributions', () => {
       CREATE INDEX i ON t (a, b DESC, id); CREATE INDEX j ON t (lower(a)) WHERE b = 1;
       CREATE INDEX k ON t (c COLLATE BINARY); ANALYZE`);
     expect(shown(db, 'common_values')).toEqual({
-      id: expect.stringMatching(/^\d, \d, \d, \d$/),
+      id: '1, 2, 3, 4',
       a: "'x', 'Y'",
       b: '1, 2',
       c: "'p', 'q'",
@@ -94,9 +94,9 @@ describe('distributions', () => {
     ];
     for (const generate of generators) {
       const all = Array.from({ length: 100_000 }, generate);
-      const groups = Map.groupBy(all.slice(0, 14_000), (value) => value);
+      const groups = Map.groupBy(all.slice(0, 10_000), (value) => value);
       const counts = [...groups.values()].map(({ length }) => length);
-      const ratio = estimateDistinct(counts, 0.14) / new Set(all).size;
+      const ratio = estimateDistinct(counts, 0.1) / new Set(all).size;
       expect(Math.abs(Math.log2(ratio)), `${generate}`).toBeLessThan(1);
     }
   });
