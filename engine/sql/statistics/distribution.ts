@@ -107,7 +107,7 @@ export class KeySample {
 
     const isOther = (end: SqlValue): boolean =>
       common.every(({ values }) => compareValues(values[0]!, end) !== 0);
-    for (const value of others.concat(ends.filter(isOther))) {
+    for (const value of [...others, ...ends.filter(isOther)]) {
       if (compareValues(value, bounds[0]!) < 0) bounds[0] = value;
       else if (compareValues(value, bounds[buckets]!) > 0) bounds[buckets] = value;
     }

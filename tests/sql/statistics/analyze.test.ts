@@ -94,9 +94,9 @@ describe('distributions', () => {
     ];
     for (const generate of generators) {
       const all = Array.from({ length: 100_000 }, generate);
-      const groups = Map.groupBy(all.slice(0, 10_000), (value) => value);
-      const counts = [...groups.values()].map(({ length }) => length);
-      const ratio = estimateDistinct(counts, 0.1) / new Set(all).size;
+      const counts = new Map<number, number>();
+      for (const value of all.slice(0, 10_000)) counts.set(value, (counts.get(value) ?? 0) + 1);
+      const ratio = estimateDistinct([...counts.values()], 0.1) / new Set(all).size;
       expect(Math.abs(Math.log2(ratio)), `${generate}`).toBeLessThan(1);
     }
   });

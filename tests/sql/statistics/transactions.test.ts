@@ -99,7 +99,7 @@ test('statistics cause no conflict in the simulator', () => {
 test('a live query does not watch statistics', () => {
   const db = new TestDatabase(`${SETUP}; ANALYZE`);
   const ranges = new ReadRanges();
-  const steps = STATISTICS_REPORT.rows(createContext(), 't', expect.unreachable);
+  const steps = STATISTICS_REPORT.rows(createContext(), 't', () => expect.unreachable());
   expect(db.transact(ranges.record(steps))).toHaveLength(2);
   expect(ranges.reduce()).toHaveLength(1); // the descriptor
 });
