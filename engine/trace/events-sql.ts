@@ -7,7 +7,7 @@
 
 /** The table or index that a key belongs to. */
 interface Source {
-  readonly kind: 'schema' | 'table' | 'index' | 'ids';
+  readonly kind: 'schema' | 'table' | 'index' | 'ids' | 'statistics';
   readonly table: string;
   readonly index?: string | undefined;
 }

@@ -83,9 +83,9 @@ test.for(['9ec5d873', '752fe175'])(
       const copy = await open({ files: memoryFiles() });
       for (const [key, value] of from.entries()) await copy.put(key, value);
       const chunks: string[] = [];
- for await (const chunk of dumpSql(sqlDatabase(copy))) chunks.push(chunk);
- await copy.close();
- return chunks;
+      for await (const chunk of dumpSql(sqlDatabase(copy))) chunks.push(chunk);
+      await copy.close();
+      return chunks;
     }
     const db = new TestDatabase(`${VERSION_1}; ANALYZE`);
     expect(await dump(db)).toEqual(await dump(new TestDatabase(VERSION_1)));
