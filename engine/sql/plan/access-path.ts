@@ -1,7 +1,7 @@
 // Chooses how to read one table: through its primary key or through which index, and which ranges.
 //
 // An index can answer equalities on its first columns, followed by bounds on the next one. Each
-// index therefore offers one access path, and the planner takes the path with the lowest cost:
+// index therefore offers an access path, and the planner takes the path with the lowest cost:
 //
 //     conditions ──> ranges of each index ──> entries (estimate.ts) ──> cost (cost.ts)
 //
@@ -113,13 +113,13 @@ export function accessPaths(request: PathRequest): AccessPath[] {
   const table = relation.table!;
   const alternatives = conditions.map((condition) => condition.alternatives(relation));
   const usable = usableTerms(alternatives, available);
-  const paths = [pathThrough(table.primaryKey, usable, request)];
+  const paths = pathsThrough(table.primaryKey, usable, request);
   for (const index of table.indexes) {
     // An index that is still being built lacks the entries of some rows.
     if (index.state !== 'readable') continue;
     if (!containsAllMatches(index, relation, conditions, scope)) continue;
-    const path = pathThrough(index, usable, request);
-    if (!readsEveryRow(path) || (order.length > 0 && path.isOrdered)) paths.push(path);
+    for (const path of pathsThrough(index, usable, request))
+      if (!readsEveryRow(path) || (order.length > 0 && path.isOrdered)) paths.push(path);
   }
   return paths;
 }
@@ -145,7 +145,9 @@ export function chooseAccessPath(
       fetchesRows: path.kind === 'index',
       isWholeTable: readsEveryRow(path),
     });
-    if (best === undefined || cost < best.cost) best = { path, rows, cost };
+    // In a tie, the path that uses more columns suffers less if the estimates are wrong.
+    const winsTie = cost === best?.cost && path.rank > best.path.rank;
+    if (best === undefined || cost < best.cost || winsTie) best = { path, rows, cost };
   }
   return best;
 }
@@ -169,7 +171,16 @@ export function readsEveryRow({ rank, index }: AccessPath): boolean {
   return rank === 0 && index.whereSql === undefined;
 }
 
-/** Returns the best way to read one index. */
+/** Returns one path, or two if the ranges of an OR have displaced an equality and may be wider. */
+function pathsThrough(index: Index, usable: UsableTerms, request: PathRequest): AccessPath[] {
+  const path = pathThrough(index, usable, request);
+  if (usable.disjunctions.length === 0) return [path];
+  const plain = pathThrough(index, { terms: usable.terms, disjunctions: [] }, request);
+  const isKept = (term: Term): boolean => path.alternatives.every((match) => uses(match, term));
+  return plain.alternatives[0]!.equalities.every(isKept) ? [path] : [path, plain];
+}
+
+/** Returns the way to read one index that uses the most columns. */
 export function pathThrough(
   storedIndex: Index,
   { terms, disjunctions }: UsableTerms,
@@ -324,7 +335,11 @@ export function enforces(path: AccessPath, relation: Relation, condition: Condit
 }
 
 export function termsOf({ alternatives }: AccessPath): Term[] {
-  return alternatives.flatMap(({ equalities, bounds }) => [...equalities, ...bounds]);
+  return alternatives.flatMap(termsIn);
+}
+
+export function termsIn({ equalities, bounds }: KeyCondition): Term[] {
+  return [...equalities, ...bounds];
 }
 
 /** Formats what PostgreSQL calls the index condition. Returns '' for a scan of the whole index. */

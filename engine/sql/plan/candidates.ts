@@ -10,9 +10,10 @@ import {
   enforces,
   type PathRequest,
   readsEveryRow,
+  termsIn,
   termsOf,
 } from './access-path.ts';
-import { type Condition, splitConditions, WHERE } from './conditions.ts';
+import { type Condition, includesTerms, splitConditions, WHERE } from './conditions.ts';
 
 /** An OR that has paths for each of its sides (query/index-union.ts). */
 export interface UnionCandidate {
@@ -94,9 +95,11 @@ export function allPaths({ paths, unions }: Candidates): AccessPath[] {
 /** Reports whether the best candidate depends on the data, because no path subsumes all others. */
 export function compete({ paths, unions }: Candidates): boolean {
   const subsumes = (path: AccessPath, other: AccessPath): boolean => {
-    const terms = termsOf(path);
     if (other.index.whereSql !== path.index.whereSql && other.index.whereSql) return false;
-    return (path.isOrdered || !other.isOrdered) && termsOf(other).every((t) => terms.includes(t));
+    if (other.isOrdered && !path.isOrdered) return false;
+    return path.alternatives.every((narrow) =>
+      other.alternatives.some((wide) => includesTerms(termsIn(narrow), termsIn(wide))),
+    );
   };
   const areRivals = (list: readonly AccessPath[]): boolean =>
     list.length > 1 && !list.some((path) => list.every((other) => subsumes(path, other)));

@@ -148,7 +148,7 @@ export function isBound(term: Term): boolean {
 }
 
 /** Reports whether two terms make the same comparison. */
-export function sameTerm(a: Term, b: Term): boolean {
+function sameTerm(a: Term, b: Term): boolean {
   if (a.key !== b.key || a.operator !== b.operator) return false;
   const [x, y] = [a.values[0], b.values[0]];
   if (a.operator !== 'IN' && x!.slot !== undefined) return x!.slot === y!.slot;

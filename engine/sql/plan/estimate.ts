@@ -146,10 +146,16 @@ export class Estimator {
     while (remaining.length > 0) {
       const group = this.#firstGroup(relation, remaining);
       share *= Math.min(1, group.share);
-      const keys = group.terms.map(({ key }) => key);
-      remaining = remaining.filter(({ key }) => !keys.includes(key));
+      remaining = remaining.filter((term) => group.terms.every((used) => this.#adds(term, used)));
     }
     return share;
+  }
+
+  /** A second term on a key is taken to be redundant, except as in `u.id = 3 AND u.id = o.user_id`. */
+  #adds(term: Term, used: Term): boolean {
+    if (term.key !== used.key) return true;
+    const [join, other] = term.needs === 0 ? [used, term] : [term, used];
+    return join.needs !== 0 && other.needs === 0 && this.#valuesOf(join) === undefined;
   }
 
   /** Chooses some of the terms that can be estimated together, preferring the best information. */
@@ -169,7 +175,13 @@ export class Estimator {
 
     const keys = equalities.map(({ key }) => key);
     const [widest] = this.#distributions(relation, keys);
-    if (widest) return this.#equalities(relation, termsOn(keysOf(relation, widest)), widest);
+    if (widest) {
+      const group = this.#equalities(relation, termsOn(keysOf(relation, widest)), widest);
+      // A combination of values cannot be more common than any one of them.
+      const parts = group.terms.length > 1 && !this.tables.get(relation)!.probed ? group.terms : [];
+      const shares = parts.map((term) => this.#firstGroup(relation, [term]).share);
+      return { ...group, share: Math.min(group.share, ...shares) };
+    }
     if (equalities.length > 0) return this.#equalities(relation, equalities.slice(0, 1), undefined);
 
     const { key } = terms[0]!;

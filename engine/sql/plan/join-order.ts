@@ -82,7 +82,7 @@ export class JoinSearch {
 
     for (let size = 2; size <= length; size++) {
       const longer: JoinStep[] = [];
-      for (const plan of cheapestOfEachSet(plans, Math.ceil(STEPS_MAX / length ** 2)))
+      for (const plan of cheapestOfEachSet(plans, Math.ceil(STEPS_MAX / (length * length))))
         for (const relation of this.#nextRelations(plan.joined))
           longer.push(yield* this.#extend(plan, relation));
       plans = longer;

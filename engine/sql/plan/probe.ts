@@ -22,7 +22,7 @@ import type { Index, Table } from '../storage/schema.ts';
 import { compareValues, rowHashKey } from '../values/compare.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';
-import { type AccessPath, type KeyCondition, readsEveryRow } from './access-path.ts';
+import { type AccessPath, type KeyCondition, readsEveryRow, termsIn } from './access-path.ts';
 import {
   type Condition,
   fixedValuesOf,
@@ -86,7 +86,7 @@ function* probeKnownRanges(
   for (const path of paths) {
     for (const condition of path.alternatives) {
       const index = path.storedIndex;
-      const terms = [...condition.equalities, ...condition.bounds];
+      const terms = termsIn(condition);
       if (probed.some((other) => other.index === index && sameTerms(other.terms, terms))) continue;
       const [ranges, usesParameters] = facts.watch(() => knownRanges(table, path, condition));
       if (ranges === undefined || facts.probes.size >= PROBES_MAX) continue;
@@ -144,7 +144,7 @@ function knownRanges(
   path: AccessPath,
   condition: KeyCondition,
 ): KeyRange[] | undefined {
-  if (![...condition.equalities, ...condition.bounds].every(fixedValuesOf)) return undefined;
+  if (!termsIn(condition).every(fixedValuesOf)) return undefined;
   return scanRanges(table, { ...path, alternatives: [condition] }, []).next().value as KeyRange[];
 }
 

@@ -118,7 +118,11 @@ export class Sources {
     const { relations, execution, outer } = this.#scope;
     const { isCompared, isChange } = this.#request;
     const tables = relations.filter(({ table }) => table !== undefined);
-    const ordersCompete = starters.length > 1 && !starters.some((one) => this.isPoint(one));
+    // A joined view can run once or for each row, and only the sizes of the tables can decide that.
+    const hasJoinedView =
+      relations.length > 1 && relations.some(({ query }) => query && !query.isWorkTable);
+    const ordersCompete =
+      (starters.length > 1 || hasJoinedView) && !starters.some((one) => this.isPoint(one));
     this.#isCompared = isCompared || ordersCompete || tables.some((one) => this.#hasRivals(one));
     const hasChoice =
       this.#isCompared ||
@@ -328,6 +332,6 @@ export class Sources {
 }
 
 /** Returns the relations that some conditions refer to. */
-export function linksOf(conditions: readonly Condition[]): number {
+function linksOf(conditions: readonly Condition[]): number {
   return conditions.reduce((union, { test }) => union | test.relations, 0);
 }

@@ -84,6 +84,14 @@ describe.for(['probes', 'statistics'] as const)('with %s', (mode) => {
     ['SELECT l.id FROM users u JOIN live l ON l.user_id = u.id WHERE u.id = 42', 10, 21],
     ['SELECT n FROM users u LEFT JOIN totals t ON t.user_id = u.id WHERE u.id = 42', 1, 11],
     ['SELECT id FROM live WHERE user_id = 42 OR id = 7', 11, 21],
+    ["SELECT note FROM orders WHERE status IN ('open') AND (id = 997 OR status = 'done')", 1, 4],
+    [
+      `SELECT l.id FROM users u LEFT JOIN (SELECT * FROM orders) l
+         ON l.user_id = u.id AND (l.status = 'done' OR l.created = 7)
+         WHERE u.id % 100 = 0`,
+      20,
+      240,
+    ],
     ["SELECT id FROM users WHERE nick LIKE 'NICK19%'", 11, 22],
     ["SELECT id FROM users WHERE name LIKE 'user19%'", 11, 22],
     ["SELECT id FROM users WHERE name GLOB 'User19*'", 11, 22],
@@ -174,6 +182,21 @@ test.for<[condition: string, rows: number]>([
     `EXPLAIN SELECT * FROM orders WHERE ${condition}`,
   );
   expect(Math.abs(plan!.estimatedRows! - rows)).toBeLessThanOrEqual(rows / 50);
+});
+
+test('a constant on the inner side of a join narrows its estimate', () => {
+  const { plan } = shops.statistics.connection.run(
+    'EXPLAIN SELECT * FROM orders o CROSS JOIN users u WHERE u.id = o.user_id AND u.id = 3',
+  );
+  expect(plan!.estimatedRows).toBe(10);
+});
+
+test('of two indexes with equal estimates, the one that serves more conditions wins', () => {
+  const shop = new Shop(`UPDATE orders SET status = 'new' WHERE id = 7;
+    CREATE INDEX by_both ON orders (user_id, status); ANALYZE`);
+  expect(shop.plan("SELECT * FROM orders WHERE user_id = 8 AND status = 'new'")).toContain(
+    'by_both',
+  );
 });
 
 test('the estimates of a subquery are totals over its runs, like its counts', () => {
