@@ -68,11 +68,17 @@ const COMBINATIONS_MAX = 20_000;
 function combinations(parent: SkewedTable, tables: readonly SkewedTable[]): number {
   const children = tables
     .filter(({ parents }) => parents.includes(parent))
-    .map(({ columns }) => Map.groupBy(columns[foreignKey(parent)]!, (id) => id));
+    .map(({ columns }) => countValues(columns[foreignKey(parent)]!));
   let total = 0;
   for (const id of parent.columns['id']!)
-    total += children.reduce((product, rows) => product * (rows.get(id)?.length ?? 1), 1);
+    total += children.reduce((product, counts) => product * (counts.get(id) ?? 1), 1);
   return total;
+}
+
+function countValues(values: readonly Value[]): Map<Value, number> {
+  const counts = new Map<Value, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return counts;
 }
 
 class Builder {

@@ -6,7 +6,7 @@ import { Databases, isSameResult } from '../../../bench/sql/tpch/run.ts';
 
 /** For each query, the thousands of keys that it may read, including the planner's. */
 const THOUSANDS_MAX = [
-  66, 4, 76, 18, 31, 66, 86, 5, 13, 74, 2, 66, 35, 67, 132, 12, 10, 66, 118, 4, 217, 4,
+  66, 4, 15, 18, 19, 66, 8, 5, 13, 21, 2, 66, 35, 68, 132, 4, 10, 66, 4, 4, 15, 4,
 ];
 
 describe.each(['without', 'after'])('%s ANALYZE', (mode) => {
