@@ -138,7 +138,7 @@ export function estimateDistinct(counts: readonly number[], share: number): numb
   const pairs = rare.reduce((sum, count) => sum + count * (count - 1), 0);
   const coverage = 1 - ((1 - share) * singles) / rows;
   const uniform = rare.length / coverage;
-  const skew = Math.max(0, (uniform * pairs) / rows ** 2 + (uniform * share) / rows - 1);
+  const skew = Math.max(0, (uniform * pairs) / (rows * rows) + (uniform * share) / rows - 1);
   // The paper has -ln(1 - share) / share, but `Math.log` differs between JavaScript engines.
   const missedBySkew = (singles * (1 - share) * skew) / (1 - share / 2) / coverage;
   return counts.length - rare.length + Math.min(uniform + missedBySkew, rows / share);
