@@ -159,3 +159,17 @@ test('after a CSV import, the editor holds the statement whose result is shown',
   await expect(lab.locator('[data-panel="Tables"]')).toContainText('dogs', SLOW);
   await expect(editorOf(lab)).toHaveValue('SELECT 1');
 });
+
+test('a wrong estimate is marked, and one press corrects it', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const update = "UPDATE orders SET status = 'held' WHERE id <= 500";
+  await type(lab, 'A', `${update}; SELECT count(*) FROM orders WHERE status = 'held'`);
+  const plan = lab.locator('[data-panel="Plan"]');
+  await expect(plan).toContainText('expected 1 row from the Filter, which returned 500', SLOW);
+  await plan.getByRole('button', { name: 'Analyze and run again' }).click();
+  await expect(plan).toContainText('500 rows (estimated 500)', SLOW);
+  await expect(plan).not.toContainText('An estimate is wrong');
+});

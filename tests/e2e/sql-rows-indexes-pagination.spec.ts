@@ -1,4 +1,5 @@
-// Tests the main interaction and the exercise of the chapters on rows, indexes and pagination.
+// Tests the main interaction and the exercise of the chapters on rows, indexes, pagination and
+// the planner.
 
 import { expect, type Page, test } from '@playwright/test';
 import {
@@ -107,5 +108,23 @@ test('OFFSET reads more keys for each page, and a cursor does not', async ({ pag
     [' OFFSET :offset', ''],
     ['ORDER BY', 'WHERE total <= :total AND (total < :total OR id < :id) ORDER BY'],
   );
+  expect(trouble).toEqual([]);
+});
+
+test('stale statistics make a query slow, until ANALYZE', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/planner/');
+  const root = await startFigure(page, 'stale-statistics');
+  for (const [part, cost] of [
+    ['before', '2 keys'],
+    ['stale', '2,002 keys'],
+    ['analyzed', '10 keys'],
+  ] as const) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(root.locator(`[data-part="${part}"] b`)).toHaveText(cost);
+  }
+  const index = 'CREATE INDEX i ON products (brand_id, category_id)';
+  await solve(page, 'planner/fix-estimate', ['ANALYZE', `${index}; ANALYZE`]);
   expect(trouble).toEqual([]);
 });

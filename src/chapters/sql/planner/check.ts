@@ -14,7 +14,7 @@ const series = (count: number): string =>
   `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})`;
 
 /** Each of 15 brands makes the products of one category. Every day has 25 sales. */
-export const SETUP = [
+const SETUP = [
   'CREATE TABLE products (id INTEGER PRIMARY KEY, name TEXT, brand_id INTEGER, category_id INTEGER)',
   'CREATE TABLE sales (id INTEGER PRIMARY KEY, product_id INTEGER, day INTEGER)',
   'CREATE INDEX by_brand ON products (brand_id)',

@@ -3,7 +3,10 @@
 import { expect, test } from 'vitest';
 import { CORRELATED } from '../../../../src/chapters/sql/planner/facts.ts';
 import { staleStatistics } from '../../../../src/chapters/sql/planner/scenario.ts';
+import { QUERY } from '../../../../src/chapters/sql/planner/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
+import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 type Name = 'query' | 'import' | 'analyze';
@@ -35,6 +38,21 @@ test('the import is narrated with the estimate that is wrong', () => {
     expect.stringContaining('every new order'),
     'The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.',
   ]);
+});
+
+test('an index on both columns keeps the query cheap although the statistics are stale', () => {
+  const insert = (values: string) => `INSERT INTO orders (customer_id, status)
+    WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 150) SELECT ${values} FROM n`;
+  const trial = new Trial([
+    'CREATE TABLE orders (id INTEGER PRIMARY KEY, customer_id INTEGER, status TEXT, total INTEGER)',
+    'CREATE INDEX by_status ON orders (status)',
+    'CREATE INDEX by_both ON orders (customer_id, status)',
+    insert("i % 30, iif(i = 14, 'new', 'sent')"),
+    'ANALYZE',
+    insert("30 + i, 'new'"),
+  ]);
+  expect(keysRead(trial.query(QUERY).reads)).toBe(2);
+  trial.store.close();
 });
 
 test('each of two correlated columns is estimated well, but both only with an index', () => {
