@@ -2,25 +2,29 @@
 // The matching entries of an index, with one cell for each: hollow if the planner only expects it,
 // and solid if it exists. The cells form one path, because a thousand elements are slow to update.
 import { entriesText } from './scenario.ts';
+import type { IndexName } from './world.ts';
 
 interface Props {
   kind: 'estimated' | 'actual';
-  index: string;
+  index: IndexName;
   count: number;
   /** The number of entries that the query has read. */
   read?: number | undefined;
-  /** The number of cells to leave room for. */
-  capacity: number;
+  /** The largest count in the figure. All cells shrink together, so that this many fit. */
+  countMax: number;
 }
-let { kind, index, count, read = 0, capacity }: Props = $props();
+let { kind, index, count, read = 0, countMax }: Props = $props();
 
-const COLUMNS = 40;
 const LABELS = { estimated: 'Planner expects', actual: 'Index holds' };
+const [COLUMNS_MIN, COLUMNS_MAX] = [13, 40];
+/** The height of each index, in lines of the smallest cells. */
+const LINES = { by_customer: 3, by_status: 26 };
 
-const lines = $derived(Math.ceil(capacity / COLUMNS));
+const fitting = $derived(Math.ceil(Math.sqrt((countMax * COLUMNS_MAX) / (LINES.by_status - 1))));
+const columns = $derived(Math.min(Math.max(fitting, COLUMNS_MIN), COLUMNS_MAX));
 
 function cells(length: number): string {
-  const cell = (at: number) => `M${at % COLUMNS} ${Math.floor(at / COLUMNS)}h.7v.7h-.7z`;
+  const cell = (at: number) => `M${at % columns} ${Math.floor(at / columns)}h.75v.75h-.75z`;
   return Array.from({ length }, (_, at) => cell(at)).join('');
 }
 </script>
@@ -28,9 +32,9 @@ function cells(length: number): string {
 <div data-part="{kind}-{index}">
   <p><span class="ui-note">{LABELS[kind]}</span> <b>{entriesText(count)}</b></p>
   <svg
-    viewBox="0 0 {COLUMNS} {lines}"
+    viewBox="0 0 {columns} {(LINES[index] * columns) / COLUMNS_MAX}"
     preserveAspectRatio="none"
-    style:--lines={lines}
+    style:--lines={LINES[index]}
     aria-hidden="true"
   >
     <path class={kind} d={cells(count)} />
@@ -46,7 +50,8 @@ div {
 svg {
   display: block;
   width: 100%;
-  height: calc(var(--lines) * clamp(0.4rem, 1cqw, 0.55rem));
+  height: calc(var(--lines) * clamp(0.37rem, 1cqw, 0.55rem));
+  margin-block-start: 2px;
   overflow: visible;
 }
 
@@ -57,12 +62,10 @@ svg {
 
 .actual {
   fill: var(--c-durable);
-  stroke: var(--c-durable);
 }
 
 .read {
   fill: var(--c-current);
-  stroke: var(--c-current);
 }
 
 @container figure (width < 36rem) {

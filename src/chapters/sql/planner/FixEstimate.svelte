@@ -11,7 +11,7 @@ let { label, children }: { label: string; children?: Snippet } = $props();
 
 const exercise = { id: 'planner/fix-estimate', title: 'Fix a join that starts at the wrong table' };
 const hints = [
-  'Press Run and read the plan. Which operator is the first to return far more rows than estimated?',
+  'Press Run and read the plan. Why does the marked operator return far more rows than estimated?',
   'A brand makes products of one category, so the second condition on products removes no rows.',
   'ANALYZE records two columns together if an index starts with both, so the index must exist first.',
 ];

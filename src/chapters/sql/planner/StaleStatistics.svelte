@@ -13,9 +13,8 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import Entries from './Entries.svelte';
-import { CONDITIONS, IMPORTED, INDEXES, QUERY } from './world.ts';
+import { CONDITIONS, INDEXES, QUERY } from './world.ts';
 
-const CAPACITY = { by_customer: 1, by_status: IMPORTED + 1 };
 const PHASES = [
   ['before', 'At first'],
   ['stale', 'After the import'],
@@ -25,6 +24,7 @@ const PHASES = [
 
 <Figure scenario={staleStatistics} question="Which index does the planner choose?">
   {#snippet stage({ state })}
+    {@const countMax = state.actual.by_status}
     <div class="ui-stack">
       <Statement text={QUERY} />
       {#each INDEXES as index (index)}
@@ -32,18 +32,13 @@ const PHASES = [
         <div class="index">
           <Table name="Index {index}" note={CONDITIONS[index]}>
             <div class="sides ui-equal">
-              <Entries
-                kind="estimated"
-                {index}
-                count={state.estimated[index]}
-                capacity={CAPACITY[index]}
-              />
+              <Entries kind="estimated" {index} count={state.estimated[index]} {countMax} />
               <Entries
                 kind="actual"
                 {index}
                 count={state.actual[index]}
                 read={scan?.entries}
-                capacity={CAPACITY[index]}
+                {countMax}
               />
             </div>
           </Table>
@@ -55,7 +50,9 @@ const PHASES = [
           {@const keys = state.costs[phase]}
           <p data-part={phase}>
             <span class="ui-note">{label}</span>
-            <b class:ui-bad={phase === 'stale' && keys}>{keys ? `${grouped(keys)} keys` : '–'}</b>
+            <b class:ui-bad={phase === 'stale' && keys}>
+              {keys ? `${grouped(keys)} keys read` : '–'}
+            </b>
           </p>
         {/each}
       </div>

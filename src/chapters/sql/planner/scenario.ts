@@ -131,7 +131,7 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
       focus: 'estimated-by_status',
     },
     {
-      caption: sentence`The planner ${phase === 'stale' ? 'still ' : ''}expects ${entriesText(estimated[index])} in ${code(index)} and ${grouped(estimated[other])} in ${code(other)}, so it chooses ${code(index)}.`,
+      caption: sentence`From its statistics, the planner ${phase === 'stale' ? 'still ' : ''}expects ${entriesText(estimated[index])} in ${code(index)} and ${grouped(estimated[other])} in ${code(other)}, so it chooses ${code(index)}.`,
       at: plan,
       focus: `estimated-${index}`,
     },
