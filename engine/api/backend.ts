@@ -9,6 +9,7 @@
 import { copyOf, isBytes } from '../base/bytes.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { BackupFile, CheckpointReport } from '../lsm/backup.ts';
+import type { ChangeLogStatus, ChangePage, Position, Retention } from '../lsm/change-log.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../lsm/options.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { StoreStats } from '../lsm/store-stats.ts';
@@ -90,6 +91,8 @@ export type ImportId = number;
 /** A backup that is read file by file. The caller must close it. */
 export interface OpenBackup {
   readonly id: BackupId;
+  /** The place in the change log to which the backup corresponds, if changes are retained. */
+  readonly position?: Position | undefined;
   /** All files, or only the first ones if the backup is generated lazily. */
   readonly files: readonly BackupFile[];
   /** Returns the next files of a lazy backup, or none at the end. Read the previous files first. */
@@ -180,6 +183,11 @@ export interface Backend {
   isLost?(id: SnapshotId): boolean;
   snapshot(): Promise<SnapshotId>;
   releaseSnapshot(id: SnapshotId): Promise<void>;
+  /**
+   * Returns the position of the last commit that a snapshot contains, once that commit is durable.
+   * @throws FERRIS_NOT_FOUND if changes were not retained when the snapshot was taken
+   */
+  positionOf(snapshot: SnapshotId): Promise<Position>;
   /** Waits until all earlier writes are durable. Returns undefined if the store keeps no receipts. */
   receiptsOf?(writer: string): Promise<WriterReceipts | undefined>;
   /** Asks the owner of a shared database to reopen its store if its storage has failed. */
@@ -222,6 +230,16 @@ export interface Administration {
   verify(): Promise<VerifyReport>;
   /** Returns a copy of one of the store's files. @throws FERRIS_NOT_FOUND */
   readFile(name: string): Promise<Uint8Array<ArrayBuffer>>;
+  /** Starts the change log or changes its limits, durably. Undefined discards the log. */
+  retainChanges(retention: Retention | undefined): Promise<void>;
+  /** Returns undefined if changes are not retained. */
+  changeLog(): Promise<ChangeLogStatus | undefined>;
+  /**
+   * Returns the next commits, about 1 MiB of them. If there are none, it waits for one for up to
+   * `waitMs`, and then returns an empty page. It keeps nothing open, so it is safe to repeat.
+   * @throws FERRIS_NOT_FOUND, FERRIS_POSITION_EXPIRED, FERRIS_POSITION_UNKNOWN
+   */
+  readChanges(after: Position, waitMs: number): Promise<ChangePage>;
 }
 
 /** A name for each parameter of each method. The compiler reports a missing method or name. */
@@ -248,6 +266,9 @@ export const ADMIN_CALLS: ParameterNames<Administration> = {
   checkpoint: ['target'],
   verify: [],
   readFile: ['name'],
+  retainChanges: ['retention'],
+  changeLog: [],
+  readChanges: ['after', 'waitMs'],
 };
 
 /** Builds an `Administration` from a function that returns the method for each name. */

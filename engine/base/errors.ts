@@ -20,6 +20,8 @@ export const ERROR_CODES = {
   FERRIS_NOT_FOUND: 'The requested file, directory or other resource does not exist.',
   FERRIS_NO_QUORUM: 'Too few of the cluster’s servers are responding.',
   FERRIS_NO_SPACE: 'The disk or the storage quota is full.',
+  FERRIS_POSITION_EXPIRED: 'The commits after a position in the change log are no longer retained.',
+  FERRIS_POSITION_UNKNOWN: 'A position belongs to another database, or to an abandoned history.',
   FERRIS_POWER_CUT: 'The simulated machine lost power. Restart it and reopen its files.',
   FERRIS_READ_ONLY: 'The call would write to a database that was opened read-only.',
   FERRIS_SQL_CONSTRAINT: 'A SQL statement would violate a constraint or a column’s type.',
