@@ -6,21 +6,14 @@
 //
 // A range with no upper bound has no end key to encode, because there is always a longer key. It is
 // encoded as the shortest possible range, and its index is recorded. When the batch is applied, the
-// store's thread knows the last key and rewrites the entry (`closeRanges`).
+// store's thread knows the last key and rewrites the entry (lsm/open-ranges.ts).
 
-import { compareBytes, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import { Batch, readBatch } from '../lsm/batch.ts';
-import {
-  KEY_BYTES_MAX,
-  KIND_DELETE,
-  KIND_DELETE_RANGE,
-  KIND_EXPIRING,
-  KIND_PUT,
-} from '../lsm/entry.ts';
-import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
-import { type KeySpan, successor } from '../lsm/key-span.ts';
-import { type OperatorName, operatorNameOf, type UserMerge } from '../lsm/operators.ts';
+import { Batch } from '../lsm/batch.ts';
+import type { KeySpan } from '../lsm/key-span.ts';
+import { keyAfter } from '../lsm/open-ranges.ts';
+import type { OperatorName, UserMerge } from '../lsm/operators.ts';
 import { describeType, type KnownOptions, optionsOf } from './arguments.ts';
 import { type BytesLike, type EncodingPair, toBytes } from './encoding.ts';
 
@@ -171,39 +164,6 @@ function lengthOf(given: unknown): number {
   return typeof given === 'object' ? Number.POSITIVE_INFINITY : 0;
 }
 
-/**
- * Rewrites a batch so that its open-ended ranges end just after the last existing key.
- * @param lastKey the store's current last key, or undefined if the store is empty
- */
-export function closeRanges(
-  payload: Uint8Array,
-  openEnded: readonly number[],
-  lastKey: Uint8Array | undefined,
-): Uint8Array {
-  const batch = new Batch(payload.length + (lastKey?.length ?? 0));
-  let last = lastKey ?? EMPTY_BYTES;
-  let index = 0;
-  readBatch(payload, (kind, key, value) => {
-    const isOpen = openEnded.includes(index++);
-    if (isOpen && compareBytes(key, last) > 0) return;
-    if (isOpen) deleteThrough(batch, key, last);
-    else if (kind === KIND_DELETE) batch.delete(key);
-    else if (kind === KIND_PUT) batch.put(key, value);
-    else if (kind === KIND_EXPIRING)
-      batch.putExpiring(key, expiringValue(value), expiresMsOf(value));
-    else if (kind === KIND_DELETE_RANGE) batch.deleteRange(key, value);
-    else batch.merge(key, operatorNameOf(value), value.subarray(1));
-    if (compareBytes(key, last) > 0) last = key;
-  });
-  return batch.bytes;
-}
-
-function deleteThrough(batch: Batch, start: Uint8Array, last: Uint8Array): void {
-  const end = keyAfter(last);
-  if (end === undefined) batch.deleteRange(start, last).delete(last);
-  else batch.deleteRange(start, end);
-}
-
 /** Converts `range` to half-open bounds. `end` is undefined if there is no upper bound. */
 export function boundsOf(range: KeyRange<unknown>, encodings: EncodingPair): KeySpan {
   const { gte, gt, lte, lt } = encodings.encodeRange(range);
@@ -278,11 +238,6 @@ export function checkTtl(ttlMs: number): number {
 
 /** About 140,000 years. A larger value must be a mistake. */
 const TTL_MS_MAX = 2 ** 52;
-
-/** Returns the smallest valid key after `key`. A key of maximum length cannot be extended. */
-function keyAfter(key: Uint8Array): Uint8Array | undefined {
-  return key.length === KEY_BYTES_MAX ? prefixEnd(key) : successor(key);
-}
 
 function badOperation(operation: unknown): FerrisError {
   if (typeof operation !== 'object' || operation === null || Array.isArray(operation))

@@ -29,11 +29,11 @@
 import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import type { Pause } from '../../lsm/ingest.ts';
+import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
-import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Latencies } from './latencies.ts';
 import type { Receipts } from './receipts.ts';
