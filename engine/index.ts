@@ -1,6 +1,8 @@
 // The engine's portable public API, which runs in browsers and in Node. It does not grow for the
 // site, which adds what it needs to src/kit/engine.ts. Tests import internal modules directly.
 
+export type { ChangeCommit, ChangeStream, ChangeStreamOptions } from './api/change-stream.ts';
+export type { Change, ChangesOptions } from './api/changes.ts';
 export {
   ClusterDatabase,
   type ClusterMembership,
@@ -34,6 +36,7 @@ export type {
 } from './api/reader.ts';
 export { type RepairSourceOptions, repair } from './api/repair.ts';
 export { restore } from './api/restore.ts';
+export type { ChangeLog, RetentionOptions } from './api/retention.ts';
 export type {
   EntryScan,
   OrderedRange,

@@ -9,6 +9,13 @@
 // This API is deliberately small. It contains what an application needs to store data, with an
 // example at each declaration. The rest of the engine is exported from `ferrisdb/engine`.
 
+// Change streams, for `db.changes`.
+export type {
+  ChangeCommit,
+  ChangeStream,
+  ChangeStreamOptions,
+} from '../engine/api/change-stream.ts';
+export type { Change, ChangesOptions } from '../engine/api/changes.ts';
 export type { ClusterVerifyReport } from '../engine/api/cluster/cluster-admin.ts';
 // The types for `connect`, which node.ts and browser.ts export.
 export type {
@@ -53,6 +60,7 @@ export type {
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
 // Restoring a backup.
 export { restore } from '../engine/api/restore.ts';
+export type { ChangeLog, RetentionOptions } from '../engine/api/retention.ts';
 export type {
   EntryScan,
   OrderedRange,

@@ -25,6 +25,8 @@ import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import { type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend } from './backend.ts';
+import type { ChangeStream } from './change-stream.ts';
+import { type AnyChangesOptions, type Change, type ChangesOptions, changes } from './changes.ts';
 import type { BorrowOptions } from './direct.ts';
 import {
   type Encodable,
@@ -55,6 +57,7 @@ import {
   type SyncEntries,
   type SyncReader,
 } from './reader.ts';
+import { type ChangeLog, changeLog, type RetentionOptions, retainChanges } from './retention.ts';
 import {
   type AnyScanOptions,
   type EntryScan,
@@ -444,6 +447,45 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
       listener,
       given,
     );
+  }
+
+  /**
+   * Starts keeping a log of commits for `changes`, or changes its limits. The setting is durable and
+   * applies to every client. `false` turns it off and discards the log. Releases that have no change
+   * log cannot open the database while it is on.
+   * @throws FERRIS_INVALID_ARGUMENT if a limit is out of range, and the errors of `put`
+   */
+  retainChanges(options?: RetentionOptions | false): Promise<void> {
+    return retainChanges(this.self().#backend.admin, options);
+  }
+
+  /** Returns the limits and the extent of the change log, or undefined if changes are not retained. */
+  changeLog(): Promise<ChangeLog | undefined> {
+    return changeLog(this.self().#backend.admin);
+  }
+
+  /**
+   * Returns the durable commits after a position, in commit order, with their changes to a range
+   * (default: all keys). Without a position, it starts with a copy of the range. Ranges and encodings
+   * work as in a scan. The loop waits for new commits until the stream or the database is closed.
+   * @throws FERRIS_NOT_FOUND unless changes are retained; FERRIS_POSITION_EXPIRED,
+   *   FERRIS_POSITION_UNKNOWN, FERRIS_INVALID_ARGUMENT
+   * @example
+   * await db.retainChanges();
+   * await db.put('order/1', 'two coffees');
+   * for await (const { position, changes } of db.changes({ prefix: 'order/', follow: false }))
+   *   console.log(position, changes);
+   */
+  changes<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ChangesOptions<Encodable<SK>> & ScanEncodings<SK, SV> & { encoding?: undefined },
+  ): ChangeStream<Change<Encoded<NoInfer<SK>>, Encoded<NoInfer<SV>>>>;
+  changes<E extends Encoding, SV extends ValueEncoding = E>(
+    options: ChangesOptions<Encodable<K>> & ValueOptions<SV> & { encoding: E },
+  ): ChangeStream<Change<Encoded<E>, Encoded<SV>>>;
+  changes(options?: AnyChangesOptions): unknown {
+    const self = this.self();
+    const home = { backend: self.#backend, isClosed: () => self.#isClosed };
+    return changes(home, self.#encodings, options);
   }
 
   /**

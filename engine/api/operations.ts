@@ -50,6 +50,8 @@ export type BatchOperation<Key = BytesLike, Value = BytesLike> =
       readonly value: Value;
       /** Time to live in milliseconds, after which the key expires. Default: no expiry. */
       readonly ttlMs?: number | undefined;
+      /** The time at which the key expires, in milliseconds since 1970, if `ttlMs` is absent. */
+      readonly expiresMs?: number | undefined;
     }
   | { readonly type: 'delete'; readonly key: Key }
   | {
@@ -63,7 +65,7 @@ export type BatchOperation<Key = BytesLike, Value = BytesLike> =
 type AnyOperation = BatchOperation<unknown, unknown>;
 
 const OPERATION_FIELDS: Readonly<Record<string, KnownOptions<Record<string, unknown>>>> = {
-  put: { type: true, key: true, value: true, ttlMs: true },
+  put: { type: true, key: true, value: true, ttlMs: true, expiresMs: true },
   delete: { type: true, key: true },
   merge: { type: true, key: true, operator: true, operand: true },
   deleteRange: { type: true, ...KEY_RANGE },
@@ -189,8 +191,10 @@ function addOne(
   const key = encodings.encodeKey(operation.key);
   if (operation.type === 'put') {
     const value = encodings.encodeValue(operation.value);
-    if (operation.ttlMs === undefined) batch.put(key, value);
-    else batch.putExpiring(key, value, nowMs() + checkTtl(operation.ttlMs));
+    const { ttlMs, expiresMs } = operation;
+    if (ttlMs !== undefined) batch.putExpiring(key, value, nowMs() + checkTtl(ttlMs));
+    else if (expiresMs !== undefined) batch.putExpiring(key, value, expiresMs);
+    else batch.put(key, value);
   } else if (operation.type === 'delete') batch.delete(key);
   else {
     const { operator, operand } = operation;

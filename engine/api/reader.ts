@@ -1,5 +1,6 @@
 // The read methods that a database and its snapshots share.
 
+import { formatPosition } from '../lsm/change-log.ts';
 import { checkIterable, checkSignal, type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend, SnapshotId } from './backend.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
@@ -254,16 +255,27 @@ export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K
   extends BackendReader<K, V>
   implements AsyncDisposable
 {
-  readonly #release: () => Promise<void>;
+  readonly #backend: Backend;
+  readonly #id: SnapshotId;
 
   constructor(backend: Backend, encodings: EncodingPair, id: SnapshotId) {
     super(backend, encodings, id);
-    this.#release = () => backend.releaseSnapshot(id);
+    this.#backend = backend;
+    this.#id = id;
+  }
+
+  /**
+   * Returns the snapshot's position in the change log. The changes after that position are exactly
+   * those that the snapshot lacks.
+   * @throws FERRIS_NOT_FOUND if changes were not retained when the snapshot was taken
+   */
+  async position(): Promise<string> {
+    return formatPosition(await this.self().#backend.positionOf(this.self().#id));
   }
 
   /** Releases the snapshot. Later reads from it fail with FERRIS_CLOSED. */
   release(): Promise<void> {
-    return this.self().#release();
+    return this.self().#backend.releaseSnapshot(this.self().#id);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -11,12 +11,14 @@
 // api/types.ts document the methods.
 
 import { describeType, type KnownOptions, optionsOf } from '../api/arguments.ts';
+import type { ChangeStreamOptions } from '../api/change-stream.ts';
 import { Database } from '../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Subspace } from '../txn/subspace.ts';
+import { streamChanges } from './api/changes.ts';
 import { ConnectionScope } from './api/connection.ts';
 import { autocommitScope, transactionScope } from './api/scopes.ts';
 import { StatementCache } from './api/statement-cache.ts';
@@ -75,6 +77,7 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
   const sql = Object.assign(createStatements(autocommitScope(driver), cache), {
     stream: createStream(driver, cache, context.limits),
     subscribe: createSubscribe(driver, cache),
+    changes: (given?: ChangeStreamOptions) => streamChanges(driver, given),
     in: (tx: unknown) => createStatements(transactionScope(driver, driver.attemptOf(tx)), cache),
     connect: (given?: SqlConnectOptions) =>
       createConnection(driver.newSession(optionsOf('sql.connect', given, CONNECT_OPTIONS)), cache),

@@ -17,6 +17,7 @@ export type {
   SqlParameters,
   SqlStatements,
 } from './api/types.ts';
+export type { SqlChange } from './changes/types.ts';
 export { type SqlOptions, sqlDatabase } from './database.ts';
 export { type Position, SqlError } from './errors.ts';
 export type { SqlLimits } from './limits.ts';

@@ -1,9 +1,11 @@
 // The types of the public SQL API, which `sqlDatabase` (../database.ts) implements.
 
+import type { ChangeStream, ChangeStreamOptions } from '../../api/change-stream.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
 import type { Transaction } from '../../api/transaction.ts';
+import type { SqlChange } from '../changes/types.ts';
 import type { SqlLimits } from '../limits.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 
@@ -83,6 +85,13 @@ export interface SqlDatabase extends SqlStatements {
     listener: (rows: R[]) => void,
     options?: SubscribeOptions,
   ): () => void;
+  /**
+   * Like `Database.changes`, for the rows and the schema of all tables. Its positions include the
+   * schema, so they grow with the number of columns. It accepts the position of a snapshot too, if no
+   * table of that time has been altered or dropped since.
+   * @throws FERRIS_CORRUPTION if a key-value write has damaged a table; the errors of `db.changes`
+   */
+  changes(options?: ChangeStreamOptions): ChangeStream<SqlChange>;
   /**
    * Returns an object whose statements run in `tx`, so that they commit together with each other
    * and with the transaction's key-value operations. They run in the order of the calls.

@@ -34,9 +34,9 @@ import {
   rowOf,
   type TableLayout,
 } from './table-layout.ts';
-import type { SqlChange, UnreadableChange } from './types.ts';
+import type { TableChange, UnreadableChange } from './types.ts';
 
-export type DecodedChange = SqlChange | UnreadableChange;
+export type DecodedChange = TableChange | UnreadableChange;
 
 type Writes = Pick<LoggedCommit, 'writes' | 'openEnded'>;
 
@@ -150,7 +150,7 @@ export class ChangeDecoder {
     const old = this.#tables.get(table.id);
     this.#tables.set(table.id, table);
     const columns = [...table.columns];
-    const changes: SqlChange[] | undefined = old
+    const changes: TableChange[] | undefined = old
       ? alterations(old, table)
       : [{ type: 'createTable', table: table.name, columns, keyColumns: keyColumns(table) }];
     if (changes === undefined) this.#unreadable(table, 'its descriptor was replaced');
@@ -182,6 +182,6 @@ export class ChangeDecoder {
   }
 }
 
-function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
+export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
   return sharedPrefixBytes(key, prefix) === prefix.length;
 }

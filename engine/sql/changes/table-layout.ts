@@ -11,7 +11,7 @@ import { decodeValues, encodeValues, type ValueReader } from '../storage/codec.t
 import { valueColumns } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
-import type { SqlChange } from './types.ts';
+import type { TableChange } from './types.ts';
 
 export interface TableLayout {
   readonly id: number;
@@ -60,12 +60,12 @@ export function rowOf(layout: TableLayout, stored: Row): ResultRow {
 }
 
 /** Returns the changes that turn `old` into `layout`, or undefined if no ALTER TABLE can. */
-export function alterations(old: TableLayout, layout: TableLayout): SqlChange[] | undefined {
+export function alterations(old: TableLayout, layout: TableLayout): TableChange[] | undefined {
   const directions = ({ key }: TableLayout): string => key.map((part) => part[1]).join();
   if (directions(old) !== directions(layout) || layout.fields.length < old.fields.length)
     return undefined;
   const table = layout.name;
-  const changes: SqlChange[] = [];
+  const changes: TableChange[] = [];
   if (old.name !== table) changes.push({ type: 'renameTable', table, from: old.name });
   for (const [field, index] of layout.fields.entries()) {
     const column = layout.columns[index];

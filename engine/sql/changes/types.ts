@@ -7,7 +7,7 @@ import type { ResultRow, ResultValue } from '../api/types.ts';
  * `key` is the row's primary key. If the table has no primary key, or a flexible or collated one,
  * its rows are stored under a hidden integer, and `key` is `{ rowid }`.
  */
-export type SqlChange = { readonly table: string } & (
+export type TableChange = { readonly table: string } & (
   | { readonly type: 'put'; readonly key: ResultRow; readonly row: ResultRow }
   | { readonly type: 'delete'; readonly key: ResultRow }
   | { readonly type: 'deleteAll' }
@@ -19,6 +19,9 @@ export type SqlChange = { readonly table: string } & (
   | { readonly type: 'renameColumn'; readonly column: string; readonly from: string }
   | { readonly type: 'dropColumn'; readonly column: string }
 );
+
+/** A copy starts with `reset`, which tells the consumer to discard all of its tables. */
+export type SqlChange = TableChange | { readonly type: 'reset'; readonly table?: undefined };
 
 /** A write to the keys of a table that no SQL statement makes, and that has no meaning as rows. */
 export interface UnreadableChange {
