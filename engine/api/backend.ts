@@ -110,6 +110,8 @@ export interface BackendFacts {
   readonly versionWindowMs?: number;
   /** The last sequence number when the store was opened. Present if the store keeps receipts. */
   readonly receiptsSince?: number | undefined;
+  /** Absent if an embedded store is run by a release that has no change log. */
+  readonly supportsChangeLog?: true;
 }
 
 /** The data operations of an open store. */

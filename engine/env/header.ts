@@ -33,6 +33,8 @@ export interface FileFormat {
   /** Eight characters, such as `FDB_WAL\0`. */
   readonly magic: string;
   readonly version: number;
+  /** The highest version that can be read, if some files need a later one than `version`. */
+  readonly versionMax?: number;
   /** The name of the format in messages, such as 'a write-ahead log'. */
   readonly noun: string;
   /** Descriptions of the two links in this format, which appear in spans. */
@@ -79,8 +81,11 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
   const header = FileHeader.read(view, 0);
   if (header.magic !== format.magic)
     throw corrupt(`is not ${format.noun}: its magic number is wrong`);
-  if (header.version !== format.version) {
-    const message = `${file} has format version ${header.version}; this engine reads version ${format.version}`;
+  const { version, versionMax = version } = format;
+  if (header.version < version || header.version > versionMax) {
+    const known =
+      versionMax > version ? `versions ${version} to ${versionMax}` : `version ${version}`;
+    const message = `${file} has format version ${header.version}; this engine reads ${known}`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message, {
       file,
       offsetBytes: FileHeader.at.version,

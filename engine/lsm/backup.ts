@@ -11,6 +11,7 @@
 //    so a table in the target's manifest with the same number, size, header and tail is the same
 //    table and is skipped. Repeated copies to one target are therefore incremental.
 // 3. A target that contains unrelated files is rejected rather than overwritten.
+// 4. The copy has no change log, so every release can read it.
 //
 // RocksDB calls this a checkpoint. LevelDB has no equivalent.
 
@@ -73,7 +74,7 @@ export function* checkpoint(
     manifest.reserveFileNumber(version.nextFileNumber - 1);
     const { tables, lastSequence, logNumber } = version;
     // Remove and re-add every table, because a shared table may have moved to another level.
-    manifest.apply({ added: tables, removed, lastSequence, logNumber });
+    manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off' });
     if (manifest.settled) dropOld(target, manifest);
     const copiedBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const copiedTables = missing.length;

@@ -316,7 +316,8 @@ function endOf(bytes: Uint8Array, at: number, max: number): number {
   return end;
 }
 
-function sequenceAt(bytes: Uint8Array): number {
+/** Returns the sequence number of a batch's first entry. */
+export function sequenceAt(bytes: Uint8Array): number {
   const sequence = u32At(bytes, SEQUENCE_AT + 4) * 0x100000000 + u32At(bytes, SEQUENCE_AT);
   if (sequence <= Number.MAX_SAFE_INTEGER) return sequence;
   throw corrupt('has a sequence number over 2^53 - 1', SEQUENCE_AT);

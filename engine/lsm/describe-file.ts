@@ -24,6 +24,7 @@ import { describeTable } from './table/describe.ts';
 import { TABLE_FORMAT } from './table/format.ts';
 import { describeLog } from './wal/describe.ts';
 import { WAL_FORMAT } from './wal/format.ts';
+import { describeTime, isTimeRecord } from './wal/time-record.ts';
 
 const FORMATS: Readonly<Record<FileNameKind, FileFormat>> = {
   wal: WAL_FORMAT,
@@ -58,7 +59,7 @@ export function describeFile(name: string, bytes: Uint8Array, options: DescribeO
   const kind = fileKind(name, bytes);
   switch (kind) {
     case 'wal':
-      return describeLog(WAL_FORMAT, bytes, describeBatch, numberOf(name, bytes), window, near);
+      return describeLog(WAL_FORMAT, bytes, describeRecord, numberOf(name, bytes), window, near);
     case 'manifest':
       return describeLog(MANIFEST_FORMAT, bytes, describeEdit, numberOf(name, bytes), window, near);
     case 'table':
@@ -77,6 +78,10 @@ function numberOf(name: string, bytes: Uint8Array): number | undefined {
   const isRight =
     bytes.length >= HEADER_BYTES && describeHeader(WAL_FORMAT, bytes).kind === 'header';
   return isRight ? undefined : parseFileName(name)?.number;
+}
+
+function describeRecord(payload: Uint8Array, offset: number): Span[] {
+  return isTimeRecord(payload) ? describeTime(payload, offset) : describeBatch(payload, offset);
 }
 
 function describeSuperblock(bytes: Uint8Array): Span {

@@ -12,16 +12,18 @@
 //    kept until the edit is durable.
 // 2. Each step waits until everything that it depends on is durable (docs/decisions/0004).
 // 3. The edit that adds the table also retires the logs that held its entries. Those logs are
-//    deleted once the edit is durable.
+//    deleted once the edit is durable, unless the same edit adds them to the change log.
 // 4. Versions that no snapshot can see are dropped. A memtable that holds only tombstones with
 //    nothing to delete produces no table at all.
 
 import { isFerrisError } from '../base/errors.ts';
+import type { Position } from './change-log.ts';
 import { type CompactorParts, recordOf } from './compaction/compactor.ts';
 import { DeeperTables, RetentionPolicy } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
 import type { Logs } from './logs.ts';
 import type { Change } from './manifest/manifest.ts';
+import type { RetainedLog } from './manifest/retained-log.ts';
 import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
 import { writerOptions } from './options.ts';
@@ -46,6 +48,8 @@ export class Flusher {
   #logNumber = 0;
   /** The last sequence number in the frozen memtable. */
   #frozenSequence = 0;
+  /** The last commit in the frozen memtable, if changes are retained. */
+  #frozenPosition: Position | undefined;
   #rewrite: Rewrite | undefined;
   #tableNumber = 0;
   #finished: readonly TableInfo[] | undefined;
@@ -187,6 +191,7 @@ export class Flusher {
     runs.freeze(next);
     this.#logNumber = logNumber;
     this.#frozenSequence = lastSequence();
+    this.#frozenPosition = logs.segments?.newest;
   }
 
   /** Runs the current flush until it finishes or has to wait. @throws FERRIS_NO_SPACE, FERRIS_IO */
@@ -243,6 +248,13 @@ export class Flusher {
     });
   }
 
+  /** Returns the change log with the logs that this flush retires, and within its limits. */
+  #flushedChangeLog(): RetainedLog | undefined {
+    const { logs, settings } = this.#parts;
+    logs.segments?.applyLimits(settings.clock.nowMs(), logs.durableSequence);
+    return this.#frozenPosition && logs.segments?.upTo(this.#frozenPosition);
+  }
+
   /** Commits the flush with a single edit that adds the table and retires the logs. */
   #install(memtable: Memtable, finished: readonly TableInfo[]): void {
     try {
@@ -254,7 +266,8 @@ export class Flusher {
     const added = finished.map((info) => recordOf(info, 0));
     const logNumber = this.#logNumber;
     const lastSequence = this.#frozenSequence;
-    this.commit({ added, logNumber, lastSequence }, { endsFlush: true });
+    const changeLog = this.#flushedChangeLog();
+    this.commit({ added, logNumber, lastSequence, changeLog }, { endsFlush: true });
     this.#parts.obsoleteFiles.releaseTableNumbers([this.#tableNumber]);
     this.#finished = undefined;
     this.#rewrite = undefined;

@@ -16,6 +16,7 @@
 //    or else to level 0 as the newest table. During a compaction, whose output could land anywhere,
 //    it always goes to level 0.
 // 5. Each step waits until everything that it depends on is durable (docs/decisions/0004).
+// 6. If the store retains its changes, the same edit adds the tables to the change log.
 //
 // RocksDB's IngestExternalFile does the same with tables written elsewhere, and stores an ingested
 // table's sequence number separately from its entries.
@@ -25,10 +26,13 @@ import { compareBytes } from '../base/bytes.ts';
 import { isCleanFailure } from '../env/health.ts';
 import { discard, syncNames } from '../env/sync.ts';
 import { readBatch } from './batch.ts';
+import { type ImportedTable, importSegments, PartCounter } from './changes/import-parts.ts';
 import { recordOf } from './compaction/compactor.ts';
 import { KIND_DELETE_RANGE, type PointKind } from './entry.ts';
 import { tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
+import type { Change } from './manifest/manifest.ts';
+import type { Segment } from './manifest/retained-log.ts';
 import { LEVELS } from './manifest/version.ts';
 import { writerOptions } from './options.ts';
 import type { IngestParts, Store } from './store.ts';
@@ -55,7 +59,8 @@ export class Ingest {
   readonly #ahead: number;
   #sequence: number;
   #writer: TableWriter | undefined;
-  #finished: TableInfo[] = [];
+  #counter = new PartCounter();
+  #finished: ImportedTable[] = [];
   /** File numbers of the tables that were started and not abandoned. */
   readonly #numbers = new Set<number>();
   #entries = 0;
@@ -131,6 +136,7 @@ export class Ingest {
     if (this.#writer !== undefined && this.#writer.sizeBytes >= sizeMax) this.#finishTable();
     this.#writer ??= this.#begin();
     this.#writer.add(key, this.#sequence, kind, value);
+    this.#counter.add(key, value);
     this.#entries++;
   }
 
@@ -143,7 +149,8 @@ export class Ingest {
 
   #finishTable(): void {
     if (this.#writer === undefined) return;
-    this.#finished.push(this.#writer.finish());
+    this.#finished.push({ ...this.#writer.finish(), parts: this.#counter.parts });
+    this.#counter = new PartCounter();
     this.#writer = undefined;
     syncNames(this.#parts.settings.files);
   }
@@ -178,19 +185,40 @@ export class Ingest {
 
   /** Adds all the tables to the database in one manifest edit. */
   #commit(): void {
-    const { flusher, obsoleteFiles } = this.#parts;
+    const { obsoleteFiles } = this.#parts;
     for (const { number } of this.#finished) this.#tables.open(number).touch(); // must be readable
     this.#tables.close();
-    const added = this.#finished.map((info) => recordOf(info, this.#levelFor(info)));
+    const added = this.#finished.map(({ parts: _, ...info }) =>
+      recordOf(info, this.#levelFor(info)),
+    );
     this.#editAttempted = true;
     try {
-      flusher.commit({ added, lastSequence: this.#sequence });
+      this.#applyEdit({ added, lastSequence: this.#sequence });
     } catch (error) {
       if (isCleanFailure(error)) this.#editAttempted = false; // the edit was not applied
       throw error;
     }
     this.#parts.wrote(this.#sequence);
     obsoleteFiles.releaseTableNumbers(this.#numbers);
+  }
+
+  /** Applies the edit, which also records the import as a commit if changes are retained (6). */
+  #applyEdit(change: Change): void {
+    const { flusher, logs, settings } = this.#parts;
+    const { segments } = logs;
+    if (segments === undefined) {
+      flusher.commit(change);
+      return;
+    }
+    const timeMs = segments.commitTime(settings.clock.nowMs());
+    const commit = { log: segments.oldest.log, version: this.#sequence, timeMs };
+    const imported = importSegments(this.#finished, commit);
+    const changeLog = segments.upTo((imported.at(-1) as Segment).last);
+    flusher.commit({
+      ...change,
+      changeLog: { ...changeLog, segments: [...changeLog.segments, ...imported] },
+    });
+    for (const segment of imported) segments.add(segment);
   }
 
   /** Chooses the level for a table (4). */

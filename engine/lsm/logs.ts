@@ -6,6 +6,7 @@
 // can depend on everything in the old one.
 
 import type { File } from '../env/files.ts';
+import type { Segments } from './changes/segments.ts';
 import { walName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
 import type { Settings, SyncMode } from './options.ts';
@@ -16,6 +17,8 @@ import { Durability, LogWriter } from './wal/writer.ts';
 
 /** Appends batches to the current log. */
 export class Logs {
+  /** The index of the change log, or undefined if changes are not retained. */
+  segments: Segments | undefined;
   readonly #settings: Settings;
   readonly #manifest: Manifest;
   readonly #recovered: RecoveryReport;
@@ -31,6 +34,7 @@ export class Logs {
     this.#settings = settings;
     this.#manifest = manifest;
     this.#recovered = report;
+    this.segments = recovered.segments;
     this.#durability = new Durability(manifest.version.lastSequence);
     if (lastLog === undefined) return;
     this.#durability.wrote(lastLog, report.lastEndBytes, lastSequence, lastLog.size);
@@ -77,7 +81,10 @@ export class Logs {
     const log = this.#begin();
     const startBytes = log.size;
     const mayBuffer = sync !== 'full';
-    const endBytes = log.appendAll(payloads, mayBuffer);
+    // A store that retains its changes also logs the time, and indexes the records.
+    const timed = this.segments?.withTime(payloads, log.fileNumber, this.#settings.clock.nowMs());
+    const endBytes = log.appendAll(timed ?? payloads, mayBuffer);
+    this.segments?.wrote(payloads, log.fileNumber, startBytes, endBytes);
     this.#bytes += endBytes - startBytes;
     // The write is durable once a sync has covered the log up to `endBytes`.
     this.#durability.wrote(log, endBytes, lastSequence, log.syncRequestedBytes);

@@ -2,12 +2,14 @@
 //
 // The manifest determines which files are live: the logs from its log number up, the tables of the
 // current version, and the manifest file itself. Tables that are pinned by a reader or still being
-// written are also kept. Any other file is deleted, but only once the version that made it obsolete
-// is durable, because a deletion can reach the disk at any time.
+// written are also kept, as are the files of the change log. Any other file is deleted, but only
+// once the version that made it obsolete is durable, because a deletion can reach the disk at any
+// time.
 
 import { isFerrisError } from '../base/errors.ts';
 import { parseFileName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
+import type { RetainedLog } from './manifest/retained-log.ts';
 import type { Settings } from './options.ts';
 import type { Runs } from './runs.ts';
 import type { TableCache } from './table-cache.ts';
@@ -42,8 +44,8 @@ export class ObsoleteFiles {
   }
 
   /** Recomputes the obsolete files. Call it when the version or the pinned tables change. */
-  collect(): void {
-    this.#names = this.#obsolete();
+  collect(changeLog = this.#manifest.version.changeLog): void {
+    this.#names = this.#obsolete(changeLog);
   }
 
   /** Deletes the obsolete files if that is safe. Failed deletions are retried on the next call. */
@@ -52,15 +54,17 @@ export class ObsoleteFiles {
       this.#names = this.#names.filter((name) => !this.#delete(name));
   }
 
-  #obsolete(): string[] {
+  #obsolete(changeLog: RetainedLog | undefined): string[] {
     const manifest = this.#manifest;
     // A corrupt superblock may have pointed to a newer version, so keep all files until it is
     // replaced.
     if (manifest.damagedSlots.length > 0 || manifest.number === 0) return [];
     const inUse = this.#runs.numbersInUse();
     const { logNumber } = manifest.version;
+    const retained = new Set(changeLog?.segments.map(({ number }) => number));
     return this.#settings.files.list().filter((name) => {
       const file = parseFileName(name);
+      if (file !== undefined && retained.has(file.number)) return false;
       if (file?.kind === 'wal') return file.number < logNumber;
       if (file?.kind === 'table')
         return !inUse.has(file.number) && !this.#pendingOutputs.has(file.number);

@@ -11,12 +11,15 @@
 import { FerrisError } from '../base/errors.ts';
 import type { File } from '../env/files.ts';
 import { checkBatch } from './batch.ts';
+import { recordedSegments } from './changes/recover.ts';
+import type { Segments } from './changes/segments.ts';
 import { parseFileName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
 import { Memtable } from './memtable/memtable.ts';
 import type { Settings } from './options.ts';
 import { recoverLogs } from './wal/recover.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
+import { isTimeRecord } from './wal/time-record.ts';
 
 /** The initial state of a store. */
 export interface RecoveredStore {
@@ -26,6 +29,8 @@ export interface RecoveredStore {
   readonly lastSequence: number;
   /** The last log in the report, still open. Its watermark tracks the recovered writes. */
   readonly lastLog: File | undefined;
+  /** The index of the change log, if changes are retained. */
+  readonly segments: Segments | undefined;
 }
 
 interface FileNumbers {
@@ -55,7 +60,7 @@ export function recoverStore(settings: Settings): RecoveredStore {
 
 function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: readonly number[]) {
   const memtable = newMemtable(settings, 1);
-  const { report, lastSequence } = replay(settings, manifest, logNumbers, memtable);
+  const { report, lastSequence, segments } = replay(settings, manifest, logNumbers, memtable);
   const { records, logs } = report;
   const lastLog = report.lastLog === 0 ? undefined : settings.files.open(walName(report.lastLog));
   settings.trace?.({
@@ -65,7 +70,7 @@ function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: read
     records,
     lastSequence,
   });
-  return { memtable, report, lastSequence, lastLog };
+  return { memtable, report, lastSequence, lastLog, segments };
 }
 
 /**
@@ -111,13 +116,17 @@ function replay(
     .map((fileNumber) => ({ fileNumber, fileName: walName(fileNumber) }));
   const { files, trace, recovery } = settings;
   const options = { files, logs, fromLog: logNumber, mode: recovery, trace };
-  const report = recoverLogs(options, (payload) => {
-    const { sequence, count } = checkBatch(payload);
-    checkOrder(sequence, lastSequence, recovery === 'skip-corrupt');
-    memtable.insertBatch(payload);
-    lastSequence = sequence + count - 1;
+  const segments = recordedSegments(files, manifest.version);
+  const report = recoverLogs(options, (payload, place) => {
+    if (!isTimeRecord(payload)) {
+      const { sequence, count } = checkBatch(payload);
+      checkOrder(sequence, lastSequence, recovery === 'skip-corrupt');
+      memtable.insertBatch(payload);
+      lastSequence = sequence + count - 1;
+    }
+    segments?.replayed(payload, place);
   });
-  return { report, lastSequence };
+  return { report, lastSequence, segments };
 }
 
 /** Checks that sequence numbers are contiguous, which detects a record that vanished entirely. */

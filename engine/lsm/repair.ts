@@ -15,6 +15,7 @@
 //    They mostly hold duplicates, but a deleted key can reappear and a merge can be applied twice.
 // 4. Corruption can leave holes: where newer entries are lost, older versions or deleted keys
 //    become visible. Normal recovery keeps a prefix of the writes, so use repair only if it fails.
+// 5. The change log restarts under a new ID. If the manifest is lost, retention is turned off.
 //
 // Modeled on LevelDB's RepairDB (db/repair.cc), which leaves the merging to compaction.
 
@@ -23,6 +24,7 @@ import type { Clock } from '../env/clock.ts';
 import type { Files } from '../env/files.ts';
 import { discard, syncNames } from '../env/sync.ts';
 import { readBatch } from './batch.ts';
+import { restartedLog } from './changes/recover.ts';
 import { RetentionPolicy, SnapshotStripes } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
 import type { Cursor } from './cursor.ts';
@@ -39,6 +41,7 @@ import { Table } from './table/table.ts';
 import { verifyTable } from './table/verify.ts';
 import type { TableInfo } from './table/writer.ts';
 import { recoverLogs } from './wal/recover.ts';
+import { isTimeRecord } from './wal/time-record.ts';
 
 export interface RepairOptions {
   readonly files: Files;
@@ -194,6 +197,7 @@ class Repair {
     const inTables = this.#lastSequence;
     let first: number | undefined;
     const found = recoverLogs({ files, logs, fromLog, mode: 'skip-corrupt' }, (payload) => {
+      if (isTimeRecord(payload)) return;
       readBatch(payload, (kind, key, value, sequence) => {
         first ??= sequence;
         this.#noteSequence(sequence);
@@ -237,7 +241,7 @@ class Repair {
 
   /** Writes all entries as one run in the bottom level, and a manifest that lists only that run. */
   #write(manifest: Manifest): void {
-    const { files } = this.#options;
+    const { files, clock } = this.#options;
     for (const name of files.list()) {
       const file = parseFileName(name);
       if (file !== undefined && file.kind !== 'superblock') manifest.reserveFileNumber(file.number);
@@ -253,7 +257,10 @@ class Repair {
       });
       const removed = manifest.version.tables.map(({ number }) => number);
       const logNumber = manifest.takeFileNumber();
-      manifest.apply({ added, removed, logNumber, lastSequence: this.#lastSequence });
+      const lastSequence = this.#lastSequence;
+      const oldLog = manifest.version.changeLog;
+      const changeLog = oldLog && restartedLog(oldLog, lastSequence, clock.nowMs());
+      manifest.apply({ added, removed, logNumber, lastSequence, changeLog });
     } catch (error) {
       rewrite.abandon();
       throw error;

@@ -18,6 +18,7 @@
 // 2. A table with no entry newer than `since` is not read.
 
 import { compareBytes } from '../base/bytes.ts';
+import type { Position } from './change-log.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
 import { type Cursor, seekPast } from './cursor.ts';
 import { LookupResult, SEQUENCE_MAX } from './entry.ts';
@@ -35,6 +36,8 @@ export interface ReadPoint {
 
 /** A registered read point. Release it promptly, because it keeps old versions alive. */
 export interface Snapshot extends ReadPoint {
+  /** The last commit that it contains, which may not be durable yet, if changes are retained. */
+  readonly position?: Position | undefined;
   /**
    * Returns true if `key` was written after the snapshot.
    * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED
@@ -72,11 +75,12 @@ export class Snapshots {
     return this.#taken.length;
   }
 
-  take(sequence: number): Snapshot {
+  take(sequence: number, position?: Position): Snapshot {
     const registration: Registration = { sequence, index: this.#taken.length };
     this.#taken.push(registration);
     return {
       sequence,
+      position,
       hasChanged: (key) => this.#changes().hasChanged(key, sequence),
       changeIn: (span) => this.#changes().changeIn(span, sequence),
       release: () => this.#release(registration),

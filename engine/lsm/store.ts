@@ -26,8 +26,8 @@
 //
 // A write passes through batch.ts, logs.ts and memtable/memtable.ts, and flusher.ts replaces a full
 // memtable. The read path is in reader.ts, runs.ts and scan.ts. background.ts schedules flushes and
-// compactions, and env/health.ts tracks fatal errors. All calls are synchronous; api/database.ts
-// wraps them in promises.
+// compactions, changes/ keeps the optional change log, and env/health.ts tracks fatal errors. All
+// calls are synchronous; api/database.ts wraps them in promises.
 
 import { FerrisError } from '../base/errors.ts';
 import { Health } from '../env/health.ts';
@@ -35,6 +35,7 @@ import { announce } from '../trace/systems.ts';
 import { Background, type Pressure } from './background.ts';
 import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
+import { ChangeLog } from './changes/store-change-log.ts';
 import { type CompactionRequest, Compactor } from './compaction/compactor.ts';
 import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
 import { Flusher } from './flusher.ts';
@@ -67,6 +68,7 @@ export interface IngestParts {
   readonly runs: Runs;
   readonly obsoleteFiles: ObsoleteFiles;
   readonly flusher: Flusher;
+  readonly logs: Logs;
   /** Sets the store's last sequence number. */
   readonly wrote: (sequence: number) => void;
 }
@@ -75,6 +77,8 @@ export interface IngestParts {
 export class Store {
   /** The results of recovery when the store was opened. */
   readonly report: RecoveryReport;
+  /** The commits in commit order, which are retained only on request. */
+  readonly changeLog: ChangeLog;
   /** Called when an asynchronous sync completes. */
   onDurable: (() => void) | undefined;
 
@@ -111,6 +115,7 @@ export class Store {
     const store = new Store(settings, recoverStore(settings));
     announce('store', store);
     try {
+      store.changeLog.restartIfBroken(store.report);
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
       if (store.report.lostDurableData) store.#flusher.retireLogs();
       return store;
@@ -148,6 +153,12 @@ export class Store {
       lastSequence: () => this.#lastSequence,
     });
     this.#background = new Background(settings, this.#flusher, new Compactor(parts));
+    this.changeLog = new ChangeLog({
+      ...parts,
+      logs: this.#logs,
+      flusher: this.#flusher,
+      store: this,
+    });
     files.onDurable = () => this.#afterDurable();
   }
 
@@ -214,7 +225,8 @@ export class Store {
   /** Takes a snapshot of the current state, or of an earlier one that `keepAfter` has retained. */
   snapshot(sequence = this.#lastSequence): Snapshot {
     this.#assertOpen();
-    return this.#snapshots.take(sequence);
+    const position = sequence === this.#lastSequence ? this.#logs.segments?.newest : undefined;
+    return this.#snapshots.take(sequence, position);
   }
 
   /**
@@ -243,6 +255,7 @@ export class Store {
       runs: this.#runs,
       obsoleteFiles: this.#obsoleteFiles,
       flusher: this.#flusher,
+      logs: this.#logs,
       wrote: (sequence) => {
         this.#lastSequence = sequence;
         this.#ingestSequence = sequence;

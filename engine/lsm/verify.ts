@@ -5,6 +5,7 @@
 //    properties must match its manifest record.
 // 3. The tables within each level below level 0 must be disjoint. Reading the manifest checks this.
 // 4. Unflushed logs must be intact and in order, with no missing sequence numbers.
+// 5. Every commit in the change log must be readable.
 //
 // Verification modifies nothing, and continues after an error so that it reports all problems.
 
@@ -13,6 +14,7 @@ import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { type Clock, fixedClock } from '../env/clock.ts';
 import type { Files } from '../env/files.ts';
 import { checkBatch } from './batch.ts';
+import { fileNameOf, readSegment } from './changes/read-segment.ts';
 import {
   type FileNameKind,
   parseFileName,
@@ -22,10 +24,12 @@ import {
 } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { Manifest } from './manifest/manifest.ts';
+import type { Segment } from './manifest/retained-log.ts';
 import type { Version } from './manifest/version.ts';
 import { Table } from './table/table.ts';
 import { verifyInSlices } from './table/verify.ts';
 import { recoverLogs } from './wal/recover.ts';
+import { isTimeRecord } from './wal/time-record.ts';
 
 /** A problem found in a file. */
 export interface Problem {
@@ -78,6 +82,7 @@ export function* verifyFiles(
     yield* verifier.checkTable(table);
     yield;
   }
+  if (current !== undefined) yield* verifier.checkChangeLog(current);
   return verifier.report(current);
 }
 
@@ -134,6 +139,7 @@ class FilesVerifier {
     this.#try('the logs', () => {
       const options = { files: this.#files, logs, fromLog: logNumber } as const;
       const report = recoverLogs({ ...options, mode: 'tolerate-torn-tail' }, (payload) => {
+        if (isTimeRecord(payload)) return;
         const { sequence, count } = checkBatch(payload);
         if (sequence !== before + 1) throw outOfOrder(sequence, before);
         before = sequence + count - 1;
@@ -141,6 +147,24 @@ class FilesVerifier {
       });
       for (const { fileName } of report.logs) this.#used.add(fileName);
     });
+  }
+
+  /** Missing files at the start were discarded, which an open store may do between two steps. */
+  *checkChangeLog({ changeLog }: Version): Generator<void, void, void> {
+    if (changeLog === undefined) return;
+    const { oldest, segments } = changeLog;
+    const exists = (segment: Segment): boolean => this.#files.exists(fileNameOf(segment));
+    for (const [i, segment] of segments.entries()) {
+      if (!exists(segment) && !segments.slice(0, i).some(exists)) continue;
+      const name = fileNameOf(segment);
+      const position = segments[i - 1]?.last ?? oldest;
+      const commits = readSegment(this.#files, segment, { position });
+      this.#used.add(name);
+      this.#try(name, () => {
+        while (!commits.next().done);
+      });
+      yield;
+    }
   }
 
   report(version: Version | undefined): VerifyReport {

@@ -14,6 +14,7 @@ import type { Clock } from '../../env/clock.ts';
 import type { Files, FilesSource } from '../../env/files.ts';
 import { readWholeFile } from '../../env/read-file.ts';
 import { BackupFiles, type CheckpointReport, checkpoint } from '../../lsm/backup.ts';
+import type { ChangeLogStatus, ChangePage, Position, Retention } from '../../lsm/change-log.ts';
 import { Ingest } from '../../lsm/ingest.ts';
 import type { Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
@@ -22,6 +23,7 @@ import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { yieldIfDue } from '../scheduling.ts';
 import type { Latencies, LatencyReport } from './latencies.ts';
+import type { LocalChanges } from './local-changes.ts';
 import type { StoreDriver } from './store-driver.ts';
 import type { Watches } from './watches.ts';
 
@@ -31,6 +33,7 @@ export class LocalAdmin implements Administration {
   readonly #clock: Clock;
   readonly #latencies: Latencies;
   readonly #watches: Watches;
+  readonly #changes: LocalChanges;
   readonly #imports = new Map<ImportId, Ingest>();
   readonly #backups = new Map<BackupId, BackupFiles>();
   #lastImportId: ImportId = 0;
@@ -42,12 +45,14 @@ export class LocalAdmin implements Administration {
     clock: Clock,
     latencies: Latencies,
     watches: Watches,
+    changes: LocalChanges,
   ) {
     this.#driver = driver;
     this.#files = files;
     this.#clock = clock;
     this.#latencies = latencies;
     this.#watches = watches;
+    this.#changes = changes;
   }
 
   /** The number of open imports and backups. */
@@ -108,6 +113,7 @@ export class LocalAdmin implements Administration {
       }
     });
     this.#watches.checkAll();
+    this.#changes.wake();
   }
 
   async cancelImport(id: ImportId): Promise<void> {
@@ -116,9 +122,11 @@ export class LocalAdmin implements Administration {
 
   async openBackup(): Promise<OpenBackup> {
     await this.flush();
-    const files = new BackupFiles(this.#usable().pinTables(), this.#clock);
+    const pinned = this.#usable().pinTables();
+    const files = new BackupFiles(pinned, this.#clock);
     this.#backups.set(++this.#lastBackupId, files);
-    return { id: this.#lastBackupId, files: files.list };
+    const position = pinned.version.changeLog?.flushed;
+    return { id: this.#lastBackupId, files: files.list, ...(position && { position }) };
   }
 
   async readBackup(
@@ -172,6 +180,19 @@ export class LocalAdmin implements Administration {
     await this.#driver.applied();
     this.#usable();
     return readWholeFile(this.#files, name);
+  }
+
+  retainChanges(retention: Retention | undefined): Promise<void> {
+    return this.#changes.retain(retention);
+  }
+
+  changeLog(): Promise<ChangeLogStatus | undefined> {
+    return this.#changes.status();
+  }
+
+  async readChanges(after: Position, waitMs: number): Promise<ChangePage> {
+    await yieldIfDue();
+    return this.#changes.read(after, waitMs);
   }
 
   /** Ends the open backups and imports. */

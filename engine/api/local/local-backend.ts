@@ -8,6 +8,7 @@ import { copyOf } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import { Batch, BatchHeader } from '../../lsm/batch.ts';
+import type { Position } from '../../lsm/change-log.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { ScanRange } from '../../lsm/scan.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
@@ -34,6 +35,7 @@ import type {
 import { type Clock, returnAfterLookup, returnAfterYield, SYSTEM_CLOCK } from '../scheduling.ts';
 import { Latencies } from './latencies.ts';
 import { LocalAdmin } from './local-admin.ts';
+import { LocalChanges } from './local-changes.ts';
 import { LocalPages, OpenReaders } from './open-readers.ts';
 import type { Receipts } from './receipts.ts';
 import { closed, StoreDriver } from './store-driver.ts';
@@ -52,6 +54,7 @@ export class LocalBackend implements Backend, DirectAccess {
   readonly #committer: Committer;
   readonly #watches: Watches;
   readonly #driver: StoreDriver;
+  readonly #changes: LocalChanges;
   readonly #receipts: Receipts | undefined;
   #closing: Promise<void> | undefined;
 
@@ -69,16 +72,32 @@ export class LocalBackend implements Backend, DirectAccess {
     this.#committer = new Committer(store, trace);
     const watches = new Watches(store, clock);
     this.#watches = watches;
-    const onWrote = (payloads: readonly Uint8Array[]): void => watches.wrote(payloads);
+    const onWrote = (payloads: readonly Uint8Array[]): void => {
+      watches.wrote(payloads);
+      this.#changes.wake();
+    };
     this.#driver = new StoreDriver(volume, store, this.#latencies, onWrote, receipts);
-    this.#driver.onRemoved = (failure) => watches.rejectAll(failure);
-    this.admin = new LocalAdmin(this.#driver, volume.files, clock, this.#latencies, watches);
+    const changes = new LocalChanges(this.#driver);
+    this.#changes = changes;
+    this.#driver.onRemoved = (failure) => {
+      watches.rejectAll(failure);
+      changes.close();
+    };
+    this.admin = new LocalAdmin(
+      this.#driver,
+      volume.files,
+      clock,
+      this.#latencies,
+      watches,
+      changes,
+    );
     this.facts = {
       kind: volume.kind,
       name: volume.name,
       runsIn: 'this thread',
       report: store.report,
       receiptsSince: receipts && store.lastSequence,
+      supportsChangeLog: true,
     };
   }
 
@@ -266,6 +285,10 @@ export class LocalBackend implements Backend, DirectAccess {
     this.#readers.releaseSnapshot(id);
   }
 
+  async positionOf(snapshot: SnapshotId): Promise<Position> {
+    return this.#changes.durable(this.#readers.snapshot(snapshot)?.position);
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -273,6 +296,7 @@ export class LocalBackend implements Backend, DirectAccess {
 
   crash(): Promise<void> {
     this.#driver.crash();
+    this.#changes.close();
     this.#watches.rejectAll(closed());
     this.#closing ??= this.#volume.close();
     return this.#closing;
@@ -280,6 +304,7 @@ export class LocalBackend implements Backend, DirectAccess {
 
   async #close(): Promise<void> {
     await this.#driver.end();
+    this.#changes.close();
     this.#watches.rejectAll(closed());
     this.#readers.close();
     this.admin.close();

@@ -61,7 +61,7 @@ export class StoreDriver {
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
   /** Callbacks to run when more data becomes durable or the file system fails. */
   #durabilityWaiters: (() => void)[] = [];
-  /** The number of imports that are being installed, which blocks writes. */
+  /** The number of imports and retention settings that are being installed, which blocks writes. */
   #installs = 0;
   #pumping = false;
   /** The number of early commits since the last step. */
@@ -104,6 +104,11 @@ export class StoreDriver {
     const { failure } = this.#volume.files;
     if (failure?.place.removed) throw failure;
     return this.#store;
+  }
+
+  /** True once the store is closing or has crashed. */
+  get hasEnded(): boolean {
+    return this.#ended;
   }
 
   /** Implements `Backend.write`. See `WriteRequest` for the other parameters. */
@@ -201,7 +206,7 @@ export class StoreDriver {
     }
   }
 
-  /** Blocks writes while an import is installed. @throws FERRIS_IO if the storage was removed */
+  /** Blocks writes during `install`. @throws FERRIS_IO if the storage was removed */
   async withoutWrites(install: () => Promise<void>): Promise<void> {
     this.#installs++;
     try {

@@ -29,7 +29,7 @@ interface Call {
 }
 
 export class PendingCalls {
-  /** The calls in order. A watch is keyed by its ID, and any other call by itself. */
+  /** The calls in order. A watch is keyed by its ID if it has one, and any other call by itself. */
   readonly #calls = new Map<Call | WatchId, Call>();
   /** The writes among them. */
   readonly #writes = new Set<Call>();
@@ -78,6 +78,11 @@ export class PendingCalls {
   /** Makes a call that is safe to repeat. */
   read<T>(send: Send<T>): Promise<T> {
     return this.#add('read', send);
+  }
+
+  /** Like `read`, but a call that is prepared to wait also outlasts an owner that does not respond. */
+  follow<T>(send: Send<T>, waitMs: number): Promise<T> {
+    return this.#add(waitMs > 0 ? 'watch' : 'read', send);
   }
 
   /** @param resultAt omit it if `send` does not pass the ticket on */

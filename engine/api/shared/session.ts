@@ -12,6 +12,7 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Batch } from '../../lsm/batch.ts';
+import type { Position } from '../../lsm/change-log.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import {
@@ -35,7 +36,7 @@ import {
   type WatchId,
   type WriterReceipts,
 } from '../backend.ts';
-import { closed } from './errors.ts';
+import { closed, withChangeLog } from './errors.ts';
 
 /** The state that all sessions of a store have in common. */
 export interface SharedStore {
@@ -70,6 +71,8 @@ export class Session implements Backend {
   readonly #directScans = new Set<DirectCursor | PageSource>();
   readonly #imports = new Set<ImportId>();
   readonly #backups = new Set<BackupId>();
+  /** Rejects each `readChanges` that is in flight. */
+  readonly #changeReads = new Set<(error: unknown) => void>();
   readonly #writes = new Set<Promise<unknown>>();
   #sync: SyncMode;
   #lastSnapshotId: SnapshotId = 0;
@@ -186,8 +189,24 @@ export class Session implements Backend {
     if (storeId !== undefined) await this.#backend.releaseSnapshot(storeId);
   }
 
+  positionOf(id: SnapshotId): Promise<Position> {
+    return this.#call((backend) =>
+      withChangeLog(backend).positionOf(this.#storeSnapshot(id) as SnapshotId),
+    );
+  }
+
   readonly admin: Administration = {
     ...forwardAdmin((call) => this.#call(call)),
+    retainChanges: (retention) =>
+      this.#call((backend) => withChangeLog(backend).admin.retainChanges(retention)),
+    changeLog: () => this.#call((backend) => withChangeLog(backend).admin.changeLog()),
+    readChanges: (after, waitMs) =>
+      new Promise((resolve, reject) => {
+        this.#changeReads.add(reject);
+        this.#call((backend) => withChangeLog(backend).admin.readChanges(after, waitMs))
+          .then(resolve, reject)
+          .finally(() => this.#changeReads.delete(reject));
+      }),
     setOptions: async (options) => {
       const tuning = await this.#call(({ admin }) => admin.setOptions(options));
       this.#sync = options.sync ?? this.#sync;
@@ -274,6 +293,7 @@ export class Session implements Backend {
       this.cancelWatch(id);
       reject(closed());
     }
+    for (const reject of this.#changeReads) reject(closed());
     for (const scan of this.#directScans) void scan.close(false);
     this.#directScans.clear();
     // A release fails only if the store has closed, which releases everything.

@@ -7,6 +7,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { BatchHeader } from '../../lsm/batch.ts';
+import type { Position } from '../../lsm/change-log.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import {
@@ -28,7 +29,7 @@ import {
   type WatchId,
 } from '../backend.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
-import { lostInTakeover } from './errors.ts';
+import { lostInTakeover, withChangeLog } from './errors.ts';
 import type { PendingCalls } from './pending-calls.ts';
 import { TabConnection } from './tab-connection.ts';
 
@@ -176,8 +177,20 @@ export class TabBackend implements Backend {
     );
   }
 
+  positionOf(id: SnapshotId): Promise<Position> {
+    return this.#calls.read((owner) =>
+      withChangeLog(owner).positionOf(this.#readers.snapshotOn(owner, id) as SnapshotId),
+    );
+  }
+
   readonly admin: Administration = {
     ...forwardAdmin((call) => this.#calls.read(call)),
+    // Repeating any of these on the next owner has the same effect as making the call once.
+    retainChanges: (retention) =>
+      this.#calls.read((owner) => withChangeLog(owner).admin.retainChanges(retention)),
+    changeLog: () => this.#calls.read((owner) => withChangeLog(owner).admin.changeLog()),
+    readChanges: (after, waitMs) =>
+      this.#calls.follow((owner) => withChangeLog(owner).admin.readChanges(after, waitMs), waitMs),
     beginImport: () =>
       this.#calls.read(async (owner) => this.#addJob(owner, await owner.admin.beginImport())),
     addToImport: (id, batch) =>
@@ -189,8 +202,8 @@ export class TabBackend implements Backend {
     cancelImport: async (id) => this.#releaseJob(id, 'cancelImport'),
     openBackup: () =>
       this.#calls.read(async (owner) => {
-        const { id, files } = await owner.admin.openBackup();
-        return { id: this.#addJob(owner, id), files };
+        const backup = await owner.admin.openBackup();
+        return { ...backup, id: this.#addJob(owner, backup.id) };
       }),
     readBackup: (id, ...part) =>
       this.#calls.read((owner) =>

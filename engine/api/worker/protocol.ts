@@ -69,6 +69,7 @@ const DATA_CALLS: ParameterNames<Omit<Methods, keyof Administration>> = {
   cancelWatch: ['id'],
   snapshot: [],
   releaseSnapshot: ['id'],
+  positionOf: ['snapshot'],
   receiptsOf: ['writer'],
   reopenIfFailed: [],
   close: [],

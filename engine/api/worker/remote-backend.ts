@@ -96,6 +96,7 @@ export class RemoteBackend implements Backend {
   readonly nextPage = this.#stub('nextPage');
   readonly watch = this.#stub('watch');
   readonly snapshot = this.#stub('snapshot');
+  readonly positionOf = this.#stub('positionOf');
   readonly receiptsOf = this.#stub('receiptsOf');
   readonly closeScan = this.#releaseStub('closeScan');
   readonly releaseSnapshot = this.#releaseStub('releaseSnapshot');

@@ -14,6 +14,7 @@ import { Batch, checkBatch, stampBatch } from '../../lsm/batch.ts';
 import { RECORDS_AT, WAL_FORMAT } from '../../lsm/wal/format.ts';
 import { LogReader } from '../../lsm/wal/reader.ts';
 import type { LogReport } from '../../lsm/wal/recovery-report.ts';
+import { isTimeRecord } from '../../lsm/wal/time-record.ts';
 import { writeVersionstamps } from '../../txn/versionstamp.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
 import type { SavedWrite, SavedWrites } from './last-writes.ts';
@@ -107,7 +108,7 @@ function* batchesOf(files: Files, logs: readonly LogReport[]): Generator<Uint8Ar
     for (let offset = RECORDS_AT; offset < endBytes; ) {
       const record = reader.at(offset);
       if (!record?.valid) return;
-      yield record.payload;
+      if (!isTimeRecord(record.payload)) yield record.payload;
       offset += record.size;
     }
 }

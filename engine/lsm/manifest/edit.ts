@@ -11,15 +11,18 @@
 //    place:  the level, plus 128 if the table holds range deletes
 //    key:    length varint | bytes
 //
+// If the store retains its changes, a record of the change log can follow (retained-log.ts).
+//
 // The manifest is a log of these edits (LevelDB's VersionEdit). It uses the same checksummed
 // records as the write-ahead log, so an edit is either fully present or absent. That makes adding a
 // table and retiring a log a single atomic step.
 
-import { copyOf, show } from '../../base/bytes.ts';
+import { concatBytes, copyOf, show } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import { readVarint, varintSize, writeVarint } from '../../base/varint.ts';
 import { KEY_BYTES_MAX } from '../entry.ts';
+import { decodeLog, describeLogEdit, encodeLog, type RetainedLog } from './retained-log.ts';
 
 /** The fixed-size header of an edit. */
 export const EditHeader = layout('version edit', {
@@ -67,6 +70,7 @@ export interface VersionEdit {
   readonly lastSequence: number;
   readonly removed: readonly number[];
   readonly added: readonly TableRecord[];
+  readonly changeLog?: RetainedLog;
 }
 
 /** Encodes an edit as the payload of a manifest record. */
@@ -87,7 +91,7 @@ export function encodeEdit(edit: VersionEdit): Uint8Array<ArrayBuffer> {
     at = writeKey(bytes, at + EditTable.size, table.smallestKey);
     at = writeKey(bytes, at, table.largestKey);
   }
-  return bytes;
+  return edit.changeLog === undefined ? bytes : concatBytes(bytes, encodeLog(edit.changeLog));
 }
 
 /** @throws FERRIS_CORRUPTION unless the bytes are exactly one valid edit */
@@ -116,8 +120,10 @@ export function decodeEdit(bytes: Uint8Array): VersionEdit {
       largestKey: largestKey.key,
     });
   }
-  if (at !== bytes.length) throw corrupt('has trailing bytes after its last table', at);
-  return { ...numbers, removed, added };
+  if (at === bytes.length) return { ...numbers, removed, added };
+  const changeLog = decodeLog(bytes.subarray(at));
+  if (changeLog === undefined) throw corrupt('has trailing bytes after its last table', at);
+  return { ...numbers, removed, added, changeLog };
 }
 
 /** Returns the spans of an edit, which must be valid for `decodeEdit`. */
@@ -168,7 +174,8 @@ export function describeEdit(bytes: Uint8Array, offset = 0): Span[] {
       children,
     });
   }
-  return spans.map((span) => shift(span, offset));
+  const logSpans = edit.changeLog === undefined ? [] : describeLogEdit(bytes, at);
+  return [...spans, ...logSpans].map((span) => shift(span, offset));
 }
 
 function shift(span: Span, by: number): Span {

@@ -12,6 +12,8 @@
 // 5. The same rule applies to recovered state. The previous process may have exited between an
 //    append and its sync, so the superblock and manifest are synced before anything depends on
 //    them.
+// 6. A manifest has format version 2 exactly if it records a change log, so turning that log on or
+//    off also starts a new manifest.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
@@ -24,12 +26,14 @@ import { manifestName, superblockName } from '../file-names.ts';
 import { readLog } from '../wal/replay.ts';
 import { LogWriter } from '../wal/writer.ts';
 import { decodeEdit, encodeEdit, type TableRecord, type VersionEdit } from './edit.ts';
+import { logEdit, type RetainedLog } from './retained-log.ts';
 import { readSuperblocks, type Superblock, writeSuperblock } from './superblock.ts';
 import { applyEdit, EMPTY_VERSION, snapshotEdit, type Version } from './version.ts';
 
 export const MANIFEST_FORMAT: FileFormat = {
   magic: 'FDB_MAN\0',
   version: 1,
+  versionMax: 2,
   noun: 'a manifest',
   links: ['zero', 'zero'],
 };
@@ -40,6 +44,8 @@ export interface Change {
   readonly removed?: readonly number[];
   readonly logNumber?: number;
   readonly lastSequence?: number;
+  /** The new state of the change log. Turn it on or off only while the manifest is `settled`. */
+  readonly changeLog?: RetainedLog | 'off' | undefined;
 }
 
 export interface ManifestOptions {
@@ -136,8 +142,10 @@ export class Manifest {
   apply(change: Change): void {
     this.#isSettled = false;
     const edit = this.#complete(change);
-    const version = applyEdit(this.#version, edit);
-    if (this.#writer === undefined) this.#begin(version);
+    const before = change.changeLog === 'off' ? withoutChangeLog(this.#version) : this.#version;
+    const version = applyEdit(before, edit);
+    const isNewFormat = formatOf(version) !== formatOf(this.#version);
+    if (this.#writer === undefined || isNewFormat) this.#begin(version);
     else {
       this.#writer.append(encodeEdit(edit));
       this.#writer.sync();
@@ -170,13 +178,16 @@ export class Manifest {
   }
 
   #complete(change: Change): VersionEdit {
-    const { logNumber, lastSequence } = this.#version;
+    const { logNumber, lastSequence, changeLog } = this.#version;
     return {
       logNumber: change.logNumber ?? logNumber,
       lastSequence: Math.max(lastSequence, change.lastSequence ?? 0),
       nextFileNumber: this.#nextFileNumber,
       removed: change.removed ?? [],
       added: change.added ?? [],
+      ...(typeof change.changeLog === 'object' && {
+        changeLog: logEdit(changeLog, change.changeLog),
+      }),
     };
   }
 
@@ -188,7 +199,7 @@ export class Manifest {
     const whole = { ...version, nextFileNumber: this.#nextFileNumber };
     trace?.({ type: 'manifest.create', manifest: number });
     const writer = LogWriter.create(files, {
-      format: MANIFEST_FORMAT,
+      format: { ...MANIFEST_FORMAT, version: formatOf(version) },
       fileName: manifestName(number),
       fileNumber: number,
       createdMs,
@@ -210,11 +221,21 @@ export class Manifest {
 
   #switchTo(writer: LogWriter, superblock: Superblock, file: File): void {
     for (const old of this.#pendingFiles) old.close();
+    this.#writer?.close();
     this.#writer = writer;
     this.#superblock = superblock;
     this.#pendingFiles = [file];
     this.#damagedSlots = [];
   }
+}
+
+/** Returns the format version of a manifest that holds `version`. */
+function formatOf({ changeLog }: Version): number {
+  return changeLog === undefined ? 1 : 2;
+}
+
+function withoutChangeLog({ changeLog: _, ...version }: Version): Version {
+  return version;
 }
 
 /** Syncs the recovered superblock and manifest. Returns those that are not yet durable, open. */

@@ -12,6 +12,7 @@
 import { compareBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { TableRecord, VersionEdit } from './edit.ts';
+import { applyLogEdit, type RetainedLog } from './retained-log.ts';
 
 /** Number of levels, which are numbered 0 to 6. */
 export const LEVELS = 7;
@@ -22,6 +23,8 @@ export interface Version {
   readonly logNumber: number;
   readonly nextFileNumber: number;
   readonly lastSequence: number;
+  /** Present if the store retains its changes. */
+  readonly changeLog?: RetainedLog;
 }
 
 export const EMPTY_VERSION: Version = {
@@ -50,7 +53,9 @@ export function applyEdit(version: Version, edit: VersionEdit): Version {
   const tables = [...kept.values()].sort(inOrder);
   checkDisjoint(tables);
   const { logNumber, nextFileNumber, lastSequence } = edit;
-  return { tables, logNumber, nextFileNumber, lastSequence };
+  const before = version.changeLog;
+  const changeLog = edit.changeLog === undefined ? before : applyLogEdit(before, edit.changeLog);
+  return { tables, logNumber, nextFileNumber, lastSequence, ...(changeLog && { changeLog }) };
 }
 
 /** Groups tables by level, preserving their order. */
