@@ -12,6 +12,8 @@ import { expiresMsOf, writeExpiry } from '../lsm/expiry.ts';
 import { writeVersionstamps } from '../txn/versionstamp.ts';
 import { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
 import { list, shortBytes, struct, varint } from '../wire/fields.ts';
+import { commitsToLog, entriesOf } from './change-log/entries.ts';
+import { avoidingLog } from './change-log/protection.ts';
 import type { StoredWrites, TailWrites } from './coordinator/tail.ts';
 import type { BatchId, Commit, Version } from './records.ts';
 
@@ -20,6 +22,9 @@ import type { BatchId, Commit, Version } from './records.ts';
  * indexes of its range deletes that have no upper bound (`openEnded`).
  */
 type CommitWrites = Pick<Commit, 'writes' | 'stamps' | 'openEnded'>;
+
+/** What the coordinators have decided about a batch. */
+export type BatchOutcome = Pick<StoredWrites, 'timeMs' | 'skipped' | 'isLogged'>;
 
 const LOG_SERVER_FORMAT = list<CommitWrites>(
   struct({ stamps: list(varint, varint), openEnded: list(varint, varint), writes: shortBytes }),
@@ -81,17 +86,33 @@ export function resolveWrites(
 export function resolveContents(
   contents: Uint8Array,
   version: Version,
-  { timeMs, skipped }: Pick<StoredWrites, 'timeMs' | 'skipped'>,
+  outcome: BatchOutcome,
 ): TailWrites {
+  const { timeMs, skipped } = outcome;
   const isSkipped = new Set(skipped);
   const resolved = LOG_SERVER_FORMAT.read(new ByteReader(contents)).map((commit, position) =>
     resolveWrites(commit, version, position, timeMs),
   );
-  return concatWrites(resolved.filter((_, position) => !isSkipped.has(position)));
+  return writesOfVersion(
+    resolved.filter((_, position) => !isSkipped.has(position)),
+    version,
+    outcome,
+  );
+}
+
+/** Joins the writes of the transactions that committed, and adds their entries in the change log. */
+export function writesOfVersion(
+  committed: readonly TailWrites[],
+  version: Version,
+  { timeMs, skipped, isLogged }: BatchOutcome,
+): TailWrites {
+  if (!isLogged) return concatWrites(committed);
+  const entries = entriesOf(commitsToLog(committed, skipped), version, timeMs);
+  return concatWrites([...committed.map(avoidingLog), entries]);
 }
 
 /** Joins the writes of several commits, in order. */
-export function concatWrites(parts: readonly TailWrites[]): TailWrites {
+function concatWrites(parts: readonly TailWrites[]): TailWrites {
   if (parts.length === 1) return parts[0] as TailWrites;
   const entries = parts.map(({ batch }) => batch.subarray(BatchHeader.size));
   const batch = concatBytes(new Uint8Array(BatchHeader.size), ...entries);

@@ -5,6 +5,7 @@ import {
   bytes,
   converted,
   type Field,
+  group,
   list,
   oneOf,
   optional,
@@ -53,8 +54,23 @@ const tailEntryFields = {
 /** The released form of an entry, which cannot refer to log servers. */
 export const tailEntry: Field<TailEntry> = struct(tailEntryFields);
 
+const HIGH_BIT = 2 ** 31;
+
+/** `isLogged` is the top bit of the time, so releases without a change log reject such a batch. */
+const batchTime = group<Pick<StoredWrites, 'timeMs' | 'isLogged'>>('time', {
+  write(writer, { timeMs, isLogged }) {
+    writer.u32(timeMs % 2 ** 32);
+    writer.u32(Math.floor(timeMs / 2 ** 32) + (isLogged ? HIGH_BIT : 0));
+  },
+  read(reader) {
+    const [low, high] = [reader.u32(), reader.u32()];
+    const timeMs = (high % HIGH_BIT) * 2 ** 32 + low;
+    return high < HIGH_BIT ? { timeMs } : { timeMs, isLogged: true };
+  },
+});
+
 /** The fields that the log adds to a stored batch. */
-export const batchOutcome = { timeMs: u64(), skipped: list(u16(), u16()) };
+export const batchOutcome = { ...batchTime, skipped: list(u16(), u16()) };
 
 export const storedWrites: Field<StoredWrites> = struct({ ...storedBatchFields, ...batchOutcome });
 

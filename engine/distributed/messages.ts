@@ -41,6 +41,7 @@ import {
   remainingBytes,
   remainingList,
   struct,
+  trailingFlag,
   u8,
   u16,
   u32,
@@ -88,7 +89,8 @@ const refusal = oneOf([
 
 /**
  * The form of a page's entries. `value` has only the values. `expiring` adds expiry times, for an
- * export. `stored` also keeps merges separate from their base values, for copying a replica.
+ * export. `stored` also keeps merges separate from their base values, for copying a replica,
+ * and is the only form that includes the keys of the change log.
  */
 export type EntryForm = (typeof FORMS)[number];
 const FORMS = ['value', 'stored', 'expiring'] as const;
@@ -137,6 +139,9 @@ const rangeWatch = {
   ...keySpan,
 };
 
+/** Excludes the servers whose release would neither maintain nor hide the change log. */
+const retainsChanges = trailingFlag('retainsChanges');
+
 const versionsBody = (kind: number, entry: Field<TailEntry>) =>
   body(
     kind,
@@ -146,6 +151,7 @@ const versionsBody = (kind: number, entry: Field<TailEntry>) =>
       upTo: u64('the entries are complete up to this version', 'sequence'),
       timeMs,
       entries: list(entry, u32('number of entries', 'length')),
+      ...retainsChanges,
     },
     label('versions', 'value', 'the writes of each version'),
   );
@@ -273,7 +279,7 @@ export const DATABASE_BODIES = {
   // Commit paths.
 
   /** A `measure` that releases without commit paths ignore. */
-  probe: body(88, { request }),
+  probe: body(88, { request, ...retainsChanges }, label('flag', 'type', '1: retains changes')),
   assigned: body(
     89,
     {
@@ -285,6 +291,7 @@ export const DATABASE_BODIES = {
       proxies: list(u16(), u16('number of commit proxies', 'length')),
       /** Where this server, as a proxy, stores its batches. If empty, values go into the log. */
       logServers: list(u16(), u8()),
+      ...retainsChanges,
     },
     label('nodes', 'key', 'the commit proxies, then the log servers'),
   ),

@@ -92,6 +92,8 @@ export function recordNote(record: LogRecord): string {
       return `batch of ${record.commits.length}${record.stored ? ', keys only' : ''}`;
     case 'path':
       return `commit path ${record.path}`;
+    case 'retain':
+      return record.retention ? 'retain changes' : 'discard the change log';
     case 'floor':
     case 'trim':
       return `${record.type} ${record.version}`;

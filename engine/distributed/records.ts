@@ -179,6 +179,9 @@ export const storedBatchFields = {
 export type StoredBatch = ValueOf<typeof storedBatch>;
 const storedBatch = struct(storedBatchFields);
 
+/** The limits of a change log. */
+export const retention = struct({ bytesMax: u64(), ageMsMax: u64() });
+
 const membership: Field<Membership> = {
   head: { reserved: reserved(16) },
   write(writer, membership) {
@@ -248,6 +251,16 @@ const RECORDS = {
       stored: optional(storedBatch),
     },
     label('commits', 'value', 'the commits, then the log servers that have their values'),
+  ),
+  /** Starts the change log, sets its limits or discards it. Older releases cannot apply this. */
+  retain: body(
+    16,
+    {
+      basedOn: u64('does nothing if the limits have changed since', 'sequence'),
+      log: u32('the ID of the log, if this record starts it'),
+      retention: optional(retention),
+    },
+    label('retention', 'value', 'the limits on size and age; none: discard the log'),
   ),
   /**
    * Replaces the roster of the cluster's servers. A coordinator of version 0.1.0 would stop at an

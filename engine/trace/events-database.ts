@@ -28,6 +28,7 @@ export type DatabaseEvent =
         readonly batch: string;
         readonly timeMs: number;
         readonly skipped: readonly number[];
+        readonly isLogged?: boolean;
       };
     }
   /** A commit proxy sent the values of a batch to its log servers. */

@@ -177,6 +177,16 @@ export const optional = <T>(field: Field<T>): Field<T | undefined> => ({
   read: (reader) => (reader.u8() === 0 ? undefined : field.read(reader)),
 });
 
+/**
+ * A flag that ends a message, and takes no space while it is false. Releases that predate it drop
+ * the message when it is true. Spread the result into the fields of a body.
+ */
+export const trailingFlag = <K extends string>(name: K): Fields<{ [_ in K]?: boolean }> =>
+  group<{ [_ in K]?: boolean }>(name, {
+    write: (writer, message) => message[name] && writer.u8(1),
+    read: (reader) => (reader.left > 0 && reader.u8() === 1 ? { [name]: true } : {}) as never,
+  });
+
 /** A count and that many items. */
 export const list = <T>(
   item: Field<T>,

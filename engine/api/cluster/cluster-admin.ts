@@ -1,5 +1,5 @@
-// The `Administration` of a cluster: import, backup and verification. The methods that manage a
-// single store's files, such as `flush` and `compact`, are rejected.
+// The `Administration` of a cluster: import, backup, verification and the change log. The methods
+// that manage a single store's files, such as `flush` and `compact`, are rejected.
 //
 // A backup is the cluster's contents at one version, written as the files of an embedded database:
 //
@@ -12,17 +12,20 @@
 
 import { EMPTY_BYTES, show } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { HEADER_KEY } from '../../distributed/change-log/keys.ts';
 import type { RangeComparison, SkipReason } from '../../distributed/client/compare-replicas.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
 import { Batch, readBatch } from '../../lsm/batch.ts';
+import type { ChangeLogStatus, ChangePage, Position, Retention } from '../../lsm/change-log.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Problem, VerifyReport } from '../../lsm/verify.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
+import type { ClusterChanges } from './cluster-changes.ts';
 import { accepted, type ClusterClient, noResponse, unsupported } from './cluster-client.ts';
 import type { AddressLookup } from './cluster-status.ts';
 
@@ -34,10 +37,15 @@ interface OpenClusterBackup {
 
 /** The operations of the backend on which imports and backups are built. */
 interface ClusterData {
+  readonly changes: ClusterChanges;
   assertOpen(): void;
   write(batch: Uint8Array): Promise<void>;
   /** Holds the latest version, and returns its entries as puts and expiring puts in key order. */
-  readAll(): Promise<{ version: number; batches: OpenClusterBackup['batches'] }>;
+  readAll(): Promise<{
+    version: number;
+    position: Position | undefined;
+    batches: OpenClusterBackup['batches'];
+  }>;
 }
 
 export class ClusterAdmin implements Administration {
@@ -83,13 +91,18 @@ export class ClusterAdmin implements Administration {
   async cancelImport(): Promise<void> {}
 
   async openBackup(): Promise<OpenBackup> {
-    const { version, batches } = await this.#data.readAll();
+    const { version, position, batches } = await this.#data.readAll();
     useDeflate();
     const id = ++this.#lastId;
     const tables = new BackupTables(version, SYSTEM_CLOCK);
     this.#backups.set(id, { tables, batches, isComplete: false });
     try {
-      return { id, files: await this.#nextFiles(id), nextFiles: () => this.#nextFiles(id) };
+      return {
+        id,
+        position,
+        files: await this.#nextFiles(id),
+        nextFiles: () => this.#nextFiles(id),
+      };
     } catch (error) {
       await this.closeBackup(id);
       throw error;
@@ -116,6 +129,18 @@ export class ClusterAdmin implements Administration {
   async verify(): Promise<VerifyReport> {
     this.#data.assertOpen();
     return verifyCluster(this.#client);
+  }
+
+  retainChanges(retention: Retention | undefined): Promise<void> {
+    return this.#data.changes.retain(retention);
+  }
+
+  changeLog(): Promise<ChangeLogStatus | undefined> {
+    return this.#data.changes.status();
+  }
+
+  readChanges(after: Position, waitMs: number): Promise<ChangePage> {
+    return this.#data.changes.read(after, waitMs);
   }
 
   /** Closes the open backups. */
@@ -185,6 +210,7 @@ export async function verifyCluster(
     start = range.end;
   }
   const problems = ranges.flatMap((range) => problemsOf(range, addressOf));
+  problems.push(...(await verifyChangeLog(client, addressOf)));
   return {
     valid: problems.length === 0,
     sound: problems.length === 0,
@@ -196,6 +222,16 @@ export async function verifyCluster(
     bytes: ranges.reduce((sum, { bytes }) => sum + bytes, 0),
     ranges,
   };
+}
+
+/** The log's entries are not the application's, so they count only if they have a problem. */
+async function verifyChangeLog(
+  client: ClusterClient,
+  addressOf: AddressLookup | undefined,
+): Promise<Problem[]> {
+  if ((await client.request({ type: 'change log' })).outcome !== 'ok') return [];
+  const log = accepted(await client.request({ type: 'compare', start: HEADER_KEY }), noResponse);
+  return problemsOf(log, addressOf).map((problem) => ({ ...problem, file: 'change log' }));
 }
 
 function problemsOf(range: RangeComparison, addressOf: AddressLookup | undefined): Problem[] {

@@ -14,6 +14,7 @@ import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX, positionIn } from '../../distributed/records.ts';
 import { BatchHeader, readBatch, walkBatch } from '../../lsm/batch.ts';
+import { notRetained, type Position } from '../../lsm/change-log.ts';
 import { type EntryKind, KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
@@ -32,13 +33,13 @@ import type {
 import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { BackgroundRange } from '../subscription.ts';
 import { ClusterAdmin } from './cluster-admin.ts';
+import { ClusterChanges } from './cluster-changes.ts';
 import {
   accepted,
   type ClusterClient,
   closed,
-  holdLost,
-  noReplica,
   noResponse,
+  readFailed,
   released,
   tooLarge,
   tooOld,
@@ -87,6 +88,7 @@ export class ClusterBackend implements Backend {
   /** The read versions of subscriptions, whose reads `close` does not wait for. */
   readonly #backgroundReadPoints = new WeakSet<Promise<ClusterReadPoint>>();
   readonly #holds: ClusterHolds;
+  readonly #changes: ClusterChanges;
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
   readonly #inFlight = new Set<Promise<unknown>>();
@@ -114,12 +116,18 @@ export class ClusterBackend implements Backend {
     this.#client = client;
     this.#holds = new ClusterHolds(client, nextHoldId);
     this.#end = end;
+    this.#changes = new ClusterChanges(client, () => this.#assertOpen());
     this.admin = new ClusterAdmin(client, {
+      changes: this.#changes,
       assertOpen: () => this.#assertOpen(),
       write: (batch) => this.write(batch, undefined, undefined),
       readAll: async () => {
         const held = await this.#track(() => this.#holds.take(ALL_KEYS));
-        return { version: held.version, batches: this.#allEntriesAt(held) };
+        const position = await this.#changes.positionAt(held).catch((error: unknown) => {
+          void this.#holds.release(held.hold);
+          throw error;
+        });
+        return { version: held.version, position, batches: this.#allEntriesAt(held) };
       },
     });
   }
@@ -293,6 +301,14 @@ export class ClusterBackend implements Backend {
     void this.#holds.release((await readPoint)?.hold);
   }
 
+  positionOf(snapshot: SnapshotId): Promise<Position> {
+    return this.#track(async () => {
+      const position = await this.#changes.positionAt(await this.#readPointOf(snapshot));
+      if (position === undefined) throw notRetained();
+      return position;
+    });
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -304,6 +320,7 @@ export class ClusterBackend implements Backend {
 
   async #close(): Promise<void> {
     for (const ended of this.#watches.values()) ended.abort(closed());
+    this.#changes.close();
     await Promise.all([...this.#inFlight].map((call) => call.catch(() => {})));
     await this.admin.close();
     await this.#holds.releaseAll();
@@ -368,8 +385,7 @@ export class ClusterBackend implements Backend {
       readPoint: { version, timeMs },
       hold,
     });
-    if (result.outcome === 'too old') throw hold === undefined ? tooOld() : holdLost();
-    if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noResponse();
+    if (result.outcome !== 'ok') throw readFailed(result, hold);
     const entries = result.entries as Uint8Array<ArrayBuffer>;
     if (form === 'expiring') toLocalExpiries(entries, readPoint);
     return { ...result, entries };

@@ -8,6 +8,7 @@ import { FerrisError } from '../../base/errors.ts';
 import { majorityOf } from '../../distributed/client/fault-tolerance.ts';
 import { type JsonRequest, toJsonRequest } from '../../distributed/client/json-requests.ts';
 import type { Rejection } from '../../distributed/client/leader.ts';
+import type { Page, PageResult } from '../../distributed/client/range-read.ts';
 import {
   type ClientRequest,
   isRejected,
@@ -174,7 +175,16 @@ export function refused(reason: string, mayBeCommitted: boolean): FerrisError {
   return new FerrisError(mayBeCommitted ? 'FERRIS_UNKNOWN_OUTCOME' : 'FERRIS_NO_QUORUM', message);
 }
 
-export function noReplica(nodes: readonly NodeId[]): FerrisError {
+/** Returns the error for a read that failed. `hold` is set if its version was held. */
+export function readFailed(
+  { outcome, replicas }: Exclude<PageResult, Page>,
+  hold: number | undefined,
+): FerrisError {
+  if (outcome === 'too old') return hold === undefined ? tooOld() : holdLost();
+  return replicas ? noReplica(replicas) : noResponse();
+}
+
+function noReplica(nodes: readonly NodeId[]): FerrisError {
   const message = `no replica of the key range served the read (storage servers ${nodes.join(', ')}); check status, restart one of them, and retry`;
   return new FerrisError('FERRIS_NO_QUORUM', message);
 }
@@ -189,7 +199,7 @@ export function tooOld(): FerrisError {
   return new FerrisError('FERRIS_TOO_OLD', message);
 }
 
-export function holdLost(): FerrisError {
+function holdLost(): FerrisError {
   const message =
     'the cluster no longer holds this version (its servers restarted or hold too many versions, or it was not read for a day); start the read again';
   return new FerrisError('FERRIS_TOO_OLD', message);

@@ -1,11 +1,12 @@
-// Administrative changes: split a range, move a replica, drain or remove a server, set the voters
-// or the commit path.
+// Administrative changes: split a range, move a replica, drain or remove a server, set the voters,
+// the commit path or the retention of changes.
 //
 // A change to a range names the version of the range map that it is based on, and has no effect if
 // the range has changed since. A change that would leave a range without a replica has no effect.
 
 import { text, utf8 } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { Retention } from '../../lsm/change-log.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
 import type { ReadPoint } from '../messages.ts';
@@ -25,6 +26,8 @@ export type AdminCall =
   | { readonly admin: 'coordinate'; readonly nodes: readonly NodeId[] }
   /** Sets the commit path. The first time, every server must be running and upgraded. */
   | { readonly admin: 'path'; readonly path: CommitPath }
+  /** Starts the change log or sets its limits. Without `retention`, it discards the log. */
+  | { readonly admin: 'retain'; readonly retention?: Retention | undefined }
   /** Removes a drained and stopped storage server from the cluster. */
   | { readonly admin: 'remove'; readonly node: NodeId }
   /** Moves all replicas off a server. With `isWanted` false, the server accepts replicas again. */
@@ -56,6 +59,7 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
     return yield* propose(client, removalOf(server));
   }
   if (call.admin === 'path') return yield* setPath(client, call.path);
+  if (call.admin === 'retain') return yield* retainChanges(client, call.retention);
   if (call.admin === 'coordinate')
     return resultOf(yield* waitFor((resume) => client.coordinate(call.nodes, resume)));
   const key = utf8(call.admin === 'split' ? call.at : call.key);
@@ -75,29 +79,69 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
 }
 
 function* setPath(client: DatabaseClient, path: CommitPath): Steps<AdminResult> {
-  // The view of a deposed leader could lack a server, or a path that has since been set.
-  const now = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
-  const view = now && (yield* inspect(client));
-  if (now === undefined || view === undefined || view.version < now.version) return 'no answer';
+  const view = yield* currentView(client);
+  if (view === undefined) return 'no answer';
   if (view.commitPath === undefined) {
     // Without the record, the cluster can still be downgraded.
     if (path === 'direct') return 'done';
-    const members = [...(view.coordinators ?? []), ...view.servers].map(({ node }) => node);
-    const nodes = [...new Set([view.leader, ...members])];
-    const probes = nodes.map((node) => (done: Done<boolean>) => supportsPaths(client, node, done));
-    const responses = yield* waitForAll(probes);
-    const node = nodes.find((_, i) => !responses[i]);
-    if (node !== undefined)
-      return {
-        rejected: `node ${node} is not running, or runs an older release; start and upgrade every server, or remove it`,
-      };
+    const rejection = yield* checkReleases(client, view, false);
+    if (rejection !== undefined) return rejection;
   }
   return yield* propose(client, { type: 'path', path });
 }
 
-function supportsPaths(client: DatabaseClient, node: NodeId, done: Done<boolean>): void {
+/** A retry of a record that took effect has no effect, so the view decides whether it is done. */
+function* retainChanges(
+  client: DatabaseClient,
+  retention: Retention | undefined,
+): Steps<AdminResult> {
+  let result: AdminResult = 'no effect';
+  while (result === 'no effect') {
+    const view = yield* currentView(client);
+    if (view === undefined) return 'no answer';
+    const { bytesMax, ageMsMax } = view.changeLog ?? {};
+    if (bytesMax === retention?.bytesMax && ageMsMax === retention?.ageMsMax) return 'done';
+    const rejection = view.changeLog ? undefined : yield* checkReleases(client, view, true);
+    if (rejection !== undefined) return rejection;
+    const log = client.random.u32();
+    result = yield* propose(client, { type: 'retain', basedOn: view.version, log, retention });
+  }
+  return result;
+}
+
+/** The view of a deposed leader could lack a server, or a setting that has since been made. */
+function* currentView(client: DatabaseClient): Steps<DatabaseView | undefined> {
+  const now = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+  const view = now && (yield* inspect(client));
+  return now !== undefined && view !== undefined && view.version >= now.version ? view : undefined;
+}
+
+/** Returns a rejection unless every server knows commit paths, and the change log if required. */
+function* checkReleases(
+  client: DatabaseClient,
+  view: DatabaseView,
+  retainsChanges: boolean,
+): Steps<AdminResult | undefined> {
+  const members = [...(view.coordinators ?? []), ...view.servers].map(({ node }) => node);
+  const nodes = [...new Set([view.leader, ...members])];
+  const responses = yield* waitForAll(
+    nodes.map((node) => (done: Done<boolean>) => probeRelease(client, node, retainsChanges, done)),
+  );
+  const node = nodes.find((_, i) => !responses[i]);
+  if (node === undefined) return undefined;
+  return {
+    rejected: `node ${node} is not running, or runs an older release; start and upgrade every server, or remove it`,
+  };
+}
+
+function probeRelease(
+  client: DatabaseClient,
+  node: NodeId,
+  retainsChanges: boolean,
+  done: Done<boolean>,
+): void {
   client.calls.start(client.nowTicks, PROBE_TIMEOUTS * client.timeoutTicks, {
-    message: (request) => ({ type: 'probe', request }),
+    message: (request) => ({ type: 'probe', request, retainsChanges }),
     to: () => node,
     responded() {
       done(true);
@@ -117,7 +161,7 @@ function resultOf(decision: Decision | undefined): AdminResult {
   return decision.key.length === 0 ? 'no effect' : { rejected: text(decision.key) };
 }
 
-function* inspect(client: DatabaseClient): Steps<DatabaseView | undefined> {
+export function* inspect(client: DatabaseClient): Steps<DatabaseView | undefined> {
   const json = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
   return json === undefined ? undefined : (JSON.parse(json) as DatabaseView);
 }

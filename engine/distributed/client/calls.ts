@@ -113,6 +113,11 @@ export class Calls {
     this.#timers.push({ atTicks: nowTicks + pauseTicks, run });
   }
 
+  /** Cancels a call of `later`, unless it is already due. */
+  cancelLater(run: () => void): void {
+    this.#timers = this.#timers.filter((timer) => timer.run !== run);
+  }
+
   /** Sets the time of the next attempt. With Infinity, the request only awaits a late response. */
   retryAt(request: number, atTicks: number): void {
     const pending = this.#pending.get(request);

@@ -10,11 +10,13 @@
 //    invisible. Entries are compared with their merges applied, because replicas compact separately.
 // 3. Only one page of each replica is in memory. The pages may end at different keys.
 // 4. A replica that cannot be read to the end is reported as such, and never as different.
+// 5. The change log is compared only if `start` is one of its keys.
 
 import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
-import type { KeySpan } from '../../lsm/key-span.ts';
+import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
+import { LOG_SPAN, startsInsideLog } from '../change-log/keys.ts';
 import type { ReadPoint } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
@@ -75,7 +77,8 @@ export function* compareReplicas(
     const location = yield* waitFor<Location | undefined>((resume) => client.locate(start, resume));
     if (location === undefined) break;
     if (location.changed > readPoint.version) continue;
-    const span = { start, end: location.end };
+    const isLog = startsInsideLog({ start }) && isBefore(LOG_SPAN.end, location.end);
+    const span = { start, end: isLog ? LOG_SPAN.end : location.end };
     const nodes = new Set(location.replicas.filter(({ serves }) => serves).map(({ node }) => node));
     const held = new HeldVersion(client, readPoint, span);
     // If no replica takes the hold, the reads find out why.
@@ -104,7 +107,8 @@ class Comparison {
     this.#client = client;
     this.#readPoint = readPoint;
     this.#span = span;
-    const rest: PageRange = { ...span, reverse: false, limit: NO_LIMIT, form: 'expiring' };
+    const form = startsInsideLog(span) ? 'stored' : 'expiring';
+    const rest: PageRange = { ...span, reverse: false, limit: NO_LIMIT, form };
     this.#cursors = nodes
       .toSorted((a, b) => a - b)
       .map((node) => ({ node, entries: [], rest, skipReason: undefined, differsFrom: new Set() }));

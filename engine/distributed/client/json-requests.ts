@@ -7,6 +7,7 @@
 // contain it, so its field names cannot change. `connect` and `joinCluster` do not use it.
 
 import { fromHex, hex } from '../../base/bytes.ts';
+import type { Position } from '../../lsm/change-log.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { EntryForm, ReadPoint } from '../messages.ts';
 import type { AdminCall } from './admin.ts';
@@ -47,6 +48,9 @@ export type JsonRequest =
   | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
   | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: ReadPoint })
   | { readonly ask: 'release'; readonly hold: number }
+  | { readonly ask: 'change log' }
+  | { readonly ask: 'position'; readonly moment: ReadPoint; readonly hold?: number }
+  | { readonly ask: 'changes'; readonly after: Position; readonly waitMs: number }
   | { readonly ask: 'compare'; readonly start: string }
   | { readonly ask: 'inspect' }
   | { readonly ask: 'probe'; readonly node: number }
@@ -56,6 +60,7 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
   switch (request.type) {
     case 'begin':
     case 'inspect':
+    case 'change log':
       return { ask: request.type };
     case 'read': {
       const { span, reverse, limit, readPoint, form, hold } = request;
@@ -90,6 +95,12 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     }
     case 'release':
       return { ask: 'release', hold: request.hold };
+    case 'position': {
+      const { readPoint, hold } = request;
+      return { ask: 'position', moment: readPoint, ...(hold && { hold }) };
+    }
+    case 'changes':
+      return { ask: 'changes', after: request.after, waitMs: request.waitMs };
     case 'compare':
       return { ask: 'compare', start: hex(request.start) };
     case 'probe':
@@ -104,6 +115,7 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
   switch (json.ask) {
     case 'begin':
     case 'inspect':
+    case 'change log':
       return { type: json.ask };
     case 'read': {
       const { reverse, limit, moment: readPoint, form, hold } = json;
@@ -144,6 +156,10 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       };
     case 'release':
       return { type: 'release', hold: json.hold };
+    case 'position':
+      return { type: 'position', readPoint: json.moment, hold: json.hold };
+    case 'changes':
+      return { type: 'changes', after: json.after, waitMs: json.waitMs };
     case 'compare':
       return { type: 'compare', start: fromHex(json.start) };
     case 'probe':

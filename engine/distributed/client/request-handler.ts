@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../env/program.ts';
 import { administer } from './admin.ts';
+import { changeLog, positionAt, readChanges } from './changes.ts';
 import { compareReplicas } from './compare-replicas.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
@@ -66,6 +67,17 @@ export class ClientRequestHandler {
       case 'release':
         this.#holds.release(request.hold);
         respond('released');
+        break;
+      case 'change log':
+        runSteps(changeLog(client), respond, rethrow);
+        break;
+      case 'position': {
+        const held = this.#holds.get(request.hold);
+        runSteps(positionAt(client, request.readPoint, held), respond, rethrow);
+        break;
+      }
+      case 'changes':
+        runSteps(readChanges(client, request.after, request.waitMs), respond, rethrow);
         break;
       case 'compare':
         runSteps(

@@ -4,10 +4,12 @@
 // the sender must not modify a buffer after it has put it in a request.
 
 import type { NodeId } from '../../env/program.ts';
+import type { ChangeLogStatus, ChangePage, Position } from '../../lsm/change-log.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { EntryForm, ReadPoint } from '../messages.ts';
 import type { AdminCall, AdminResult } from './admin.ts';
+import type { LogResult, PositionFailure } from './changes.ts';
 import type { RangeComparison } from './compare-replicas.ts';
 import type { Rejection } from './leader.ts';
 import type { PageResult } from './range-read.ts';
@@ -54,6 +56,12 @@ export type ClientRequest =
       readonly readPoint: ReadPoint;
     }
   | { readonly type: 'release'; readonly hold: number }
+  /** Gets the limits and the extent of the change log. */
+  | { readonly type: 'change log' }
+  /** Finds the position in the change log that corresponds to a version. */
+  | { readonly type: 'position'; readonly readPoint: ReadPoint; readonly hold?: number | undefined }
+  /** Reads the commits after a position. If there are none, it waits for up to `waitMs`. */
+  | { readonly type: 'changes'; readonly after: Position; readonly waitMs: number }
   /** Compares the replicas of the keys from `start` to the end of its range. */
   | { readonly type: 'compare'; readonly start: Uint8Array }
   /** Collects the status of the cluster. */
@@ -72,6 +80,9 @@ interface Responses {
   hold: ReadPoint | Rejected | undefined;
   'hold later': 'later';
   release: 'released';
+  'change log': LogResult<ChangeLogStatus>;
+  position: LogResult<{ readonly position: Position }>;
+  changes: LogResult<ChangePage> | PositionFailure;
   compare: RangeComparison | Rejected | undefined;
   inspect: DatabaseStatus | undefined;
   probe: boolean;

@@ -71,6 +71,7 @@ export class Assignments {
       feeder: local ?? feeders[this.#servers.indexOf(server) % feeders.length] ?? this.#leader,
       proxies: this.proxies,
       logServers: this.#teamOf(node),
+      retainsChanges: state.retainsChanges,
     };
   }
 

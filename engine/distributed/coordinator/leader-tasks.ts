@@ -3,7 +3,8 @@
 //     found    the first range map, once enough storage servers have registered
 //     floor    the version that was current five seconds ago; older reads can no longer commit
 //     trim     drops the part of the tail that every listed server has persisted
-//     time     advances the log's time while values are waiting to expire and no client writes
+//     time     advances the log's time while values are waiting to expire and no client writes,
+//              and discards the commits that exceed the limits of the change log
 //     leave    evicts a failed server (eviction.ts)
 //     other changes to the range map (controller.ts)
 //
@@ -111,14 +112,16 @@ export class LeaderTasks {
     const records: LogRecord[] = [];
     const { commitPath: path } = this.#options;
     if (path !== undefined && state.commitPath === undefined) records.push({ type: 'path', path });
-    const idleTicks = this.#clock.read(nowTicks, state.timeMs) - state.timeMs * TICKS_PER_MS;
+    const clusterTicks = this.#clock.read(nowTicks, state.timeMs);
+    const idleTicks = clusterTicks - state.timeMs * TICKS_PER_MS;
     const floor = this.#floorAt(nowTicks, state);
     if (floor !== undefined)
       records.push({ type: 'floor', version: floor, idleMs: this.#sessionTimeoutMs(nowTicks) });
     const durable = this.#durableEverywhere(state);
     if ((state.tail.entries[0]?.version ?? Number.POSITIVE_INFINITY) <= durable)
       records.push({ type: 'trim', version: durable });
-    if (state.timeMs < state.expiresMs && idleTicks >= this.#options.windowTicks / 5)
+    const mayExpire = state.timeMs < state.expiresMs && idleTicks >= this.#options.windowTicks / 5;
+    if (mayExpire || state.changeLog?.isOverLimit(Math.floor(clusterTicks / TICKS_PER_MS)))
       records.push({ type: 'time' });
     const changes = this.#mapChanges(this.observe(nowTicks, state));
     this.changesProposed += changes.length;

@@ -55,7 +55,12 @@ export class CoordinatorMachine implements ReplicatedState {
       stateHash: this.stateHash,
       writes,
       ...(stored && {
-        stored: { batch: batchName(stored.id), timeMs: stored.timeMs, skipped: stored.skipped },
+        stored: {
+          batch: batchName(stored.id),
+          timeMs: stored.timeMs,
+          skipped: stored.skipped,
+          ...(stored.isLogged && { isLogged: true }),
+        },
       }),
     });
     return decision;

@@ -30,7 +30,8 @@ export function versionsAfter(
   after: Version,
 ): Omit<MessageOf<'versions'>, 'type' | 'request'> {
   const { entries, upTo } = state.tail.after(after, server, state.version, RESPONSE_BYTES);
-  return { after, upTo, timeMs: state.timeMs, entries: ownEntries(state, server, entries) };
+  const own = ownEntries(state, server, entries);
+  return { after, upTo, timeMs: state.timeMs, entries: own, retainsChanges: state.retainsChanges };
 }
 
 export class Pulls {

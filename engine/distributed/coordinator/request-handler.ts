@@ -480,7 +480,7 @@ export class CoordinatorRequestHandler
     const storageNodes = [...this.#state.servers.values()].map(({ node }) => node);
     const rejection = check.rejection(this.#nowTicks, storageNodes, this.#options.isKnownNode);
     if (rejection === undefined && !check.hasPassed) {
-      check.probe(this.#outbox, this.#state.commitPath === undefined ? 'measure' : 'probe');
+      check.probe(this.#outbox, this.#state);
       return;
     }
     this.#checks.delete(check);

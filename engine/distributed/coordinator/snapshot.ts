@@ -11,7 +11,8 @@
 //    tail            the committed writes and map changes that a storage server may still pull
 //    trimmed         the newest version that has been removed from the tail
 //
-// Once a commit path has been set, the path and the tail's references to log servers follow.
+// While changes are retained, a marker and the state of the change log follow. Once a commit path
+// has been set, the path and the tail's references to log servers come last.
 //
 // The tail makes up most of a snapshot, and is encoded in chunks. The state may change between
 // chunks, because the objects being encoded are never modified in place.
@@ -30,8 +31,8 @@ import {
   struct,
   u16,
   u64,
-  type ValueOf,
 } from '../../wire/fields.ts';
+import { type RetainedLog, retainedLog } from '../change-log/retained-log.ts';
 import { copiedKey, decision, storedWrites, tailEntry } from '../fields.ts';
 import { COMMIT_PATHS, decodeMembership, type SessionId, type Version } from '../records.ts';
 import { RangeMap } from './range-map.ts';
@@ -72,13 +73,15 @@ const RANGES = list(
 );
 const TAIL = list(tailEntry);
 const PATH = struct({ path: oneOf(COMMIT_PATHS), stored: list(pair(u64(), storedWrites)) });
+/** No commit path has this number, so older releases reject the snapshot. */
+const CHANGE_LOG_MARKER = 0xff;
 
 /** Encodes the current state as a sequence of chunks. */
 export function snapshotOf(
   state: CoordinatorState,
   stateHash: number,
 ): Iterator<Uint8Array<ArrayBuffer>> {
-  const { tail, map, commitPath: path } = state;
+  const { tail, map, commitPath: path, changeLog } = state;
   const writer = new ByteWriter(CHUNK_BYTES);
   const { version, timeMs, floor, expiresMs } = state;
   for (const number of [version, timeMs, floor, expiresMs, tail.trimmed, stateHash])
@@ -91,21 +94,23 @@ export function snapshotOf(
   RANGES.write(writer, map.ranges);
   writer.u32(tail.entries.length);
   const stored = tail.stored.map((entry) => [entry.version, entry.stored] as const);
-  return chunksOf(writer, [...tail.entries], path && { path, stored });
+  const ending = new ByteWriter();
+  if (changeLog !== undefined) {
+    ending.u8(CHANGE_LOG_MARKER);
+    retainedLog.write(ending, changeLog);
+  }
+  if (path !== undefined) PATH.write(ending, { path, stored });
+  return chunksOf(writer, [...tail.entries], ending.take());
 }
 
-function* chunksOf(
-  writer: ByteWriter,
-  entries: readonly TailEntry[],
-  path: ValueOf<typeof PATH> | undefined,
-) {
+function* chunksOf(writer: ByteWriter, entries: readonly TailEntry[], ending: Uint8Array) {
   for (const entry of entries) {
     tailEntry.write(writer, entry);
     if (writer.size < CHUNK_BYTES) continue;
     yield writer.take();
     writer.clear();
   }
-  if (path !== undefined) PATH.write(writer, path);
+  writer.raw(ending);
   yield writer.take();
 }
 
@@ -130,6 +135,7 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
   state.written = WrittenRanges.from(WRITTEN.read(reader));
   state.map = new RangeMap(RANGES.read(reader));
   const entries = TAIL.read(reader);
+  state.changeLog = readChangeLog(bytes, reader);
   const ending = reader.left > 0 ? PATH.read(reader) : undefined;
   const references = new Map(ending?.stored);
   state.commitPath = ending?.path;
@@ -140,6 +146,12 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
   }
   reader.finish();
   return { state, stateHash };
+}
+
+function readChangeLog(bytes: Uint8Array, reader: ByteReader): RetainedLog | undefined {
+  if (bytes[bytes.length - reader.left] !== CHANGE_LOG_MARKER) return undefined;
+  reader.u8();
+  return retainedLog.read(reader);
 }
 
 /** The lists that follow the header, in order. */
@@ -157,20 +169,17 @@ export function describeState(bytes: Uint8Array, offset: number): Span[] {
   const spans = StateHead.spans(viewOf(bytes), 0);
   const reader = new ByteReader(bytes, StateHead.size);
   let at = StateHead.size;
+  const labelRead = (name: string, value: number | string, doc: string): void => {
+    const end = bytes.length - reader.left;
+    spans.push({ name, kind: 'value', offset: at, size: end - at, value, doc });
+    at = end;
+  };
   try {
-    for (const [name, doc, field] of LISTS) {
-      const value = field.read(reader).length;
-      const end = bytes.length - reader.left;
-      spans.push({ name, kind: 'value', offset: at, size: end - at, value, doc });
-      at = end;
-    }
-    if (reader.left > 0) {
-      const { path: value } = PATH.read(reader);
-      const size = bytes.length - reader.left - at;
-      const doc = 'and the log servers of the entries in the tail';
-      spans.push({ name: 'commit path', kind: 'value', offset: at, size, value, doc });
-      at += size;
-    }
+    for (const [name, doc, field] of LISTS) labelRead(name, field.read(reader).length, doc);
+    const log = readChangeLog(bytes, reader);
+    if (log !== undefined) labelRead('change log', log.bytes, 'bytes of retained commits');
+    const doc = 'and the log servers of the entries in the tail';
+    if (reader.left > 0) labelRead('commit path', PATH.read(reader).path, doc);
   } catch (error) {
     if (!isFerrisError(error, 'FERRIS_CORRUPTION')) throw error;
   }

@@ -3,7 +3,7 @@
 //     sessions   ID -> last request and its decision     written    range -> newest version
 //     servers    ID -> node                              map        range -> replicas
 //     roster     node -> disk, incarnation               tail       version -> writes, recipients
-//     floor, time, last expiry, commit path
+//     floor, time, last expiry, commit path            change log limits, extent
 //
 // A commit is decided when its entry is applied. Every replica checks these rules in order:
 //
@@ -22,12 +22,16 @@
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Meter, NodeId } from '../../env/program.ts';
-import { walkBatch } from '../../lsm/batch.ts';
+import { type Batch, entryCountOf, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf } from '../../lsm/expiry.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
-import { concatWrites, resolveWrites } from '../commit-batch.ts';
+import { commitsToLog } from '../change-log/entries.ts';
+import { LOG_SPAN } from '../change-log/keys.ts';
+import { countWritesToLog } from '../change-log/protection.ts';
+import { clearLog, RetainedLog } from '../change-log/retained-log.ts';
+import { type BatchOutcome, resolveWrites, writesOfVersion } from '../commit-batch.ts';
 import type { Roster } from '../identity/roster.ts';
 import {
   type Commit,
@@ -84,6 +88,9 @@ export interface ServerRecord {
   readonly isDraining: boolean;
 }
 
+/** Splitting more range deletes around the change log could exceed the size limit of a batch. */
+const WRITES_TO_LOG_MAX = 100_000;
+
 export class CoordinatorState {
   /** The index of the newest applied entry. */
   version: Version = 0;
@@ -98,11 +105,17 @@ export class CoordinatorState {
   roster: Roster | undefined;
   /** Undefined until an operator sets it, and until then the cluster can be downgraded. */
   commitPath: CommitPath | undefined;
+  /** Undefined while changes are not retained. */
+  changeLog: RetainedLog | undefined;
   written = new WrittenRanges();
   map = new RangeMap();
   tail = new Tail();
   /** Receives the work that is done on this state. It is not part of the state. */
   meter: Meter | undefined;
+
+  get retainsChanges(): boolean {
+    return this.changeLog !== undefined;
+  }
 
   /** Applies the entry at `version`. Returns undefined if the request needs no response. */
   apply(record: LogRecord, version: Version, timeMs: number): Decision | BatchDecision | undefined {
@@ -125,7 +138,11 @@ export class CoordinatorState {
       case 'trim':
         this.tail.trim(record.version);
         return done(version);
+      case 'retain':
+        return this.#retain(record, version);
       case 'time':
+        if (this.changeLog?.isOverLimit(this.timeMs))
+          this.#writeToLog(this.changeLog.enforce(this.timeMs), version);
         return done(version);
       case REGISTER:
         return this.#register(record.node, record.nonce, version);
@@ -164,14 +181,53 @@ export class CoordinatorState {
     });
     const result = { outcome: 'done', version, key: EMPTY_BYTES, decisions, skipped } as const;
     if (changes.servers.size === 0) return result;
+    const outcome = this.#logChanges(changes, skipped, batch);
     const servers = ascending([...changes.servers]);
-    if (batch === undefined)
-      this.tail.add({ version, writes: concatWrites(changes.writes), roles: [], servers });
-    else {
-      const stored = { ...batch, timeMs: this.timeMs, skipped };
+    if (batch === undefined) {
+      const writes = writesOfVersion(changes.writes, version, outcome);
+      this.tail.add({ version, writes, roles: [], servers });
+    } else {
+      const stored = { ...batch, ...outcome };
       this.tail.add({ version, writes: undefined, roles: [], servers, stored });
     }
     return result;
+  }
+
+  /** Accounts for the commits in the change log, if there is one, and adds its servers. */
+  #logChanges(
+    { version, writes, servers }: Changes,
+    skipped: readonly number[],
+    stored: StoredBatch | undefined,
+  ): BatchOutcome {
+    const { changeLog, timeMs } = this;
+    const last = changeLog && commitsToLog(writes, skipped).at(-1);
+    if (changeLog === undefined || last === undefined) return { timeMs, skipped };
+    const sizeBytes = stored?.sizeBytes ?? writes.reduce((sum, { batch }) => sum + batch.length, 0);
+    changeLog.append(version, last.index, timeMs, sizeBytes);
+    this.map.serversOf(LOG_SPAN, servers);
+    return { timeMs, skipped, isLogged: true };
+  }
+
+  /** A delayed copy of an earlier record must not discard commits, so each names its basis. */
+  #retain(
+    { basedOn, log, retention }: Extract<LogRecord, { type: 'retain' }>,
+    version: Version,
+  ): Decision {
+    const { changeLog: current, timeMs } = this;
+    if (this.map.ranges.length === 0 || (current?.changed ?? 0) > basedOn)
+      return answer('no effect', version);
+    const oldest = current?.oldest ?? { log, version, index: 0, timeMs };
+    this.changeLog = retention && new RetainedLog(retention, version, oldest, current?.segments);
+    this.#writeToLog(this.changeLog?.enforce(timeMs) ?? clearLog(), version);
+    return done(version);
+  }
+
+  /** These writes cause no conflicts, because no transaction can read the reserved keys. */
+  #writeToLog({ bytes: batch }: Batch, version: Version): void {
+    const holders = new Set<ServerId>();
+    this.map.serversOf(LOG_SPAN, holders);
+    const servers = ascending([...holders]);
+    this.tail.add({ version, writes: { batch, openEnded: [] }, roles: [], servers });
   }
 
   /** Decides one commit. Returns undefined if its client has already sent a later request. */
@@ -191,6 +247,7 @@ export class CoordinatorState {
   #findAbort(record: Commit, version: Version): Decision | undefined {
     const { reads, readVersion } = record;
     if (reads.length > 0 && readVersion < this.floor) return answer('too old', version);
+    if (this.retainsChanges && isTooLargeToSplit(record)) return answer('no effect', version);
     let changed: Uint8Array | undefined;
     someRead(reads, (key, span) => {
       const { written } = this;
@@ -271,6 +328,11 @@ export class CoordinatorState {
     this.tail.add(tailEntryOf(version, roles));
     return done(version);
   }
+}
+
+function isTooLargeToSplit({ writes: batch, openEnded }: Commit): boolean {
+  const mayBe = entryCountOf(batch) > WRITES_TO_LOG_MAX / 2;
+  return mayBe && countWritesToLog({ batch, openEnded }) > WRITES_TO_LOG_MAX;
 }
 
 function tailEntryOf(version: Version, roles: readonly RoleChange[]): TailEntry {

@@ -37,6 +37,8 @@ export interface StoredWrites extends StoredBatch {
   readonly timeMs: number;
   /** The positions of the commits that aborted or were duplicates. */
   readonly skipped: readonly number[];
+  /** True if the commits also write themselves to the change log. */
+  readonly isLogged?: boolean;
 }
 
 export interface StoredEntry extends TailEntry {

@@ -3,6 +3,7 @@
 
 import { show } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { Retention } from '../../lsm/change-log.ts';
 import type { RaftStatus } from '../../raft/raft.ts';
 import { nodesInUse } from '../identity/roster.ts';
 import type { ControllerMetrics } from '../metrics.ts';
@@ -46,11 +47,13 @@ export interface DatabaseView {
   readonly commitPath?: CommitPath | undefined;
   /** The storage nodes that are commit proxies. On the last path they are log servers too. */
   readonly commitProxies?: readonly NodeId[] | undefined;
+  /** The limits and the approximate size of the change log. Missing unless changes are retained. */
+  readonly changeLog?: Retention & { readonly bytes: number };
 }
 
 /** The view that a leader of this release provides. */
 export type LeaderView = DatabaseView &
-  Required<Omit<DatabaseView, 'commitPath' | 'commitProxies'>>;
+  Required<Omit<DatabaseView, 'commitPath' | 'commitProxies' | 'changeLog'>>;
 
 export interface RangeView {
   /** The first key as text, possibly truncated. */
@@ -119,7 +122,7 @@ export function viewOf(
   clockAheadMs: number,
   probedTicks?: ReadonlyMap<NodeId, number>,
 ): LeaderView {
-  const { version, floor, tail, sessions, map, servers, commitPath } = seen.state;
+  const { version, floor, tail, sessions, map, servers, commitPath, changeLog } = seen.state;
   const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
   const ranges = map.ranges.map((range) => ({
     start: show(range.start),
@@ -146,6 +149,7 @@ export function viewOf(
     clockAheadMs,
     commitPath,
     commitProxies: commitPath && divideServers(seen, { replicationFactor, silentTicks }).proxies,
+    ...(changeLog && { changeLog: { ...changeLog.retention, bytes: changeLog.bytes } }),
   };
 }
 

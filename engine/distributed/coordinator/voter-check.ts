@@ -3,12 +3,13 @@
 // Raft requires only a majority of the new configuration to respond, so it accepts a mistyped node
 // ID, and the group silently tolerates one failure less. The leader therefore probes every new
 // voter first. The probe is `measure`, which all releases support and whose response shows whether
-// the node is a coordinator. Once a commit path has been set it is `probe`, which excludes the
+// the node is a coordinator. With a commit path or a change log it is `probe`, which excludes the
 // releases that could not apply the log.
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
+import type { CoordinatorState } from './state.ts';
 
 /** Long enough to open a connection, and well below a client's default timeout. */
 const PROBE_TIMEOUT_TICKS = 2_000 * TICKS_PER_MS;
@@ -36,9 +37,10 @@ export class VoterCheck {
   }
 
   /** Probes the nodes that have not responded yet. */
-  probe(outbox: Sender<DatabaseMessage>, type: 'measure' | 'probe'): void {
+  probe(outbox: Sender<DatabaseMessage>, { commitPath, retainsChanges }: CoordinatorState): void {
     const { request } = this.message;
-    for (const node of this.#unconfirmed) outbox.send(node, { type, request });
+    const type = commitPath === undefined && !retainsChanges ? 'measure' : 'probe';
+    for (const node of this.#unconfirmed) outbox.send(node, { type, request, retainsChanges });
   }
 
   /** Records the response to a probe. */

@@ -29,13 +29,13 @@ export class SurvivingBatches {
   }
 }
 
-/** Returns the keys that a batch wrote, from the commits in its log record. */
+/** Returns the keys that a batch wrote, from the commits in its log record. Omits the change log. */
 export function keysInRecord(
   commits: readonly Commit[],
   stored: StoredWrites,
   version: Version,
 ): TailWrites {
-  return resolveContents(encodeContents(commits), version, stored);
+  return resolveContents(encodeContents(commits), version, { ...stored, isLogged: false });
 }
 
 /**

@@ -13,6 +13,7 @@
 
 import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
+import { LOG_SPAN } from '../change-log/keys.ts';
 import type { Version } from '../records.ts';
 import { contains } from '../storage/range-replicas.ts';
 import { commitsBetween, type History, isGapIn } from './history.ts';
@@ -27,13 +28,14 @@ export interface PlannedRange extends KeySpan {
 
 export interface Plan {
   readonly version: Version;
-  /** In key order; together they cover every key. */
+  /** In key order; together they cover every key, except perhaps those of the change log. */
   readonly ranges: readonly PlannedRange[];
 }
 
 export function planRecovery(fragments: readonly Fragment[], history: History): Plan {
   const newestFirst = fragments.toSorted((a, b) => b.version - a.version);
-  const segments = splitAtBoundaries(fragments).map((span) => {
+  const spans = splitAtBoundaries(fragments).filter((span) => !contains(LOG_SPAN, span));
+  const segments = spans.map((span) => {
     const usable = preferUnmodified(newestFirst.filter((fragment) => contains(fragment, span)));
     const sources = usable.map((fragment) => ({
       fragment,

@@ -13,6 +13,7 @@ import { KIND_DELETE, KIND_DELETE_RANGE, KIND_PUT } from '../../lsm/entry.ts';
 import { isBefore, type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { Scan } from '../../lsm/scan.ts';
 import { Store } from '../../lsm/store.ts';
+import { outsideLog } from '../change-log/keys.ts';
 import type { Version } from '../records.ts';
 import { applyWrites } from '../storage/apply-writes.ts';
 import { decodeNumbers, keyOfUser, PROGRESS_KEY, userKey, userSpan } from '../storage/keys.ts';
@@ -96,18 +97,19 @@ export class Replica {
     }
   }
 
-  /** Yields the entries of `span` that have not expired at `timeMs`, as encoded batches. */
+  /** Yields the application's entries in `span` that are alive at `timeMs`, as encoded batches. */
   *batches(span: KeySpan, timeMs: number): Generator<Uint8Array, void, void> {
     this.#nowMs = timeMs;
     let batch = new Batch();
-    for (const scan = this.#scan(span, false); scan.next(); ) {
-      const { key, value, expiresMs } = scan;
-      if (expiresMs === undefined) batch.put(keyOfUser(key), value);
-      else batch.putExpiring(keyOfUser(key), value, expiresMs);
-      if (batch.size < BATCH_BYTES) continue;
-      yield batch.bytes;
-      batch = new Batch();
-    }
+    for (const part of outsideLog(span))
+      for (const scan = this.#scan(part, false); scan.next(); ) {
+        const { key, value, expiresMs } = scan;
+        if (expiresMs === undefined) batch.put(keyOfUser(key), value);
+        else batch.putExpiring(keyOfUser(key), value, expiresMs);
+        if (batch.size < BATCH_BYTES) continue;
+        yield batch.bytes;
+        batch = new Batch();
+      }
     yield batch.bytes;
   }
 

@@ -6,6 +6,7 @@ import { walkBatch } from '../../lsm/batch.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import { type RangeSize, sizeIn } from '../../lsm/range-size.ts';
 import type { Store } from '../../lsm/store.ts';
+import { isLogKey, LOG_SPAN } from '../change-log/keys.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import type { RangeLoad } from '../messages.ts';
 import { keyOfUser, SPLIT_KEY_BYTES_MAX, userSpan } from './keys.ts';
@@ -88,8 +89,13 @@ export class Loads {
   }
 }
 
-/** Returns the key, shortened if necessary, if a split there leaves two nonempty ranges. */
+/**
+ * Returns the key, shortened if necessary, if a split there leaves two nonempty ranges. The change
+ * log is split off but never divided, because every unbounded scan would visit each of its ranges.
+ */
 function insideOf({ start, end }: KeySpan, key: Uint8Array): Uint8Array | undefined {
-  const at = key.subarray(0, SPLIT_KEY_BYTES_MAX);
-  return compareBytes(start, at) < 0 && isBefore(at, end) ? at : undefined;
+  const candidates = isLogKey(key)
+    ? [LOG_SPAN.start, LOG_SPAN.end]
+    : [key.subarray(0, SPLIT_KEY_BYTES_MAX)];
+  return candidates.find((at) => compareBytes(start, at) < 0 && isBefore(at, end));
 }

@@ -5,7 +5,8 @@
 //                            from then on: matches each applied write against a..g
 //
 // A watch also fires when a value in its range expires, and when the server no longer has the
-// version and so cannot tell. A renewal costs no read.
+// version and so cannot tell. A renewal costs no read. Only a watch that starts inside the change
+// log sees the writes to it.
 
 import { copyOf } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -16,6 +17,7 @@ import { nextExpiryMs } from '../../lsm/next-expiry.ts';
 import { SpanIndex } from '../../lsm/span-index.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Sender } from '../../wire/outbox.ts';
+import { isLogKey, outsideLog, startsInsideLog } from '../change-log/keys.ts';
 import type { TailEntry, TailWrites } from '../coordinator/tail.ts';
 import type { DatabaseMessage, MessageOf, ReadPoint } from '../messages.ts';
 import { userSpan } from './keys.ts';
@@ -45,6 +47,8 @@ interface RangeWatch extends KeySpan, ReadPoint {
 }
 
 export class RangeWatches {
+  /** True if the store may hold a change log, which searches for other watches must skip. */
+  retainsChanges = false;
   readonly #parts: Parts;
   readonly #lapseTicks: number;
   /** Keyed by node ID and request ID. */
@@ -109,6 +113,7 @@ export class RangeWatches {
         const end = openEnded.includes(index) ? undefined : batch.subarray(valueAt, valueEnd);
         touched = this.#index.overlapping({ start, end });
       } else touched = this.#index.containing(start);
+      if (isLogKey(start)) touched = touched.filter(startsInsideLog);
       for (const watch of touched) this.#fire(watch, 'changed');
     });
   }
@@ -136,11 +141,13 @@ export class RangeWatches {
     const hasVersion =
       typeof replicas.findServing(watch, watch.version) !== 'string' && watch.timeMs >= clock.ms;
     const sequence = hasVersion ? versions.sequenceAt(watch.version) : undefined;
-    const span = userSpan(watch);
+    const skipsLog = this.retainsChanges && !startsInsideLog(watch);
+    const spans = (skipsLog ? outsideLog(watch) : [watch]).map(userSpan);
     return () => {
-      if (sequence === undefined || wasWritten(store, span, sequence))
+      if (sequence === undefined || spans.some((span) => wasWritten(store, span, sequence)))
         return Number.NEGATIVE_INFINITY;
-      return watch.ignoresExpiry ? Number.POSITIVE_INFINITY : nextExpiryMs(store, span);
+      if (watch.ignoresExpiry) return Number.POSITIVE_INFINITY;
+      return Math.min(...spans.map((span) => nextExpiryMs(store, span)));
     };
   }
 

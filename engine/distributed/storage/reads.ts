@@ -10,15 +10,16 @@ import { equalBytes, text } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { Batch, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
-import { isOneKey, successor } from '../../lsm/key-span.ts';
+import { isBefore, isOneKey, successor } from '../../lsm/key-span.ts';
 import { operatorNameOf } from '../../lsm/operators.ts';
 import type { Scan } from '../../lsm/scan.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
 import type { WorldTrace } from '../../trace/events.ts';
 import type { Outbox } from '../../wire/outbox.ts';
+import { isLogKey, LOG_SPAN } from '../change-log/keys.ts';
 import type { TailEntry } from '../coordinator/tail.ts';
-import type { DatabaseMessage, MessageOf } from '../messages.ts';
+import type { DatabaseMessage, MessageOf, ReadRequest } from '../messages.ts';
 import type { Holds } from './holds.ts';
 import { keyOfUser, userKey, userSpan } from './keys.ts';
 import type { Loads } from './loads.ts';
@@ -194,7 +195,7 @@ export class Reads {
 
   /** Uses a point lookup, because Bloom filters skip most absent keys and a scan loads blocks. */
   #get(key: Uint8Array, sequence: number): Page {
-    const value = this.#parts.store.get(userKey(key), { sequence });
+    const value = isLogKey(key) ? undefined : this.#parts.store.get(userKey(key), { sequence });
     if (value === undefined) return { entries: NOTHING, more: false };
     const batch = this.#value;
     batch.clear();
@@ -204,16 +205,17 @@ export class Reads {
     return { entries: this.#parts.trace === undefined ? bytes : bytes.slice(), more: false };
   }
 
-  #scan({ start, end, reverse, limit, form }: MessageOf<'read'>, sequence: number): Page {
+  #scan(read: ReadRequest, sequence: number, batch = new Batch(256, VALUE_BYTES_MAX)): Page {
+    const { start, end, reverse, limit, form } = read;
     const span = userSpan({ start, end });
     const range = { gte: span.start, lt: span.end, reverse, limit };
     const scan = this.#parts.store.scan(range, { sequence });
-    const batch = new Batch(256, VALUE_BYTES_MAX);
     const bytesMax = form === 'value' ? PAGE_BYTES : LONG_PAGE_BYTES;
     try {
       while (scan.next()) {
         if (batch.size >= bytesMax) return { entries: batch.bytes, more: true };
         if (form === 'stored') addAsStored(scan, batch);
+        else if (isLogKey(scan.key, 1)) return this.#scanPastLog(read, sequence, batch);
         else if (form === 'expiring' && scan.expiresMs !== undefined)
           batch.putExpiring(keyOfUser(scan.key), scan.value, scan.expiresMs);
         else batch.put(keyOfUser(scan.key), scan.value);
@@ -227,6 +229,15 @@ export class Reads {
     } finally {
       scan.close();
     }
+  }
+
+  /** Continues a scan that has reached the change log on the other side of it. */
+  #scanPastLog(read: ReadRequest, sequence: number, batch: Batch): Page {
+    const beyond = read.reverse
+      ? { start: read.start, end: LOG_SPAN.start }
+      : { start: LOG_SPAN.end, end: read.end };
+    if (!isBefore(beyond.start, beyond.end)) return { entries: batch.bytes, more: false };
+    return this.#scan({ ...read, ...beyond, limit: read.limit - batch.count }, sequence, batch);
   }
 
   /** Checks the watches whose keys may have been written, moved or expired. */

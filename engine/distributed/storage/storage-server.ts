@@ -301,6 +301,8 @@ class Storage implements SupervisedServer {
       }),
       (reply) => (['versions', 'trimmed', 'assigned'].includes(reply.type) ? reply : undefined),
       (reply) => {
+        if (reply !== undefined)
+          this.#reads.rangeWatches.retainsChanges = 'retainsChanges' in reply;
         if (reply?.type === 'assigned') return this.#assign(reply);
         // The feed may have moved on since the pull was sent, so only the next response counts.
         if (this.#feed.isRunning) this.#feed.stop();

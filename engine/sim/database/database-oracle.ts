@@ -9,6 +9,7 @@
 // The oracle is a few maps, without stores, ranges or moves. It is slow, but easy to verify.
 
 import { compareBytes, copyOf, show } from '../../base/bytes.ts';
+import { isLogKey } from '../../distributed/change-log/keys.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_EXPIRING, KIND_MERGE } from '../../lsm/entry.ts';
 import { expiringValue, isExpired } from '../../lsm/expiry.ts';
@@ -60,8 +61,12 @@ export class DatabaseOracle {
     const { version, timeMs, entries, more } = answer;
     if (version < this.#oldest) return undefined;
     this.#timeMs = Math.max(this.#timeMs, timeMs);
-    const wanted = this.#read(answer);
     const found = entriesOf(entries);
+    // Only some forms of read return the change log, and the event does not name the form.
+    const wanted = this.#read(
+      answer,
+      found.some(({ key }) => isLogKey(key)),
+    );
     let at = 0;
     let wrong: string | undefined;
     for (const { key, value } of found) {
@@ -136,13 +141,14 @@ export class DatabaseOracle {
     }
   }
 
-  #read({ start, end, reverse, limit, version, timeMs }: Answered) {
+  #read({ start, end, reverse, limit, version, timeMs }: Answered, includesLog: boolean) {
     this.#sorted ??= [...this.#keys.values()].sort((a, b) => compareBytes(a.key, b.key));
     const found: { key: Uint8Array; value: Uint8Array }[] = [];
     const inOrder = reverse ? this.#sorted.toReversed() : this.#sorted;
     for (const { key, changes } of inOrder) {
       if (found.length === limit) break;
       if (compareBytes(key, start) < 0 || !isBefore(key, end)) continue;
+      if (!includesLog && isLogKey(key)) continue;
       const value = valueAt(key, changes, version, timeMs);
       if (value !== undefined) found.push({ key, value });
     }

@@ -1,0 +1,58 @@
+// The keys in which a cluster keeps its change log (PROTOCOL.md, rules 36 to 41).
+//
+//     prefix 'h'                   the header: the log's ID, its limits and its oldest position
+//     prefix 'v' version 0000      the commits of one version, in parts of 64 KiB
+//     prefix 'v' version 0001
+//     prefix 'v' version ffff      the last part, which also lists the commits and has their time
+//
+// Most versions have only the last part. The prefix is not at the very end of the key space, because
+// applications may store keys that consist of 0xff bytes.
+
+import { concatBytes, prefixEnd, utf8 } from '../../base/bytes.ts';
+import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
+import { VERSIONSTAMP_BYTES, writeVersionstamps } from '../../txn/versionstamp.ts';
+import type { Version } from '../records.ts';
+
+const PREFIX = concatBytes(Uint8Array.of(0xff, 0xff), utf8('ferrisdb.changes\0'));
+const COMMITS_PREFIX = concatBytes(PREFIX, utf8('v'));
+
+/** The reserved keys, which applications can neither read nor write. */
+export const LOG_SPAN = { start: PREFIX, end: prefixEnd(PREFIX) as Uint8Array };
+export const HEADER_KEY = concatBytes(PREFIX, utf8('h'));
+export const LAST_PART = 0xffff;
+
+/** Returns the key of one part of a version. The keys of a version start at part 0. */
+export function partKey(version: Version, part = 0): Uint8Array {
+  const key = new Uint8Array(COMMITS_PREFIX.length + VERSIONSTAMP_BYTES);
+  key.set(COMMITS_PREFIX);
+  writeVersionstamps(key, [COMMITS_PREFIX.length], version, part);
+  return key;
+}
+
+/** The inverse of `partKey`. */
+export function parsePartKey(key: Uint8Array): { version: Version; part: number } {
+  const view = new DataView(key.buffer, key.byteOffset + COMMITS_PREFIX.length);
+  return { version: Number(view.getBigUint64(0)), part: view.getUint16(8) };
+}
+
+/** Reports whether the key between two offsets is reserved. */
+export function isLogKey(bytes: Uint8Array, at = 0, end = bytes.length): boolean {
+  if (end - at < PREFIX.length) return false;
+  for (let i = 0; i < PREFIX.length; i++) if (bytes[at + i] !== PREFIX[i]) return false;
+  return true;
+}
+
+/**
+ * Reports whether a span is that of a reader of the log. An application's span can start at the
+ * first reserved key, if a range starts there, but never after it.
+ */
+export function startsInsideLog({ start }: Pick<KeySpan, 'start'>): boolean {
+  return start.length > PREFIX.length && isLogKey(start);
+}
+
+/** Returns the parts of a span that are not reserved, in key order. */
+export function outsideLog({ start, end }: KeySpan): KeySpan[] {
+  const below = { start, end: isBefore(LOG_SPAN.start, end) ? LOG_SPAN.start : end };
+  const above = { start: isBefore(start, LOG_SPAN.end) ? LOG_SPAN.end : start, end };
+  return [below, above].filter((part) => isBefore(part.start, part.end));
+}

@@ -1,0 +1,157 @@
+// The change log of a simulated cluster, on every commit path.
+
+import { describe, expect, test } from 'vitest';
+import { EMPTY_BYTES, hex, text, utf8 } from '../../../../engine/base/bytes.ts';
+import { HEADER_KEY } from '../../../../engine/distributed/change-log/keys.ts';
+import { toJsonRequest } from '../../../../engine/distributed/client/json-requests.ts';
+import type { ClientRequest, ResponseTo } from '../../../../engine/distributed/client/requests.ts';
+import type { Decision } from '../../../../engine/distributed/coordinator/state.ts';
+import type { ReadPoint } from '../../../../engine/distributed/messages.ts';
+import {
+  COMMIT_PATHS,
+  type CommitPath,
+  positionIn,
+} from '../../../../engine/distributed/records.ts';
+import { Batch, readBatch } from '../../../../engine/lsm/batch.ts';
+import type { LoggedCommit, Position, Retention } from '../../../../engine/lsm/change-log.ts';
+import type { DatabaseSetup } from '../../../../engine/sim/database/database-world.ts';
+import { TestCluster } from './test-cluster.ts';
+
+const AMPLE: Retention = { bytesMax: 1 << 30, ageMsMax: 3_600_000 };
+const ALL = { start: EMPTY_BYTES, end: undefined };
+const TOP_KEY = Uint8Array.of(0xff, 0xff, 0xff);
+
+class LoggingCluster extends TestCluster {
+  #lastId = 0;
+
+  constructor(path: CommitPath = 'direct', setup: DatabaseSetup = {}, seed = 1) {
+    super(setup, seed);
+    if (path === 'direct') return;
+    this.call({ admin: 'path', path });
+    this.run(700);
+    this.put('warm', 'up');
+    this.run(50);
+  }
+
+  /** Sends a request, and returns a function that gives its response once there is one. */
+  start<R extends ClientRequest>(request: R): () => ResponseTo<R> | undefined {
+    const id = ++this.#lastId;
+    this.send({ id, ...toJsonRequest(request) });
+    return () => this.events('database.answer').find((e) => e.id === id)?.answer as ResponseTo<R>;
+  }
+
+  ask<R extends ClientRequest>(request: R): NonNullable<ResponseTo<R>> {
+    const response = this.start(request);
+    this.until(() => response() !== undefined);
+    return response()!;
+  }
+
+  /** Returns the oldest position. */
+  retain(retention = AMPLE): Position {
+    expect(this.call({ admin: 'retain', retention }).outcome).toBe('done');
+    return this.status().oldest;
+  }
+
+  status() {
+    return ok(this.ask({ type: 'change log' }));
+  }
+
+  put(key: string, value: string): Decision {
+    return this.ask(commitOf(new Batch().put(utf8(key), utf8(value)))) as Decision;
+  }
+
+  begin(): ReadPoint {
+    return this.ask({ type: 'begin' }) as ReadPoint;
+  }
+
+  changes(after: Position) {
+    return this.ask({ type: 'changes', after, waitMs: 0 });
+  }
+
+  commitsAfter(after: Position): LoggedCommit[] {
+    const { commits, more } = ok(this.changes(after));
+    return more
+      ? [...commits, ...this.commitsAfter(commits.at(-1)?.position ?? after)]
+      : [...commits];
+  }
+
+  /** Returns the keys that an application's scan sees. */
+  keys(reverse = false, limit = 1000): string[] {
+    const readPoint = this.begin();
+    const keys: string[] = [];
+    for (let rest: object | undefined = { ...ALL, limit }; rest !== undefined; ) {
+      const span = rest as typeof ALL & { limit: number };
+      const page = ok(this.ask({ type: 'read', span, reverse, limit: span.limit, readPoint }));
+      readBatch(page.entries, (_kind, key) => void keys.push(hex(key)));
+      rest = page.rest;
+    }
+    return keys;
+  }
+}
+
+function ok<T extends { outcome: string }>(result: T): T & { outcome: 'ok' } {
+  expect(result.outcome).toBe('ok');
+  return result as T & { outcome: 'ok' };
+}
+
+function commitOf(batch: Batch, more: object = {}) {
+  const rest = {
+    readVersion: 0,
+    stamps: [],
+    openEnded: [],
+    reads: EMPTY_BYTES,
+    touched: EMPTY_BYTES,
+  };
+  return { type: 'commit', body: { ...rest, writes: batch.bytes, ...more } } as const;
+}
+
+function keysOf(commits: readonly LoggedCommit[]): string[] {
+  const keys: string[] = [];
+  for (const { writes } of commits) readBatch(writes, (_kind, key) => void keys.push(text(key)));
+  return keys;
+}
+
+describe.each(COMMIT_PATHS)('on the path %s', (path) => {
+  test('each transaction is one commit, and a reader can resume after any of them', () => {
+    const cluster = new LoggingCluster(path);
+    const start = cluster.retain();
+    const names = Array.from({ length: 8 }, (_, i) => `k${i}`);
+    const responses = names.map((name) =>
+      cluster.start(commitOf(new Batch().put(utf8(name), EMPTY_BYTES))),
+    );
+    cluster.until(() => responses.every((response) => response()));
+    const commits = cluster.commitsAfter(start);
+    const logged = commits.map((one) => [
+      keysOf([one])[0],
+      one.position.version,
+      one.position.index,
+    ]);
+    const decided = responses.map((response, i) => {
+      const { version, key } = response() as Decision;
+      return [names[i], version, positionIn(key)];
+    });
+    expect(logged.toSorted()).toEqual(decided);
+    const isBatched = commits.some(({ position }) => position.index > 0);
+    expect(isBatched).toBe(path === 'proxies' || path === 'log-servers');
+    for (const [i, { position }] of commits.entries())
+      expect(cluster.commitsAfter(position)).toEqual(commits.slice(i + 1));
+    expect(cluster.status().newest).toEqual(commits.at(-1)!.position);
+  });
+
+  test('applications can neither see nor delete the log', () => {
+    const cluster = new LoggingCluster(path);
+    const start = cluster.retain();
+    const everything = new Batch().deleteRange(EMPTY_BYTES, utf8('\0'));
+    cluster.ask(commitOf(everything, { openEnded: [0] }));
+    cluster.ask(commitOf(new Batch().put(utf8('a'), EMPTY_BYTES).put(TOP_KEY, EMPTY_BYTES)));
+    expect(cluster.keys()).toEqual(['61', 'ffffff']);
+    expect(cluster.keys(true, 2)).toEqual(['ffffff', '61']);
+    cluster.ask(commitOf(new Batch().delete(HEADER_KEY).deleteRange(utf8('b'), TOP_KEY)));
+    expect(cluster.keys()).toEqual(['61', 'ffffff']);
+    cluster.ask(commitOf(everything, { openEnded: [0] }));
+    expect(cluster.keys()).toEqual([]);
+    const commits = cluster.commitsAfter(start);
+    expect(commits).toHaveLength(4);
+    expect(commits[3]).toMatchObject({ writes: everything.bytes, openEnded: [0] });
+  });
+});
