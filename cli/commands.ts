@@ -7,7 +7,7 @@ import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
 import { FORMATS } from './formats.ts';
 import type { Answer, Session } from './session.ts';
-import { throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
+import { size, throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
 import { warn } from './terminal.ts';
 import { compact, repairFiles, stats } from './upkeep.ts';
 import { verify } from './verify.ts';
@@ -28,6 +28,7 @@ Examples:
   ferrisdb --cluster 4501 get order/1    use a cluster instead of a directory
   ferrisdb serve --help                  show how to run a server
   ferrisdb recover --help                show how to recover a lost cluster
+  ferrisdb archive --help                show how to find a commit in an archive
 
 Exit codes: 0 success, 1 key not found or database damaged, 2 error.`;
 
@@ -45,6 +46,7 @@ export function programOf(session: Session, answer: Answer): Command {
   addSqlCommands(program, session);
   addImportCommand(program, session);
   addCopyCommands(program, session);
+  addRecoveryCommands(program, session, answer);
   addUpkeepCommands(program, session, answer);
   addClusterCommands(program, session);
   return program;
@@ -182,20 +184,59 @@ function addCopyCommands(program: Command, session: Session): void {
       await exportEntries(session, file, options);
     });
   withMemoryFlag(exporting);
+}
+
+function addRecoveryCommands(program: Command, session: Session, answer: Answer): void {
+  const follow = new Option(
+    '--follow',
+    'write an archive: a directory with a backup and every later commit',
+  );
   program
     .command('backup <file>')
     .description('copy the whole database into one file; - is standard output')
+    .addOption(follow.conflicts('force'))
     .option('--force', 'replace the file')
     .option('--json', 'report as JSON')
-    .action((file, options) => backUp(session, file, options));
+    .action(async (file, options) =>
+      options.follow
+        ? (await import('./archive.ts')).follow(session, file, options)
+        : backUp(session, file, options),
+    );
   program
     .command('restore <file>')
-    .description('restore a backup into a new directory or an empty cluster')
+    .description('restore a backup or an archive into a new directory or an empty cluster')
+    .option('--until <point>', 'for an archive: the last position, or time with a zone, to include')
     .option('--resume', 'on a cluster: finish an interrupted restore')
     .option('--skip-unsupported', 'on a cluster: omit entries that a cluster cannot store')
     .option('--advance-version', 'on a cluster: make new versionstamps sort after restored ones')
     .option('--json', 'report as JSON')
     .action((file, options) => restoreInto(session, file, options));
+  addRetainCommand(program, session);
+  program
+    .command('copy-rows <dir>')
+    .description('insert the rows of a restored directory that this database lacks')
+    .requiredOption(
+      '--table <name>',
+      'a table to copy; can be repeated, with parents first',
+      collect,
+    )
+    .option('--where <condition>', 'copy only the rows that satisfy this SQL condition')
+    .option('--json', 'report as JSON')
+    .action(async (directory, options) => {
+      const { copyRows } = await import('./sql/copy-rows.ts');
+      answer(await copyRows(session, directory, options));
+    });
+}
+
+function addRetainCommand(program: Command, session: Session): void {
+  program
+    .command('retain')
+    .description('turn on the change log or change its limits, and show its status')
+    .option('--max-size <size>', 'discard old commits above this size; at first 1GiB', size)
+    .option('--max-age <age>', 'discard commits after this time; at first 24h', duration)
+    .addOption(new Option('--off', 'turn off and discard the log').conflicts(['maxSize', 'maxAge']))
+    .option('--json', 'report as JSON')
+    .action(async (options) => (await import('./archive.ts')).retain(session, options));
 }
 
 function addUpkeepCommands(program: Command, session: Session, answer: Answer): void {
@@ -255,6 +296,13 @@ function positive(given: string): number {
   const number = Number(given);
   if (number > 0) return number;
   throw new InvalidArgumentError('It must be a positive number.');
+}
+
+function duration(given: string): number {
+  const [, digits, unit = ''] = /^(\d+)([smhd])$/.exec(given) ?? [];
+  const ms = Number(digits) * ({ s: 1e3, m: 60e3, h: 3600e3, d: 86_400e3 }[unit] ?? 0);
+  if (Number.isSafeInteger(ms) && ms > 0) return ms;
+  throw new InvalidArgumentError('It must be a positive integer and a unit: 90s, 30m, 24h or 7d.');
 }
 
 function lineNumber(given: string): number {

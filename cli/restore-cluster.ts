@@ -6,29 +6,35 @@ import { join } from 'node:path';
 import { type ClusterRestoreReport, nodeFiles, type RestoreProgress } from '../package/node.ts';
 import { jsonOf } from './data.ts';
 import { Failure, failureOf, withOutcome } from './failure.ts';
-import { withInput } from './input.ts';
 import { interruptible, interruptSignal } from './interrupt.ts';
 import type { Session } from './session.ts';
 import { counted, Progress, printable, quoted, report, tell, warn } from './terminal.ts';
-import { withProgress } from './with-progress.ts';
 
 export interface RestoreOptions {
   readonly resume?: boolean;
   readonly skipUnsupported?: boolean;
   readonly advanceVersion?: boolean;
+  readonly until?: string;
   readonly json?: boolean;
 }
 
+/** Passes the chunks of a backup to `load`, and releases them afterward. */
+export type BackupSource = (
+  load: (chunks: AsyncIterable<Uint8Array>) => Promise<ClusterRestoreReport>,
+) => Promise<ClusterRestoreReport>;
+
+/** @param details additional fields of the JSON report */
 export async function restoreIntoCluster(
   session: Session,
-  file: string,
+  source: BackupSource,
   options: RestoreOptions,
+  details?: object,
 ): Promise<void> {
-  const restored = await interruptible(() => load(session, file, options));
+  const restored = await interruptible(() => load(session, source, options));
   const { entries, skipped, firstSkipped, backupVersion, clusterVersion } = restored;
   const listed = firstSkipped.map(({ key, reason }) => ({ key: jsonOf(key), reason }));
   const sentence = `restored ${counted(entries, 'entry', 'entries')} to the cluster`;
-  await report(options, { ...restored, firstSkipped: listed }, sentence);
+  await report(options, { ...details, ...restored, firstSkipped: listed }, sentence);
   if (options.json) return;
   for (const { key, reason } of firstSkipped) warn(`skipped ${quoted(printable(key))}: ${reason}`);
   if (skipped > listed.length) warn(`skipped ${counted(skipped, 'entry', 'entries')} in total`);
@@ -40,7 +46,7 @@ export async function restoreIntoCluster(
 
 async function load(
   session: Session,
-  file: string,
+  source: BackupSource,
   { resume, skipUnsupported, advanceVersion }: RestoreOptions,
 ): Promise<ClusterRestoreReport> {
   const database = await session.cluster();
@@ -48,8 +54,8 @@ async function load(
   const keys = new Progress('writing', 'key');
   const versions = new Progress('versions left to advance', 'version');
   try {
-    return await withInput(file, session.isPrompt, (input) =>
-      database.restore(withProgress(input.chunks, 'unpacking', input), {
+    return await source((chunks) =>
+      database.restore(chunks, {
         staging: nodeFiles(staging),
         resume,
         skipUnsupported,

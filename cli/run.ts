@@ -5,6 +5,7 @@
 //     ferrisdb serve DIR                       run one server
 //     ferrisdb cluster DIR                     run three servers on this machine
 //     ferrisdb recover DIR... --output FILE    build a backup from the servers of a lost cluster
+//     ferrisdb archive DIR                     inspect an archive
 //
 // A database directory may have any of these names. The second argument then tells the two apart.
 
@@ -26,11 +27,22 @@ const STANDALONE = new Map(
     serve: async () => (await import('./serve.ts')).serveCommand(),
     cluster: async () => (await import('./local-cluster.ts')).localClusterCommand(),
     recover: async (answer: Answer) => (await import('./recover.ts')).recoverCommand(answer),
+    archive: async (answer: Answer) => (await import('./archive-list.ts')).archiveCommand(answer),
   }),
 );
 
 /** Command names that existing scripts may use for a directory that does not exist yet. */
-const UNRESERVED = ['cluster', 'commit-path', 'load', 'recover', 'remove', 'sql'];
+const UNRESERVED = [
+  'archive',
+  'cluster',
+  'commit-path',
+  'copy-rows',
+  'load',
+  'recover',
+  'remove',
+  'retain',
+  'sql',
+];
 
 /** Runs the command and resolves with its exit code; see call.ts. */
 export async function run(words: readonly string[]): Promise<number> {

@@ -17,3 +17,16 @@ export function nodeFiles(directory: string): FilesSource {
   const message = `nodeFiles("${directory}") needs Node; in a browser use opfsFiles(name)`;
   throw new FerrisError('FERRIS_UNSUPPORTED', message);
 }
+
+/** Unavailable in browsers, which have no directories. @throws FERRIS_UNSUPPORTED */
+export async function writeArchive(): Promise<never> {
+  throw new FerrisError(
+    'FERRIS_UNSUPPORTED',
+    'an archive needs Node; in a browser use db.backup()',
+  );
+}
+
+/** Unavailable in browsers, which have no directories. @throws FERRIS_UNSUPPORTED */
+export async function restoreArchive(): Promise<never> {
+  throw new FerrisError('FERRIS_UNSUPPORTED', 'an archive needs Node; in a browser use restore()');
+}

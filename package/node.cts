@@ -23,8 +23,10 @@ export const {
   opfsFiles,
   repair,
   restore,
+  restoreArchive,
   SimulatedCluster,
   Subspace,
   tuple,
   withVersionstamp,
+  writeArchive,
 } = all;

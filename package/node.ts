@@ -2,6 +2,13 @@
 // The Node entry point of `ferrisdb`. Its types serve every platform, because browser.ts exports
 // the same names.
 
+export {
+  type ArchivePoint,
+  type RestoreArchiveOptions,
+  restoreArchive,
+  type WriteArchiveOptions,
+  writeArchive,
+} from '../engine/api/archive.ts';
 export { type ConnectOptions, connect } from '../engine/api/cluster/connect.ts';
 export { type NodeFilesOptions, nodeFiles } from '../engine/env/node/files-node.ts';
 export * from './common.ts';

@@ -75,7 +75,7 @@ export function throwWithFlagNames(error: unknown): never {
   throw new Failure(code, withFlagNames(message), details, excerpt);
 }
 
-function size(given: string): number {
+export function size(given: string): number {
   const [, digits, unit = ''] = /^(\d+)(?:([KMG])(?:I?B)?)?$/.exec(given.toUpperCase()) ?? [];
   const bytes = Number(digits) * 1024 ** UNITS.indexOf(unit);
   if (Number.isSafeInteger(bytes) && bytes > 0) return bytes;

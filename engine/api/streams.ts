@@ -9,7 +9,7 @@ import type { Clock } from '../env/clock.ts';
 import { BackupWriter } from '../lsm/backup-stream.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import type { Backend } from './backend.ts';
+import type { Backend, OpenBackup } from './backend.ts';
 import type { EncodingPair } from './encoding.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
 
@@ -65,12 +65,15 @@ export async function importChunks({ admin }: Backend, stream: ByteStream): Prom
 /** The maximum number of file bytes in one chunk. */
 const CHUNK_BYTES = 256 << 10;
 
+/** @param onOpen receives the backup before its first chunk is produced */
 export async function* backupChunks(
   { admin }: Backend,
   clock: Clock,
+  onOpen?: (backup: OpenBackup) => void,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
   const backup = await admin.openBackup();
   try {
+    onOpen?.(backup);
     const writer = new BackupWriter();
     yield writer.header(clock.nowMs());
     let { files } = backup;

@@ -24,6 +24,7 @@ import { Restorer } from '../lsm/backup-stream.ts';
 import type { LoggedCommit, Position } from '../lsm/change-log.ts';
 import { parseFileName } from '../lsm/file-names.ts';
 import { closeRanges } from '../lsm/open-ranges.ts';
+import type { UserMerge } from '../lsm/operators.ts';
 import { Store } from '../lsm/store.ts';
 import { useDeflate } from '../lsm/table/deflate.ts';
 import { BASE_NAME } from './format.ts';
@@ -39,9 +40,15 @@ export class Replay {
 
   /**
    * Unpacks the archive's backup, which is at `position`, and yields after each megabyte.
+   * @param merge needed only to read user-defined merges from `store`
    * @throws FERRIS_EXISTS if the target is not empty, FERRIS_CORRUPTION, FERRIS_NO_SPACE
    */
-  static *begin(archive: Files, position: Position, target: Files): Generator<void, Replay, void> {
+  static *begin(
+    archive: Files,
+    position: Position,
+    target: Files,
+    merge?: UserMerge,
+  ): Generator<void, Replay, void> {
     useDeflate();
     const files = new TablesOnly(target);
     const restorer = new Restorer(files);
@@ -54,7 +61,7 @@ export class Replay {
         yield;
       }
       restorer.finish();
-      replay = new Replay(files, position, target);
+      replay = new Replay(files, position, target, merge);
       return replay;
     } finally {
       backup.close();
@@ -62,10 +69,10 @@ export class Replay {
     }
   }
 
-  private constructor(files: Files, position: Position, target: Files) {
+  private constructor(files: Files, position: Position, target: Files, merge?: UserMerge) {
     this.#target = target;
     this.#position = position;
-    this.store = Store.open({ files, clock: this.#clock, sync: 'none' });
+    this.store = Store.open({ files, clock: this.#clock, sync: 'none', merge });
   }
 
   /** Applies the next commit. @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION */

@@ -83,13 +83,37 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
   };
 }
 
-function mountReadOnly(name: string, path: string): Volume {
-  if (!existsSync(path)) {
-    const message = `there is no directory ${path}; specify the directory that contains the database`;
-    throw new FerrisError('FERRIS_NOT_FOUND', message);
+/**
+ * Mounts a directory read-only while another process may be creating and appending to its files.
+ * The listing is repeated until it is stable, so the view is one that the directory really had.
+ * @throws FERRIS_NOT_FOUND, FERRIS_IO
+ */
+export function mountIgnoringLock(directory: string): Volume {
+  const path = resolve(directory);
+  setNativeCrc32(zlibCrc32);
+  requireDirectory(path, 'archive');
+  const listing = (): string => attempt(`list ${path}`, {}, () => namesIn(path).join('/'));
+  for (;;) {
+    const before = listing();
+    try {
+      const files = new NodeFiles(path, { readOnly: true });
+      if (listing() === before) return volumeOf(directory, files);
+    } catch (error) {
+      if (listing() === before) throw error;
+    }
   }
+}
+
+function mountReadOnly(name: string, path: string): Volume {
+  requireDirectory(path);
   attempt(`look for locks in ${path}`, {}, () => throwIfLocked(path));
   return volumeOf(name, new NodeFiles(path, { readOnly: true }));
+}
+
+function requireDirectory(path: string, contents = 'database'): void {
+  if (existsSync(path)) return;
+  const message = `there is no directory ${path}; specify the directory that contains the ${contents}`;
+  throw new FerrisError('FERRIS_NOT_FOUND', message);
 }
 
 function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume {

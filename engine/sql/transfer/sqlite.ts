@@ -101,7 +101,7 @@ function* fitsOneInsert({ prefix, limits }: SqlContext, table: Table): Steps<boo
   return bytes <= Math.min(limits.writeBytesMax, DEFAULT_LIMITS.writeBytesMax) / 2;
 }
 
-function planTable(table: Table, enforcesForeignKeys: boolean): TablePlan {
+export function planTable(table: Table, enforcesForeignKeys: boolean): TablePlan {
   const indexes = createdIndexes(table).map((index) => `${indexSql(table, index)};`);
   return {
     table,
@@ -111,7 +111,7 @@ function planTable(table: Table, enforcesForeignKeys: boolean): TablePlan {
   };
 }
 
-function literal(value: SqlValue): string {
+export function literal(value: SqlValue): string {
   if (typeof value === 'string' && CONTROL.test(value))
     return `CAST(${formatLiteral(utf8(value))} AS TEXT)`;
   if (typeof value !== 'number' || !Number.isFinite(value)) return formatLiteral(value);

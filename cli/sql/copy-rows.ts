@@ -1,0 +1,153 @@
+// `ferrisdb TARGET copy-rows DIR --table NAME` copies lost rows from a restored directory back into a
+// live database.
+//
+// 1. It only inserts, so it keeps every write made since the mistake, and it is safe to repeat.
+// 2. The rows pass through SQL in small transactions, which maintain the indexes and enforce the
+//    constraints. Every row that is neither inserted nor already present is reported.
+
+import { bind } from '../../engine/sql/api/script.ts';
+import { type SqlDatabase, sqlDatabase } from '../../engine/sql/index.ts';
+import { executeStatement } from '../../engine/sql/statement.ts';
+import { declaredKey, foldName, type Table } from '../../engine/sql/storage/schema.ts';
+import { parse } from '../../engine/sql/syntax/parse.ts';
+import { quoteName } from '../../engine/sql/transfer/quote.ts';
+import { readSchema, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
+import { literal, planTable } from '../../engine/sql/transfer/sqlite.ts';
+import { isFerrisError } from '../../package/node.ts';
+import { failureOf } from '../failure.ts';
+import { Session } from '../session.ts';
+import { counted, printable, report, write } from '../terminal.ts';
+
+interface Options {
+  readonly table: readonly string[];
+  readonly where?: string;
+  readonly json?: boolean;
+}
+
+/** A row as SQL literals. */
+type Literals = readonly string[];
+
+/** An INSERT ends when it reaches either size. */
+const INSERT_ROWS = 200;
+const INSERT_CHARACTERS = 1 << 17;
+
+/** Resolves with whether every row is now in the target. */
+export async function copyRows(session: Session, from: string, options: Options): Promise<boolean> {
+  const restored = new Session(from);
+  try {
+    const source = sqlDatabase(await restored.reading());
+    const tables = selectTables(await readSchema(source), options.table);
+    await session.reading(); // fails on a mistyped directory, which `writing` would create
+    const target = sqlDatabase(await session.writing());
+    let isComplete = true;
+    for (const table of tables) {
+      const counts = await new TableCopy(source, target, table, options).run();
+      const sentence = `${table.name}: ${counted(counts.copied, 'row')} copied, ${counts.present} already present, ${counts.skipped} skipped`;
+      await report(options, { table: table.name, ...counts }, sentence);
+      isComplete &&= counts.skipped === 0;
+    }
+    return isComplete;
+  } finally {
+    await restored.close();
+  }
+}
+
+class TableCopy {
+  readonly #source: SqlDatabase;
+  readonly #target: SqlDatabase;
+  readonly #table: Table;
+  readonly #options: Options;
+  readonly #columns: string[];
+  #copied = 0;
+  #skipped = 0;
+
+  constructor(source: SqlDatabase, target: SqlDatabase, table: Table, options: Options) {
+    this.#source = source;
+    this.#target = target;
+    this.#table = table;
+    this.#options = options;
+    this.#columns = planTable(table, true).columns.map(({ name }) => quoteName(name));
+    // Without a primary key, only the hidden ID shows whether a row is already present.
+    if (declaredKey(table) === undefined) this.#columns.unshift('_rowid_');
+  }
+
+  async run(): Promise<{ copied: number; present: number; skipped: number }> {
+    const isSame = ({ name }: Table): boolean => foldName(name) === foldName(this.#table.name);
+    if (!(await readSchema(this.#target)).some(isSame)) await this.#create();
+    let total = 0;
+    for await (const rows of this.#batches('')) {
+      total += rows.length;
+      if ((await this.#insert(rows)) === rows.length) continue;
+      for (const row of rows) await this.#copyOne(row);
+    }
+    const present = total - this.#copied - this.#skipped;
+    return { copied: this.#copied, present, skipped: this.#skipped };
+  }
+
+  /** Creates the table together with its last row, so that no new row gets a lost row's ID. */
+  async #create(): Promise<void> {
+    const order = this.#table.generatesIds ? 'ORDER BY _rowid_ DESC LIMIT 1' : 'LIMIT 0';
+    const connection = this.#target.connect();
+    try {
+      await connection.exec(`BEGIN; ${planTable(this.#table, true).create.join('\n')}`);
+      for await (const last of this.#batches(order)) await this.#insert(last, connection);
+      await connection.exec('COMMIT');
+    } finally {
+      await connection.close();
+    }
+  }
+
+  async #copyOne(row: Literals): Promise<void> {
+    const table = this.#table.name;
+    const same = this.#columns.map((column, i) => `${column} IS ${row[i]}`).join(' AND ');
+    const found = await this.#target.query(`SELECT 1 FROM ${quoteName(table)} WHERE ${same}`);
+    if (found.rows.length > 0) return;
+    const inserted = await this.#insert([row]);
+    if (inserted === 1) return;
+    this.#skipped++;
+    const reason = inserted || 'a different row has the same key';
+    const values = `(${row.join(', ')})`;
+    const line = this.#options.json
+      ? JSON.stringify({ table, values, reason })
+      : printable(`skipped ${table} ${values}: ${reason}`);
+    await write(`${line}\n`);
+  }
+
+  /** Resolves with the number of rows inserted, or with the message of a violated constraint. */
+  async #insert(
+    rows: readonly Literals[],
+    sql: Pick<SqlDatabase, 'query'> = this.#target,
+  ): Promise<number | string> {
+    const into = `${quoteName(this.#table.name)} (${this.#columns.join()})`;
+    const values = rows.map((row) => `(${row.join()})`).join();
+    try {
+      const insert = `INSERT INTO ${into} VALUES ${values} ON CONFLICT DO NOTHING`;
+      const { changes } = await sql.query(insert);
+      this.#copied += changes;
+      return changes;
+    } catch (error) {
+      if (!isFerrisError(error, 'FERRIS_SQL_CONSTRAINT')) throw error;
+      return failureOf(error).message;
+    }
+  }
+
+  async *#batches(order: string): AsyncGenerator<Literals[], void, void> {
+    const where = this.#options.where ?? 'true';
+    const select = `SELECT ${this.#columns.join()} FROM ${quoteName(this.#table.name)} WHERE ${where} ${order}`;
+    const { statement, parameters } = bind(parse(select));
+    const pages = streamSteps(this.#source, (context) =>
+      executeStatement(statement, parameters, context),
+    );
+    let batch: Literals[] = [];
+    let characters = 0;
+    for await (const { rows } of pages)
+      for (const row of rows.map((values) => values.map(literal))) {
+        characters += row.join().length;
+        if (batch.push(row) < INSERT_ROWS && characters < INSERT_CHARACTERS) continue;
+        yield batch;
+        batch = [];
+        characters = 0;
+      }
+    if (batch.length > 0) yield batch;
+  }
+}
