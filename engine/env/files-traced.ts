@@ -45,6 +45,10 @@ class TracedFiles implements Files {
     };
   }
 
+  get excessFiles(): number | undefined {
+    return this.#inner.excessFiles;
+  }
+
   list(): string[] {
     return this.#inner.list();
   }

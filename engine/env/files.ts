@@ -109,6 +109,8 @@ export interface Files {
    * it. Reads still work, unless the storage was removed.
    */
   readonly failure: FerrisError | undefined;
+  /** The number of files that should be deleted, if the platform limits their number. */
+  readonly excessFiles?: number | undefined;
 }
 
 /** Identifies a storage backend. A database whose files belong to its servers reports 'cluster'. */

@@ -251,7 +251,7 @@ export class Flusher {
   /** Returns the change log with the logs that this flush retires, and within its limits. */
   #flushedChangeLog(): RetainedLog | undefined {
     const { logs, settings } = this.#parts;
-    logs.segments?.applyLimits(settings.clock.nowMs(), logs.durableSequence);
+    logs.segments?.applyLimits(settings, logs.durableSequence);
     return this.#frozenPosition && logs.segments?.upTo(this.#frozenPosition);
   }
 

@@ -167,6 +167,7 @@ describe.each(CASES)('a tab of release %s on %s', (_release, kind, recording) =>
     expect(outcome).toEqual(results);
     expect(db.report).toMatchObject({ lostDurableData: false, vouchedLoss: false });
     expect(verify.mock.settledResults).toMatchObject([{ value: { valid: true, sound: true } }]);
+    await expect(db.retainChanges()).rejects.toThrow(/FERRIS_UNSUPPORTED.*reload all tabs/);
     expect(served).toHaveLength(1);
     const { id, link, release } = await served[0]!;
     expect(await heldLocks()).toContain(`${id}:client`);

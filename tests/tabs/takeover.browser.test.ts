@@ -55,6 +55,24 @@ test('after a crash, a read and a write that the owner never received are repeat
   expect(await client.getNumber('n')).toBe(1n);
 });
 
+test('a change stream continues across a takeover, but a snapshot loses its position', async () => {
+  const { owner, client } = await openTabs();
+  await client.retainChanges();
+  const snapshot = await client.snapshot();
+  const stream = client.changes({ after: await snapshot.position() })[Symbol.asyncIterator]();
+  await owner.put('a', '1');
+  expect((await stream.next()).value.changes).toMatchObject([{ key: 'a' }]);
+  const waiting = stream.next();
+  await client.get('a');
+  await owner.crash();
+  await client.put('b', '2');
+  expect((await waiting).value.changes).toMatchObject([{ key: 'b' }]);
+  await expect(snapshot.position()).rejects.toThrow('FERRIS_TOO_OLD');
+  const interrupted = expect(stream.next()).rejects.toThrow('FERRIS_CLOSED');
+  await client.close();
+  await interrupted;
+});
+
 test('after a crash, a commit that was applied but not answered succeeds once', async () => {
   const { owner, client } = await openTabs();
   // A watch fires when the write is applied, before it is durable and answered.

@@ -79,7 +79,10 @@ export class NodeFile implements StoredFile, Syncable {
   }
 
   sync(growing?: boolean): void {
-    if (this.#readOnly) return;
+    if (this.#readOnly) {
+      this.#syncReadOnly();
+      return;
+    }
     if (growing) this.#preallocate();
     if (this.#syncs !== undefined) {
       this.#attempt('open', () => this.#open());
@@ -88,6 +91,15 @@ export class NodeFile implements StoredFile, Syncable {
     }
     this.#attempt('sync', () => fdatasyncSync(this.#open()));
     this.durableBytes = this.size;
+  }
+
+  /** Syncs what a crashed or running writer left in the cache, so that a reader can rely on it. */
+  #syncReadOnly(): void {
+    try {
+      fdatasyncSync(this.#open());
+    } catch {
+      // Windows and some read-only file systems refuse this, which must not prevent reading.
+    }
   }
 
   startSync(done: (error: Error | null) => void): void {

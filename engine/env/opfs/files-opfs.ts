@@ -307,6 +307,10 @@ export class OpfsFiles extends Directory<OpfsFile> {
     for (const [name, file] of named) this.stored.set(name, new OpfsFile(name, file, onProgress));
   }
 
+  get excessFiles(): number {
+    return this.#pool.shortage;
+  }
+
   /** Records that the browser has deleted the files, or has stopped responding. */
   fail(failure: FerrisError): void {
     this.failure = failure;

@@ -129,6 +129,12 @@ export class OpfsPool {
     return this.#available < FREE_FILES_MIN && !this.#wasRecentlyRefused;
   }
 
+  /** The number of free files that the pool lacks because of the browser's handle limit. */
+  get shortage(): number {
+    if (this.#refusal === undefined || isFull(this.#refusal.reason)) return 0;
+    return Math.max(0, FREE_FILES_TARGET - this.#available);
+  }
+
   /** Refills the pool or removes surplus files. */
   async upkeep(): Promise<void> {
     this.#upkeep ??= this.#balance().finally(() => {

@@ -12,10 +12,12 @@
 // 2. Segments are discarded whole, oldest first. A segment of a log spans a small fraction of each
 //    limit, so the limits hold however large or old the file is.
 // 3. Only durable commits are discarded, so `oldest` is a position that survives a crash.
+// 4. If a browser cannot open more files, the oldest ones are discarded early, so writes continue.
 
 import { entryCountOf, sequenceAt } from '../batch.ts';
 import { comparePositions, type Position, type Retention } from '../change-log.ts';
 import type { RetainedLog, Segment } from '../manifest/retained-log.ts';
+import type { Settings } from '../options.ts';
 import type { RecordPosition } from '../wal/replay.ts';
 import { decodeTime, encodeTime, isTimeRecord } from '../wal/time-record.ts';
 
@@ -109,13 +111,14 @@ export class Segments {
   }
 
   /** Discards the segments that exceed a limit, as far as they are durable. */
-  applyLimits(nowMs: number, durableSequence: number): void {
+  applyLimits({ clock, files }: Settings, durableSequence: number): void {
     const { bytesMax, ageMsMax } = this.retention;
-    this.discardWhile(
-      ({ last }) =>
-        last.version <= durableSequence &&
-        (this.#bytes > bytesMax || nowMs - last.timeMs > ageMsMax),
-    );
+    const expiredBeforeMs = clock.nowMs() - ageMsMax;
+    const excess = this.#oldestFiles(files.excessFiles ?? 0);
+    this.discardWhile(({ number, last }) => {
+      if (last.version > durableSequence) return false;
+      return this.#bytes > bytesMax || last.timeMs < expiredBeforeMs || excess.includes(number);
+    });
   }
 
   /** Discards the oldest segments. The tables of one import are discarded together. */
@@ -134,6 +137,12 @@ export class Segments {
   upTo(flushed: Position): RetainedLog {
     const segments = this.#list.filter(({ last }) => comparePositions(last, flushed) <= 0);
     return { retention: this.retention, oldest: this.#oldest, flushed, segments };
+  }
+
+  /** Returns the numbers of the oldest files, but never that of the newest. */
+  #oldestFiles(count: number): number[] {
+    if (count === 0) return [];
+    return [...new Set(this.#list.map(({ number }) => number))].slice(0, -1).slice(0, count);
   }
 
   #positionOf(batch: Uint8Array): Position {

@@ -123,7 +123,7 @@ export class ChangeLog {
     const { settings, manifest, logs, health } = this.#parts;
     const { segments } = logs;
     if (segments === undefined) return;
-    segments.applyLimits(settings.clock.nowMs(), this.readableSequence);
+    segments.applyLimits(settings, this.readableSequence);
     const recorded = manifest.version.changeLog?.segments[0];
     if (recorded === undefined || recorded.number === segments.list[0]?.number) return;
     try {
@@ -157,10 +157,8 @@ export class ChangeLog {
 
   #setLimits(segments: Segments, retention: Retention): void {
     const before = segments.retention;
-    const nowMs = this.#parts.settings.clock.nowMs();
-    segments.applyLimits(nowMs, this.readableSequence);
     segments.retention = retention;
-    segments.applyLimits(nowMs, this.readableSequence);
+    segments.applyLimits(this.#parts.settings, this.readableSequence);
     try {
       this.#record(segments);
     } catch (error) {
