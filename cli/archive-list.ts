@@ -136,5 +136,5 @@ function formatTally({ table, written, deleted, schema, firstKey }: Tally): stri
   if (deleted > 0 || written + parts.length === 0) parts.push(`${counted(deleted, unit)} deleted`);
   if (written > 0) parts.push(`${counted(written, unit)} written`);
   if (table !== null) return `${printable(table)}: ${parts.join(', ')}`;
-  return `${parts.join(', ')}${firstKey === undefined ? '' : `, first "${firstKey}"`}`;
+  return `${parts.join(', ')}${firstKey === undefined ? '' : `, starting with ${firstKey}`}`;
 }

@@ -13,7 +13,7 @@ import {
   restoreArchive,
   writeArchive,
 } from '../package/node.ts';
-import { failureOf, withOutcome } from './failure.ts';
+import { Failure, failureOf, withOutcome } from './failure.ts';
 import { interruptible, interruptSignal } from './interrupt.ts';
 import { type BackupSource, type RestoreOptions, restoreIntoCluster } from './restore-cluster.ts';
 import type { Session } from './session.ts';
@@ -31,7 +31,10 @@ interface RetainOptions {
 export async function retain(session: Session, options: RetainOptions): Promise<void> {
   const { maxSize: bytesMax, maxAge: ageMsMax, off, json } = options;
   const database = await openExisting(session);
-  await database.retainChanges(off ? false : { bytesMax, ageMsMax });
+  await database.retainChanges(off ? false : { bytesMax, ageMsMax }).catch((error: unknown) => {
+    const { code, message } = failureOf(error);
+    throw new Failure(code, message.replace('bytesMax', '--max-size'));
+  });
   const log = await database.changeLog();
   if (log === undefined) return report(options, { retention: null }, 'retention is off');
   if (json) return write(`${JSON.stringify(log)}\n`);

@@ -211,7 +211,6 @@ function addRecoveryCommands(program: Command, session: Session, answer: Answer)
     .option('--advance-version', 'on a cluster: make new versionstamps sort after restored ones')
     .option('--json', 'report as JSON')
     .action((file, options) => restoreInto(session, file, options));
-  addRetainCommand(program, session);
   program
     .command('copy-rows <dir>')
     .description('insert the rows of a restored directory that this database lacks')
@@ -226,6 +225,7 @@ function addRecoveryCommands(program: Command, session: Session, answer: Answer)
       const { copyRows } = await import('./sql/copy-rows.ts');
       answer(await copyRows(session, directory, options));
     });
+  addRetainCommand(program, session);
 }
 
 function addRetainCommand(program: Command, session: Session): void {

@@ -16,7 +16,7 @@ export const API_TASKS = {
     'Subspace tuple.pack tuple.unpack tuple.range tuple.after tuple.exact tuple.packStamped tuple.TupleItem tuple.Double tuple.Uuid tuple.Versionstamp',
   Errors: 'isFerrisError FerrisError ErrorCode',
   'Backup and repair':
-    'restore repair RepairSourceOptions RestoreReport RepairReport CheckpointReport VerifyReport RecoveryReport',
+    'restore writeArchive restoreArchive repair WriteArchiveOptions RestoreArchiveOptions ArchivePoint RepairSourceOptions RestoreReport RepairReport CheckpointReport VerifyReport RecoveryReport',
   Clusters:
     'connect ConnectOptions ClusterDatabase ClusterStatus ClusterStatusOptions CommitPath ClusterRestoreOptions ClusterRestoreReport RestoreProgress ClusterVerifyReport joinCluster ClusterMembership SimulatedCluster SimulatedClusterOptions',
 };

@@ -16,7 +16,7 @@ import { literal, planTable } from '../../engine/sql/transfer/sqlite.ts';
 import { isFerrisError } from '../../package/node.ts';
 import { failureOf } from '../failure.ts';
 import { Session } from '../session.ts';
-import { counted, printable, report, write } from '../terminal.ts';
+import { counted, printable, report, warn, write } from '../terminal.ts';
 
 interface Options {
   readonly table: readonly string[];
@@ -39,14 +39,20 @@ export async function copyRows(session: Session, from: string, options: Options)
     const tables = selectTables(await readSchema(source), options.table);
     await session.reading(); // fails on a mistyped directory, which `writing` would create
     const target = sqlDatabase(await session.writing());
-    let isComplete = true;
+    const incomplete = new Set<string>();
     for (const table of tables) {
+      // If a new row has taken a skipped parent's ID, the children would attach to that row.
+      if (table.foreignKeys.some(({ parent }) => incomplete.has(parent))) {
+        warn(`${table.name} was not copied; first check the skipped rows of its parent table`);
+        incomplete.add(table.name);
+        continue;
+      }
       const counts = await new TableCopy(source, target, table, options).run();
       const sentence = `${table.name}: ${counted(counts.copied, 'row')} copied, ${counts.present} already present, ${counts.skipped} skipped`;
       await report(options, { table: table.name, ...counts }, sentence);
-      isComplete &&= counts.skipped === 0;
+      if (counts.skipped > 0) incomplete.add(table.name);
     }
-    return isComplete;
+    return incomplete.size === 0;
   } finally {
     await restored.close();
   }
@@ -86,15 +92,15 @@ class TableCopy {
 
   /** Creates the table together with its last row, so that no new row gets a lost row's ID. */
   async #create(): Promise<void> {
-    const order = this.#table.generatesIds ? 'ORDER BY _rowid_ DESC LIMIT 1' : 'LIMIT 0';
-    const connection = this.#target.connect();
-    try {
-      await connection.exec(`BEGIN; ${planTable(this.#table, true).create.join('\n')}`);
-      for await (const last of this.#batches(order)) await this.#insert(last, connection);
-      await connection.exec('COMMIT');
-    } finally {
-      await connection.close();
-    }
+    const create = `BEGIN; ${planTable(this.#table, true).create.join('\n')}`;
+    if (this.#table.generatesIds)
+      for await (const last of this.#batches('ORDER BY _rowid_ DESC LIMIT 1')) {
+        const script = `${create} ${this.#insertSql(last)}; COMMIT`;
+        if (typeof (await this.#target.exec(script).catch(violation)) === 'string') break;
+        this.#copied++;
+        return;
+      }
+    await this.#target.exec(`${create} COMMIT`);
   }
 
   async #copyOne(row: Literals): Promise<void> {
@@ -114,26 +120,22 @@ class TableCopy {
   }
 
   /** Resolves with the number of rows inserted, or with the message of a violated constraint. */
-  async #insert(
-    rows: readonly Literals[],
-    sql: Pick<SqlDatabase, 'query'> = this.#target,
-  ): Promise<number | string> {
+  async #insert(rows: readonly Literals[]): Promise<number | string> {
+    const result = await this.#target.query(this.#insertSql(rows)).catch(violation);
+    if (typeof result === 'string') return result;
+    this.#copied += result.changes;
+    return result.changes;
+  }
+
+  #insertSql(rows: readonly Literals[]): string {
     const into = `${quoteName(this.#table.name)} (${this.#columns.join()})`;
     const values = rows.map((row) => `(${row.join()})`).join();
-    try {
-      const insert = `INSERT INTO ${into} VALUES ${values} ON CONFLICT DO NOTHING`;
-      const { changes } = await sql.query(insert);
-      this.#copied += changes;
-      return changes;
-    } catch (error) {
-      if (!isFerrisError(error, 'FERRIS_SQL_CONSTRAINT')) throw error;
-      return failureOf(error).message;
-    }
+    return `INSERT INTO ${into} VALUES ${values} ON CONFLICT DO NOTHING`;
   }
 
   async *#batches(order: string): AsyncGenerator<Literals[], void, void> {
     const where = this.#options.where ?? 'true';
-    const select = `SELECT ${this.#columns.join()} FROM ${quoteName(this.#table.name)} WHERE ${where} ${order}`;
+    const select = `SELECT ${this.#columns.join()} FROM ${quoteName(this.#table.name)} WHERE (${where}) ${order}`;
     const { statement, parameters } = bind(parse(select));
     const pages = streamSteps(this.#source, (context) =>
       executeStatement(statement, parameters, context),
@@ -150,4 +152,10 @@ class TableCopy {
       }
     if (batch.length > 0) yield batch;
   }
+}
+
+/** Returns the message of a constraint error, and rethrows any other error. */
+function violation(error: unknown): string {
+  if (!isFerrisError(error, 'FERRIS_SQL_CONSTRAINT')) throw error;
+  return failureOf(error).message;
 }

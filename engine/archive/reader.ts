@@ -11,7 +11,9 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { Files } from '../env/files.ts';
+import { BACKUP_FORMAT } from '../lsm/backup-stream.ts';
 import { type LoggedCommit, type Position, samePosition } from '../lsm/change-log.ts';
+import { ChunkReader } from '../lsm/chunk-stream.ts';
 import { readLog } from '../lsm/wal/replay.ts';
 import {
   BASE_NAME,
@@ -131,11 +133,30 @@ export class ArchiveReader {
   }
 }
 
-/** Reads a whole archive, and yields after each commit. Throws like `ArchiveReader`. */
+/** Verifies a whole archive, and yields between its parts. Throws like `ArchiveReader`. */
 export function* inspectArchive(files: Files): Generator<void, ArchiveReader, void> {
   const reader = new ArchiveReader(files);
+  yield* readBase(files, new ChunkReader(BACKUP_FORMAT));
   for (const _ of reader.commits()) yield;
   return reader;
+}
+
+/** Passes the backup to a decoder, and yields after each megabyte. @throws FERRIS_CORRUPTION */
+export function* readBase(
+  files: Files,
+  decoder: { push(bytes: Uint8Array): unknown; finish(): unknown },
+): Generator<void, void, void> {
+  const backup = files.open(BASE_NAME);
+  try {
+    const slice = new Uint8Array(Math.min(1 << 20, backup.size));
+    for (let at = 0; at < backup.size; at += slice.length) {
+      decoder.push(slice.subarray(0, backup.read(at, slice)));
+      yield;
+    }
+    decoder.finish();
+  } finally {
+    backup.close();
+  }
 }
 
 /** Reports whether the backup was completed. The first commit is written after marker 1. */

@@ -27,9 +27,7 @@ import { closeRanges } from '../lsm/open-ranges.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { Store } from '../lsm/store.ts';
 import { useDeflate } from '../lsm/table/deflate.ts';
-import { BASE_NAME } from './format.ts';
-
-const SLICE_BYTES = 1 << 20;
+import { readBase } from './reader.ts';
 
 export class Replay {
   /** The state after the commits so far. */
@@ -52,20 +50,12 @@ export class Replay {
     useDeflate();
     const files = new TablesOnly(target);
     const restorer = new Restorer(files);
-    const backup = archive.open(BASE_NAME);
-    let replay: Replay | undefined;
     try {
-      const slice = new Uint8Array(Math.min(SLICE_BYTES, backup.size));
-      for (let at = 0; at < backup.size; at += slice.length) {
-        restorer.push(slice.subarray(0, backup.read(at, slice)));
-        yield;
-      }
-      restorer.finish();
-      replay = new Replay(files, position, target, merge);
-      return replay;
-    } finally {
-      backup.close();
-      if (replay === undefined) restorer.undo();
+      yield* readBase(archive, restorer);
+      return new Replay(files, position, target, merge);
+    } catch (error) {
+      restorer.undo();
+      throw error;
     }
   }
 

@@ -29,8 +29,8 @@ export interface Restored {
 type TimeFormat = (timeMs: number) => string;
 
 /**
- * Restores `archive` into the empty `target`, and yields after each commit. If it fails or is not
- * run to its end, it deletes the files that it wrote.
+ * Restores `archive` into the empty `target`, and yields after each commit. On an error, including
+ * one that the caller throws into it, it deletes the files that it wrote.
  * @throws FERRIS_NOT_FOUND, FERRIS_POSITION_UNKNOWN or FERRIS_CORRUPTION, with the latest
  *   restorable point, if `until` is not restorable; the errors of `ArchiveReader` and `Replay`
  */
@@ -45,7 +45,6 @@ export function* restoreUntil(
   if (position === undefined) throw refusal(until, search, formatTime);
   const reader = new ArchiveReader(archive);
   const replay = yield* Replay.begin(archive, reader.oldest, target);
-  let isFinished = false;
   try {
     const commits = reader.commits();
     while (!samePosition(reader.last, position)) {
@@ -55,10 +54,10 @@ export function* restoreUntil(
       yield;
     }
     replay.finish();
-    isFinished = true;
     return { position, commits: reader.extent.commits };
-  } finally {
-    if (!isFinished) replay.undo();
+  } catch (error) {
+    replay.undo();
+    throw error;
   }
 }
 

@@ -66,7 +66,9 @@ export class BaseWriter {
   finish(position: Position): ArchiveWriter {
     syncFile(this.#file);
     this.#file.close();
-    return new ArchiveWriter(this.#options, 1, position);
+    const writer = new ArchiveWriter(this.#options, 0, position);
+    writer.startSegment();
+    return writer;
   }
 }
 
@@ -76,7 +78,9 @@ export class ArchiveWriter {
   readonly #baseCrc: number;
   readonly #buffer = new ByteWriter();
   #position: Position;
-  #segment: LogWriter;
+  #segmentNumber: number;
+  /** Undefined after `resume`, so that a follower that keeps failing creates no files. */
+  #segment: LogWriter | undefined;
 
   /**
    * Continues an archive that `reader` has read to its end (see `inspectArchive`).
@@ -90,15 +94,15 @@ export class ArchiveWriter {
     }
     sync(options.files, segmentName(segments)); // its writer may have exited before its last sync
     discard(options.files, segmentName(segments + 1));
-    return new ArchiveWriter(options, segments + 1, reader.last);
+    return new ArchiveWriter(options, segments, reader.last);
   }
 
   /** Use `BaseWriter.finish` or `resume` instead. */
-  constructor(options: ArchiveOptions, segmentNumber: number, position: Position) {
+  constructor(options: ArchiveOptions, lastSegment: number, position: Position) {
     this.#options = options;
     this.#baseCrc = baseCrcOf(options.files);
     this.#position = position;
-    this.#segment = this.#startSegment(segmentNumber);
+    this.#segmentNumber = lastSegment;
   }
 
   /** The position after which the next commits must be read. */
@@ -115,20 +119,21 @@ export class ArchiveWriter {
     const records = commits.map((commit): SegmentRecord => ({ kind: 'commit', commit }));
     if (completeMs !== undefined) records.push({ kind: 'complete', timeMs: completeMs });
     if (records.length === 0) return;
-    if (this.#segment.size >= (this.#options.segmentBytes ?? SEGMENT_BYTES)) {
-      this.#segment.close();
-      this.#segment = this.#startSegment(this.#segment.fileNumber + 1);
-    }
-    this.#write(this.#segment, records);
+    const { segmentBytes = SEGMENT_BYTES } = this.#options;
+    const open = this.#segment;
+    this.#write(open && open.size < segmentBytes ? open : this.startSegment(), records);
     this.#position = commits.at(-1)?.position ?? this.#position;
   }
 
   close(): void {
-    this.#segment.close();
+    this.#segment?.close();
   }
 
-  #startSegment(fileNumber: number): LogWriter {
+  /** Ends the current segment, and begins the next one. */
+  startSegment(): LogWriter {
+    this.close();
     const { files, clock } = this.#options;
+    const fileNumber = ++this.#segmentNumber;
     const segment = LogWriter.create(files, {
       format: SEGMENT_FORMAT,
       fileName: segmentName(fileNumber),
@@ -137,6 +142,7 @@ export class ArchiveWriter {
       previousLog: 0,
       previousEndBytes: 0,
     });
+    this.#segment = segment;
     this.#write(segment, [{ kind: 'start', baseCrc: this.#baseCrc, after: this.#position }]);
     files.create(markerName(fileNumber)).close();
     syncNames(files);

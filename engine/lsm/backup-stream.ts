@@ -17,7 +17,7 @@ import { isSuperblock } from './backup.ts';
 import { ChunkReader, ChunkWriter, type StreamFormat } from './chunk-stream.ts';
 import { parseFileName } from './file-names.ts';
 
-const BACKUP_FORMAT: StreamFormat = { magic: 'FDB_BAK\0', version: 1, noun: 'a backup' };
+export const BACKUP_FORMAT: StreamFormat = { magic: 'FDB_BAK\0', version: 1, noun: 'a backup' };
 
 const FILE = 1;
 const BYTES = 2;

@@ -82,7 +82,12 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
       },
       {
         label: 'Running a cluster',
-        items: ['start/run-a-cluster', 'start/operate-a-cluster', 'start/backup-and-recovery'],
+        items: [
+          'start/run-a-cluster',
+          'start/operate-a-cluster',
+          'start/backup-and-recovery',
+          'start/point-in-time-recovery',
+        ],
       },
       {
         label: 'Reference',
