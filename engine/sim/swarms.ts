@@ -2,6 +2,7 @@
 
 import { sqlRun } from '../sql/sim/swarm.ts';
 import { drawBatches, onLogServers } from './database/batch-plan.ts';
+import { changesRun } from './database/change-scenario.ts';
 import { type DatabasePlan, drawDatabase, planReactiveDatabase } from './database/database-plan.ts';
 import { type Harness, runDatabase } from './database/database-swarm.ts';
 import { OPERATIONS_NAMES, operationsRun } from './database/operations-scenarios.ts';
@@ -21,6 +22,7 @@ const DATABASE = 'database';
 export const REACTIVE_DATABASE = 'database-reactive';
 const SQL = 'sql';
 export const BATCHES = 'database-batches';
+const CHANGES = 'database-changes';
 const DIRECT_NAMES = [DATABASE, REACTIVE_DATABASE, ...OPERATIONS_NAMES, SQL];
 
 /** A scenario of the database with this suffix runs with commit proxies and log servers. */
@@ -31,6 +33,7 @@ export const SWARM_NAMES: readonly string[] = [
   ...DIRECT_NAMES,
   ...DIRECT_NAMES.map((name) => name + SCALED),
   BATCHES,
+  CHANGES,
 ];
 
 /** @param name one of `SWARM_NAMES` */
@@ -52,6 +55,7 @@ function databaseRun(
   adjust: (plan: DatabasePlan) => DatabasePlan,
 ): { readonly plan: DatabasePlan; readonly harness?: Harness } {
   if (name === BATCHES) return { plan: drawBatches(seed) };
+  if (name === CHANGES) return changesRun(seed);
   if (name === DATABASE) return { plan: adjust(drawDatabase(seed)) };
   if (name === REACTIVE_DATABASE)
     return { plan: planReactiveDatabase(seed, adjust(drawDatabase(seed))) };
