@@ -87,6 +87,11 @@ const CHAPTERS: Record<string, ChapterDeclaration> = {
   'distribution/scaling-writes': { after: ['distribution/commit', 'distribution/moving'] },
   'operation/load': { after: ['durability/group-commit', 'distribution/commit'] },
   'operation/simulation': { after: ['distribution/replication'] },
+  'operation/backups': { after: ['distribution/replica-lag'], preview: 'archive' },
+  'operation/change-streams': {
+    after: ['transactions/retries', 'operation/backups'],
+    preview: 'stream',
+  },
   'operation/one-put': { after: ['tree/compaction', 'distribution/commit'] },
   'sql/rows': {},
   'sql/indexes': { after: ['sql/rows'] },

@@ -26,7 +26,7 @@ export const PATHS: readonly Path[] = [
   },
   {
     title: 'Understand your database',
-    text: 'The behavior that affects applications: lost writes, races, retries, stale reads and hotspots.',
+    text: 'The behavior that affects applications: lost writes, races, retries, stale reads, hotspots and backups.',
     pages: [
       'durability/files-sync-crash',
       'durability/acknowledged-writes',
@@ -42,6 +42,8 @@ export const PATHS: readonly Path[] = [
       'distribution/replication',
       'distribution/ranges',
       'distribution/moving',
+      'operation/backups',
+      'operation/change-streams',
     ],
   },
   {

@@ -248,6 +248,34 @@ function logs(): string[] {
   ];
 }
 
+function archive(): string[] {
+  const replicas = [2, 176, 350].flatMap((x, index) => [
+    server([x, 20, 128, 120], `S${index + 1}`),
+    cells([x + 12, 84, 104, 40], times(3, hollow('c-lost'))),
+  ]);
+  return [
+    ...replicas,
+    cells([0, 200, 296, 64], times(3, DURABLE), ['backup', 'insert', 'insert']),
+    box([316, 200, 164, 64], hollow('c-corrupt'), 'DELETE'),
+    line('M306 180V290', 'c-current'),
+    arrow([306, 290], [306, 332]),
+    disk([0, 340, 480, 130]),
+    cells([18, 394, 444, 58], times(5, DURABLE)),
+  ];
+}
+
+function stream(): string[] {
+  return [
+    box([0, 60, 200, 130], DURABLE, 'Database'),
+    box([280, 60, 200, 130], VOLATILE, 'Cache'),
+    arrow([100, 200], [100, 320], 'ink'),
+    cells([0, 330, 200, 80], times(4, DURABLE)),
+    arrow([210, 370], [272, 370]),
+    box([280, 330, 200, 80], PLAIN, 'Consumer'),
+    arrow([380, 320], [380, 200]),
+  ];
+}
+
 export const DRAWINGS = {
   cluster: { draw: cluster, description: 'a cluster that moves money between accounts' },
   stores: { draw: stores, description: 'keys in a hash table and in a sorted list' },
@@ -264,6 +292,8 @@ export const DRAWINGS = {
   deadlock: { draw: deadlock, description: 'two transactions that wait for each other' },
   record: { draw: record, description: 'a record that is appended to a log' },
   failure: { draw: failure, description: 'a cluster that loses a transfer in a crash' },
+  archive: { draw: archive, description: 'a log that is replayed up to a mistaken DELETE' },
+  stream: { draw: stream, description: 'a consumer that applies a log to a cache' },
 } satisfies Record<string, Drawing>;
 
 export type DrawingName = keyof typeof DRAWINGS;

@@ -1,0 +1,155 @@
+<script lang="ts">
+// Draws the archive as a log with a marker, which the reader drags to choose the point of a restore.
+// The marker is a transparent range input over the entries, so it also follows touch and arrow keys.
+import { untrack } from 'svelte';
+import Log from '../../../kit/draw/Log.svelte';
+import { EVENTS_MAX, prepare } from '../../../kit/play/history.ts';
+import { MISTAKE, restore, type ShopPlayer } from './scenario.ts';
+import { type ArchiveEntry, ENTRIES_MAX } from './view.ts';
+
+let { player }: { player: ShopPlayer } = $props();
+
+const { log, copy } = $derived(player.state);
+/** The repair is not a point to restore, because moving the marker takes the repair back. */
+const count = $derived(Math.min(log.length, ENTRIES_MAX - 1));
+const until = $derived(copy?.until ?? 0);
+
+const rowsOf = ({ ids }: ArchiveEntry) => (ids.length === 1 ? `#${ids[0]}` : `${ids.length} rows`);
+const textOf = (entry?: ArchiveEntry) => entry && `${entry.time}, ${entry.verb} ${rowsOf(entry)}`;
+
+/** Returns the history in which the marker is at `index`. */
+function historyAt(index: number) {
+  return { ...player.run.history, actions: [MISTAKE, restore(index)] };
+}
+
+// Runs each restore in advance, so that the drawing keeps up with a drag on a phone.
+const isEnabled = $derived(copy !== undefined);
+$effect(() => {
+  if (isEnabled) void untrack(prepareAll);
+});
+
+async function prepareAll(): Promise<void> {
+  for (let index = 0; index < count; index++) await prepare(player.scenario, historyAt(index));
+}
+</script>
+
+<div class="archive" style:--slots={ENTRIES_MAX} style:--count={count} style:--until={until}>
+  <Log name="Archive">
+    <ol aria-label="Archive">
+      {#each log as entry, index (index)}
+        {@const isSkipped = copy && index > until}
+        <li class="shape" data-concept={isSkipped ? 'aborted' : 'durable'}>
+          <span>{entry.time}</span><b>{entry.verb}</b><span>{rowsOf(entry)}</span>
+        </li>
+      {/each}
+    </ol>
+  </Log>
+  <input
+    type="range"
+    aria-label="Restore up to"
+    aria-valuetext={textOf(log[until])}
+    max={Math.max(count - 1, 0)}
+    value={until}
+    disabled={!isEnabled}
+    onkeydown={(event) => event.stopPropagation()}
+    oninput={({ currentTarget }) =>
+      player.replace(historyAt(currentTarget.valueAsNumber), 'restore', EVENTS_MAX)}
+  />
+  <div class="marker" class:hidden={!copy} data-part="marker" data-moves aria-hidden="true">
+    ‹ ›
+  </div>
+</div>
+
+<style>
+.archive {
+  --slot: calc((100cqw - 4px) / var(--slots));
+  position: relative;
+  container-type: inline-size;
+  padding-block-end: 2rem;
+}
+
+.archive :global(.log) {
+  grid-template-columns: minmax(0, 1fr);
+  gap: 0;
+}
+
+ol {
+  display: flex;
+  height: 3.25rem;
+}
+
+li {
+  display: grid;
+  place-content: center;
+  width: calc(var(--slot) - 2px);
+  margin-inline: 1px;
+  font-size: var(--text-min);
+  line-height: 1.25;
+  text-align: center;
+  white-space: nowrap;
+}
+
+li b {
+  font-weight: 600;
+  letter-spacing: -0.02em;
+}
+
+input {
+  position: absolute;
+  inset: auto auto 0 4px;
+  z-index: 1;
+  width: calc(var(--slot) * var(--count));
+  height: 5.5rem;
+  margin: 0;
+  appearance: none;
+  opacity: 0;
+  touch-action: pan-y;
+}
+
+input:enabled {
+  cursor: ew-resize;
+}
+
+input::-webkit-slider-thumb {
+  width: var(--slot);
+  height: 5.5rem;
+  appearance: none;
+}
+
+input::-moz-range-thumb {
+  width: var(--slot);
+  height: 5.5rem;
+}
+
+.marker {
+  position: absolute;
+  inset: auto auto 0 4px;
+  width: var(--slot);
+  background: var(--ink);
+  border-radius: 0 0 8px 8px;
+  color: var(--surface);
+  font-size: 1.25rem;
+  font-weight: 700;
+  line-height: 1.9rem;
+  text-align: center;
+  transform: translateX(calc(100% * var(--until)));
+}
+
+/* The line at which the replay stops. */
+.marker::before {
+  position: absolute;
+  inset: -3.75rem -1px 100% auto;
+  width: 3px;
+  content: '';
+  background: var(--ink);
+}
+
+input:focus-visible + .marker {
+  outline: 2.5px solid var(--accent);
+  outline-offset: 2px;
+}
+
+.hidden {
+  visibility: hidden;
+}
+</style>

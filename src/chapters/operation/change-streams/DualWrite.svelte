@@ -1,0 +1,14 @@
+<script lang="ts">
+// Figure: a crash between two writes leaves the cache stale, until a consumer of the log repairs it.
+import Figure from '../../../kit/ui/Figure.svelte';
+import Systems from './Systems.svelte';
+import { dualWrite } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={dualWrite}
+  question="Does the cache still match the database?"
+  stageHeight="23rem"
+>
+  {#snippet stage({ state })}<Systems view={state} />{/snippet}
+</Figure>

@@ -1,0 +1,57 @@
+// The figure of the chapter on backups, and the statements that its page makes.
+
+import { expect, test } from 'vitest';
+import {
+  badDelete,
+  COPY,
+  MISTAKE,
+  restore,
+} from '../../../../src/chapters/operation/backups/scenario.ts';
+import type { ShopAction } from '../../../../src/chapters/operation/backups/world.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from '../sentences.ts';
+
+const stateAfter = (...actions: ShopAction[]) => resultOfRun(badDelete, actions).state;
+const idsOf = (orders: readonly { id: number }[] = []) => orders.map(({ id }) => id).join('');
+
+test('every replica applies the DELETE, and the backup alone has three orders', () => {
+  const { replicas, copy, log } = stateAfter(MISTAKE);
+  expect(replicas.map(idsOf)).toEqual(['78', '78', '78']);
+  expect(idsOf(copy?.orders)).toBe('123');
+  expect(log.map(({ time }) => time).join(' ')).toBe('02:00 08:10 09:25 09:50 10:00 10:05 10:20');
+});
+
+test('each position of the marker restores the table of that moment', { tags: 'extended' }, () => {
+  const copies = [0, 1, 2, 3, 4, 5, 6, 7].map((until) => stateAfter(MISTAKE, restore(until)).copy);
+  expect(copies.map((copy) => idsOf(copy?.orders))).toEqual([
+    '123',
+    '1234',
+    '12345',
+    '123456',
+    '',
+    '7',
+    '78',
+    '78',
+  ]);
+});
+
+test('copying the rows back keeps the orders from before and after the mistake', () => {
+  expect(stateAfter(MISTAKE, restore(3), COPY).replicas.map(idsOf)).toEqual(
+    Array(3).fill('12345678'),
+  );
+});
+
+test('the captions name the orders that each remedy lacks', { tags: 'extended' }, () => {
+  const last = (...actions: ShopAction[]) =>
+    sentencesAfter(badDelete, (player) => player.actInstead([MISTAKE, ...actions])).at(-1);
+  expect(last(restore(3))).toMatch(/last good moment.*orders 7 and 8/);
+  expect(last(restore(4))).toMatch(/Too far.* 0 of the 8/);
+  expect(last(COPY)).toContain('still lacks orders 4, 5 and 6');
+});
+
+test('actions in any order give a valid run', { tags: 'extended' }, () => {
+  const actions = [COPY, restore(7), MISTAKE, MISTAKE, COPY, restore(3), COPY, restore(7)];
+  checkRewind(badDelete, { ...scriptOf(badDelete), actions });
+});
