@@ -103,8 +103,8 @@ test('imports, custom merges and versionstamps survive a restore', async () => {
   const merge = (_key: Uint8Array, base: Uint8Array | undefined, operand: Uint8Array) =>
     Uint8Array.of(...(base ?? []), ...operand);
   const source = await open({ files: memoryFiles() });
-  for (let i = 0; i < 30; i++) await source.put(`imported/${i}`, new Uint8Array(100_000));
-  const db = await open({ files: memoryFiles(), merge });
+  for (let i = 0; i < 30; i++) await source.put(`imported/${i}`, 'x'.repeat(100_000));
+  const db = await open({ files: memoryFiles(), merge, encoding: 'utf8' });
   await writeArchive(db, space.path('archive'), { follow: false });
   await db.merge('list', 'own', 'a');
   await db.import(source.export());
@@ -115,9 +115,9 @@ test('imports, custom merges and versionstamps survive a restore', async () => {
   expect([commits, largestWrites[0].changes[0].written]).toEqual([3, 30]);
   const files = memoryFiles();
   expect(await restoreArchive(space.path('archive'), files)).toMatchObject({ position, commits });
-  const copy = await open({ files, merge });
-  expect(await copy.get('list')).toEqual(await db.get('list'));
-  expect(await copy.scan().keys().all()).toEqual(await db.scan().keys().all());
+  const copy = await open({ files, merge, encoding: 'utf8' });
+  expect(await copy.get('list')).toBe('ab');
+  expect(await copy.scan().all()).toEqual(await db.scan().all());
   const version = Number.parseInt(position.split('-')[1] as string, 16);
   expect((await copy.stats()).lastSequence).toBeGreaterThanOrEqual(version);
   await Promise.all([source.close(), db.close(), copy.close()]);

@@ -82,7 +82,7 @@ async function restoredCount(space: Workspace, until?: Date): Promise<number> {
   await restoreArchive(space.path('archive'), files, { until });
   await using db = await open({ files, encoding: 'utf8' });
   const count = Number((await db.get('count')) ?? 0);
-  expect(await db.scan({ prefix: 'item/' }).keys().all()).toHaveLength(count);
+  expect(await db.scan({ prefix: 'item/' }).all()).toHaveLength(count);
   return count;
 }
 
@@ -128,8 +128,8 @@ class Cluster {
 
   /** Returns the port of the former leader. */
   async killLeader(): Promise<number> {
-    const { leader, coordinators = [] } = await this.db.status();
-    const port = Number(coordinators.find(({ node }) => node === leader)?.address?.split(':')[1]);
+    const { leader, addresses = {} } = await this.db.status();
+    const port = Number(addresses[leader]?.split(':')[1]);
     expect(this.ports).toContain(port);
     await this.servers.kill(port);
     expect((await this.db.status()).leader).not.toBe(leader);
