@@ -125,7 +125,8 @@ export class SimulatedCluster extends Handle {
   #request<R extends ClientRequest>(request: R, signal?: AbortSignal): Promise<ResponseTo<R>> {
     const isClientUp = this.world.node(FIRST_CLIENT).program !== undefined;
     const { id, response } = this.#pending.start(request, signal);
-    if (request.type === 'watch') this.#runSlowly();
+    const mayWait = request.type === 'watch' || (request.type === 'changes' && request.waitMs > 0);
+    if (mayWait) this.#runSlowly();
     else {
       this.#deadlines.set(id, this.world.nowTicks + WAIT_TICKS_MAX);
       this.#runFast();
@@ -156,7 +157,7 @@ export class SimulatedCluster extends Handle {
     });
   }
 
-  /** Advances time at about real speed while any watch is pending. */
+  /** Advances time at about real speed while a watch or a change stream is waiting. */
   #runSlowly(): void {
     if (this.#isRunningSlowly || this.#pending.count === 0) return;
     this.#isRunningSlowly = true;

@@ -171,6 +171,19 @@ test('a store that has diverged from the log is used either alone or not at all'
   expect(mixed.report.sources).toContainEqual(unused(join('11', 'storage')));
 });
 
+test('the change log is omitted, whether it is in a store or only in the log', async () => {
+  const cluster = new TestCluster();
+  cluster.call({ admin: 'retain', retention: { bytesMax: 1 << 20, ageMsMax: 60_000 } });
+  put(cluster, { a: '1', z: '2' });
+  cluster.run(300);
+  for (const survivor of [cluster.leader, 11])
+    expect(await recover(cluster, [survivor])).toMatchObject({
+      status: 0,
+      report: { entries: 2 },
+      data: { a: '1', z: '2' },
+    });
+});
+
 describe('with log servers', () => {
   const NO_BATCHES = { lost: /\.val$/ };
   /** Without a snapshot, the log has the keys of every batch. */

@@ -229,7 +229,7 @@ async function verifyChangeLog(
   client: ClusterClient,
   addressOf: AddressLookup | undefined,
 ): Promise<Problem[]> {
-  if ((await client.request({ type: 'change log' })).outcome !== 'ok') return [];
+  if ((await client.request({ type: 'inspect' }))?.changeLog === undefined) return [];
   const log = accepted(await client.request({ type: 'compare', start: HEADER_KEY }), noResponse);
   return problemsOf(log, addressOf).map((problem) => ({ ...problem, file: 'change log' }));
 }

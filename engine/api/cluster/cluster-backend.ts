@@ -10,12 +10,14 @@
 // itself, at the latest when the client's timeout expires. It does not wait for the reads of
 // subscriptions, which retry for as long as the cluster is down.
 
-import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, text } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+import { isLogKey } from '../../distributed/change-log/keys.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX, positionIn } from '../../distributed/records.ts';
 import { BatchHeader, readBatch, walkBatch } from '../../lsm/batch.ts';
 import { notRetained, type Position } from '../../lsm/change-log.ts';
-import { type EntryKind, KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
+import { KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
@@ -219,7 +221,7 @@ export class ClusterBackend implements Backend {
       reads = request.reads;
     }
     const result = { conflict: undefined, versionstamp: undefined };
-    if (walkBatch(writes, checkKeySize).count === 0) return result;
+    if (checkKeys(writes) === 0) return result;
     const sizeBytes = writes.length + reads.length + touched.length;
     if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge('commit', sizeBytes, COMMIT_BYTES_MAX);
     const body = {
@@ -235,6 +237,7 @@ export class ClusterBackend implements Backend {
     if (outcome === 'done')
       return { ...result, versionstamp: versionstampOf(version, positionIn(key)) };
     if (outcome === 'conflict') return { ...result, conflict: key };
+    if (key.length > 0) throw new FerrisError('FERRIS_TOO_LARGE', text(key));
     throw outcome === 'too old' ? tooOld() : noResponse();
   }
 
@@ -430,8 +433,14 @@ export class ClusterBackend implements Backend {
 
 const EMPTY_BATCH = new Uint8Array(BatchHeader.size);
 
-/** Rejects a key that a storage server could not store, because it adds a prefix of one byte. */
-function checkKeySize(kind: EntryKind, keyAt: number, keyEnd: number): void {
-  if (keyEnd - keyAt >= KEY_BYTES_MAX && kind !== KIND_DELETE_RANGE)
-    throw tooLarge('key', keyEnd - keyAt, KEY_BYTES_MAX - 1);
+/** Rejects the keys that a cluster would not store, and returns the number of writes. */
+function checkKeys(writes: Uint8Array): number {
+  return walkBatch(writes, (kind, keyAt, keyEnd) => {
+    if (kind === KIND_DELETE_RANGE) return;
+    // A storage server adds a prefix of one byte.
+    if (keyEnd - keyAt >= KEY_BYTES_MAX) throw tooLarge('key', keyEnd - keyAt, KEY_BYTES_MAX - 1);
+    if (!isLogKey(writes, keyAt, keyEnd)) return;
+    const message = 'this key is reserved for the change log of the cluster; use another prefix';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }).count;
 }

@@ -5,21 +5,37 @@
 //
 // The log itself records each transaction as it was requested.
 
+import { utf8 } from '../../base/bytes.ts';
 import { putU32 } from '../../base/little-endian.ts';
-import { Batch, BatchHeader, walkBatch } from '../../lsm/batch.ts';
+import { Batch, BatchHeader, entryCountOf, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
-import { isBefore, successor } from '../../lsm/key-span.ts';
+import { spansMeet, successor } from '../../lsm/key-span.ts';
 import { ByteWriter } from '../../wire/byte-cursor.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
+import type { Commit } from '../records.ts';
 import { isLogKey, LOG_SPAN, outsideLog } from './keys.ts';
 
-/** Returns an upper bound on the number of writes that change a reserved key. */
-export function countWritesToLog({ batch, openEnded }: TailWrites): number {
-  let count = openEnded.length;
+/** Splitting more range deletes could exceed the size limit of a storage server's batch. */
+const SPLITS_MAX = 100_000;
+
+/** The reason for rejecting a commit that `isTooLargeToSplit`. */
+export const TOO_LARGE_TO_SPLIT = utf8(
+  `while changes are retained, a commit is limited to ${SPLITS_MAX} range deletes that extend to the end of the keys; split it`,
+);
+
+export function isTooLargeToSplit({ writes: batch, openEnded }: Commit): boolean {
+  return entryCountOf(batch) > SPLITS_MAX && countWritesToLog({ batch, openEnded }) > SPLITS_MAX;
+}
+
+function countWritesToLog({ batch, openEnded }: TailWrites): number {
+  const unbounded = openEnded.length === 0 ? undefined : new Set(openEnded);
+  let [index, count] = [0, 0];
   walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
-    const endsAfterStart =
-      kind === KIND_DELETE_RANGE && isBefore(LOG_SPAN.start, batch.subarray(valueAt, valueEnd));
-    if (endsAfterStart || isLogKey(batch, keyAt, keyEnd)) count++;
+    const isOpen = unbounded?.has(index++);
+    if (kind === KIND_DELETE_RANGE) {
+      const end = isOpen ? undefined : batch.subarray(valueAt, valueEnd);
+      if (spansMeet({ start: batch.subarray(keyAt, keyEnd), end }, LOG_SPAN)) count++;
+    } else if (isLogKey(batch, keyAt, keyEnd)) count++;
   });
   return count;
 }

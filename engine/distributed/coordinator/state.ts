@@ -22,14 +22,14 @@
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Meter, NodeId } from '../../env/program.ts';
-import { type Batch, entryCountOf, walkBatch } from '../../lsm/batch.ts';
+import { type Batch, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf } from '../../lsm/expiry.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { commitsToLog } from '../change-log/entries.ts';
 import { LOG_SPAN } from '../change-log/keys.ts';
-import { countWritesToLog } from '../change-log/protection.ts';
+import { isTooLargeToSplit, TOO_LARGE_TO_SPLIT } from '../change-log/protection.ts';
 import { clearLog, RetainedLog } from '../change-log/retained-log.ts';
 import { type BatchOutcome, resolveWrites, writesOfVersion } from '../commit-batch.ts';
 import type { Roster } from '../identity/roster.ts';
@@ -55,7 +55,7 @@ export interface Decision {
   readonly version: Version;
   /**
    * The conflicting key, the position of a commit in its batch (`committedAt`), the reason (UTF-8) for
-   * rejecting an administrative request, or empty.
+   * rejecting a request, or empty.
    */
   readonly key: Uint8Array;
 }
@@ -87,9 +87,6 @@ export interface ServerRecord {
   readonly nonce: number;
   readonly isDraining: boolean;
 }
-
-/** Splitting more range deletes around the change log could exceed the size limit of a batch. */
-const WRITES_TO_LOG_MAX = 100_000;
 
 export class CoordinatorState {
   /** The index of the newest applied entry. */
@@ -247,7 +244,8 @@ export class CoordinatorState {
   #findAbort(record: Commit, version: Version): Decision | undefined {
     const { reads, readVersion } = record;
     if (reads.length > 0 && readVersion < this.floor) return answer('too old', version);
-    if (this.retainsChanges && isTooLargeToSplit(record)) return answer('no effect', version);
+    if (this.retainsChanges && isTooLargeToSplit(record))
+      return answer('no effect', version, TOO_LARGE_TO_SPLIT);
     let changed: Uint8Array | undefined;
     someRead(reads, (key, span) => {
       const { written } = this;
@@ -328,11 +326,6 @@ export class CoordinatorState {
     this.tail.add(tailEntryOf(version, roles));
     return done(version);
   }
-}
-
-function isTooLargeToSplit({ writes: batch, openEnded }: Commit): boolean {
-  const mayBe = entryCountOf(batch) > WRITES_TO_LOG_MAX / 2;
-  return mayBe && countWritesToLog({ batch, openEnded }) > WRITES_TO_LOG_MAX;
 }
 
 function tailEntryOf(version: Version, roles: readonly RoleChange[]): TailEntry {

@@ -32,7 +32,7 @@ export interface LoggedCommit {
   readonly writes: TailWrites;
   /** Set if no survivor has the values, which were on these log servers. */
   readonly gap?: { readonly logServers: readonly NodeId[] };
-  /** The number of transactions in a batch of the Raft log. A snapshot does not record it. */
+  /** The number of transactions in an entry of the Raft log. A snapshot does not record it. */
   readonly transactions?: number;
 }
 
@@ -87,7 +87,10 @@ function replay(
   const decision = state.apply(record, version, timeMs);
   const entry = state.tail.newestAt(version);
   if (entry === undefined) return undefined;
-  if (record.type !== 'batch') return entry.writes && { version, writes: entry.writes };
+  // The coordinators' own writes to the change log are not transactions.
+  const transactions = record.type === 'commit' ? 1 : 0;
+  if (record.type !== 'batch')
+    return entry.writes && { version, writes: entry.writes, transactions };
   const commit = commitOf(entry, batches, (stored) =>
     keysInRecord(record.commits, stored, version),
   );

@@ -77,6 +77,7 @@ const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   remove: { node: isNode },
   drain: { node: isNode, isWanted: boolean },
   path: { path: oneOf(COMMIT_PATHS) },
+  retain: { retention: () => false }, // no figure accepts this action from a link
 };
 
 /** Validates untrusted input as an action. */
@@ -179,6 +180,8 @@ function adminLabel(call: AdminCall): string {
       return `Remove ${letterOf(call.node)}`;
     case 'path':
       return `Commit path: ${call.path}`;
+    case 'retain':
+      return call.retention ? 'Retain changes' : 'Discard the change log';
     case 'drain':
       return call.isWanted ? `Drain ${letterOf(call.node)}` : `Use ${letterOf(call.node)} again`;
   }

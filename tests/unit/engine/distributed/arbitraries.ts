@@ -42,6 +42,11 @@ export const RECORDS = [
   of('time', {}),
   of('commit', commit),
   of('path', { path: fc.constantFrom(...COMMIT_PATHS) }),
+  of('retain', {
+    basedOn: number,
+    log: u32,
+    retention: maybe(fc.record({ bytesMax: number, ageMsMax: number })),
+  }),
   of('batch', { commits: few(fc.record(commit)), stored: maybe(fc.record(storedBatch)) }),
   of('floor', { version: number, idleMs: number }),
   of('trim', { version: number }),
@@ -142,6 +147,7 @@ export const MESSAGES = [
     leader: fc.nat(0xffff),
   }),
   of('probe', { request }),
+  of('probe', { request, retainsChanges: fc.constant(true) }),
   of('assigned', {
     request,
     term: number,
@@ -166,7 +172,12 @@ export const MESSAGES = [
   of('stored', { request }),
   of('fetch', {
     request,
-    batches: few(fc.record({ id, version: number, ...batchOutcome })),
+    batches: few(
+      fc.record(
+        { id, version: number, ...batchOutcome, isLogged: fc.constant(true) },
+        { requiredKeys: ['id', 'version', 'timeMs', 'skipped'] },
+      ),
+    ),
     spansId: number,
     spans: maybe(few(fc.record({ start: bytes, end }))),
   }),

@@ -22,6 +22,11 @@ function drawRecord(random: Random, version: number): LogRecord {
   if (drawn < 6) return { type: 'found', servers: [1, 2, 3] };
   if (drawn < 7)
     return { type: 'drain', server: random.between(1, 9), isWanted: random.chance(1, 2) };
+  if (drawn < 8) {
+    const retention = random.chance(1, 4) ? undefined : { bytesMax: 500, ageMsMax: 30 };
+    return { type: 'retain', basedOn: random.below(2 * version), log: version, retention };
+  }
+  if (drawn < 9) return random.chance(1, 9) ? { type: 'path', path: 'proxies' } : { type: 'time' };
   const reads = new ReadSet();
   if (random.chance(1, 2)) reads.addKey(key);
   else reads.addSpan({ start: key, end: undefined });
