@@ -14,3 +14,8 @@ export interface Mutant {
   /** The scenario that catches it soonest. */
   readonly scenario: string;
 }
+
+export interface StorageMutant extends Omit<Mutant, 'scenario'> {
+  /** The test file that must fail. */
+  readonly test: string;
+}

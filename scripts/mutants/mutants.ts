@@ -3,6 +3,7 @@
 // A mutant is a text substitution in a copy of the engine. `find` must occur exactly once in its
 // file, so a test reports any mutant that an engine change has outdated.
 
+import { CHANGE_MUTANTS } from './changes.ts';
 import { PATH_MUTANTS } from './commit-paths.ts';
 import { DATABASE_MUTANTS } from './database.ts';
 import { FILE_MUTANTS } from './files.ts';
@@ -317,4 +318,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...FILE_MUTANTS,
   ...MEMBERSHIP_MUTANTS,
   ...PATH_MUTANTS,
+  ...CHANGE_MUTANTS,
 ];

@@ -1,12 +1,8 @@
 // Mutants of the log and the LSM tree. The store's own tests must catch them, rather than the swarm
 // (tests/model/mutants.long.test.ts).
 
-import type { Mutant } from './mutant.ts';
-
-export interface StorageMutant extends Omit<Mutant, 'scenario'> {
-  /** The test file that must fail. */
-  readonly test: string;
-}
+import { EMBEDDED_CHANGE_MUTANTS } from './changes.ts';
+import type { StorageMutant } from './mutant.ts';
 
 const MODEL = 'tests/model/store.test.ts';
 const CRASH = 'tests/crash/store.test.ts';
@@ -104,4 +100,5 @@ export const STORAGE_MUTANTS: readonly StorageMutant[] = [
       },
     ],
   },
+  ...EMBEDDED_CHANGE_MUTANTS,
 ];

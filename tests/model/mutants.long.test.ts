@@ -9,7 +9,8 @@ import { inCopy } from '../../scripts/mutants/run.ts';
 import { STORAGE_MUTANTS } from '../../scripts/mutants/storage.ts';
 
 const HELPERS = ['suite', 'counted-files', 'lent-bytes'].map((name) => `tests/${name}.ts`);
-const PARTS = ['engine', 'tests/model', 'tests/crash', 'tests/fuzz', 'package.json', ...HELPERS];
+const TESTS = ['tests/model', 'tests/crash', 'tests/fuzz', 'tests/unit/engine/lsm/changes'];
+const PARTS = ['engine', 'package.json', ...TESTS, ...HELPERS];
 const VITEST = resolve(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
 const TIMEOUT_MS = 300_000;
 

@@ -16,7 +16,7 @@ function contentsOf(directory: string): [string, string][] {
 test.for(['e2ff2b3', '11223b8', '9ec5d873', '752fe175'])(
   'release %s refuses a change log, and opens the database without it',
   async (commit, context) => {
-    const checkout = checkOut(commit, context);
+    const checkout = checkOut(commit, context, ['package.json', 'engine']);
     const released = {
       ...(await importFrom(checkout, 'engine/index.ts')),
       ...(await importFrom(checkout, 'engine/node.ts')),
@@ -38,7 +38,7 @@ test.for(['e2ff2b3', '11223b8', '9ec5d873', '752fe175'])(
     const before = contentsOf(directory);
     const refusal = /FERRIS_UNSUPPORTED.*format version 2/;
     await expect(released.open(options())).rejects.toThrow(refusal);
-    await expect(released.repair(options())).rejects.toThrow(refusal);
+    await expect(released.repair(options().files)).rejects.toThrow(refusal);
     expect(contentsOf(directory)).toEqual(before);
 
     db = await open({ files: nodeFiles(directory) });
@@ -51,7 +51,7 @@ test.for(['e2ff2b3', '11223b8', '9ec5d873', '752fe175'])(
     await reopened.close();
 
     const files = released.nodeFiles(join(checkout, 'restored'));
-    await released.restore(backup.stream(), { files });
+    await released.restore(backup.stream(), files);
     const restored = await released.open({ files });
     expect(await restored.scan().all()).toHaveLength(3);
     await restored.close();

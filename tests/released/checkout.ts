@@ -8,12 +8,12 @@ import { pathToFileURL } from 'node:url';
 import type { TestContext } from 'vitest';
 
 export const ROOT = join(import.meta.dirname, '../..');
+const SOURCES = ['LICENSE', 'package.json', 'package', 'cli', 'engine'];
 
 /** Returns a directory that is removed after the test. Skips the test in a shallow clone. */
-export function checkOut(commit: string, context: TestContext): string {
+export function checkOut(commit: string, context: TestContext, sources = SOURCES): string {
   const checkout = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
   context.onTestFinished(() => rmSync(checkout, { recursive: true }));
-  const sources = ['LICENSE', 'package.json', 'package', 'cli', 'engine'];
   const archive = ['archive', '--output', join(checkout, 'release.tar'), commit, ...sources];
   const { status } = spawnSync('git', archive, { cwd: ROOT });
   context.skip(status !== 0, `the git history does not contain ${commit}`);

@@ -13,6 +13,7 @@ const SAMPLE: readonly string[] = [
   ...SWARM_SCENARIOS.keys(),
   'database',
   'database-batches',
+  'database-changes',
   'database-bootstrap',
   'database-outage',
   'database-disks',

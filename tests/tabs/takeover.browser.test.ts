@@ -61,12 +61,12 @@ test('a change stream continues across a takeover, but a snapshot loses its posi
   const snapshot = await client.snapshot();
   const stream = client.changes({ after: await snapshot.position() })[Symbol.asyncIterator]();
   await owner.put('a', '1');
-  expect((await stream.next()).value.changes).toMatchObject([{ key: 'a' }]);
+  expect((await stream.next()).value?.changes).toMatchObject([{ key: 'a' }]);
   const waiting = stream.next();
   await client.get('a');
   await owner.crash();
   await client.put('b', '2');
-  expect((await waiting).value.changes).toMatchObject([{ key: 'b' }]);
+  expect((await waiting).value?.changes).toMatchObject([{ key: 'b' }]);
   await expect(snapshot.position()).rejects.toThrow('FERRIS_TOO_OLD');
   const interrupted = expect(stream.next()).rejects.toThrow('FERRIS_CLOSED');
   await client.close();

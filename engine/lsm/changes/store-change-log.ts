@@ -120,14 +120,15 @@ export class ChangeLog {
    * does the same, so a driver needs to call it only for the age limit of an idle store.
    */
   trim(): void {
-    const { settings, manifest, logs, health } = this.#parts;
+    const { settings, manifest, logs, store } = this.#parts;
     const { segments } = logs;
     if (segments === undefined) return;
     segments.applyLimits(settings, this.readableSequence);
     const recorded = manifest.version.changeLog?.segments[0];
     if (recorded === undefined || recorded.number === segments.list[0]?.number) return;
     try {
-      if (health.mayWrite && this.settled) this.#record(segments);
+      store.assertWritable();
+      if (this.settled) this.#record(segments);
     } catch (error) {
       if (!isFerrisError(error)) throw error; // the next call retries, or the next write reports it
     }

@@ -53,7 +53,7 @@ function drawFaults(random: Random, { setup, healTicks }: DatabasePlan): TimedAc
     node,
     command,
   });
-  return Array.from({ length: random.between(4, 16) }).flatMap(() => {
+  return Array.from({ length: random.between(6, 20) }).flatMap(() => {
     const node = random.pick(storage);
     const episode = random.pick<WorldAction[]>([
       [
@@ -61,6 +61,8 @@ function drawFaults(random: Random, { setup, healTicks }: DatabasePlan): TimedAc
         { do: 'restart', node: FOLLOWER },
       ],
       [request({ cutAtCall: random.between(1, 12) }, FOLLOWER)],
+      // Only an unbounded range delete reaches this key.
+      [request({ run: 'put expiring', key: 'zebra', ttlMs: 60_000 })],
       [request({ admin: 'path', path: random.pick(COMMIT_PATHS) })],
       [true, false].map((isWanted) => request({ admin: 'drain', node, isWanted })),
     ]);

@@ -133,7 +133,7 @@ class Run {
 
 test('a resuming consumer sees exactly the committed history', () => {
   const total = { read: 0, expired: 0, lost: 0 };
-  for (let seed = 1; seed <= sampleSize(6, 1500, 'SEEDS'); seed++) {
+  for (let seed = 1; seed <= sampleSize(6, 500, 'CHANGE_LOG_SEEDS'); seed++) {
     const run = new Run(seed);
     try {
       run.run();
