@@ -1,5 +1,8 @@
-// The conformance suite for transactions, with the cluster on the commit path `log-servers`.
+// The conformance suites for transactions and change streams, with
+// the cluster on the commit path `log-servers`.
 
 import { describeOnLogServers } from '../commit-path.ts';
 
-describeOnLogServers(import.meta.glob('./transactions.test.ts', { query: '?log-servers' }));
+describeOnLogServers(
+  import.meta.glob(['./transactions.test.ts', './changes.test.ts'], { query: '?log-servers' }),
+);
