@@ -71,6 +71,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/keys-and-values',
           'start/transactions',
           'start/live-queries',
+          'start/change-streams',
           'start/sql',
           'start/sql-data',
           'start/sql-apps',
