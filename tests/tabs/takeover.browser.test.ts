@@ -68,9 +68,9 @@ test('a change stream continues across a takeover, but a snapshot loses its posi
   await client.put('b', '2');
   expect((await waiting).value?.changes).toMatchObject([{ key: 'b' }]);
   await expect(snapshot.position()).rejects.toThrow('FERRIS_TOO_OLD');
-  const interrupted = expect(stream.next()).rejects.toThrow('FERRIS_CLOSED');
+  const interrupted = stream.next();
   await client.close();
-  await interrupted;
+  expect(await interrupted).toMatchObject({ done: true });
 });
 
 test('after a crash, a commit that was applied but not answered succeeds once', async () => {
