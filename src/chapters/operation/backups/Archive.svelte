@@ -7,11 +7,13 @@ import { EVENTS_MAX, prepare } from '../../../kit/play/history.ts';
 import { MISTAKE, restore, type ShopPlayer } from './scenario.ts';
 import { type ArchiveEntry, ENTRIES_MAX } from './view.ts';
 
-let { player }: { player: ShopPlayer } = $props();
+/** `mistake` is the index of an entry to draw in the color of a fault. */
+let { player, mistake }: { player: ShopPlayer; mistake: number | undefined } = $props();
 
-const { log, copy } = $derived(player.state);
-/** The repair is not a point to restore, because moving the marker takes the repair back. */
-const count = $derived(Math.min(log.length, ENTRIES_MAX - 1));
+const { copy } = $derived(player.state);
+/** The repair is omitted, because moving the marker takes the repair back. */
+const log = $derived(player.state.log.slice(0, ENTRIES_MAX));
+const count = $derived(log.length);
 const until = $derived(copy?.until ?? 0);
 
 const rowsOf = ({ ids }: ArchiveEntry) => (ids.length === 1 ? `#${ids[0]}` : `${ids.length} rows`);
@@ -38,8 +40,12 @@ async function prepareAll(): Promise<void> {
     <ol aria-label="Archive">
       {#each log as entry, index (index)}
         {@const isSkipped = copy && index > until}
-        <li class="shape" data-concept={isSkipped ? 'aborted' : 'durable'}>
-          <span>{entry.time}</span><b>{entry.verb}</b><span>{rowsOf(entry)}</span>
+        <li
+          class="shape"
+          class:mistake={index === mistake}
+          data-concept={isSkipped ? 'aborted' : 'durable'}
+        >
+          <span>{entry.time}</span><span>{entry.verb}</span><span>{rowsOf(entry)}</span>
         </li>
       {/each}
     </ol>
@@ -56,7 +62,7 @@ async function prepareAll(): Promise<void> {
       player.replace(historyAt(currentTarget.valueAsNumber), 'restore', EVENTS_MAX)}
   />
   <div class="marker" class:hidden={!copy} data-part="marker" data-moves aria-hidden="true">
-    ‹ ›
+    ‹drag›
   </div>
 </div>
 
@@ -89,9 +95,9 @@ li {
   white-space: nowrap;
 }
 
-li b {
-  font-weight: 600;
-  letter-spacing: -0.02em;
+li.mistake {
+  --tone: var(--c-corrupt);
+  border-width: 2px;
 }
 
 input {
@@ -128,8 +134,8 @@ input::-moz-range-thumb {
   background: var(--ink);
   border-radius: 0 0 8px 8px;
   color: var(--surface);
-  font-size: 1.25rem;
-  font-weight: 700;
+  font-size: var(--text-min);
+  font-weight: 600;
   line-height: 1.9rem;
   text-align: center;
   transform: translateX(calc(100% * var(--until)));

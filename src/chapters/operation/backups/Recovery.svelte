@@ -16,13 +16,13 @@ import { placedIds, statusIn } from './view.ts';
 /** With `hasStatus`, one replica stands for the cluster, to leave room for each order's status. */
 let { player, hasStatus = false }: { player: ShopPlayer; hasStatus?: boolean } = $props();
 
-const { statement, replicas, log, copy } = $derived(player.state);
+const { statement, replicas, log, copy, mistake } = $derived(player.state);
 
 function cellsOf(orders: readonly Order[]): Cell[] {
   return placedIds(player.state).map((id) => ({
     key: `order-${id}`,
     label: id,
-    detail: hasStatus ? (statusIn(orders, id) ?? 'none') : undefined,
+    detail: hasStatus ? statusIn(orders, id) : undefined,
     concept: statusIn(orders, id) ? 'durable' : 'lost',
   }));
 }
@@ -47,7 +47,7 @@ function cellsOf(orders: readonly Order[]): Cell[] {
       </Server>
     {/each}
   </ServerRow>
-  <Archive {player} />
+  <Archive {player} mistake={hasStatus ? undefined : mistake} />
   <Medium
     kind="disk"
     name="Restored copy"
@@ -96,7 +96,7 @@ function cellsOf(orders: readonly Order[]): Cell[] {
 }
 
 .recovery.detailed {
-  --cell: 3rem;
+  --cell: 2.625rem;
   --rows: 1;
 }
 </style>

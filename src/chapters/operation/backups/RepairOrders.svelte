@@ -15,7 +15,7 @@ import { statusIn } from './view.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();
 
-/** The orders that any copy can have, except the one that the cluster never lost. */
+/** The orders that were placed before the mistake. */
 const CHOICES = [1, 2, 3, 4, 5];
 let chosen: number[] = $state([]);
 
@@ -41,7 +41,7 @@ function actions(player: ShopPlayer) {
   title="Undo only the mistake"
   question="Which rows belong in the cluster?"
   scenario={repair}
-  stageHeight="20rem"
+  stageHeight="21rem"
   check={checkRepair}
   hints={[
     'Restore the last commit before the mistake. An earlier copy has old versions of some rows.',
@@ -57,10 +57,10 @@ function actions(player: ShopPlayer) {
 >
   {#snippet stage(player)}<Recovery {player} hasStatus />{/snippet}
   {#snippet controls(player)}
-    <div class="ui-row" role="group" aria-label="Orders to copy">
+    <div class="ui-row" style:--gap="0 0.75rem" role="group" aria-label="Orders to copy">
       <span class="ui-note">Orders</span>
       {#each CHOICES as id (id)}
-        <label class="ui-field">
+        <label class="ui-field" style:--gap="2px" style:min-width="2.25rem">
           <input
             type="checkbox"
             value={id}

@@ -88,7 +88,7 @@ export class Cluster {
     return this.#viewOf(server).store?.get(userKey(key));
   }
 
-  /** Turns retention on. Returns all of the data, and its position if no client writes meanwhile. */
+  /** Turns retention on. Returns the data, and its position if nothing writes concurrently. */
   startLog(): { data: Batch; position: Position } {
     return this.#call(function* (client) {
       yield* administer(client, { admin: 'retain', retention: RETENTION });

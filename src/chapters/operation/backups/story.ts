@@ -25,7 +25,7 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
   const [kept, placed] = [after.copy?.orders.length, placedIds(after).length];
   return [
     {
-      caption: `You meant to delete one order, but the statement has no WHERE clause.`,
+      caption: 'You meant to delete one order, but the statement has no WHERE clause.',
       at: sent,
       focus: 'statement',
     },

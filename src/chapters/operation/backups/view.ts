@@ -1,4 +1,4 @@
-// What the chapter's drawing shows, and comparisons between its tables.
+// The state that the chapter's drawing shows, and comparisons between its tables.
 
 import type { Order, Timed } from './days.ts';
 
@@ -31,8 +31,8 @@ export const EMPTY_VIEW: ShopView = {
 };
 
 export const ORDER_IDS: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8];
-/** The backup, six commits and the repair. */
-export const ENTRIES_MAX = 8;
+/** The backup and six commits. */
+export const ENTRIES_MAX = 7;
 
 export const statusIn = (orders: readonly Order[], id: number): string | undefined =>
   orders.find((order) => order.id === id)?.status;

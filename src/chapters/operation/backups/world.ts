@@ -35,7 +35,7 @@ export type ShopAction =
   | { readonly do: 'mistake' }
   /** `until` is an index in the archive: 0 for the backup, 1 for the first commit. */
   | { readonly do: 'restore'; readonly until: number }
-  /** Copies these orders from the restored copy, or else all that the cluster lacks. */
+  /** Copies these orders from the restored copy, or else those that the cluster lacks. */
   | { readonly do: 'copy'; readonly ids?: readonly number[] };
 
 type Happening = 'statement' | 'apply' | 'archive' | 'restore';

@@ -19,7 +19,7 @@ let { label, children }: { label: string; children?: Snippet } = $props();
   title="Send each email exactly once"
   question="Which consumer survives every crash?"
   scenario={emails}
-  stageHeight="23rem"
+  stageHeight="25rem"
   check={({ history }) => checkDesign(history.actions.at(-1) as TrialAction)}
   hints={[
     'A key can suppress a repeated email, but nothing can recover a skipped one.',

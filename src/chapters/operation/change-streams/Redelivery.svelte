@@ -11,7 +11,7 @@ const player = new Player(redelivery);
 const actions = () => [{ label: 'Run and crash', action: () => playWith(player, {}) }];
 </script>
 
-<Figure {player} question="What if the consumer crashes?" stageHeight="23rem" {actions}>
+<Figure {player} question="What if the consumer crashes?" stageHeight="25rem" {actions}>
   {#snippet stage({ state })}<Systems view={state} hasInbox />{/snippet}
   {#snippet controls()}
     <RadioRow

@@ -11,13 +11,17 @@ import { type Price, priceText, type SyncView, staleIn } from './world.ts';
 let { view, hasInbox = false }: { view: SyncView; hasInbox?: boolean } = $props();
 
 const stale = $derived(staleIn(view));
-const cellsOf = (name: string, all: readonly (readonly Price[])[]) =>
-  all.map((prices, at) => ({
-    key: `${name}-${at + 1}`,
-    label: name === 'commit' ? at + 1 : 'New price',
+const commits = $derived(
+  view.log.map((prices, index) => ({
+    key: `commit-${index + 1}`,
+    label: index + 1,
     detail: prices.map(priceText).join(', '),
-    concept: name === 'commit' ? ('durable' as const) : undefined,
-  }));
+    concept: 'durable' as const,
+  })),
+);
+const emails = $derived(
+  view.inbox.map(([label, dollars], index) => ({ key: `${index}`, label, detail: `$${dollars}` })),
+);
 </script>
 
 {#snippet arrow(area: string, label: string, isShown = true)}
@@ -61,20 +65,14 @@ const cellsOf = (name: string, all: readonly (readonly Price[])[]) =>
   {@render prices('cache', 'Cache', view.cache)}
   {@render arrow('logs', 'every commit')}
   {@render arrow('apply', 'apply', view.isStreaming)}
-  <div class="commits"><Log name="Change log" records={cellsOf('commit', view.log)} /></div>
+  <div class="commits"><Log name="Change log" records={commits} /></div>
   {@render arrow('read', '', view.isStreaming)}
   {@render process('consumer', 'Consumer', `saved position: ${view.saved}`, view.isStreaming)}
   {#if hasInbox}
     {@render arrow('email', 'email')}
     <div class="inbox ui-panel" data-part="inbox">
       <b class="ui-note">Ann’s inbox</b>
-      <Cells
-        label="Emails"
-        cells={cellsOf(
-          'email',
-          view.inbox.map((price) => [price]),
-        )}
-      />
+      <Cells label="Emails" cells={emails} />
     </div>
   {/if}
 </div>
@@ -101,7 +99,7 @@ const cellsOf = (name: string, all: readonly (readonly Price[])[]) =>
 
 .note,
 .price {
-  padding: 2px var(--space-2);
+  padding: 2px var(--space-1);
 }
 
 .price {
@@ -163,6 +161,6 @@ svg {
 
 .inbox {
   grid-area: inbox;
-  min-height: 4.5rem;
+  min-height: 4.75rem;
 }
 </style>

@@ -41,6 +41,7 @@ export function faultIn({ inbox, log }: SyncView): string | undefined {
     const [due = 0, sent = 0] = [changes, emails].map(
       (all) => all.filter((one) => one === price).length,
     );
+    if (sent === 0) return `Ann never gets the email about ${price}.`;
     if (sent !== due) return `Ann has ${plural(sent, 'email')} about ${price}, instead of ${due}.`;
   }
   return undefined;

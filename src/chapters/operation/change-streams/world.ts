@@ -1,16 +1,15 @@
-// A database of prices, a cache, a mail service, and a consumer of the database's change log. Each
-// system is a separate store, so no transaction can span two of them.
+// A database of prices, a cache, a mail service, and a consumer of the database's change log. The
+// database and the cache are separate stores, so no transaction can span both.
 //
 //     application ──> database ──> change log ──> consumer ──> cache, mail service
 //          └───────────────── dual write ────────────────────> cache
 //
-// A process crashes by returning early. The stores belong to other machines, and keep their data.
+// A process crashes by returning early. The other systems keep their data.
 
 import {
   formatPosition,
   type LoggedCommit,
   type Position,
-  parsePosition,
 } from '../../../../engine/lsm/change-log.ts';
 import { Batch, MemoryFiles, Random, readBatch, Store, text, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
@@ -59,19 +58,19 @@ const CATALOG: readonly Price[] = [
   ['pot', '30'],
   ['tea', '10'],
 ];
-const POSITION_KEY = utf8('position');
 const RETENTION = { bytesMax: 1 << 20, ageMsMax: 3_600_000 };
 
 export class SyncWorld {
   readonly #database = openStore();
   readonly #cache = openStore();
-  /** The mail service's record of each email, by idempotency key. */
-  readonly #sent = openStore();
-  readonly #consumerDisk = openStore();
+  /** The idempotency keys that the mail service has seen. */
+  readonly #seenKeys = new Set<string>();
   readonly #inbox: Price[] = [];
   readonly #start: Position;
   readonly #random: Random;
   readonly #trace: Context<SyncEvent>['trace'];
+  /** The consumer's saved position, which survives its crashes. */
+  #saved: Position;
   #isStreaming = false;
 
   constructor({ seed, trace }: Pick<Context<SyncEvent>, 'seed' | 'trace'>) {
@@ -80,7 +79,7 @@ export class SyncWorld {
     for (const store of [this.#database, this.#cache]) store.write(batchOf(CATALOG));
     this.#database.changeLog.retain(RETENTION, seed);
     this.#start = this.#database.changeLog.status()?.newest as Position;
-    this.#save(this.#start);
+    this.#saved = this.#start;
   }
 
   get view(): SyncView {
@@ -131,14 +130,14 @@ export class SyncWorld {
     let number = this.view.saved;
     for (const commit of this.#commitsAfter(this.#saved)) {
       number++;
-      if (design?.saves === 'before') yield this.#saveAndEmit(commit.position, number);
+      if (design?.saves === 'before') yield this.#save(commit.position, number);
       for (const price of pricesOf(commit)) {
         this.#cache.write(batchOf([price]));
         if (design) this.#sendEmail(this.#keyOf(design, commit.position, price), price);
         this.emit('apply', number);
         yield number;
       }
-      if (design?.saves !== 'before') yield this.#saveAndEmit(commit.position, number);
+      if (design?.saves !== 'before') yield this.#save(commit.position, number);
     }
   }
 
@@ -154,21 +153,13 @@ export class SyncWorld {
 
   /** The mail service ignores a request whose key it has already seen. */
   #sendEmail(key: string | undefined, price: Price): void {
-    if (key !== undefined && this.#sent.get(utf8(key))) return;
-    if (key !== undefined) this.#sent.write(new Batch().put(utf8(key), utf8('sent')));
+    if (key !== undefined && this.#seenKeys.has(key)) return;
+    if (key !== undefined) this.#seenKeys.add(key);
     this.#inbox.push(price);
   }
 
-  get #saved(): Position {
-    return parsePosition(text(this.#consumerDisk.get(POSITION_KEY) as Uint8Array)) as Position;
-  }
-
-  #save(position: Position): void {
-    this.#consumerDisk.write(new Batch().put(POSITION_KEY, utf8(formatPosition(position))));
-  }
-
-  #saveAndEmit(position: Position, number: number): number {
-    this.#save(position);
+  #save(position: Position, number: number): number {
+    this.#saved = position;
     this.emit('save', number);
     return number;
   }

@@ -34,6 +34,9 @@ export const emails = answers<Partial<Design>>({
     'no key': [{ key: 'none' }, '3 emails about tea $8, instead of 2. Without a key'],
     'a random key': [{ key: 'random' }, 'gets a different key'],
     'the contents as the key': [{ key: 'product and price' }, /1 email about tea \$8.*same key/],
-    'one key for a whole commit': [{ key: 'position' }, /0 emails about tea \$9.*same key/],
+    'one key for a whole commit': [
+      { key: 'position' },
+      /never gets the email about tea \$9.*same key/,
+    ],
   },
 });

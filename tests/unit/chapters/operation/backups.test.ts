@@ -24,7 +24,7 @@ test('every replica applies the DELETE, and the backup alone has three orders', 
 });
 
 test('each position of the marker restores the table of that moment', { tags: 'extended' }, () => {
-  const copies = [0, 1, 2, 3, 4, 5, 6, 7].map((until) => stateAfter(MISTAKE, restore(until)).copy);
+  const copies = [0, 1, 2, 3, 4, 5, 6].map((until) => stateAfter(MISTAKE, restore(until)).copy);
   expect(copies.map((copy) => idsOf(copy?.orders))).toEqual([
     '123',
     '1234',
@@ -32,7 +32,6 @@ test('each position of the marker restores the table of that moment', { tags: 'e
     '123456',
     '',
     '7',
-    '78',
     '78',
   ]);
 });
@@ -52,6 +51,6 @@ test('the captions name the orders that each remedy lacks', { tags: 'extended' }
 });
 
 test('actions in any order give a valid run', { tags: 'extended' }, () => {
-  const actions = [COPY, restore(7), MISTAKE, MISTAKE, COPY, restore(3), COPY, restore(7)];
+  const actions = [COPY, restore(6), MISTAKE, MISTAKE, COPY, restore(3), COPY, restore(6)];
   checkRewind(badDelete, { ...scriptOf(badDelete), actions });
 });

@@ -75,3 +75,17 @@ test('the page’s consumer copies the data, and later resumes from its position
   expect(await cache.getMany(['tea', 'mug'])).toEqual(['not copied again', '15']);
   await Promise.all([first.close(), cache.close()]);
 });
+
+test('a restored database refuses the position of the original', async () => {
+  await using original = await open({ files: memoryFiles() });
+  await original.retainChanges();
+  await original.put('tea', '10');
+  const files = memoryFiles();
+  await original.checkpoint(files);
+  await original.put('tea', '14');
+  const after = (await original.changeLog())?.newest;
+  await using restored = await open({ files });
+  await restored.retainChanges();
+  const commits = restored.changes({ after, follow: false })[Symbol.asyncIterator]();
+  await expect(commits.next()).rejects.toMatchObject({ code: 'FERRIS_POSITION_UNKNOWN' });
+});
