@@ -1,8 +1,9 @@
 // The commands that feed and use an archive: `retain`, `backup --follow` and `restore --until`.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { formatTime } from '../engine/api/iso-time.ts';
 import { parsePosition } from '../engine/lsm/change-log.ts';
 import {
@@ -20,6 +21,8 @@ import type { Session } from './session.ts';
 import { formatTable } from './table.ts';
 import { counted, report, tell, warn, write } from './terminal.ts';
 import { withProgress } from './with-progress.ts';
+
+const RECONNECT_MS = 5000;
 
 interface RetainOptions {
   readonly maxSize?: number;
@@ -55,10 +58,7 @@ export async function follow(
   directory: string,
   options: { readonly json?: boolean },
 ): Promise<void> {
-  const database = await openExisting(session).catch((error: unknown) => {
-    if (!isFerrisError(error, 'FERRIS_LOCKED')) throw error;
-    throw withOutcome(error, 'a running application archives its database with writeArchive');
-  });
+  const database = await openToFollow(session, directory);
   let isCurrent = false;
   const onCaughtUp = (position: string): void => {
     if (!isCurrent && !session.isLocal)
@@ -74,6 +74,21 @@ export async function follow(
     return writeArchive(database, directory, settings);
   });
   await report(options, last, `${directory} ends with ${describeCommit(last)}`);
+}
+
+/** A follower that is restarted during an outage waits, but a new one reports a mistyped address. */
+async function openToFollow(session: Session, directory: string): Promise<Database> {
+  for (;;) {
+    try {
+      return await openExisting(session);
+    } catch (error) {
+      if (isFerrisError(error, 'FERRIS_LOCKED'))
+        throw withOutcome(error, 'a running application archives its database with writeArchive');
+      if (!isFerrisError(error, 'FERRIS_NO_QUORUM') || !existsSync(directory)) throw error;
+      warn(`${failureOf(error).message} (retrying)`);
+      await setTimeout(RECONNECT_MS);
+    }
+  }
 }
 
 export async function restoreFromArchive(
