@@ -152,6 +152,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   readonly #clock: Clock;
   readonly #home: TransactionHome;
   readonly #nowMs = (): number => this.#clock.nowMs();
+  readonly #isCluster: boolean;
   #isClosed = false;
 
   constructor(
@@ -166,6 +167,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     this.#encodings = EncodingPair.of(typeof encoding === 'object' ? encoding : { encoding });
     this.#reader = new BackendReader(backend, this.#encodings, undefined);
     this.#clock = clock;
+    this.#isCluster = backend.facts.kind === 'cluster';
     this.#home = { backend, encodings: this.#encodings, clock, merge };
     this.notice = notice;
   }
@@ -634,7 +636,15 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   ): Promise<void> {
     try {
       const encodings = this.#encodings.with({ valueEncoding });
-      const batch = encodeOperations(operations, encodings, this.#nowMs, this.#home.merge);
+      // A cluster measures expiry times from the commit.
+      const originMs = this.#isCluster ? SYSTEM_CLOCK.nowMs() : 0;
+      const batch = encodeOperations(
+        operations,
+        encodings,
+        this.#nowMs,
+        this.#home.merge,
+        originMs,
+      );
       return this.#backend.write(batch.payload, checkSync(sync), batch.openEnded);
     } catch (error) {
       return Promise.reject(error);

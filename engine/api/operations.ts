@@ -11,6 +11,7 @@
 import { compareBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch } from '../lsm/batch.ts';
+import { checkExpiresMs } from '../lsm/expiry.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import { keyAfter } from '../lsm/open-ranges.ts';
 import type { OperatorName, UserMerge } from '../lsm/operators.ts';
@@ -118,6 +119,7 @@ export function numberOf(bytes: Uint8Array): bigint {
  * Encodes operations as a batch.
  * @param nowMs returns the current time, for operations that have a TTL
  * @param merge the database's merge function, which the operator 'own' requires
+ * @param originMs the time from which the backend measures expiry times
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE
  */
 export function encodeOperations(
@@ -125,6 +127,7 @@ export function encodeOperations(
   encodings: EncodingPair,
   nowMs: () => number,
   merge?: UserMerge,
+  originMs = 0,
 ): EncodedBatch {
   if (typeof operations === 'string' || typeof operations?.[Symbol.iterator] !== 'function')
     throw invalid(
@@ -134,7 +137,7 @@ export function encodeOperations(
   const openEnded: number[] = [];
   for (const operation of operations) {
     if (operation?.type === 'deleteRange') addRange(batch, operation, encodings, openEnded);
-    else addOne(batch, operation, encodings, nowMs, merge);
+    else addOne(batch, operation, encodings, nowMs, merge, originMs);
   }
   return { payload: batch.bytes, openEnded: openEnded.length > 0 ? openEnded : undefined };
 }
@@ -185,6 +188,7 @@ function addOne(
   encodings: EncodingPair,
   nowMs: () => number,
   merge: UserMerge | undefined,
+  originMs: number,
 ): void {
   const type = operation?.type;
   if (type !== 'put' && type !== 'delete' && type !== 'merge') throw badOperation(operation);
@@ -193,8 +197,8 @@ function addOne(
     const value = encodings.encodeValue(operation.value);
     const { ttlMs, expiresMs } = operation;
     if (ttlMs !== undefined) batch.putExpiring(key, value, nowMs() + checkTtl(ttlMs));
-    else if (expiresMs !== undefined) batch.putExpiring(key, value, expiresMs);
-    else batch.put(key, value);
+    else if (expiresMs === undefined) batch.put(key, value);
+    else batch.putExpiring(key, value, Math.max(0, checkExpiresMs(expiresMs) - originMs));
   } else if (operation.type === 'delete') batch.delete(key);
   else {
     const { operator, operand } = operation;

@@ -24,7 +24,7 @@ export interface ChangeLog {
   readonly bytes: number;
 }
 
-export const DEFAULT_RETENTION: Retention = { bytesMax: 2 ** 30, ageMsMax: 86_400_000 };
+const DEFAULT_RETENTION: Retention = { bytesMax: 2 ** 30, ageMsMax: 86_400_000 };
 
 /** A smaller limit was probably meant in another unit, such as megabytes or hours. */
 const RETENTION_MIN: Retention = { bytesMax: 65_536, ageMsMax: 1000 };

@@ -102,11 +102,13 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     expect(Number((await snapshot.getNumber('n')) ?? 0) + commits.length).toBe(11);
   });
 
-  test('batch applies a copy and every kind of change to a mirror', async () => {
+  test('batch applies a copy and every change to a mirror', { tags: 'extended' }, async () => {
     const { db } = await start();
     const mirror = await openMemory();
     await mirror.put('left over', 'from an interrupted copy');
-    const expiresMs = Date.now() + 3_600_000;
+    // The clock of a simulated cluster starts at 0, so a shorter TTL would expire in the mirror.
+    const ttlMs = 2 * Date.now();
+    const expiresMs = Date.now() + ttlMs;
     await db.batch([...manyPuts('old/'), { ...put('session/1', 'Ada'), expiresMs }]);
     const seen: ChangeCommit<Change>[] = [];
     const catchUp = async (): Promise<void> => {
@@ -130,8 +132,22 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     await catchUp();
     const bytes = { encoding: 'bytes' } as const;
     expect(await mirror.scan(bytes).all()).toEqual(await db.scan(bytes).all());
-    const expiring = changesOf(seen).flatMap((all) => all.filter((one) => 'expiresMs' in one));
-    expect(expiring).toMatchObject([{ expiresMs }, { expiresMs }]);
+    const [copied, logged] = seen.flatMap(({ timeMs, changes }) =>
+      changes.flatMap((change) => ('expiresMs' in change ? { ...change, timeMs } : [])),
+    );
+    const toTheHour = -7;
+    expect(copied?.expiresMs).toBeCloseTo(expiresMs, toTheHour);
+    expect(logged!.expiresMs! - logged!.timeMs).toBeCloseTo(ttlMs, toTheHour);
+  });
+
+  test('a batch accepts an absolute expiry time', async () => {
+    const db = await openEmpty();
+    await db.batch([
+      { ...put('past', '1'), expiresMs: Date.now() - 1000 },
+      { ...put('future', '1'), expiresMs: Date.now() + 3_600_000 },
+    ]);
+    expect(await db.scan().all()).toEqual([['future', '1']]);
+    await failsWith(db.batch([{ ...put('a', '1'), expiresMs: -1 }]), 'FERRIS_INVALID_ARGUMENT');
   });
 
   test('an interrupted copy starts again', async () => {
@@ -232,7 +248,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     await failsWith(readAll(db.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
   });
 
-  test('a consumer that falls behind gets an error', { tags: 'extended' }, async () => {
+  test('a consumer that falls behind gets an error', async () => {
     const { db, after } = await start();
     await db.retainChanges({ bytesMax: 1 << 16 });
     const { oldest } = (await db.changeLog())!;
