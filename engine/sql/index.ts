@@ -10,6 +10,7 @@ export type {
   QueryResult,
   ResultRow,
   ResultValue,
+  SqlChange,
   SqlConnection,
   SqlConnectOptions,
   SqlDatabase,
@@ -17,7 +18,6 @@ export type {
   SqlParameters,
   SqlStatements,
 } from './api/types.ts';
-export type { SqlChange } from './changes/types.ts';
 export { type SqlOptions, sqlDatabase } from './database.ts';
 export { type Position, SqlError } from './errors.ts';
 export type { SqlLimits } from './limits.ts';

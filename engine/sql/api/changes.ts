@@ -13,12 +13,12 @@ import { FerrisError } from '../../base/errors.ts';
 import { formatPosition } from '../../lsm/change-log.ts';
 import { ChangeDecoder, type DecodedChange } from '../changes/decoder.ts';
 import { layoutOf, type TableLayout } from '../changes/table-layout.ts';
-import type { SqlChange, TableChange } from '../changes/types.ts';
 import type { TransactDriver } from '../drivers/transact.ts';
 import { listTables } from '../storage/catalog.ts';
 import { prefixRange } from '../storage/keys.ts';
 import { formatSchema, parseStart, type Start, tablesAt } from './change-position.ts';
 import { DISCARD } from './collector.ts';
+import type { SqlChange, TableChange } from './types.ts';
 
 /** See `SqlDatabase.changes`. */
 export function streamChanges(

@@ -5,7 +5,6 @@ import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
 import type { Transaction } from '../../api/transaction.ts';
-import type { SqlChange } from '../changes/types.ts';
 import type { SqlLimits } from '../limits.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 
@@ -37,6 +36,27 @@ export interface QueryResult<R = ResultValue[]> {
   /** The query plan, if the statement is an EXPLAIN. */
   readonly plan: PlanNode | undefined;
 }
+
+/**
+ * A change to the rows or the schema of a table. `table` is the table's name after the change, and
+ * `key` is the row's primary key. If the table has no primary key, or a flexible or collated one,
+ * its rows are stored under a hidden integer, and `key` is `{ rowid }`.
+ */
+export type TableChange = { readonly table: string } & (
+  | { readonly type: 'put'; readonly key: ResultRow; readonly row: ResultRow }
+  | { readonly type: 'delete'; readonly key: ResultRow }
+  | { readonly type: 'deleteAll' }
+  | { readonly type: 'createTable'; readonly columns: string[]; readonly keyColumns: string[] }
+  | { readonly type: 'renameTable'; readonly from: string }
+  | { readonly type: 'dropTable' }
+  /** `value` is the column's value in the existing rows. */
+  | { readonly type: 'addColumn'; readonly column: string; readonly value: ResultValue }
+  | { readonly type: 'renameColumn'; readonly column: string; readonly from: string }
+  | { readonly type: 'dropColumn'; readonly column: string }
+);
+
+/** A copy starts with `reset`, which tells the consumer to discard all of its tables. */
+export type SqlChange = TableChange | { readonly type: 'reset'; readonly table?: undefined };
 
 /** Runs SQL statements. A statement that fails writes nothing. */
 export interface SqlStatements {

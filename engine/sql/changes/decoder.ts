@@ -18,6 +18,7 @@ import { readBatch } from '../../lsm/batch.ts';
 import type { LoggedCommit } from '../../lsm/change-log.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_PUT } from '../../lsm/entry.ts';
 import { type KeySpan, spansMeet, successor } from '../../lsm/key-span.ts';
+import type { TableChange } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
 import { DEFAULT_PREFIX } from '../context.ts';
 import { isTable } from '../storage/catalog.ts';
@@ -34,7 +35,14 @@ import {
   rowOf,
   type TableLayout,
 } from './table-layout.ts';
-import type { TableChange, UnreadableChange } from './types.ts';
+
+/** A write to the keys of a table that no SQL statement makes, and that has no meaning as rows. */
+interface UnreadableChange {
+  readonly type: 'unreadable';
+  /** Undefined if the key belongs to no known table. */
+  readonly table: string | undefined;
+  readonly reason: string;
+}
 
 export type DecodedChange = TableChange | UnreadableChange;
 

@@ -5,13 +5,12 @@
 // appends one. Comparing two layouts field by field therefore shows exactly what was altered.
 
 import { fromHex, hex } from '../../base/bytes.ts';
-import type { ResultRow, ResultValue } from '../api/types.ts';
+import type { ResultRow, ResultValue, TableChange } from '../api/types.ts';
 import { toResultArray, toResultObject } from '../api/values.ts';
 import { decodeValues, encodeValues, type ValueReader } from '../storage/codec.ts';
 import { valueColumns } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
-import type { TableChange } from './types.ts';
 
 export interface TableLayout {
   readonly id: number;

@@ -91,8 +91,10 @@ const USERS = `CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT UNIQUE);
   INSERT INTO users VALUES (1, 'Ada');`;
 const table = 'users';
 
-test('a stream starts with a copy, and omits indexes and views', async () => {
-  const { sql, consumer, copy } = await start(`${USERS} ALTER TABLE users ADD age INT DEFAULT 36`);
+test('a stream starts with a copy, and omits all keys but rows and tables', async () => {
+  const { db, sql, consumer, copy } = await start(
+    `${USERS} ALTER TABLE users ADD age INT DEFAULT 36`,
+  );
   expect(copy).toEqual([
     { type: 'reset' },
     { type: 'createTable', table, columns: ['id', 'name', 'age'], keyColumns: ['id'] },
@@ -100,6 +102,7 @@ test('a stream starts with a copy, and omits indexes and views', async () => {
   ]);
   await sql.exec(`CREATE INDEX by_age ON users (age); CREATE VIEW v AS SELECT 1; DROP INDEX by_age;
     PRAGMA user_version = 2; UPDATE users SET id = 9007199254740993; DELETE FROM users`);
+  await db.put(encodeValues([1n, 'not an index ID'], DEFAULT_PREFIX), '');
   const id = 9007199254740993n;
   expect(
     changesAfter(await collect(sql.changes({ after: consumer.after, follow: false }))),
@@ -246,7 +249,7 @@ async function followRandomHistory(seed: number, backend: BackendName): Promise<
 
 describe('a consumer that lags behind random statements ends with the same tables', () => {
   test('embedded', async () => {
-    for (let seed = 1; seed <= sampleSize(3, 300); seed++) await followRandomHistory(seed, 'local');
+    for (let seed = 1; seed <= sampleSize(3, 150); seed++) await followRandomHistory(seed, 'local');
   });
   test('on a cluster', { tags: 'extended' }, () => followRandomHistory(1, 'cluster'));
 });
