@@ -30,7 +30,7 @@ const WAIT_MS = 1000;
 const RETRY_MS = 100;
 
 /**
- * Yields each step, and undefined whenever it has waited in vain, so that the caller can stop it.
+ * Yields each step, and undefined after a wait that found no commit, so that the caller can stop it.
  * @param span the keys to copy if `after` is undefined
  * @param follow false to stop at the last commit that was acknowledged before the first step
  */
