@@ -4,16 +4,25 @@
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
 export { yieldIfDue } from '../../engine/api/scheduling.ts';
+export { restoreUntil, runSteps as runToEnd } from '../../engine/archive/restore.ts';
+export { type ArchiveWriter, BaseWriter } from '../../engine/archive/writer.ts';
 export type {
   FigureControl,
   FigureHandle,
   FigureSystem,
   PageFigure,
 } from '../../engine/console/figure/page-figure.ts';
+export { administer } from '../../engine/distributed/client/admin.ts';
+export { changeLog, readChanges } from '../../engine/distributed/client/changes.ts';
+export { rethrow, runSteps, type Steps } from '../../engine/distributed/client/steps.ts';
+export { SteppedTransaction } from '../../engine/distributed/client/transaction.ts';
 export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
 export { Directory, type StoredFile } from '../../engine/env/directory.ts';
 export * from '../../engine/index.ts';
+export { BackupFiles } from '../../engine/lsm/backup.ts';
+export { BackupWriter } from '../../engine/lsm/backup-stream.ts';
+export { formatPosition, type LoggedCommit, type Position } from '../../engine/lsm/change-log.ts';
 export { successor } from '../../engine/lsm/key-span.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
 export {
@@ -26,6 +35,7 @@ export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processo
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
 export { minimize } from '../../engine/sim/shrink.ts';
 export { Model as StoreModel } from '../../engine/sim/store-model.ts';
+export type { LayerHost } from '../../engine/sim/workload/client-program.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
 export { observeSystems } from '../../engine/trace/systems.ts';

@@ -1,20 +1,24 @@
 // A simulated cluster that retains its changes, with the client calls that the chapter needs. Each
 // call runs the simulation until its result arrives.
 
-import { administer } from '../../../../engine/distributed/client/admin.ts';
-import { changeLog, readChanges } from '../../../../engine/distributed/client/changes.ts';
-import { rethrow, runSteps, type Steps } from '../../../../engine/distributed/client/steps.ts';
-import { SteppedTransaction } from '../../../../engine/distributed/client/transaction.ts';
-import type { StorageView } from '../../../../engine/distributed/storage/view.ts';
-import type { LoggedCommit, Position } from '../../../../engine/lsm/change-log.ts';
-import type { LayerHost } from '../../../../engine/sim/workload/client-program.ts';
 import { sqlLayer } from '../../../../engine/sql/sim/client.ts';
 import {
+  administer,
   Batch,
+  changeLog,
   databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
+  type LayerHost,
+  type LoggedCommit,
+  type Position,
   programOf,
+  readChanges,
+  rethrow,
+  runSteps,
+  SteppedTransaction,
+  type Steps,
+  type StorageView,
   TICKS_PER_MS,
   userKey,
   type World,

@@ -6,14 +6,20 @@
 //
 // Each event carries the whole view, which is read from the replicas' stores and from the copy.
 
-import { restoreUntil, runSteps } from '../../../../engine/archive/restore.ts';
-import { type ArchiveWriter, BaseWriter } from '../../../../engine/archive/writer.ts';
-import { BackupFiles } from '../../../../engine/lsm/backup.ts';
-import { BackupWriter } from '../../../../engine/lsm/backup-stream.ts';
-import type { Position } from '../../../../engine/lsm/change-log.ts';
 import { encodeKey } from '../../../../engine/sql/storage/keys.ts';
 import type { Table } from '../../../../engine/sql/storage/schema.ts';
-import { type Files, MemoryFiles, Store } from '../../../kit/engine.ts';
+import {
+  type ArchiveWriter,
+  BackupFiles,
+  BackupWriter,
+  BaseWriter,
+  type Files,
+  MemoryFiles,
+  type Position,
+  restoreUntil,
+  runToEnd,
+  Store,
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { bare } from '../../../kit/worlds/sql/events.ts';
 import { storedTable } from '../../../kit/worlds/sql/recorded-connection.ts';
@@ -115,7 +121,7 @@ export class Shop {
   #restore(wanted: number): void {
     const until = Math.min(wanted, this.#positions.length - 1);
     const files = new MemoryFiles();
-    runSteps(restoreUntil(this.#archive, files, this.#positions[until]));
+    runToEnd(restoreUntil(this.#archive, files, this.#positions[until]));
     const store = Store.open({ files });
     this.#emit('restore', { copy: { until, orders: this.#ordersIn((key) => store.get(key)) } });
     store.close();

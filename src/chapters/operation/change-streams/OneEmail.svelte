@@ -6,7 +6,7 @@ import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Systems from './Systems.svelte';
-import { emails, SAVES, type TrialAction, trial } from './scenario.ts';
+import { emails, SAVES, type TrialAction, trialWith } from './scenario.ts';
 import { checkDesign } from './trials.ts';
 import { KEYS } from './world.ts';
 
@@ -27,7 +27,7 @@ let { label, children }: { label: string; children?: Snippet } = $props();
     'Look at commit 2, and compare commits 1 and 3.',
   ]}
   solution={{
-    actions: [trial('after', 'position and product')],
+    actions: [trialWith('after', 'position and product')],
     message:
       'Save the position last, so that no commit is skipped. The position identifies the commit, and the product identifies the change within it.',
   }}

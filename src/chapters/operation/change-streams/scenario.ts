@@ -24,7 +24,7 @@ type TrialScenario = Scenario<Context<SyncEvent>, TrialAction, SyncView, SyncEve
 export const CRASH: WriteAction = { do: 'change', crashes: true };
 export const CHANGE: WriteAction = { do: 'change', crashes: false };
 export const STREAM: WriteAction = { do: 'stream' };
-export const trial = (saves: Design['saves'], key: Design['key'] = 'none'): TrialAction => ({
+export const trialWith = (saves: Design['saves'], key: Design['key'] = 'none'): TrialAction => ({
   do: 'trial',
   saves,
   key,
@@ -102,7 +102,7 @@ function trialScenario(
   return defineScenario({
     ...SHARED,
     id,
-    script: [trial('after')],
+    script: [trialWith('after')],
     actions: {
       trial: {
         label: ({ saves, key }) => `Save ${saves} applying; key: ${key}`,

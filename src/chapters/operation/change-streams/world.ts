@@ -7,11 +7,17 @@
 // A process crashes by returning early. The other systems keep their data.
 
 import {
+  Batch,
   formatPosition,
   type LoggedCommit,
+  MemoryFiles,
   type Position,
-} from '../../../../engine/lsm/change-log.ts';
-import { Batch, MemoryFiles, Random, readBatch, Store, text, utf8 } from '../../../kit/engine.ts';
+  Random,
+  readBatch,
+  Store,
+  text,
+  utf8,
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 export type Price = readonly [product: string, dollars: string];

@@ -10,7 +10,7 @@ import {
   emails,
   redelivery,
   STREAM,
-  trial,
+  trialWith,
   type WriteAction,
 } from '../../../../src/chapters/operation/change-streams/scenario.ts';
 import {
@@ -45,14 +45,14 @@ test.each([
   ['after', ['tea $8', 'mug $12', 'mug $12'], []],
   ['before', ['tea $8'], ['mug $15']],
 ] as const)('a consumer that saves its position %s applying crashes', (saves, inbox, stale) => {
-  const { state } = resultOfRun(redelivery, [trial(saves)]);
+  const { state } = resultOfRun(redelivery, [trialWith(saves)]);
   expect(state.inbox.map(priceText)).toEqual(inbox);
   expect(staleIn(state).map(priceText)).toEqual(stale);
 });
 
 test.each(KEYS)('the exercise narrates the key %s', { tags: 'extended' }, (key) => {
   for (const saves of ['before', 'after'] as const)
-    checkRewind(emails, { ...scriptOf(emails), actions: [trial(saves, key)] });
+    checkRewind(emails, { ...scriptOf(emails), actions: [trialWith(saves, key)] });
 });
 
 test('the page’s consumer copies the data, and later resumes from its position', async () => {
