@@ -2,13 +2,14 @@
 // in it. Only the listed commits are kept in memory.
 
 import { Command } from 'commander';
-import { runYielding } from '../engine/api/archive.ts';
 import { formatTime, parseTime } from '../engine/api/iso-time.ts';
-import { type ArchiveExtent, ArchiveReader } from '../engine/archive/reader.ts';
-import { mountIgnoringLock, nodeFiles } from '../engine/env/node/files-node.ts';
-import { formatPosition } from '../engine/lsm/change-log.ts';
+import {
+  type ArchiveSummary,
+  type CommitSummary,
+  summarizeArchive,
+  type Tally,
+} from '../engine/sql/transfer/archive-summary.ts';
 import { withTemporaryDirectory } from './archive.ts';
-import { type CommitSummary, summarize, type Tally } from './archive-summary.ts';
 import { interruptible, interruptSignal } from './interrupt.ts';
 import type { Answer } from './session.ts';
 import { formatTable } from './table.ts';
@@ -37,9 +38,13 @@ export function archiveCommand(answer: Answer): Command {
     .exitOverride()
     .action(async (directory, { around, json }) => {
       const listing = new Listing(around === undefined ? undefined : parseTime(around));
-      const extent = await interruptible(() => readArchive(directory, listing));
-      await write(json ? formatJson(extent, listing) : formatText(extent, listing));
-      answer(extent.problem === undefined);
+      const read = (scratch: string) =>
+        summarizeArchive(directory, scratch, (commit) => listing.add(commit), interruptSignal());
+      const archive = await interruptible(() => withTemporaryDirectory(read));
+      await write(
+        json ? `${JSON.stringify({ ...archive, ...listing })}\n` : formatText(archive, listing),
+      );
+      answer(archive.problem === null);
     });
 }
 
@@ -79,37 +84,15 @@ function keepLargest(
   largest.sort((a, b) => sizeOf(b) - sizeOf(a)).splice(LARGEST_COMMITS);
 }
 
-function readArchive(directory: string, listing: Listing): Promise<ArchiveExtent> {
-  return withTemporaryDirectory(async (path) => {
-    const archive = mountIgnoringLock(directory);
-    const scratch = await nodeFiles(path).mount();
-    try {
-      const reader = new ArchiveReader(archive.files);
-      const steps = summarize(archive.files, reader, scratch.files, (each) => listing.add(each));
-      await runYielding(steps, interruptSignal());
-      return reader.extent;
-    } finally {
-      await Promise.all([archive.close(), scratch.close()]);
-    }
-  });
-}
-
-function formatJson(extent: ArchiveExtent, listing: Listing): string {
-  const { oldest, newest, completeMs, commits, segments, problem = null } = extent;
-  const from = { position: formatPosition(oldest), timeMs: oldest.timeMs };
-  const to = { position: formatPosition(newest), timeMs: completeMs };
-  return `${JSON.stringify({ from, to, commits, segments, problem, ...listing })}\n`;
-}
-
-function formatText(extent: ArchiveExtent, listing: Listing): string {
-  const { oldest, newest, completeMs, commits, segments, problem } = extent;
+function formatText(archive: ArchiveSummary, listing: Listing): string {
+  const { from, to, commits, segments, problem } = archive;
   const around = listing.aroundMs === undefined ? undefined : formatTime(listing.aroundMs);
   const window = around === undefined ? '' : ` within an hour of ${around}`;
   const summary = formatTable([
-    ['restorable from', `${formatTime(oldest.timeMs)}  ${formatPosition(oldest)}`],
-    ['restorable to', `${formatTime(completeMs)}  ${formatPosition(newest)}`],
+    ['restorable from', `${formatTime(from.timeMs)}  ${from.position}`],
+    ['restorable to', `${formatTime(to.timeMs)}  ${to.position}`],
     ['contents', `a backup, and ${counted(commits, 'commit')} in ${counted(segments, 'segment')}`],
-    ...(problem === undefined ? [] : [['damaged', problem]]),
+    ...(problem === null ? [] : [['damaged', problem]]),
   ]);
   return [
     summary,

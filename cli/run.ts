@@ -57,7 +57,10 @@ export async function run(words: readonly string[]): Promise<number> {
     if (first.startsWith('-')) return await call(session, words);
 
     const stats = statSync(first, { throwIfNoEntry: false });
-    const mayBeDirectory = stats !== undefined || (UNRESERVED.includes(first) && isCall(rest));
+    // A new database cannot be backed up, so `ferrisdb archive backup` names an archive.
+    const mayBeNew =
+      UNRESERVED.includes(first) && isCall(rest) && `${first} ${rest[0]}` !== 'archive backup';
+    const mayBeDirectory = stats !== undefined || mayBeNew;
     const standalone = STANDALONE.get(first);
     if (standalone && !(mayBeDirectory && isCall(rest))) return await execute(standalone, rest);
     if (first === 'help' && !mayBeDirectory) {

@@ -49,7 +49,7 @@ export interface ArchivePoint {
 const WAIT_MS = 1000;
 /** The pause that lets commits accumulate, so that they share a sync. */
 const BATCH_MS = 100;
-/** How often an idle archive records that it is complete. That takes about 200 KB a day. */
+/** The interval of an idle archive's 'complete' records, which take about 200 KB a day. */
 const IDLE_MARK_MS = 10_000;
 
 const TRANSIENT: readonly ErrorCode[] = [

@@ -46,6 +46,9 @@ test('retain turns retention on, changes one limit, and turns it off', async () 
 
 test('a database directory can still be named after a new command', async () => {
   const space = new Workspace();
+  await space.ok('data put a 1');
+  await space.ok('data backup --follow backup');
+  expect(await space.ok('archive backup')).toContain('restorable from');
   for (const name of ['archive', 'retain', 'copy-rows']) {
     await space.ok(`${name} put a 1`);
     expect(await space.ok(`${name} get a`)).toBe('1\n');

@@ -160,6 +160,25 @@ describe('replay', () => {
     expect(store.write(new Batch().delete(utf8('x')))).toBe(5001);
   });
 
+  test('a restore that is canceled at any step, or fills the disk, leaves no files', () => {
+    const { files } = archiveOf('xyz');
+    for (let count = 1; count <= 7; count++) {
+      const target = new MemoryFiles();
+      const steps = restoreUntil(files, target);
+      for (let step = 0; step < count; step++) steps.next();
+      expect(target.list().length > 0).toBe(count > 3); // the first pass writes nothing
+      expect(() => steps.throw(new Error('canceled'))).toThrow('canceled');
+      expect(target.list()).toEqual([]);
+    }
+    const whole = new FaultyFiles();
+    runSteps(restoreUntil(files, whole));
+    for (let capacityBytes = 0; capacityBytes < whole.usedBytes; capacityBytes += 40) {
+      const disk = new FaultyFiles({ capacityBytes });
+      expect(() => runSteps(restoreUntil(files, disk))).toThrow('FERRIS_NO_SPACE');
+      expect(disk.list()).toEqual([]);
+    }
+  });
+
   test('a power cut during a restore leaves the whole database or none', () => {
     const { files, history } = archiveOf('xyz');
     for (let call = 1, isDone = false; !isDone; call++) {

@@ -41,6 +41,7 @@ const IMPORT_RULE: Record<string, readonly string[]> = {
     ...folders('lsm txn raft wire replication distributed teaching sim api sql'),
   ],
   'engine/sql/': [...BELOW_LSM, ...folders('lsm txn api')],
+  'engine/sql/transfer/archive-summary.ts': [...BELOW_LSM, ...folders('lsm archive api sql')],
   'engine/sql/sim/': [...BELOW_LSM, ...folders('lsm txn distributed sim sql')],
   'engine/level/': [...BELOW_LSM, 'engine/lsm/', 'engine/api/'],
   'engine/': [],

@@ -4,18 +4,20 @@
 // or DELETE without WHERE, does not say how many rows it removed. The commits are therefore replayed
 // onto a temporary store, in which each range is counted just before it is deleted.
 
-import type { ArchiveReader } from '../engine/archive/reader.ts';
-import { Replay } from '../engine/archive/replay.ts';
-import { EMPTY_BYTES, sharedPrefixBytes, show } from '../engine/base/bytes.ts';
-import type { Files } from '../engine/env/files.ts';
-import { readBatch } from '../engine/lsm/batch.ts';
-import { formatPosition, type LoggedCommit, type Position } from '../engine/lsm/change-log.ts';
-import { KIND_DELETE, KIND_DELETE_RANGE } from '../engine/lsm/entry.ts';
-import type { ScanRange } from '../engine/lsm/scan.ts';
-import type { Store } from '../engine/lsm/store.ts';
-import { ChangeDecoder } from '../engine/sql/changes/decoder.ts';
-import { DEFAULT_PREFIX } from '../engine/sql/context.ts';
-import { dataPrefix } from '../engine/sql/storage/keys.ts';
+import { type ArchivePoint, runYielding } from '../../api/archive.ts';
+import { ArchiveReader } from '../../archive/reader.ts';
+import { Replay } from '../../archive/replay.ts';
+import { EMPTY_BYTES, sharedPrefixBytes, show } from '../../base/bytes.ts';
+import type { Files } from '../../env/files.ts';
+import { mountIgnoringLock, nodeFiles } from '../../env/node/files-node.ts';
+import { readBatch } from '../../lsm/batch.ts';
+import { formatPosition, type LoggedCommit, type Position } from '../../lsm/change-log.ts';
+import { KIND_DELETE, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
+import type { ScanRange } from '../../lsm/scan.ts';
+import type { Store } from '../../lsm/store.ts';
+import { ChangeDecoder } from '../changes/decoder.ts';
+import { DEFAULT_PREFIX } from '../context.ts';
+import { dataPrefix } from '../storage/keys.ts';
 
 /** The changes to one table or, if `table` is null, to the keys outside SQL. */
 export interface Tally {
@@ -35,8 +37,37 @@ export interface CommitSummary {
   readonly changes: readonly Tally[];
 }
 
-/** Calls `visit` for each commit, with the parts of an import combined, and yields after each. */
-export function* summarize(
+/** The interval that an archive can restore; see `ArchiveExtent`. */
+export interface ArchiveSummary {
+  readonly from: ArchivePoint;
+  readonly to: ArchivePoint;
+  readonly commits: number;
+  readonly segments: number;
+  readonly problem: string | null;
+}
+
+/** Calls `visit` for each commit, with the parts of an import combined. It needs Node. */
+export async function summarizeArchive(
+  directory: string,
+  scratchDirectory: string,
+  visit: (summary: CommitSummary) => void,
+  signal?: AbortSignal,
+): Promise<ArchiveSummary> {
+  const archive = mountIgnoringLock(directory);
+  const scratch = await nodeFiles(scratchDirectory).mount();
+  try {
+    const reader = new ArchiveReader(archive.files);
+    await runYielding(summarize(archive.files, reader, scratch.files, visit), signal);
+    const { oldest, newest, completeMs, commits, segments, problem = null } = reader.extent;
+    const from = { position: formatPosition(oldest), timeMs: oldest.timeMs };
+    const to = { position: formatPosition(newest), timeMs: completeMs };
+    return { from, to, commits, segments, problem };
+  } finally {
+    await Promise.all([archive.close(), scratch.close()]);
+  }
+}
+
+function* summarize(
   archive: Files,
   reader: ArchiveReader,
   scratch: Files,
