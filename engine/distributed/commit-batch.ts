@@ -4,7 +4,7 @@
 //     in the log         put a     | put b,     put c   | put d        enough to decide them
 //     as applied         put a=100,                       add d 1      those that committed
 
-import { concatBytes, copyOf } from '../base/bytes.ts';
+import { copyOf } from '../base/bytes.ts';
 import { putU32 } from '../base/little-endian.ts';
 import { Batch, BatchHeader, entryCountOf, walkBatch } from '../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../lsm/entry.ts';
@@ -30,7 +30,10 @@ const LOG_SERVER_FORMAT = list<CommitWrites>(
   struct({ stamps: list(varint, varint), openEnded: list(varint, varint), writes: shortBytes }),
 );
 const NO_VALUE = new Uint8Array(0);
+const EMPTY_HEADER = new Uint8Array(BatchHeader.size);
 const scratch = new ByteWriter();
+/** The scratch buffer never shrinks, so larger writes get their own. */
+const SCRATCH_BYTES_MAX = 2 << 20;
 
 export function batchName({ epoch, number }: BatchId): string {
   return `${epoch}.${number}`;
@@ -114,8 +117,12 @@ export function writesOfVersion(
 /** Joins the writes of several commits, in order. */
 function concatWrites(parts: readonly TailWrites[]): TailWrites {
   if (parts.length === 1) return parts[0] as TailWrites;
-  const entries = parts.map(({ batch }) => batch.subarray(BatchHeader.size));
-  const batch = concatBytes(new Uint8Array(BatchHeader.size), ...entries);
+  const sizeBytes = parts.reduce((sum, { batch }) => sum + batch.length, 0);
+  const writer = sizeBytes > SCRATCH_BYTES_MAX ? new ByteWriter(sizeBytes) : scratch;
+  writer.clear();
+  writer.raw(EMPTY_HEADER);
+  for (const { batch } of parts) writer.raw(batch.subarray(BatchHeader.size));
+  const batch = writer.take();
   const openEnded: number[] = [];
   let count = 0;
   for (const part of parts) {

@@ -34,7 +34,7 @@ test.for(['752fe175', '11223b8'])(
     const commits = await Array.fromAsync(db.changes({ after: oldest, follow: false }));
     expect(commits.map(({ changes }) => changes)).toMatchObject([
       [{ type: 'put', key: 'a' }],
-      [{ type: 'deleteRange', gte: '' }],
+      [{ type: 'deleteRange', gte: new Uint8Array(0) }],
       [{ type: 'put', key: 'b' }],
     ]);
   },

@@ -1,8 +1,8 @@
 // Converts committed transactions to the entries of the change log (keys.ts), and back.
 //
 //     header      retention | oldest position
-//     commits     for each: the indexes of its unbounded range deletes | its batch
-//     last part   time | the position of each commit in its batch | the rest of the commits
+//     version     time | the position of each commit in its batch | commit | commit | ...
+//     commit      the indexes of its unbounded range deletes | its batch
 //
 // A coordinator or a log server derives the entries from a version's writes, so they are the same on
 // every commit path and for clients of every release.
@@ -23,7 +23,7 @@ import {
 } from '../../wire/fields.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import { retention, type Version } from '../records.ts';
-import { LAST_PART, parsePartKey, partKey } from './keys.ts';
+import { HEAD_PART, parsePartKey, partKey } from './keys.ts';
 
 /** Small enough that a reader can check its position by reading one part again. */
 const PART_BYTES = 64 << 10;
@@ -41,49 +41,55 @@ export interface IndexedWrites extends TailWrites {
   readonly index: number;
 }
 
-/** Omits the commits that wrote nothing, which only serve to advance the version. */
+/**
+ * Omits the commits that wrote nothing, which only serve to advance the version.
+ * @param skipped the positions in the batch that are not in `committed`, in ascending order
+ */
 export function commitsToLog(
   committed: readonly TailWrites[],
   skipped: readonly number[],
 ): IndexedWrites[] {
-  const isSkipped = new Set(skipped);
   const commits: IndexedWrites[] = [];
-  let index = -1;
-  for (const { batch, openEnded } of committed) {
-    do index++;
-    while (isSkipped.has(index));
-    if (batch.length > BatchHeader.size) commits.push({ batch, openEnded, index });
+  let gaps = 0;
+  for (const [i, { batch, openEnded }] of committed.entries()) {
+    while (skipped[gaps] === i + gaps) gaps++;
+    if (batch.length > BatchHeader.size) commits.push({ batch, openEnded, index: i + gaps });
   }
   return commits;
 }
 
-const body = new ByteWriter();
-const lastPart = new ByteWriter();
+// Every coordinator encodes every commit, so these buffers are reused.
+const scratch = new ByteWriter();
+const smallPuts = new Batch(2 * PART_BYTES);
+const scratchKey = partKey(0);
 
-/** Returns the puts that add the commits of one version to the log. */
+/** Returns the puts that add a version's commits to the log. They are valid until the next call. */
 export function entriesOf(
   commits: readonly IndexedWrites[],
   version: Version,
   timeMs: number,
 ): TailWrites {
-  body.clear();
-  for (const commit of commits) commitFormat.write(body, commit);
-  const bytes = body.written;
-  const puts = new Batch(bytes.length + 128);
-  let at = 0;
-  for (; bytes.length - at > PART_BYTES; at += PART_BYTES)
-    puts.put(partKey(version, at / PART_BYTES), bytes.subarray(at, at + PART_BYTES));
-  lastPart.clear();
-  summaryFormat.write(lastPart, { timeMs, indexes: commits.map(({ index }) => index) });
-  lastPart.raw(bytes.subarray(at));
-  puts.put(partKey(version, LAST_PART), lastPart.written);
+  const writer = commits.some(({ batch }) => batch.length > PART_BYTES)
+    ? new ByteWriter()
+    : scratch;
+  writer.clear();
+  summaryFormat.write(writer, { timeMs, indexes: commits.map(({ index }) => index) });
+  for (const commit of commits) commitFormat.write(writer, commit);
+  const bytes = writer.written;
+  const isSmall = bytes.length <= PART_BYTES;
+  const puts = isSmall ? smallPuts : new Batch(bytes.length + PART_BYTES);
+  puts.clear();
+  for (let part = 1; part * PART_BYTES < bytes.length; part++)
+    puts.put(partKey(version, part), bytes.subarray(part * PART_BYTES, (part + 1) * PART_BYTES));
+  const head = isSmall ? bytes : bytes.subarray(0, PART_BYTES);
+  puts.put(partKey(version, HEAD_PART, scratchKey), head);
   return { batch: puts.bytes, openEnded: [] };
 }
 
-/** Returns the positions of the commits that a version's last part lists. */
-export function positionsIn(log: number, key: Uint8Array, last: ByteReader): Position[] {
+/** Returns the positions of the commits that a version's head lists. */
+export function positionsIn(log: number, key: Uint8Array, head: ByteReader): Position[] {
   const { version } = parsePartKey(key);
-  const { timeMs, indexes } = summaryFormat.read(last);
+  const { timeMs, indexes } = summaryFormat.read(head);
   return indexes.map((index) => ({ log, version, index, timeMs }));
 }
 
@@ -99,14 +105,14 @@ export class CommitAssembler {
 
   add(page: Uint8Array): void {
     readBatch(page, (_kind, key, value) => {
-      if (parsePartKey(key).part === LAST_PART) this.#finishVersion(key, new ByteReader(value));
+      if (parsePartKey(key).part === HEAD_PART) this.#finishVersion(key, new ByteReader(value));
       else this.#parts.push(value);
     });
   }
 
-  #finishVersion(key: Uint8Array, last: ByteReader): void {
-    const positions = positionsIn(this.#log, key, last);
-    const reader = new ByteReader(concatBytes(...this.#parts, last.rest()));
+  #finishVersion(key: Uint8Array, head: ByteReader): void {
+    const positions = positionsIn(this.#log, key, head);
+    const reader = new ByteReader(concatBytes(head.rest(), ...this.#parts));
     this.#parts = [];
     for (const position of positions) {
       const { batch: writes, openEnded } = commitFormat.read(reader);

@@ -1,11 +1,12 @@
 // The keys in which a cluster keeps its change log (PROTOCOL.md, rules 36 to 41).
 //
 //     prefix 'h'                   the header: the log's ID, its limits and its oldest position
-//     prefix 'v' version 0000      the commits of one version, in parts of 64 KiB
-//     prefix 'v' version 0001
-//     prefix 'v' version ffff      the last part, which also lists the commits and has their time
+//     prefix 'v' version 0001      the second 64 KiB of a version's commits
+//     prefix 'v' version 0002      the third, and so on
+//     prefix 'v' version ffff      its head: the first 64 KiB, which list the commits and their time
 //
-// Most versions have only the last part. The prefix is not at the very end of the key space, because
+// Most versions have only a head. It sorts last, so that it completes the version in a forward scan,
+// and is the first key of a reverse scan. The prefix is not at the very end of the key space, because
 // applications may store keys that consist of 0xff bytes.
 
 import { concatBytes, prefixEnd, utf8 } from '../../base/bytes.ts';
@@ -19,12 +20,17 @@ const COMMITS_PREFIX = concatBytes(PREFIX, utf8('v'));
 /** The reserved keys, which applications can neither read nor write. */
 export const LOG_SPAN = { start: PREFIX, end: prefixEnd(PREFIX) as Uint8Array };
 export const HEADER_KEY = concatBytes(PREFIX, utf8('h'));
-export const LAST_PART = 0xffff;
+export const HEAD_PART = 0xffff;
 
-/** Returns the key of one part of a version. The keys of a version start at part 0. */
-export function partKey(version: Version, part = 0): Uint8Array {
-  const key = new Uint8Array(COMMITS_PREFIX.length + VERSIONSTAMP_BYTES);
-  key.set(COMMITS_PREFIX);
+/**
+ * Returns the key of one part of a version. Part 0 is the lower bound of the version's keys.
+ * @param key an earlier result with the same part, to overwrite
+ */
+export function partKey(
+  version: Version,
+  part = 0,
+  key: Uint8Array = concatBytes(COMMITS_PREFIX, new Uint8Array(VERSIONSTAMP_BYTES)),
+): Uint8Array {
   writeVersionstamps(key, [COMMITS_PREFIX.length], version, part);
   return key;
 }

@@ -53,7 +53,8 @@ export class RetainedLog {
       newest !== undefined &&
       (newest.bytes + sizeBytes) * SEGMENTS_PER_LIMIT <= bytesMax &&
       (timeMs - newest.firstMs) * SEGMENTS_PER_LIMIT <= ageMsMax;
-    const { firstMs = timeMs, bytes = 0 } = (isOpen ? this.segments.pop() : undefined) ?? {};
+    if (isOpen) this.segments.pop();
+    const { firstMs, bytes } = isOpen ? newest : { firstMs: timeMs, bytes: 0 };
     const last = { log: this.oldest.log, version, index, timeMs };
     this.segments.push({ firstMs, last, bytes: bytes + sizeBytes + VERSION_BYTES });
   }

@@ -21,7 +21,7 @@ import {
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import { ByteReader } from '../../wire/byte-cursor.ts';
 import { CommitAssembler, type LogHeader, logHeader, positionsIn } from '../change-log/entries.ts';
-import { HEADER_KEY, LAST_PART, LOG_SPAN, partKey } from '../change-log/keys.ts';
+import { HEAD_PART, HEADER_KEY, LOG_SPAN, partKey } from '../change-log/keys.ts';
 import type { ReadPoint } from '../messages.ts';
 import { inspect } from './admin.ts';
 import type { Done } from './context.ts';
@@ -111,7 +111,7 @@ function* unreadRange(
   client: DatabaseClient,
   after: Position,
 ): Steps<LogResult<{ readonly range: PageRange }> | PositionFailure> {
-  const key = partKey(after.version, LAST_PART);
+  const key = partKey(after.version, HEAD_PART);
   const page = yield* readLatest(client, rangeOf({ start: key, end: successor(key) }));
   if (page.outcome !== 'ok') return page;
   const failure = checkPosition(after, page.header);
@@ -197,7 +197,7 @@ function* waitForWrite(
   });
 }
 
-/** Returns the positions that a page lists, if it consists of the last part of a version. */
+/** Returns the positions that a page lists, if it consists of the head of a version. */
 function listedIn({ entries }: Page, { log }: Position): Position[] {
   let positions: Position[] = [];
   readBatch(entries, (_kind, key, value) => {
