@@ -42,8 +42,8 @@ const CLUSTER_AND_ARCHIVE: readonly Bug[] = [
     'the log forgets unbounded deletes',
     'a consumer deletes less than the database did',
     ENTRIES,
-    'commits.push({ batch, openEnded, index })',
-    'commits.push({ batch, openEnded: [], index })',
+    'commits.push({ batch, openEnded, index: i + gaps })',
+    'commits.push({ batch, openEnded: [], index: i + gaps })',
   ],
   [
     'a range delete reaches the log',
