@@ -1,7 +1,7 @@
 // Runs each release on a directory that retains its changes. The release must refuse it without
 // modifying it, and must open it again once retention is off.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { open } from '../../engine/index.ts';
@@ -38,8 +38,15 @@ test.for(['e2ff2b3', '11223b8', '9ec5d873', '752fe175'])(
     const before = contentsOf(directory);
     const refusal = /FERRIS_UNSUPPORTED.*format version 2/;
     await expect(released.open(options())).rejects.toThrow(refusal);
-    await expect(released.repair(options().files)).rejects.toThrow(refusal);
     expect(contentsOf(directory)).toEqual(before);
+
+    // A release's repair treats an unknown format as a lost manifest, and must keep all the data.
+    const copy = join(checkout, 'copy');
+    cpSync(directory, copy, { recursive: true });
+    await released.repair(released.nodeFiles(copy));
+    db = await open({ files: nodeFiles(copy) });
+    expect([(await db.scan().all()).length, await db.changeLog()]).toEqual([4, undefined]);
+    await db.close();
 
     db = await open({ files: nodeFiles(directory) });
     await db.retainChanges(false);

@@ -104,6 +104,7 @@ class Run {
   #consume(): void {
     const status = this.#store.changeLog.status();
     if (status === undefined) return;
+    expect(status.oldest.version).toBeLessThanOrEqual(this.#store.durableSequence);
     if (this.#consumer && comparePositions(this.#consumer.after, status.oldest) < 0) {
       expect(() => commitsOf(this.#store, this.#consumer?.after)).toThrow('POSITION_EXPIRED');
       this.counts.expired++;
