@@ -18,7 +18,12 @@ const IMPORT_RULE: Record<string, readonly string[]> = {
   'engine/lsm/wal/': [...BELOW_LSM, ...SHARED_BY_LSM],
   'engine/lsm/memtable/': [...BELOW_LSM, ...SHARED_BY_LSM],
   'engine/lsm/table/': [...BELOW_LSM, ...SHARED_BY_LSM],
-  'engine/lsm/manifest/': [...BELOW_LSM, ...SHARED_BY_LSM, 'engine/lsm/wal/'],
+  'engine/lsm/manifest/': [
+    ...BELOW_LSM,
+    ...SHARED_BY_LSM,
+    'engine/lsm/wal/',
+    'engine/lsm/change-log.ts',
+  ],
   'engine/lsm/': BELOW_LSM,
   'engine/txn/': [...BELOW_LSM, 'engine/lsm/'],
   'engine/raft/': [...BELOW_LSM],

@@ -129,8 +129,7 @@ export class ChangeChecker {
       more: false,
     };
     const version = this.#offsetOf(expected);
-    const read = { type: 'storage.read', version, timeMs, entries: entries.bytes } as const;
-    const wrong = this.#oracle.check({ ...read, ...range });
+    const wrong = this.#oracle.check({ ...range, version, timeMs, entries: entries.bytes });
     if (wrong !== undefined) this.fail(`a restore until ${JSON.stringify(until)}: ${wrong}`);
   }
 

@@ -18,7 +18,7 @@ import { fold } from '../../lsm/operators.ts';
 import type { DatabaseEvent } from '../../trace/events-database.ts';
 
 type Applied = Extract<DatabaseEvent, { type: 'coordinator.apply' }>;
-type Answered = Extract<DatabaseEvent, { type: 'storage.read' }>;
+type Answered = Omit<Extract<DatabaseEvent, { type: 'storage.read' }>, 'type'>;
 
 interface Change {
   readonly version: number;
