@@ -4,7 +4,7 @@
 //     in the log         put a     | put b,     put c   | put d        enough to decide them
 //     as applied         put a=100,                       add d 1      those that committed
 
-import { concatBytes, copyOf } from '../base/bytes.ts';
+import { copyOf } from '../base/bytes.ts';
 import { putU32 } from '../base/little-endian.ts';
 import { Batch, BatchHeader, entryCountOf, walkBatch } from '../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../lsm/entry.ts';
@@ -12,6 +12,8 @@ import { expiresMsOf, writeExpiry } from '../lsm/expiry.ts';
 import { writeVersionstamps } from '../txn/versionstamp.ts';
 import { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
 import { list, shortBytes, struct, varint } from '../wire/fields.ts';
+import { commitsToLog, entriesOf } from './change-log/entries.ts';
+import { avoidingLog } from './change-log/protection.ts';
 import type { StoredWrites, TailWrites } from './coordinator/tail.ts';
 import type { BatchId, Commit, Version } from './records.ts';
 
@@ -21,11 +23,17 @@ import type { BatchId, Commit, Version } from './records.ts';
  */
 type CommitWrites = Pick<Commit, 'writes' | 'stamps' | 'openEnded'>;
 
+/** What the coordinators have decided about a batch. */
+export type BatchOutcome = Pick<StoredWrites, 'timeMs' | 'skipped' | 'isLogged'>;
+
 const LOG_SERVER_FORMAT = list<CommitWrites>(
   struct({ stamps: list(varint, varint), openEnded: list(varint, varint), writes: shortBytes }),
 );
 const NO_VALUE = new Uint8Array(0);
+const EMPTY_HEADER = new Uint8Array(BatchHeader.size);
 const scratch = new ByteWriter();
+/** The scratch buffer never shrinks, so larger writes get their own. */
+const SCRATCH_BYTES_MAX = 2 << 20;
 
 export function batchName({ epoch, number }: BatchId): string {
   return `${epoch}.${number}`;
@@ -81,20 +89,40 @@ export function resolveWrites(
 export function resolveContents(
   contents: Uint8Array,
   version: Version,
-  { timeMs, skipped }: Pick<StoredWrites, 'timeMs' | 'skipped'>,
+  outcome: BatchOutcome,
 ): TailWrites {
+  const { timeMs, skipped } = outcome;
   const isSkipped = new Set(skipped);
   const resolved = LOG_SERVER_FORMAT.read(new ByteReader(contents)).map((commit, position) =>
     resolveWrites(commit, version, position, timeMs),
   );
-  return concatWrites(resolved.filter((_, position) => !isSkipped.has(position)));
+  return writesOfVersion(
+    resolved.filter((_, position) => !isSkipped.has(position)),
+    version,
+    outcome,
+  );
+}
+
+/** Joins the writes of the transactions that committed, and adds their entries in the change log. */
+export function writesOfVersion(
+  committed: readonly TailWrites[],
+  version: Version,
+  { timeMs, skipped, isLogged }: BatchOutcome,
+): TailWrites {
+  if (!isLogged) return concatWrites(committed);
+  const entries = entriesOf(commitsToLog(committed, skipped), version, timeMs);
+  return concatWrites([...committed.map(avoidingLog), entries]);
 }
 
 /** Joins the writes of several commits, in order. */
-export function concatWrites(parts: readonly TailWrites[]): TailWrites {
+function concatWrites(parts: readonly TailWrites[]): TailWrites {
   if (parts.length === 1) return parts[0] as TailWrites;
-  const entries = parts.map(({ batch }) => batch.subarray(BatchHeader.size));
-  const batch = concatBytes(new Uint8Array(BatchHeader.size), ...entries);
+  const sizeBytes = parts.reduce((sum, { batch }) => sum + batch.length, 0);
+  const writer = sizeBytes > SCRATCH_BYTES_MAX ? new ByteWriter(sizeBytes) : scratch;
+  writer.clear();
+  writer.raw(EMPTY_HEADER);
+  for (const { batch } of parts) writer.raw(batch.subarray(BatchHeader.size));
+  const batch = writer.take();
   const openEnded: number[] = [];
   let count = 0;
   for (const part of parts) {

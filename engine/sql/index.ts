@@ -10,6 +10,7 @@ export type {
   QueryResult,
   ResultRow,
   ResultValue,
+  SqlChange,
   SqlConnection,
   SqlConnectOptions,
   SqlDatabase,

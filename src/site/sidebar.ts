@@ -71,6 +71,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/keys-and-values',
           'start/transactions',
           'start/live-queries',
+          'start/change-streams',
           'start/sql',
           'start/sql-data',
           'start/sql-apps',
@@ -82,7 +83,12 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
       },
       {
         label: 'Running a cluster',
-        items: ['start/run-a-cluster', 'start/operate-a-cluster', 'start/backup-and-recovery'],
+        items: [
+          'start/run-a-cluster',
+          'start/operate-a-cluster',
+          'start/backup-and-recovery',
+          'start/point-in-time-recovery',
+        ],
       },
       {
         label: 'Reference',

@@ -10,11 +10,14 @@
 // itself, at the latest when the client's timeout expires. It does not wait for the reads of
 // subscriptions, which retry for as long as the cluster is down.
 
-import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, text } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+import { isLogKey } from '../../distributed/change-log/keys.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX, positionIn } from '../../distributed/records.ts';
 import { BatchHeader, readBatch, walkBatch } from '../../lsm/batch.ts';
-import { type EntryKind, KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
+import { notRetained, type Position } from '../../lsm/change-log.ts';
+import { KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
@@ -32,13 +35,13 @@ import type {
 import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { BackgroundRange } from '../subscription.ts';
 import { ClusterAdmin } from './cluster-admin.ts';
+import { ClusterChanges } from './cluster-changes.ts';
 import {
   accepted,
   type ClusterClient,
   closed,
-  holdLost,
-  noReplica,
   noResponse,
+  readFailed,
   released,
   tooLarge,
   tooOld,
@@ -87,6 +90,7 @@ export class ClusterBackend implements Backend {
   /** The read versions of subscriptions, whose reads `close` does not wait for. */
   readonly #backgroundReadPoints = new WeakSet<Promise<ClusterReadPoint>>();
   readonly #holds: ClusterHolds;
+  readonly #changes: ClusterChanges;
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
   readonly #inFlight = new Set<Promise<unknown>>();
@@ -114,12 +118,18 @@ export class ClusterBackend implements Backend {
     this.#client = client;
     this.#holds = new ClusterHolds(client, nextHoldId);
     this.#end = end;
+    this.#changes = new ClusterChanges(client, () => this.#assertOpen());
     this.admin = new ClusterAdmin(client, {
+      changes: this.#changes,
       assertOpen: () => this.#assertOpen(),
       write: (batch) => this.write(batch, undefined, undefined),
       readAll: async () => {
         const held = await this.#track(() => this.#holds.take(ALL_KEYS));
-        return { version: held.version, batches: this.#allEntriesAt(held) };
+        const position = await this.#changes.positionAt(held).catch((error: unknown) => {
+          void this.#holds.release(held.hold);
+          throw error;
+        });
+        return { version: held.version, position, batches: this.#allEntriesAt(held) };
       },
     });
   }
@@ -211,7 +221,7 @@ export class ClusterBackend implements Backend {
       reads = request.reads;
     }
     const result = { conflict: undefined, versionstamp: undefined };
-    if (walkBatch(writes, checkKeySize).count === 0) return result;
+    if (checkKeys(writes) === 0) return result;
     const sizeBytes = writes.length + reads.length + touched.length;
     if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge('commit', sizeBytes, COMMIT_BYTES_MAX);
     const body = {
@@ -227,6 +237,7 @@ export class ClusterBackend implements Backend {
     if (outcome === 'done')
       return { ...result, versionstamp: versionstampOf(version, positionIn(key)) };
     if (outcome === 'conflict') return { ...result, conflict: key };
+    if (key.length > 0) throw new FerrisError('FERRIS_TOO_LARGE', text(key));
     throw outcome === 'too old' ? tooOld() : noResponse();
   }
 
@@ -293,6 +304,14 @@ export class ClusterBackend implements Backend {
     void this.#holds.release((await readPoint)?.hold);
   }
 
+  positionOf(snapshot: SnapshotId): Promise<Position> {
+    return this.#track(async () => {
+      const position = await this.#changes.positionAt(await this.#readPointOf(snapshot));
+      if (position === undefined) throw notRetained();
+      return position;
+    });
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -304,6 +323,7 @@ export class ClusterBackend implements Backend {
 
   async #close(): Promise<void> {
     for (const ended of this.#watches.values()) ended.abort(closed());
+    this.#changes.close();
     await Promise.all([...this.#inFlight].map((call) => call.catch(() => {})));
     await this.admin.close();
     await this.#holds.releaseAll();
@@ -368,8 +388,7 @@ export class ClusterBackend implements Backend {
       readPoint: { version, timeMs },
       hold,
     });
-    if (result.outcome === 'too old') throw hold === undefined ? tooOld() : holdLost();
-    if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noResponse();
+    if (result.outcome !== 'ok') throw readFailed(result, hold);
     const entries = result.entries as Uint8Array<ArrayBuffer>;
     if (form === 'expiring') toLocalExpiries(entries, readPoint);
     return { ...result, entries };
@@ -414,8 +433,14 @@ export class ClusterBackend implements Backend {
 
 const EMPTY_BATCH = new Uint8Array(BatchHeader.size);
 
-/** Rejects a key that a storage server could not store, because it adds a prefix of one byte. */
-function checkKeySize(kind: EntryKind, keyAt: number, keyEnd: number): void {
-  if (keyEnd - keyAt >= KEY_BYTES_MAX && kind !== KIND_DELETE_RANGE)
-    throw tooLarge('key', keyEnd - keyAt, KEY_BYTES_MAX - 1);
+/** Rejects the keys that a cluster would not store, and returns the number of writes. */
+function checkKeys(writes: Uint8Array): number {
+  return walkBatch(writes, (kind, keyAt, keyEnd) => {
+    if (kind === KIND_DELETE_RANGE) return;
+    // A storage server adds a prefix of one byte.
+    if (keyEnd - keyAt >= KEY_BYTES_MAX) throw tooLarge('key', keyEnd - keyAt, KEY_BYTES_MAX - 1);
+    if (!isLogKey(writes, keyAt, keyEnd)) return;
+    const message = 'this key is reserved for the change log of the cluster; use another prefix';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }).count;
 }

@@ -29,11 +29,11 @@
 import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import type { Pause } from '../../lsm/ingest.ts';
+import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
-import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Latencies } from './latencies.ts';
 import type { Receipts } from './receipts.ts';
@@ -61,7 +61,7 @@ export class StoreDriver {
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
   /** Callbacks to run when more data becomes durable or the file system fails. */
   #durabilityWaiters: (() => void)[] = [];
-  /** The number of imports that are being installed, which blocks writes. */
+  /** The number of imports and retention settings that are being installed, which blocks writes. */
   #installs = 0;
   #pumping = false;
   /** The number of early commits since the last step. */
@@ -104,6 +104,11 @@ export class StoreDriver {
     const { failure } = this.#volume.files;
     if (failure?.place.removed) throw failure;
     return this.#store;
+  }
+
+  /** True once the store is closing or has crashed. */
+  get hasEnded(): boolean {
+    return this.#ended;
   }
 
   /** Implements `Backend.write`. See `WriteRequest` for the other parameters. */
@@ -201,7 +206,7 @@ export class StoreDriver {
     }
   }
 
-  /** Blocks writes while an import is installed. @throws FERRIS_IO if the storage was removed */
+  /** Blocks writes during `install`. @throws FERRIS_IO if the storage was removed */
   async withoutWrites(install: () => Promise<void>): Promise<void> {
     this.#installs++;
     try {

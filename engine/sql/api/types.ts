@@ -1,5 +1,6 @@
 // The types of the public SQL API, which `sqlDatabase` (../database.ts) implements.
 
+import type { ChangeStream, ChangeStreamOptions } from '../../api/change-stream.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
@@ -35,6 +36,27 @@ export interface QueryResult<R = ResultValue[]> {
   /** The query plan, if the statement is an EXPLAIN. */
   readonly plan: PlanNode | undefined;
 }
+
+/**
+ * A change to the rows or the schema of a table. `table` is the table's name after the change, and
+ * `key` is the row's primary key. If the table has no primary key, or a flexible or collated one,
+ * its rows are stored under a hidden integer, and `key` is `{ rowid }`.
+ */
+export type TableChange = { readonly table: string } & (
+  | { readonly type: 'put'; readonly key: ResultRow; readonly row: ResultRow }
+  | { readonly type: 'delete'; readonly key: ResultRow }
+  | { readonly type: 'deleteAll' }
+  | { readonly type: 'createTable'; readonly columns: string[]; readonly keyColumns: string[] }
+  | { readonly type: 'renameTable'; readonly from: string }
+  | { readonly type: 'dropTable' }
+  /** `value` is the column's value in the existing rows. */
+  | { readonly type: 'addColumn'; readonly column: string; readonly value: ResultValue }
+  | { readonly type: 'renameColumn'; readonly column: string; readonly from: string }
+  | { readonly type: 'dropColumn'; readonly column: string }
+);
+
+/** A copy starts with `reset`, which tells the consumer to discard all of its tables. */
+export type SqlChange = TableChange | { readonly type: 'reset'; readonly table?: undefined };
 
 /** Runs SQL statements. A statement that fails writes nothing. */
 export interface SqlStatements {
@@ -83,6 +105,13 @@ export interface SqlDatabase extends SqlStatements {
     listener: (rows: R[]) => void,
     options?: SubscribeOptions,
   ): () => void;
+  /**
+   * Like `Database.changes`, for the rows and the schema of all tables. Its positions include the
+   * schema, so they grow with the number of columns. It accepts the position of a snapshot too, if no
+   * table of that time has been altered or dropped since.
+   * @throws FERRIS_CORRUPTION if a key-value write has damaged a table; the errors of `db.changes`
+   */
+  changes(options?: ChangeStreamOptions): ChangeStream<SqlChange>;
   /**
    * Returns an object whose statements run in `tx`, so that they commit together with each other
    * and with the transaction's key-value operations. They run in the order of the calls.
