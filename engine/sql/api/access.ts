@@ -108,9 +108,9 @@ export class SnapshotAccess implements Access {
     return readKeys(this.#backend, source, keys, this.#snapshot);
   }
 
-  scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
+  scan({ start, end, reverse, limit, bytesMax }: ScanRequest): Promise<Entry[]> {
     const range = { gte: start, lt: end, reverse, limit };
-    return readEntries(openPages(this.#backend, range, this.hold()));
+    return readEntries(openPages(this.#backend, range, this.hold()), bytesMax);
   }
 
   write(): never {

@@ -72,10 +72,12 @@ export function sorted(
   keys: readonly SortKey[],
   { limit }: Select,
   execution: Execution,
+  isPresorted = false,
 ): Operator {
   if (keys.length === 0) return input;
   const { rows, cost } = input.estimate;
   const sort = new Sort(input, keys, limit !== undefined, execution);
+  sort.isPresorted = isPresorted;
   return sort.expect(rows, cost + heldRowsCost(rows, Infinity));
 }
 

@@ -33,7 +33,7 @@ import type { Relation } from './relation.ts';
 import type { QueryScope } from './scope.ts';
 
 /** The statistics of a table, or what probes have found in their place. */
-export interface TableFacts extends TableStatistics {
+export interface TableFacts extends Omit<TableStatistics, 'probedRows'> {
   /** The number of entries that an index has for some terms. */
   readonly probed?: readonly { index: Index; terms: readonly Term[]; entries: number }[];
   /** The share of a few rows that passed each condition that no index serves. */

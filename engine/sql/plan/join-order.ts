@@ -9,7 +9,8 @@
 //
 // There are 2^n sets, so with many tables it keeps only the best few of each size, as SQLite does.
 //
-// 1. A relation that no condition links to the plan is added only if no linked one can be.
+// 1. A relation that no condition links to the plan is added only if no linked one can be, or if
+//    it has a single row.
 // 2. The inner table of an outer join or CROSS JOIN follows the tables that are written before it,
 //    and no table moves across a right or full join.
 // 3. A recursive step starts with its work table.
@@ -123,7 +124,8 @@ export class JoinSearch {
           relations & bit && relations & joined && (relations & ~(joined | bit)) === 0,
       );
     const linked = allowed.filter(isLinked);
-    return linked.length > 0 ? linked : allowed;
+    if (linked.length === 0) return allowed;
+    return allowed.filter((one) => linked.includes(one) || this.#sources.isPoint(one));
   }
 
   #start(relation: Relation, source: Source, share: number): JoinStep {

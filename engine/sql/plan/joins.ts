@@ -17,6 +17,8 @@ export interface PlannedFrom {
   readonly root: Operator;
   /** True if the rows are in the requested order, and need no sort. */
   readonly isOrdered: boolean;
+  /** True if they are only in the order of its first key. */
+  readonly isPresorted?: boolean;
   /** Estimates the number of distinct combinations of some expressions. */
   countGroups(keys: readonly PlannedExpression[]): number;
 }

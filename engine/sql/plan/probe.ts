@@ -12,7 +12,7 @@
 import { hex } from '../../base/bytes.ts';
 import { scanRanges } from '../query/key-ranges.ts';
 import { nullRow } from '../query/operator.ts';
-import { type KeyRange, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
+import { type Entry, type KeyRange, rangeAfter, type Source, type Steps } from '../requests.ts';
 import type { Distribution } from '../statistics/stored.ts';
 import { ValueReader } from '../storage/codec.ts';
 import { readPart } from '../storage/key-parts.ts';
@@ -36,6 +36,7 @@ import { positionBetween } from './interpolate.ts';
 import type { Relation } from './relation.ts';
 
 const PAGE_ENTRIES = 16;
+const PAGE_BYTES_MAX = 256 << 10;
 /** The values of a one-column primary key are usually spread evenly, so fewer of them show the size of a table. */
 const TABLE_PAGE_ENTRIES = 5;
 /** The number of probes for one statement, after which the remaining estimates are guesses. */
@@ -74,6 +75,11 @@ export function* probeTable(
   };
 }
 
+/** Estimates the number of rows in a table from a few of its keys. */
+export function* probeRows({ primaryKey }: Table): Steps<number> {
+  return (yield* probe(primaryKey)).entries;
+}
+
 /** Probes the ranges whose bounds are known. The result starts with those of the most terms. */
 function* probeKnownRanges(
   table: Table,
@@ -91,7 +97,9 @@ function* probeKnownRanges(
       const [ranges, usesParameters] = facts.watch(() => knownRanges(table, path, condition));
       if (ranges === undefined || facts.probes.size >= PROBES_MAX) continue;
       const entries = yield* countEntries(path.index, ranges, facts.probes);
-      probed.push({ index, terms, entries: Math.min(entries, rows) });
+      // Text often forms clusters. If the result is impossible, only the two limits are known.
+      const plausible = entries > 3 * rows ? Math.sqrt(2 * PAGE_ENTRIES * rows) : entries;
+      probed.push({ index, terms, entries: Math.min(plausible, rows) });
       const measure = (): Steps<number> =>
         countEntries(path.index, knownRanges(table, path, condition) ?? []);
       if (usesParameters) assumptions.push([entries, measure]);
@@ -164,32 +172,43 @@ function* probe(
 ): Steps<Probe> {
   const name = earlier && `${hex(range.start)} ${hex(range.end)} ${page}`;
   if (name && earlier.has(name)) return earlier.get(name)!;
-  const source: Source = { ...index.source, kind: 'statistics' };
-  const first = yield* scanPage(source, range, page);
-  const rest = first.length === page && rangeAfter(range, first.at(-1)![0]);
-  const last = rest ? yield* scanPage(source, rest, page, true) : [];
-  const read = [...first, ...last.toReversed()];
+  const first = yield* readPage(index, range, page, false);
+  const rest = first.isFull && rangeAfter(range, first.entries.at(-1)![0]);
+  const last = rest ? yield* readPage(index, rest, page, true) : { entries: [], isFull: false };
+  const read = [...first.entries, ...last.entries.toReversed()];
   const keys = read.map(([key]) => valuesOfKey(index, key));
-  const result = {
-    read,
-    keys,
-    entries: last.length < page ? keys.length : extrapolate(keys, page),
-  };
-  if (name) earlier.set(name, result);
-  return result;
+  const entries = last.isFull ? extrapolate(keys, first.entries.length) : keys.length;
+  if (name) earlier.set(name, { read, keys, entries });
+  return { read, keys, entries };
 }
 
-/** Estimates the number of entries in a range from the keys of its first and its last page. */
-function extrapolate(keys: readonly Row[], page: number): number {
+/** Reads one end of a range. Unless the page is full, the range has no other entries. */
+function* readPage(
+  index: Index,
+  range: KeyRange,
+  limit: number,
+  reverse: boolean,
+): Steps<{ entries: Entry[]; isFull: boolean }> {
+  const source: Source = { ...index.source, kind: 'statistics' };
+  const bytesMax = PAGE_BYTES_MAX;
+  const entries = (yield { kind: 'scan', source, ...range, reverse, limit, bytesMax }) as Entry[];
+  const bytes = entries.reduce((sum, [, value]) => sum + value.length, 0);
+  return { entries, isFull: entries.length === limit || bytes > bytesMax };
+}
+
+/** Estimates the entries in a range from the keys at its ends, of which `split` are from its start. */
+function extrapolate(keys: readonly Row[], split: number): number {
   const first = keys[0]!;
   const last = keys.at(-1)!;
   const part = first.findIndex((value, at) => compareValues(value, last[at]!) !== 0);
   const positionOf = (key: Row): number =>
     positionBetween(first[part] ?? null, last[part] ?? null, key[part] ?? null) ?? NaN;
-  const entriesIf = (covered: number): number =>
-    covered > 0 ? Math.min(ENTRIES_MAX, 1 + (page - 1) / covered) : ENTRIES_GUESS;
+  const entriesIf = (count: number, covered: number): number =>
+    covered > 0 ? Math.min(ENTRIES_MAX, 1 + (count - 1) / covered) : ENTRIES_GUESS;
   // With skewed values, one page suggests far too many entries and the other far too few.
-  const product = entriesIf(positionOf(keys[page - 1]!)) * entriesIf(1 - positionOf(keys[page]!));
+  const product =
+    entriesIf(split, positionOf(keys[split - 1]!)) *
+    entriesIf(keys.length - split, 1 - positionOf(keys[split]!));
   return Math.max(keys.length, Math.round(Math.sqrt(product)));
 }
 

@@ -197,7 +197,7 @@ class SimpleSelect implements ResolvedQuery {
       root = new Distinct(root, collationsOf(results), execution);
       root.expect(Math.min(rows, input.countGroups(results)), cost + rowsCost(rows));
     }
-    if (needsSort) root = sorted(root, this.#sortKeys, this.#select, execution);
+    if (needsSort) root = sorted(root, this.#sortKeys, this.#select, execution, input.isPresorted);
     root = this.#limit.apply(root);
     if (!needsSort || this.#values.length === results.length) return root;
     const withoutSortKeys = this.columns.map(({ name }, at) =>
@@ -238,12 +238,7 @@ class SimpleSelect implements ResolvedQuery {
   /** Plans the rows from which the select list is computed. */
   *#planRows(from: FromRequest): Steps<PlannedFrom> {
     const scope = this.#scope;
-    if (!this.summarizes)
-      return yield* planFrom(scope, {
-        ...from,
-        order: this.#sortKeys,
-        limit: this.#limit.wanted(),
-      });
+    if (!this.summarizes) return yield* this.#planSortedRows(from);
     const input = yield* this.#isGrouped ? this.#planGroups(from) : planFrom(scope, from);
     if (this.#windows.length === 0) return input;
     // As in SQLite, the first window is computed last, so the rows stay in its order.
@@ -255,6 +250,20 @@ class SimpleSelect implements ResolvedQuery {
       root.expect(rows, cost + heldRowsCost(rows, Infinity));
     }
     return { ...input, root, isOrdered: false };
+  }
+
+  /** Tries to provide the order of ORDER BY, or under a LIMIT, at least that of its first key. */
+  *#planSortedRows(from: FromRequest): Steps<PlannedFrom> {
+    const scope = this.#scope;
+    const order = this.#sortKeys;
+    const limit = this.#limit.wanted();
+    const whole = yield* planFrom(scope, { ...from, order, limit });
+    // Planning a view twice at each level of nesting would take exponential time.
+    const hasView = scope.relations.some(({ query }) => query !== undefined);
+    if (whole.isOrdered || order.length < 2 || limit === Infinity || hasView) return whole;
+    const ties = whole.root.estimate.rows / whole.countGroups([order[0]!.expression]);
+    const partly = yield* planFrom(scope, { ...from, order: [order[0]!], limit: limit + ties });
+    return partly.isOrdered ? { ...partly, isOrdered: false, isPresorted: true } : whole;
   }
 
   /** Plans everything up to and including HAVING, for a query with GROUP BY or aggregates. */

@@ -135,7 +135,7 @@ export class Sources {
     const facts = factsOf(execution);
     yield* facts.readStatistics();
     for (const relation of tables) {
-      let known = facts.statisticsOf(relation.table!);
+      let known: TableFacts | undefined = facts.statisticsOf(relation.table!);
       if (this.#isCompared) known ??= yield* this.#probe(relation);
       if (known !== undefined) this.estimator.tables.set(relation, known);
     }

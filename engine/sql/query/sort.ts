@@ -1,5 +1,6 @@
 // ORDER BY, when no index returns the rows in order. A sort must read all of its input before it
-// can return the first row, even under a LIMIT.
+// can return the first row, even under a LIMIT. The exception is input that an index has already
+// ordered by the first key, which can end once that key changes after the last wanted row.
 
 import { formatOrderTerm } from '../plan/format-expression.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
@@ -16,6 +17,8 @@ export interface SortKey extends ColumnOrder {
 
 /** A stable sort. Directly below a Limit, it is a top-N sort, which holds at most 2N rows. */
 export class Sort extends Operator {
+  /** True if the input is in the order of the first key. */
+  isPresorted = false;
   readonly #input: Operator;
   readonly #keys: readonly SortKey[];
   readonly #isTopN: boolean;
@@ -37,9 +40,15 @@ export class Sort extends Operator {
     let kept: Row[] = [];
     /** The last of the best `count` rows so far. A row that does not precede it is not needed. */
     let cutoff: Row | undefined;
+    const firstKey = this.#keys.slice(0, 1);
+    let seen = 0;
+    /** In presorted input, the row at position `count`. Only rows that tie with it can displace it. */
+    let boundary: Row | undefined;
 
     const add = (rows: Row[]): boolean => {
       for (const row of rows) {
+        if (boundary !== undefined && compareRows(firstKey, row, boundary) !== 0) return false;
+        if (this.isPresorted && ++seen === count) boundary = row;
         if (cutoff !== undefined && compare(row, cutoff) >= 0) continue;
         this.#memory.add(rowBytes(row));
         if (kept.push(row) < 2 * count) continue;
@@ -50,7 +59,7 @@ export class Sort extends Operator {
       }
       return true;
     };
-    yield* this.#input.run(add, Infinity);
+    yield* this.#input.run(add, this.isPresorted ? count + 1 : Infinity);
     yield* this.emitAll(kept.sort(compare).slice(0, count), sink);
     this.#memory.release();
   }

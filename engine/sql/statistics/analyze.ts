@@ -11,6 +11,7 @@
 import { type ErrorCode, isFerrisError } from '../../base/errors.ts';
 import { commitSeparately } from '../change/retry.ts';
 import type { SqlContext } from '../context.ts';
+import { probeRows } from '../plan/probe.ts';
 import { type Steps, write } from '../requests.ts';
 import { readIndex } from '../schema/indexes.ts';
 import { listTables, readTable } from '../storage/catalog.ts';
@@ -18,11 +19,12 @@ import { statisticsKey } from '../storage/keys.ts';
 import { isUnusable } from '../storage/load-marks.ts';
 import type { Table } from '../storage/schema.ts';
 import { collect, type Run } from './collect.ts';
-import { readStatistics } from './stored.ts';
+import { readStatistics, type TableStatistics } from './stored.ts';
 import { subjectsOf } from './subjects.ts';
 
 /** PRAGMA optimize analyzes a table this small again, which is quick unless the table has grown. */
 const SMALL_TABLE_ROWS = 1000;
+const SIZE_CHANGE_MAX = 0.2;
 /** The database is read-only, or it has tables in a newer format. */
 const IGNORED_ERRORS: readonly ErrorCode[] = ['FERRIS_READ_ONLY', 'FERRIS_UNSUPPORTED'];
 
@@ -38,16 +40,21 @@ export function analyze(context: SqlContext, name?: string): Steps<void> {
   });
 }
 
-/** Analyzes the tables that were small at their last analysis, or lack any of their statistics. */
+/** Analyzes the tables that were small at their last analysis, have changed size, or lack statistics. */
 export function optimize(context: SqlContext): Steps<void> {
   return analyzeTables(context, function* () {
     const tables = yield* listTables(context);
     const stored = yield* readStatistics(context, tables);
-    return tables.filter((table, i) => {
-      const { rows = 0, distributions = [] } = stored[i] ?? {};
-      return rows < SMALL_TABLE_ROWS || distributions.length < subjectsOf(table).length;
-    });
+    const due: Table[] = [];
+    for (const [i, table] of tables.entries()) if (yield* isDue(table, stored[i])) due.push(table);
+    return due;
   });
+}
+
+function* isDue(table: Table, stored: TableStatistics | undefined): Steps<boolean> {
+  if (stored === undefined || stored.rows < SMALL_TABLE_ROWS) return true;
+  if (stored.distributions.length < subjectsOf(table).length) return true;
+  return Math.abs((yield* probeRows(table)) / stored.probedRows - 1) > SIZE_CHANGE_MAX;
 }
 
 function* analyzeTables(context: SqlContext, choose: () => Steps<Table[]>): Steps<void> {

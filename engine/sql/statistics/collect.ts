@@ -6,6 +6,7 @@
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
+import { probeRows } from '../plan/probe.ts';
 import { type Entry, type KeyRange, PAUSE, rangeAfter, type Steps, scanPage } from '../requests.ts';
 import { ValueReader } from '../storage/codec.ts';
 import { readPart } from '../storage/key-parts.ts';
@@ -57,7 +58,8 @@ export function* collect(
     distributions.push(encodeWithin(unitBytes * weightOf(subject), subject, key, keyEnds));
     yield PAUSE;
   }
-  return encodeStatistics({ rows, partialEntries }, sampled.length, distributions);
+  const probedRows = yield* run(() => probeRows(table));
+  return encodeStatistics({ rows, probedRows, partialEntries }, sampled.length, distributions);
 }
 
 /** Halves the detail of a distribution until it fits in `bytesMax`. */

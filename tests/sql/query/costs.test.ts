@@ -97,6 +97,7 @@ describe.for(['probes', 'statistics'] as const)('with %s', (mode) => {
     ["SELECT id FROM users WHERE name GLOB 'User19*'", 11, 22],
     ["SELECT id FROM orders WHERE status = 'done' ORDER BY created DESC LIMIT 5", 5, 30],
     ["SELECT id FROM orders WHERE status = 'open' ORDER BY created LIMIT 1", 1, 4],
+    ['SELECT id FROM orders ORDER BY user_id DESC, note LIMIT 12', 12, 80],
     [
       `SELECT o.id FROM orders o, users u WHERE (o.user_id = u.id AND u.name = 'User1' AND created < 500)
          OR (o.user_id = u.id AND u.name = 'User2' AND created > 1500)`,
@@ -238,6 +239,37 @@ test('a join condition reaches an index through twelve nested views', () => {
   const shop = new Shop(`CREATE VIEW v0 AS SELECT * FROM users; ${views.join(';')}`);
   const text = 'SELECT v.name FROM orders o JOIN v12 v ON v.id = o.user_id WHERE o.id = 7';
   expect(shop.run(text)).toMatchObject({ rows: [['User8']], keys: 14 });
+});
+
+test('rows that tie in an indexed sort key are all sorted before a limit applies', () => {
+  const text = 'SELECT id FROM orders ORDER BY user_id DESC, note DESC';
+  const { rows } = shops.probes.run(text);
+  for (const [limit, offset] of [
+    [1, 0],
+    [10, 0],
+    [3, 9],
+    [25, 1990],
+  ] as const)
+    expect(shops.probes.run(`${text} LIMIT ${limit} OFFSET ${offset}`).rows).toEqual(
+      rows.slice(offset, offset + limit),
+    );
+});
+
+test('two single rows are joined first if together they complete an index key', () => {
+  const shop = new Shop(`CREATE TABLE tags (tag INT, user_id INT, PRIMARY KEY (tag, user_id));
+    CREATE INDEX by_member ON tags (user_id, tag); CREATE UNIQUE INDEX one_name ON users (name);
+    INSERT INTO tags SELECT 0, id FROM users; INSERT INTO tags SELECT id, id FROM users; ANALYZE`);
+  const text = `SELECT a.tag FROM users x JOIN tags a ON a.user_id = x.id JOIN tags b ON b.tag = a.tag
+    JOIN users y ON y.id = b.user_id WHERE x.name = 'User1' AND y.name = 'User2'`;
+  expect(shop.run(text).keys).toBeLessThan(10);
+});
+
+test('a probe of clustered text does not take a short range for the whole table', () => {
+  const shop = new Shop(`CREATE INDEX by_note ON orders (note);
+    UPDATE orders SET note = iif(id % 2, 'ATP synthase ', 'ATPase ') || id WHERE id <= 60`);
+  expect(shop.plan("SELECT * FROM orders WHERE note GLOB 'ATP*' AND created > 1000")).toContain(
+    'by_note',
+  );
 });
 
 test('a join of 30 tables starts with the selective one, and makes a bounded number of probes', () => {

@@ -54,7 +54,7 @@ describe('access paths', () => {
     ['WHERE total = 1 LIMIT 3', 'Limit, Filter, Seq Scan', 93, 5],
     ['ORDER BY total LIMIT 3', 'Limit, Top-N Sort, Seq Scan', 2500, 3],
     ['ORDER BY created DESC, id DESC LIMIT 3', 'Limit, Index Scan', 6, 2],
-    ['ORDER BY created DESC, id LIMIT 3', 'Limit, Top-N Sort, Seq Scan', 2500, 3],
+    ['ORDER BY created DESC, id LIMIT 3', 'Limit, Top-N Sort, Index Scan', 24, 4],
     ['WHERE customer = 7 ORDER BY created LIMIT 3', 'Limit, Index Scan', 6, 2],
     ['LIMIT 0', 'Limit, Seq Scan', 0, 0],
   ])('SELECT * FROM orders %s', ([clauses, ...expected]) => {

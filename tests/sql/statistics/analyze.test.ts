@@ -178,13 +178,16 @@ describe('the statement', () => {
     expect(db.sql.context.analyses.count > 0).toBe(tables !== '');
   });
 
-  test('PRAGMA optimize skips a large table until it has a key without statistics', () => {
-    const db = new TestDatabase('CREATE TABLE t (a, b)');
+  test('PRAGMA optimize skips a large table until it has a new key or another size', () => {
+    const db = new TestDatabase('CREATE TABLE t (a INTEGER PRIMARY KEY, b)');
     fill(db, 1000, 'i, i');
     db.sql.exec('PRAGMA optimize; INSERT INTO t VALUES (0, 0); PRAGMA optimize');
     expect(statisticsOf(db)?.rows).toBe(1000);
     db.sql.exec('CREATE INDEX i ON t (a, b); PRAGMA optimize');
     expect(statisticsOf(db)?.rows).toBe(1001);
+    fill(db, 300, '1000 + i, i');
+    db.sql.exec('PRAGMA optimize');
+    expect(statisticsOf(db)?.rows).toBe(1301);
   });
 
   test('writes only the key of the statistics, which an empty or dropped table lacks', () => {
