@@ -5,7 +5,7 @@
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
-import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
+import { analyzeStatement, quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import {
@@ -263,7 +263,7 @@ export class LabDatabase {
       rowCount += load(this.#backend, call).changes;
       this.#onProgress({ text: `Loading ${table}: ${grouped(rowCount)} rows…` });
     }
-    load(this.#backend, { text: `ANALYZE ${quoteName(table)}` });
+    load(this.#backend, { text: analyzeStatement(table) });
     this.#analyzed.add(table);
     this.#log.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
