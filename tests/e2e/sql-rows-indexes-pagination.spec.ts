@@ -122,7 +122,7 @@ test('stale statistics make a query slow, until ANALYZE', async ({ page }) => {
   ] as const) {
     await root.locator('[data-primary]').click();
     await toTheEnd(root);
-    await expect(root.locator(`[data-part="${part}"] b`)).toHaveText(`${cost} read`);
+    await expect(root.locator(`[data-part="${part}"] b`)).toHaveText(cost);
   }
   const index = 'CREATE INDEX i ON products (brand_id, category_id)';
   await solve(page, 'planner/fix-estimate', ['ANALYZE', `${index}; ANALYZE`]);

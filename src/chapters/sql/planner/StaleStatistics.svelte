@@ -51,7 +51,7 @@ const PHASES = [
           <p data-part={phase}>
             <span class="ui-note">{label}</span>
             <b class:ui-bad={phase === 'stale' && keys}>
-              {keys ? `${grouped(keys)} keys read` : '–'}
+              {keys ? `${grouped(keys)} keys` : '–'}
             </b>
           </p>
         {/each}
