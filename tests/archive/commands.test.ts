@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { parseTime } from '../../engine/api/iso-time.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
 import { memoryFiles, nodeFiles, open, restoreArchive, writeArchive } from '../../package/node.ts';
@@ -130,12 +130,12 @@ test('closing the database ends its follower, and a canceled restore leaves noth
   const space = new Workspace();
   const db = await open({ files: nodeFiles(space.path('data')) });
   await db.put('a', '1');
-  const caughtUp = Promise.withResolvers();
-  const following = writeArchive(db, space.path('archive'), { onCaughtUp: caughtUp.resolve });
-  await caughtUp.promise;
+  const caughtUp = vi.fn();
+  const following = writeArchive(db, space.path('archive'), { onCaughtUp: caughtUp });
+  await expect.poll(() => caughtUp, { timeout: 60_000 }).toHaveBeenCalled();
   expect((await space.run('data backup --follow other')).stderr).toContain('writeArchive');
   await db.close();
-  expect((await following).position).toBe(await caughtUp.promise);
+  expect(caughtUp).toHaveBeenLastCalledWith((await following).position);
 
   const signal = AbortSignal.abort(new Error('canceled'));
   const restoring = restoreArchive(space.path('archive'), nodeFiles(space.path('copy')), {

@@ -59,9 +59,9 @@ test('segments of two processes are mixed in one directory', async () => {
   await expectFailure(space, 'copy restore archive', /abandoned history; the latest.*14:02:30/);
 
   await using db = await open({ files: nodeFiles(space.path('data2')) });
-  const started = Promise.withResolvers();
-  const following = writeArchive(db, space.path('archive2'), { onCaughtUp: started.resolve });
-  await started.promise;
+  const started = vi.fn();
+  const following = writeArchive(db, space.path('archive2'), { onCaughtUp: started });
+  await expect.poll(() => started, { timeout: 60_000 }).toHaveBeenCalled();
   await expectFailure(space, 'data backup --follow archive2', /in use by another follower/);
   await db.close();
   await following;

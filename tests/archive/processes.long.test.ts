@@ -89,7 +89,8 @@ async function restoredCount(space: Workspace, until?: Date): Promise<number> {
 /** Adds 12 MB, so that a process can be killed during a backup or a restore. */
 async function addBallast(db: Database<'utf8'>): Promise<void> {
   const random = new Random(1);
-  for (let i = 0; i < 120; i++) await db.put(`ballast/${i}`, random.bytes(50_000).toHex());
+  for (let i = 0; i < 120; i++)
+    await db.put(`ballast/${i}`, Buffer.from(random.bytes(50_000)).toString('hex'));
 }
 
 async function killDuringBackup(space: Workspace, follower: Child): Promise<void> {
