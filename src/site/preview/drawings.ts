@@ -255,10 +255,9 @@ function archive(): string[] {
   ]);
   return [
     ...replicas,
-    cells([0, 200, 296, 64], times(3, DURABLE), ['backup', 'insert', 'insert']),
-    box([316, 200, 164, 64], hollow('c-corrupt'), 'DELETE'),
-    line('M306 180V290', 'c-current'),
-    arrow([306, 290], [306, 332]),
+    cells([0, 200, 336, 64], times(3, DURABLE), ['backup', 'insert', 'insert']),
+    box([356, 200, 124, 64], hollow('c-corrupt'), 'DELETE'),
+    arrow([346, 180], [346, 332]),
     disk([0, 340, 480, 130]),
     cells([18, 394, 444, 58], times(5, DURABLE)),
   ];
