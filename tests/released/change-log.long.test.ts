@@ -31,8 +31,10 @@ test.for(['752fe175', '11223b8'])(
     expect(await old.scan({ reverse: true, limit: 1 }).all()).toEqual([['b', '2']]);
     expect((await old.status()).servers).toHaveLength(3);
 
-    const commits = await Array.fromAsync(db.changes({ after: oldest, follow: false }));
-    expect(commits.map(({ changes }) => changes)).toMatchObject([
+    const commits: unknown[] = [];
+    for await (const { changes } of db.changes({ after: oldest, follow: false }))
+      commits.push(changes);
+    expect(commits).toMatchObject([
       [{ type: 'put', key: 'a' }],
       [{ type: 'deleteRange', gte: new Uint8Array(0) }],
       [{ type: 'put', key: 'b' }],

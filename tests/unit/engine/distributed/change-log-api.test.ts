@@ -9,6 +9,7 @@ import type { ClientRequest } from '../../../../engine/distributed/client/reques
 import { userKey } from '../../../../engine/distributed/storage/keys.ts';
 import type { StorageView } from '../../../../engine/distributed/storage/view.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
+import type { Store } from '../../../../engine/lsm/store.ts';
 import { programOf } from '../../../../engine/sim/database/database-world.ts';
 import { AMPLE, LoggingCluster } from './logging-cluster.ts';
 
@@ -60,8 +61,8 @@ test('verify compares the replicas of the log, and does not count its entries', 
   cluster.put('a', '1');
   const { admin } = backendOf(cluster);
   expect(await admin.verify()).toMatchObject({ valid: true, entries: 1 });
-  const { store } = programOf<StorageView>(cluster.world, 11)!;
-  store!.write(new Batch().put(userKey(partKey(1)), utf8('stray')), 'none');
+  const store = programOf<StorageView>(cluster.world, 11)!.store as Store;
+  store.write(new Batch().put(userKey(partKey(1)), utf8('stray')), 'none');
   cluster.put('b', '2');
   expect((await admin.verify()).problems).toMatchObject([
     { file: 'change log', code: 'FERRIS_CORRUPTION' },
