@@ -3,6 +3,7 @@
 
 import { hasSingleKey } from '../query/key-ranges.ts';
 import type { PlannedExpression } from '../query/operator.ts';
+import type { Expression } from '../syntax/ast.ts';
 import { splitAt } from '../syntax/walk.ts';
 import {
   type AccessPath,
@@ -13,12 +14,16 @@ import {
   termsIn,
   termsOf,
 } from './access-path.ts';
-import { type Condition, includesTerms, splitConditions, WHERE } from './conditions.ts';
+import { type Condition, includesTerms, splitConditions } from './conditions.ts';
+import type { Relation } from './relation.ts';
 
 /** An OR that has paths for each of its sides (query/index-union.ts). */
 export interface UnionCandidate {
   readonly condition: Condition;
-  readonly branches: readonly { test: PlannedExpression; paths: readonly AccessPath[] }[];
+  readonly branches: readonly {
+    tests: readonly PlannedExpression[];
+    paths: readonly AccessPath[];
+  }[];
 }
 
 export interface Candidates {
@@ -50,16 +55,19 @@ export function preferringIndexes(
 ): Candidates {
   const { paths, unions } = candidates;
   if (unions.length === 0 && paths.every(readsEveryRow)) return candidates;
-  return { paths: withoutFullScans(paths, request, isLimited), unions };
+  // A union has no order, so a scan that has one may be the only way to avoid a large sort.
+  const keepsOrdered = isLimited || paths.every(readsEveryRow);
+  return { paths: withoutFullScans(paths, request, keepsOrdered), unions };
 }
 
 function withoutFullScans(
   paths: readonly AccessPath[],
   { order }: PathRequest,
-  isLimited: boolean,
+  keepsOrdered: boolean,
 ): AccessPath[] {
-  const stopsEarly = isLimited && order.length > 0;
-  return paths.filter((path) => !readsEveryRow(path) || (stopsEarly && path.isOrdered));
+  const isKept = ({ isOrdered }: AccessPath): boolean =>
+    keepsOrdered && isOrdered && order.length > 0;
+  return paths.filter((path) => !readsEveryRow(path) || isKept(path));
 }
 
 function unionFor(
@@ -73,18 +81,29 @@ function unionFor(
   if (sides.length < 2 || condition.alternatives(relation).length < 2) return undefined;
   if (compiled.isVolatile || relations & ~(available | relation.bit)) return undefined;
   if (paths.some((path) => enforces(path, relation, condition))) return undefined;
+  if (!scope.execution.planMemory.hasRoom) return undefined;
 
   const others = conditions.filter((other) => other !== condition);
   const branches = sides.map((side) => {
-    const own = splitConditions(side, scope);
+    // The other parts could fail on a row that an earlier condition is meant to exclude.
+    const own = splitConditions(side, scope).filter((part) => isOnlyTerms(part, relation));
     const ownTerms = own.flatMap((part) =>
       part.alternatives(relation).flatMap(({ terms }) => terms),
     );
     const found = accessPaths({ ...request, conditions: [...own, ...others], order: [] });
     const paths = found.filter((path) => termsOf(path).some((term) => ownTerms.includes(term)));
-    return { test: scope.plan(side, WHERE), paths };
+    return { tests: own.map(({ test }) => test), paths };
   });
   return branches.every((branch) => branch.paths.length > 0) ? { condition, branches } : undefined;
+}
+
+function isOnlyTerms(condition: Condition, relation: Relation): boolean {
+  const isPattern = ({ kind }: Expression): boolean => kind === 'like' || kind === 'call';
+  return condition
+    .alternatives(relation)
+    .every(
+      ({ terms, isExact }) => isExact || (terms.length > 0 && isPattern(condition.expression)),
+    );
 }
 
 /** Returns every path of some candidates, including those of the sides of an OR. */

@@ -78,7 +78,7 @@ export function sorted(
   const { rows, cost } = input.estimate;
   const sort = new Sort(input, keys, limit !== undefined, execution);
   sort.isPresorted = isPresorted;
-  return sort.expect(rows, cost + heldRowsCost(rows, Infinity));
+  return sort.expect(rows, cost + heldRowsCost(rows));
 }
 
 /** Returns the first `count` queries of a compound, without its ORDER BY and LIMIT. */

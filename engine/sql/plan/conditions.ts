@@ -126,7 +126,8 @@ export class Condition {
   /** For a condition such as `a <> 1` or `a NOT IN (1, 2)`, the condition that it negates. */
   get negation(): Condition | undefined {
     const positive = withoutNot(this.expression);
-    if (positive) this.#negation ??= new Condition(positive, this.#scope, undefined);
+    if (positive && this.#scope.execution.planMemory.hasRoom)
+      this.#negation ??= new Condition(positive, this.#scope, undefined);
     return this.#negation;
   }
 }

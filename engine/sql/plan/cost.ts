@@ -23,7 +23,7 @@ const HELD_ROW = 0.5;
 /** A small table may have grown, and a scan of all of it conflicts with every write to it. */
 const WHOLE_TABLE = 20;
 
-/** A generous size of a row in memory. Nothing spills to disk, so too many rows are an error. */
+/** A generous size of a row in memory, besides its stored values. Nothing spills to disk, so too many rows are an error. */
 const ROW_BYTES = 1000;
 const OVER_MEMORY_FACTOR = 100;
 
@@ -59,8 +59,8 @@ export function rowsCost(rows: number): number {
 }
 
 /** Returns the cost of holding rows in memory, in a hash table or a sort. */
-export function heldRowsCost(rows: number, memoryBytesMax: number): number {
-  const fits = rows * ROW_BYTES <= memoryBytesMax;
+export function heldRowsCost(rows: number, storedBytes = 0, memoryBytesMax = Infinity): number {
+  const fits = rows * (ROW_BYTES + storedBytes) <= memoryBytesMax;
   return rows * HELD_ROW * (fits ? 1 : OVER_MEMORY_FACTOR);
 }
 

@@ -195,6 +195,7 @@ export class Estimator {
     distribution: Distribution | undefined,
     distinct = distribution?.distinct,
   ): Group {
+    if (terms.some((term) => valueCount(term) === 0)) return { terms, share: 0 };
     const lists = distribution ? terms.map((term) => this.#valuesOf(term)) : [undefined];
     const count = terms.reduce((product, term) => product * valueCount(term), 1);
     if (distribution && count <= LIST_VALUES_MAX && lists.every((list) => list !== undefined)) {

@@ -23,8 +23,8 @@ import { findTableFunction } from './tables.ts';
 
 const FROM: Clause = { name: 'FROM', allowsAliases: false, allowsAggregates: false };
 
-/** A longer OR would become a deep expression, whose evaluation would also be repeated. */
-const IMPLIED_SIDES_MAX = 16;
+/** A longer OR or AND would become a deep expression, whose evaluation would also be repeated. */
+const IMPLIED_PARTS_MAX = 16;
 
 type Content = Pick<RelationSource, 'table' | 'query' | 'call'>;
 
@@ -34,6 +34,8 @@ export function addRelations(from: readonly FromItem[], scope: QueryScope): void
     throw new SqlError('FERRIS_TOO_LARGE', message, from[JOIN_TABLES_MAX]!.span);
   }
   for (const { source, alias, join, using, isNestedJoin, span } of from) {
+    const { resolved } = scope.execution;
+    const { recursions, volatile } = resolved;
     // A subquery in FROM can refer to enclosing queries, but not to the other items of this FROM.
     const { table, query, call }: Content =
       source.kind === 'table'
@@ -41,6 +43,10 @@ export function addRelations(from: readonly FromItem[], scope: QueryScope): void
         : { query: scope.resolveQuery(source, scope.execution, scope.outer) };
     const name = alias?.text ?? (source.kind === 'table' ? source.name.text : '');
     const relation = scope.addRelation({ name, join, isNestedJoin, table, query, call });
+    relation.contains = {
+      recursion: resolved.recursions > recursions,
+      volatile: resolved.volatile > volatile,
+    };
     if (query?.correlated) scope.correlated = true;
     if (using) relation.using = using === 'natural' ? commonColumns(relation, scope, span) : using;
   }
@@ -120,7 +126,8 @@ export function planConditions({ from, where }: Select, scope: QueryScope): Cond
 function impliedConditions(condition: Condition, scope: QueryScope): Condition[] {
   const { expression, test, outerJoin } = condition;
   const sides = splitAt('OR', expression);
-  if (sides.length < 2 || sides.length > IMPLIED_SIDES_MAX) return [];
+  if (sides.length < 2 || sides.length > IMPLIED_PARTS_MAX || !scope.execution.planMemory.hasRoom)
+    return [];
   if (outerJoin || scope.relations.some(({ isPreserved }) => isPreserved)) return [];
   const joinAll = (operator: 'AND' | 'OR', parts: Expression[]): Expression =>
     parts.reduce((left, right) => binary(left, operator, right, expression.span));
@@ -137,7 +144,7 @@ function impliedConditions(condition: Condition, scope: QueryScope): Condition[]
         others.every(isConstant)
       );
     };
-    const own = sides.map((side) => splitAt('AND', side).filter(isOwn));
+    const own = sides.map((side) => splitAt('AND', side).filter(isOwn).slice(0, IMPLIED_PARTS_MAX));
     if (own.some((parts) => parts.length === 0)) return [];
     const implied = joinAll(
       'OR',

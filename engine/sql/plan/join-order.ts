@@ -13,7 +13,8 @@
 //    it has a single row.
 // 2. The inner table of an outer join or CROSS JOIN follows the tables that are written before it,
 //    and no table moves across a right or full join.
-// 3. A recursive step starts with its work table.
+// 3. A recursive step starts with its work table. A join with a recursive query normally starts with
+//    that query, which may have no end.
 // 4. Each condition is checked as soon as all of its tables have been read.
 
 import { conversionFor } from '../expression/comparisons.ts';
@@ -51,6 +52,8 @@ export interface JoinStep extends Estimate {
 
 /** The search considers about this many steps. That is all of them for up to seven tables. */
 const STEPS_MAX = 3000;
+/** A sort has no fallback, so it should fit in memory even with this many times the estimated rows. */
+const SORT_MARGIN = 20;
 
 export class JoinSearch {
   readonly #scope: QueryScope;
@@ -95,13 +98,21 @@ export class JoinSearch {
     const { limit = Infinity, needsSort = true } = this.#request;
     if (isOrdered) return cost;
     const heldRows = needsSort ? Math.min(rows, limit) : 0;
-    return cost + rowsCost(rows) + heldRowsCost(heldRows, this.#memoryBytesMax);
+    const margin = limit === Infinity ? SORT_MARGIN : 1;
+    return cost + rowsCost(rows) + this.#heldCost(heldRows, this.#scope.relations, margin);
   }
 
-  /** Without the sizes of the tables, the only safe start is one that reads a single row. */
+  /** Applies rule 3. Without the sizes of the tables, the only safe start reads a single row. */
   #starters(): Relation[] {
     const all = this.#nextRelations(0);
-    if (all.length === 1 || all.every((relation) => this.#isSizeKnown(relation))) return all;
+    if (all.length === 1) return all;
+    const { order = [], limit = Infinity, conditions, isChange } = this.#request;
+    const recursive = all.filter(({ contains }) => contains.recursion);
+    const isFiltered = ({ bit, contains }: Relation): boolean =>
+      !contains.recursion && conditions.some(({ test }) => test.relations === bit);
+    if (recursive.length > 0 && order.length === 0 && (limit < Infinity || !all.some(isFiltered)))
+      return recursive;
+    if (!isChange && all.every((relation) => this.#isSizeKnown(relation))) return all;
     const points = all.filter((relation) => this.#sources.isPoint(relation));
     return points.length > 0 ? points : all;
   }
@@ -186,6 +197,7 @@ export class JoinSearch {
     // build its hash table again for every batch.
     const isHashRisky =
       !hasKeys ||
+      this.#request.isChange ||
       !this.#isSizeKnown(relation) ||
       this.#scope.relations.some(({ query }) => query?.isWorkTable);
     if (lookup && (relation.call || (isHashRisky && relation.table))) return lookup;
@@ -198,7 +210,7 @@ export class JoinSearch {
     const rows = Math.max(1, pairs * estimator.selectivity(relation, shared));
     const cost =
       source.cost +
-      heldRowsCost(heldRows, this.#memoryBytesMax) +
+      this.#heldCost(heldRows, [relation]) +
       outer.share * rowsCost(outer.rows + (hasKeys ? rows : pairs));
     if (lookup && lookup.cost <= cost) return lookup;
     // The method does not change the number of rows, and an index gives the better estimate.
@@ -241,8 +253,12 @@ export class JoinSearch {
     return relation.table === undefined || this.#sources.estimator.tables.has(relation);
   }
 
-  get #memoryBytesMax(): number {
-    return this.#scope.execution.context.limits.memoryBytesMax;
+  /** Returns the cost of holding rows that combine the columns of `relations`. */
+  #heldCost(rows: number, relations: readonly Relation[], margin = 1): number {
+    const { tables } = this.#sources.estimator;
+    const storedBytes = relations.reduce((sum, each) => sum + (tables.get(each)?.rowBytes ?? 0), 0);
+    const { memoryBytesMax } = this.#scope.execution.context.limits;
+    return heldRowsCost(rows, storedBytes, memoryBytesMax / margin);
   }
 }
 

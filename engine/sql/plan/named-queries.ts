@@ -212,6 +212,7 @@ function resolveRecursion(
     firstParts(select, select.compound.length + 1 - steps.length),
     scope,
   );
+  execution.resolved.recursions++;
   const workTable = new WorkTableScan().expect(RECURSION_GUESS, 0);
   const self = {
     columns: initial.columns,

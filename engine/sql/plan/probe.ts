@@ -68,6 +68,7 @@ export function* probeTable(
   const ranges = paths.filter((path) => !path.isLookup && !readsEveryRow(path));
   return {
     rows,
+    rowBytes: sizeOf(whole.read) / Math.max(1, whole.read.length),
     probed: yield* probeKnownRanges(table, ranges, rows, facts),
     distributions: yield* probeDistinctValues(ranges, rows, facts),
     sampled: new Map(filters.map((each) => [each, sampleShare(each, relation, whole, facts)])),
@@ -192,8 +193,11 @@ function* readPage(
   const source: Source = { ...index.source, kind: 'statistics' };
   const bytesMax = PAGE_BYTES_MAX;
   const entries = (yield { kind: 'scan', source, ...range, reverse, limit, bytesMax }) as Entry[];
-  const bytes = entries.reduce((sum, [, value]) => sum + value.length, 0);
-  return { entries, isFull: entries.length === limit || bytes > bytesMax };
+  return { entries, isFull: entries.length === limit || sizeOf(entries) > bytesMax };
+}
+
+function sizeOf(entries: readonly Entry[]): number {
+  return entries.reduce((sum, [, value]) => sum + value.length, 0);
 }
 
 /** Estimates the entries in a range from the keys at its ends, of which `split` are from its start. */

@@ -68,6 +68,7 @@ class TemplateFinder {
     if (COMMUTED[node.operator])
       return this.#comparison(node, 'left', 'right') ?? this.#comparison(node, 'right', 'left');
     if (node.operator !== 'AND' && node.operator !== 'OR') return undefined;
+    if (!this.#scope.execution.planMemory.hasRoom) return undefined;
     const left = this.find(node.left);
     const right = left && this.find(node.right);
     return right && ((columns) => ({ ...node, left: left(columns), right: right(columns) }));

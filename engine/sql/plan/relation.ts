@@ -46,6 +46,8 @@ export interface PlanRequest {
   readonly order?: OfferedOrder | undefined;
   /** True if an enclosing join compares plans by this one's estimate, which is then worth probes. */
   readonly isCompared?: boolean | undefined;
+  /** See `FromRequest.isChange`. */
+  readonly isChange?: boolean;
   /** If true, a query of one column may append the value that `Subquery.columns` describes. */
   readonly reportsJson?: boolean;
 }
@@ -121,6 +123,8 @@ export class Relation {
   readonly usedColumns = new Set<number>();
   /** The arguments of `call`. */
   args: readonly PlannedExpression[] = [];
+  /** What the relation's query contains, at any depth. Either rules out running it for each row. */
+  contains = { recursion: false, volatile: false };
   /** The columns that USING or NATURAL merges with those of the earlier relations. */
   using: readonly Name[] = [];
 

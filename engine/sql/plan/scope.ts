@@ -240,6 +240,7 @@ export class ExpressionScope implements Scope {
   plan(expression: Expression): PlannedExpression {
     this.memory.add(EXPRESSION_BYTES);
     const compiled = compileExpression(expression, this);
+    if (compiled.isVolatile) this.environment.resolved.volatile++;
     return {
       compiled,
       node: (expression.kind === 'column' && this.#lastAlias) || expression,

@@ -176,11 +176,17 @@ class SimpleSelect implements ResolvedQuery {
     );
   }
 
-  *plan({ restrictions = [], order, isCompared, reportsJson }: PlanRequest = {}): Steps<Operator> {
+  *plan({
+    restrictions = [],
+    order,
+    isCompared,
+    isChange,
+    reportsJson,
+  }: PlanRequest = {}): Steps<Operator> {
     const { distinct, limit } = this.#select;
     const { execution } = this.#scope;
     const added = restrictions.flatMap((restriction) => this.#restrict(restriction) ?? []);
-    const from: FromRequest = { conditions: [...this.#conditions, ...added], isCompared };
+    const from: FromRequest = { conditions: [...this.#conditions, ...added], isCompared, isChange };
     simplifyLeftJoins(from.conditions, this.#scope);
     const hasOwnOrder = this.summarizes || distinct || limit || this.#sortKeys.length > 0;
     const input = yield* order && !hasOwnOrder
@@ -247,7 +253,7 @@ class SimpleSelect implements ResolvedQuery {
     for (const window of this.#windows.toReversed()) {
       const { rows, cost } = root.estimate;
       root = new WindowAggregate(root, window, width, scope.execution);
-      root.expect(rows, cost + heldRowsCost(rows, Infinity));
+      root.expect(rows, cost + heldRowsCost(rows));
     }
     return { ...input, root, isOrdered: false };
   }

@@ -55,7 +55,7 @@ export interface FromRequest {
   /** See `PlanRequest.isCompared`. */
   readonly isCompared?: boolean | undefined;
   /** True for UPDATE and DELETE, where a scan of the table would conflict with every writer. */
-  readonly isChange?: boolean;
+  readonly isChange?: boolean | undefined;
 }
 
 /** One way to read a relation. Its estimate is for all of its runs. */
@@ -180,7 +180,11 @@ export class Sources {
     const { order = [], limit = Infinity } = this.#request;
     if (relation.query) {
       const isWanted = isFirst && (order.length > 0 || limit < Infinity);
-      const offered = isWanted ? orderFor(relation, order, limit) : undefined;
+      // In a join, the plan with an order is one more alternative.
+      const { relations, execution } = this.#scope;
+      const mayOffer =
+        relations.length === 1 || factsOf(execution).viewPlans.count <= VIEW_PLANS_MAX;
+      const offered = isWanted && mayOffer ? orderFor(relation, order, limit) : undefined;
       const source = yield* this.#viewSource(relation, 0, offered);
       return [{ ...source, isOrdered: offered ? source.isOrdered : order.length === 0 }];
     }
@@ -264,11 +268,12 @@ export class Sources {
     const rows = scans.reduce((sum, scan) => sum + scan.rows, 0);
     const cost = scans.reduce((sum, scan) => sum + scan.cost, rowsCost(rows));
     const build = (): Lookup => {
-      const inputs = branches.map(({ test }, at) => ({ test, scan: scans[at]!.build() as Scan }));
+      const inputs = branches.map(({ tests }, at) => ({ tests, scan: scans[at]!.build() as Scan }));
       return new IndexUnion(condition.test, inputs, this.#scope.width).expect(rows, cost);
     };
     const isOrdered = !this.#request.order?.length;
-    return { rows, cost, isOrdered, enforces: (other) => other === condition, build };
+    const isExact = condition.alternatives(relation).every((alternative) => alternative.isExact);
+    return { rows, cost, isOrdered, enforces: (other) => isExact && other === condition, build };
   }
 
   #functionSource(relation: Relation, runs: number): Source {
@@ -285,7 +290,9 @@ export class Sources {
 
   *#dependentView(relation: Relation, joined: number, runs: number): Steps<Source | undefined> {
     const links = joined & linksOf(this.conditionsFor(relation));
-    if (links === 0) return undefined;
+    const { recursion, volatile } = relation.contains;
+    if (links === 0 || recursion || volatile || !this.#scope.execution.planMemory.hasRoom)
+      return undefined;
     const whole = yield* this.#viewSource(relation, 0, undefined);
     const { viewPlans } = factsOf(this.#scope.execution);
     const isNested = viewPlans.open > 0 && !this.#viewPlans.has(`${relation.bit} ${links} false`);
@@ -294,7 +301,7 @@ export class Sources {
     const source = yield* this.#viewSource(relation, links, undefined);
     viewPlans.open--;
     // Unless the conditions have reached an index, each run would read the whole view.
-    if (source.cost > whole.cost / 2) return undefined;
+    if (source.cost >= whole.cost / 2) return undefined;
     const [rows, cost] = [runs * source.rows, runs * source.cost];
     return { ...source, rows, cost, build: () => source.build().expect(rows, cost) };
   }

@@ -8,6 +8,8 @@ import type { Table, View } from '../storage/schema.ts';
 import type { ColumnReference, CommonTable } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
+const ROOM_FACTOR = 8;
+
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
 export class Execution implements Environment {
   context: SqlContext;
@@ -32,6 +34,8 @@ export class Execution implements Environment {
   readonly expanding: (View | CommonTable)[] = [];
   /** The number of FROM items in the query that is being resolved and in those that enclose it. */
   nestedTables = 0;
+  /** The numbers of recursive queries, and of expressions such as `random()`, resolved so far. */
+  readonly resolved = { recursions: 0, volatile: 0 };
   /** The number of windows planned so far. */
   windowCount = 0;
   /** The number of subqueries planned so far. EXPLAIN labels them in this order. */
@@ -105,6 +109,7 @@ export class MemoryAccount {
   readonly #remedy: string;
   #bytes = 0;
   #freeBytes: number;
+  #addedBytes = 0;
 
   /** @param freeBytes the amount that can be added before it starts to count */
   constructor(execution: Execution, purpose: string, remedy: string, freeBytes = 0) {
@@ -116,6 +121,7 @@ export class MemoryAccount {
 
   /** @throws FERRIS_TOO_LARGE if the statement now holds more than `memoryBytesMax` */
   add(bytes: number): void {
+    this.#addedBytes += bytes;
     if (bytes <= this.#freeBytes) {
       this.#freeBytes -= bytes;
       return;
@@ -125,6 +131,14 @@ export class MemoryAccount {
     const { memoryBytesMax } = this.#execution.context.limits;
     if (this.#execution.memoryBytes <= memoryBytesMax) return;
     throw memoryError(this.#purpose, memoryBytesMax, this.#remedy);
+  }
+
+  /** True while so little has been added that the same amount could be added several more times. */
+  get hasRoom(): boolean {
+    return (
+      ROOM_FACTOR * this.#addedBytes <
+      this.#freeBytes + this.#execution.context.limits.memoryBytesMax
+    );
   }
 
   release(): void {

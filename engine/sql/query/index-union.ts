@@ -14,9 +14,9 @@ import type { Execution } from './execution.ts';
 import { findMatches, nullRow, Operator, type PlannedExpression, type Sink } from './operator.ts';
 import type { JoinSink, Scan } from './scan.ts';
 
-/** One side of the OR, and a scan that finds at least the rows that satisfy it. */
+/** The comparisons in one side of the OR, and a scan that finds at least the rows that pass them. */
 export interface UnionBranch {
-  readonly test: PlannedExpression;
+  readonly tests: readonly PlannedExpression[];
   readonly scan: Scan;
 }
 
@@ -61,7 +61,7 @@ export class IndexUnion extends Operator {
   *#sendOwn(position: number, found: Row[], send: (rows: Row[]) => Steps<boolean>): Steps<boolean> {
     let rows = found;
     for (let side = 0; side <= position; side++) {
-      const matches = new Set(yield* findMatches([this.#branches[side]!.test], rows));
+      const matches = new Set(yield* findMatches(this.#branches[side]!.tests, rows));
       rows = rows.filter((_, at) => matches.has(at) === (side === position));
     }
     return yield* send(rows);

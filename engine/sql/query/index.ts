@@ -9,7 +9,7 @@ import { splitConditions } from '../plan/conditions.ts';
 import { planFrom } from '../plan/joins.ts';
 import { viewColumns } from '../plan/named-queries.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
-import type { RelationColumn } from '../plan/relation.ts';
+import type { PlanRequest, RelationColumn } from '../plan/relation.ts';
 import { type Clause, QueryScope } from '../plan/scope.ts';
 import { resolveQuery } from '../plan/select.ts';
 import { readTables } from '../plan/tables.ts';
@@ -55,16 +55,24 @@ const CHANGE: Clause = {
   runsOncePerRow: true,
 };
 
-export function* planSelect(select: Select, execution: Execution): Steps<Query> {
+export function* planSelect(
+  select: Select,
+  execution: Execution,
+  request?: PlanRequest,
+): Steps<Query> {
   yield* readTables([select], execution);
-  return yield* planWithTables(select, execution);
+  return yield* planWithTables(select, execution, request);
 }
 
 /** Plans a SELECT whose descriptors are already in `execution.tables`. */
-export function* planWithTables(select: Select, execution: Execution): Steps<Query> {
+export function* planWithTables(
+  select: Select,
+  execution: Execution,
+  request?: PlanRequest,
+): Steps<Query> {
   const query = resolveQuery(select, execution, undefined);
   yield* planSubqueries(execution);
-  return createQuery(yield* query.plan(), query.columns, execution);
+  return createQuery(yield* query.plan(request), query.columns, execution);
 }
 
 /** Planning can make requests, so a subquery cannot be planned while its expression is compiled. */

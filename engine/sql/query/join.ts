@@ -6,8 +6,9 @@
 //     Nested Loop     the same with no join columns, so every pair of rows is a candidate
 //
 // A right or full join ends with the inner rows that matched nothing, so it never uses lookups.
-// A hash join whose inner table is far larger than estimated changes to lookups, if it has an index.
+// A hash join changes to lookups if the statement is running out of memory and there is an index.
 
+import { isFerrisError } from '../../base/errors.ts';
 import { type Conversion, convert } from '../expression/comparisons.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
 import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
@@ -146,8 +147,8 @@ const OPERATOR_NAMES: Record<Relation['join'], [hash: OperatorName, loop: Operat
 export class HashJoin extends Join<Operator> {
   /** The same join by lookups, if that is possible. */
   fallback: LookupJoin | undefined;
-  /** True if the inner rows did not fit in memory, and `fallback` has taken over. */
-  #hasOverflowed = false;
+  /** True once `fallback` has taken over. */
+  #usesFallback = false;
   readonly #keys: readonly HashKey[];
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
@@ -178,9 +179,9 @@ export class HashJoin extends Join<Operator> {
   override *run(sink: Sink, wanted: number): Steps<void> {
     // If either input is empty, the other need not be read, so the cheaper one starts.
     const { outer, inner } = this.inputs;
-    if (!this.isLeft && !this.#hasOverflowed && inner.estimate.cost < outer.estimate.cost)
+    if (!this.isLeft && !this.#usesFallback && inner.estimate.cost < outer.estimate.cost)
       this.#buckets = yield* this.#readInner();
-    const isEmpty = this.#buckets?.size === 0 && !this.#hasOverflowed;
+    const isEmpty = this.#buckets?.size === 0 && !this.#usesFallback;
     if ((isEmpty || (yield* this.joinOuterRows(sink, wanted))) && this.#unmatched) {
       this.#buckets ??= yield* this.#readInner();
       const { offset } = this.inputs.relation;
@@ -195,8 +196,10 @@ export class HashJoin extends Join<Operator> {
   }
 
   override *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
-    if (!this.#hasOverflowed) this.#buckets ??= yield* this.#readInner();
-    if (!this.#hasOverflowed) return yield* super.joinBatch(outerRows, sink, wanted);
+    // Another operator, such as a sort of the joined rows, may have come to need the memory.
+    this.#usesFallback ||= this.fallback !== undefined && !this.#fits(0);
+    if (!this.#usesFallback) this.#buckets ??= yield* this.#readInner();
+    if (!this.#usesFallback) return yield* super.joinBatch(outerRows, sink, wanted);
     this.#buckets = undefined;
     this.#memory.release();
     return yield* this.fallback!.joinBatch(outerRows, (rows) => this.emit(rows, sink), wanted);
@@ -229,7 +232,13 @@ export class HashJoin extends Join<Operator> {
 
   *#readInner(): Steps<Map<string, Row[]>> {
     const buckets = new Map<string, Row[]>();
-    yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
+    try {
+      yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
+    } catch (error) {
+      // A filter has failed on some row, which lookups will test only if it has a match.
+      if (this.fallback === undefined || !isFerrisError(error, 'FERRIS_SQL_INVALID')) throw error;
+      this.#usesFallback = true;
+    }
     return buckets;
   }
 
@@ -239,8 +248,8 @@ export class HashJoin extends Join<Operator> {
       if (key === undefined && this.#unmatched === undefined) continue;
       const values = rows[position]!.slice(offset, offset + columns.length);
       const bytes = rowBytes(values);
-      this.#hasOverflowed = this.fallback !== undefined && !this.#fits(bytes);
-      if (this.#hasOverflowed) return false;
+      this.#usesFallback = this.fallback !== undefined && !this.#fits(bytes);
+      if (this.#usesFallback) return false;
       this.#memory.add(bytes);
       this.#unmatched?.add(values);
       if (key === undefined) continue;
@@ -274,7 +283,7 @@ export class HashJoin extends Join<Operator> {
     return this.planNode(execution, {
       operator: this.#keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),
-      inputs: this.#hasOverflowed ? [outer, inner, this.fallback!.inputs.inner] : [outer, inner],
+      inputs: this.#usesFallback ? [outer, inner, this.fallback!.inputs.inner] : [outer, inner],
       expressions,
     });
   }

@@ -37,7 +37,11 @@ export function* collect(
   const subjects = subjectsOf(table);
   const singles = subjects.flatMap(({ parts }) => (parts.length === 1 ? parts : []));
   const sample = new Sample(table, singles, context.limits.memoryBytesMax);
-  const rows = yield* scanIndex(table.primaryKey, run, (entry) => sample.add(entry));
+  let totalBytes = 0;
+  const rows = yield* scanIndex(table.primaryKey, run, (entry) => {
+    totalBytes += entry[1].length;
+    sample.add(entry);
+  });
   if (rows === 0) return undefined;
 
   const partialEntries = new Map<number, number>();
@@ -59,7 +63,12 @@ export function* collect(
     yield PAUSE;
   }
   const probedRows = yield* run(() => probeRows(table));
-  return encodeStatistics({ rows, probedRows, partialEntries }, sampled.length, distributions);
+  const rowBytes = Math.round(totalBytes / rows);
+  return encodeStatistics(
+    { rows, rowBytes, probedRows, partialEntries },
+    sampled.length,
+    distributions,
+  );
 }
 
 /** Halves the detail of a distribution until it fits in `bytesMax`. */

@@ -3,7 +3,8 @@
 // They are one value under the key (table ID, 'statistics'). No writer reads that key, and DROP
 // TABLE deletes it with the table's rows, in any release. The value is a list (storage/codec.ts):
 //
-//     version, checksum of the rest, rows, probed rows, sampled rows, n, n x (partial index ID, entries)
+//     version, checksum of the rest, rows, row size, probed rows, sampled rows
+//     n, n x (partial index ID, entries)
 //     for each distribution:
 //         address (subjects.ts), distinct, NULL rows, n, n x (rows, values...), n, n x bound
 //
@@ -41,6 +42,8 @@ export interface Distribution {
 
 export interface TableStatistics {
   readonly rows: number;
+  /** The average size of a row's stored value. */
+  readonly rowBytes: number;
   /** What a probe estimated at the time. Another probe can then show that the table has changed. */
   readonly probedRows: number;
   readonly distributions: readonly Distribution[];
@@ -79,12 +82,13 @@ export function* readStatistics(
 
 /** @param distributions the results of `encodeDistribution` */
 export function encodeStatistics(
-  { rows, probedRows, partialEntries }: Omit<TableStatistics, 'distributions'>,
+  { rows, rowBytes, probedRows, partialEntries }: Omit<TableStatistics, 'distributions'>,
   sampledRows: number,
   distributions: readonly Uint8Array[],
 ): Uint8Array {
   const counts = [
     rows,
+    rowBytes,
     probedRows,
     sampledRows,
     partialEntries.size,
@@ -124,7 +128,7 @@ function readBody(table: Table, reader: ValueReader): TableStatistics {
   const next = (): SqlValue => reader.value();
   const count = (): number => Number(reader.value());
   const list = <T>(length: number, item: () => T): T[] => Array.from({ length }, item);
-  const [rows, probedRows, sampledRows] = [count(), count(), count()];
+  const [rows, rowBytes, probedRows, sampledRows] = [count(), count(), count(), count()];
   const partialEntries = new Map(list(count(), (): [number, number] => [count(), count()]));
   const distributions: Distribution[] = [];
   while (!reader.isAtEnd) {
@@ -138,5 +142,5 @@ function readBody(table: Table, reader: ValueReader): TableStatistics {
     const parts = partsAt(table, address);
     if (parts !== undefined) distributions.push({ parts, distinct, nullShare, common, histogram });
   }
-  return { rows, probedRows, distributions, partialEntries };
+  return { rows, rowBytes, probedRows, distributions, partialEntries };
 }
