@@ -6,6 +6,7 @@ declare module 'abstract-level/test/index.js' {
 
   export default function suite(options: {
     test: tape.Test | ReturnType<typeof tape.createHarness>;
-    factory(options?: object): AbstractLevel<string | Uint8Array>;
+    /** `hooks` refers to its own class, so a subclass is not reliably assignable to the whole type. */
+    factory(options?: object): Pick<AbstractLevel<string | Uint8Array>, 'supports' | 'status'>;
   }): void;
 }
