@@ -27,17 +27,21 @@ const RECONNECT_MS = 5000;
 interface RetainOptions {
   readonly maxSize?: number;
   readonly maxAge?: number;
+  readonly on?: boolean;
   readonly off?: boolean;
   readonly json?: boolean;
 }
 
 export async function retain(session: Session, options: RetainOptions): Promise<void> {
-  const { maxSize: bytesMax, maxAge: ageMsMax, off, json } = options;
-  const database = await openExisting(session);
-  await database.retainChanges(off ? false : { bytesMax, ageMsMax }).catch((error: unknown) => {
-    const { code, message } = failureOf(error);
-    throw new Failure(code, message.replace('bytesMax', '--max-size'));
-  });
+  const { maxSize: bytesMax, maxAge: ageMsMax, on, off, json } = options;
+  // A cluster cannot be rolled back once retention has been on, so that needs a flag.
+  const isChange = (on ?? off ?? bytesMax ?? ageMsMax) !== undefined;
+  const database = await (isChange ? openExisting(session) : session.reading());
+  if (isChange)
+    await database.retainChanges(off ? false : { bytesMax, ageMsMax }).catch((error: unknown) => {
+      const { code, message } = failureOf(error);
+      throw new Failure(code, message.replace('bytesMax', '--max-size'));
+    });
   const log = await database.changeLog();
   if (log === undefined) return report(options, { retention: null }, 'retention is off');
   if (json) return write(`${JSON.stringify(log)}\n`);

@@ -231,10 +231,13 @@ function addRecoveryCommands(program: Command, session: Session, answer: Answer)
 function addRetainCommand(program: Command, session: Session): void {
   program
     .command('retain')
-    .description('turn on the change log or change its limits, and show its status')
+    .description('show the status of the change log, turn it on or off, or set its limits')
+    .option('--on', 'turn it on; a limit does so too')
     .option('--max-size <size>', 'discard old commits above this size; at first 1GiB', size)
     .option('--max-age <age>', 'discard commits after this time; at first 24h', duration)
-    .addOption(new Option('--off', 'turn off and discard the log').conflicts(['maxSize', 'maxAge']))
+    .addOption(
+      new Option('--off', 'turn off and discard the log').conflicts(['on', 'maxSize', 'maxAge']),
+    )
     .option('--json', 'report as JSON')
     .action(async (options) => (await import('./archive.ts')).retain(session, options));
 }

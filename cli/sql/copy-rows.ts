@@ -5,18 +5,20 @@
 // 2. The rows pass through SQL in small transactions, which maintain the indexes and enforce the
 //    constraints. Every row that is neither inserted nor already present is reported.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { bind } from '../../engine/sql/api/script.ts';
 import { type SqlDatabase, sqlDatabase } from '../../engine/sql/index.ts';
 import { executeStatement } from '../../engine/sql/statement.ts';
-import { declaredKey, foldName, type Table } from '../../engine/sql/storage/schema.ts';
+import { declaredKey, findColumn, foldName, type Table } from '../../engine/sql/storage/schema.ts';
 import { parse } from '../../engine/sql/syntax/parse.ts';
 import { quoteName } from '../../engine/sql/transfer/quote.ts';
 import { readSchema, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
 import { literal, planTable } from '../../engine/sql/transfer/sqlite.ts';
 import { isFerrisError } from '../../package/node.ts';
-import { failureOf } from '../failure.ts';
+import { Failure, failureOf } from '../failure.ts';
 import { Session } from '../session.ts';
-import { counted, printable, report, warn, write } from '../terminal.ts';
+import { counted, Progress, printable, report, warn, write } from '../terminal.ts';
 
 interface Options {
   readonly table: readonly string[];
@@ -33,10 +35,15 @@ const INSERT_CHARACTERS = 1 << 17;
 
 /** Resolves with whether every row is now in the target. */
 export async function copyRows(session: Session, from: string, options: Options): Promise<boolean> {
+  if (existsSync(join(from, 'base.backup')))
+    throw new Failure(
+      'FERRIS_INVALID_ARGUMENT',
+      `${from} is an archive; first restore it into a directory`,
+    );
   const restored = new Session(from);
   try {
     const source = sqlDatabase(await restored.reading());
-    const tables = selectTables(await readSchema(source), options.table);
+    const tables = selectTables(await readSchema(source), options.table, from);
     await session.reading(); // fails on a mistyped directory, which `writing` would create
     const target = sqlDatabase(await session.writing());
     const incomplete = new Set<string>();
@@ -79,12 +86,21 @@ class TableCopy {
 
   async run(): Promise<{ copied: number; present: number; skipped: number }> {
     const isSame = ({ name }: Table): boolean => foldName(name) === foldName(this.#table.name);
-    if (!(await readSchema(this.#target)).some(isSame)) await this.#create();
+    const live = (await readSchema(this.#target)).find(isSame);
+    if (live === undefined) await this.#create();
+    else this.#checkColumns(live);
+    const progress = new Progress(this.#table.name, 'row');
     let total = 0;
-    for await (const rows of this.#batches('')) {
-      total += rows.length;
-      if ((await this.#insert(rows)) === rows.length) continue;
-      for (const row of rows) await this.#copyOne(row);
+    try {
+      for await (const rows of this.#batches('')) {
+        const lost = await this.#withoutPresent(rows);
+        if (lost.length > 0 && (await this.#insert(lost)) !== lost.length)
+          for (const row of await this.#withoutPresent(lost)) await this.#copyOne(row);
+        total += rows.length;
+        progress.show(total);
+      }
+    } finally {
+      progress.end();
     }
     const present = total - this.#copied - this.#skipped;
     return { copied: this.#copied, present, skipped: this.#skipped };
@@ -103,11 +119,35 @@ class TableCopy {
     await this.#target.exec(`${create} COMMIT`);
   }
 
+  #checkColumns(live: Table): void {
+    const gone = planTable(this.#table, true).columns.find(
+      ({ name }) => findColumn(live, name) < 0,
+    );
+    if (gone === undefined) return;
+    const message = `the live table ${live.name} has no column ${quoteName(gone.name)}; add the column again, or rename or drop it in the restored directory too`;
+    throw new Failure('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  /** Removes the rows that the target already has. One join looks up all of their keys together. */
+  async #withoutPresent(rows: readonly Literals[]): Promise<Literals[]> {
+    const { columns, name } = this.#table;
+    const key = declaredKey(this.#table)?.parts.map(({ column }) =>
+      quoteName(columns[column]!.name),
+    );
+    const same = this.#columns.map((column, i) => {
+      const isKey = (key?.includes(column) ?? i === 0) && rows.every((row) => row[i] !== 'NULL');
+      return `live.${column} ${isKey ? '=' : 'IS'} lost.column${i + 2}`;
+    });
+    const values = rows.map((row, at) => `(${at},${row.join()})`).join();
+    const found = await this.#target.query(
+      `SELECT lost.column1 FROM (VALUES ${values}) lost CROSS JOIN ${quoteName(name)} live WHERE ${same.join(' AND ')}`,
+    );
+    const present = new Set(found.rows.flat());
+    return rows.filter((_, at) => !present.has(at));
+  }
+
   async #copyOne(row: Literals): Promise<void> {
     const table = this.#table.name;
-    const same = this.#columns.map((column, i) => `${column} IS ${row[i]}`).join(' AND ');
-    const found = await this.#target.query(`SELECT 1 FROM ${quoteName(table)} WHERE ${same}`);
-    if (found.rows.length > 0) return;
     const inserted = await this.#insert([row]);
     if (inserted === 1) return;
     this.#skipped++;

@@ -78,7 +78,7 @@ export class Restorer {
   constructor(files: Files) {
     const [name] = files.list();
     if (name !== undefined) {
-      const message = `cannot restore: the destination already contains ${name}; use an empty destination or destroy the existing database`;
+      const message = `cannot restore: the destination already contains ${name}; use an empty destination`;
       throw new FerrisError('FERRIS_EXISTS', message, { file: name });
     }
     this.#files = files;

@@ -60,6 +60,15 @@ export interface ChangeLogStatus {
   readonly bytes: number;
 }
 
+/**
+ * Reports whether a log of `bytes` should discard its oldest segment. A segment can be large, if it
+ * holds a large commit or predates a lower limit. It then stays until half of the limit follows it,
+ * so that a reader that is up to date does not lose its position.
+ */
+export function exceedsSize({ bytesMax }: Retention, bytes: number, oldestBytes: number): boolean {
+  return bytes > bytesMax && 2 * (bytes - oldestBytes) >= bytesMax;
+}
+
 /** Orders two positions of one log. */
 export function comparePositions(a: Position, b: Position): number {
   return a.version - b.version || a.index - b.index;
@@ -85,7 +94,7 @@ export function parsePosition(text: string): Position | undefined {
 /** The error for a database that does not retain its changes. */
 export function notRetained(): FerrisError {
   const message =
-    'this database does not retain its changes; call db.retainChanges(), or run ferrisdb retain';
+    'this database does not retain its changes; call db.retainChanges(), or run ferrisdb retain --on';
   return new FerrisError('FERRIS_NOT_FOUND', message);
 }
 

@@ -33,6 +33,8 @@ test('retain turns retention on, changes one limit, and turns it off', async () 
   const space = new Workspace();
   expect((await space.run('data retain')).stderr).toContain('there is no database');
   await space.ok('data put a 1');
+  expect(await space.json('data retain')).toEqual({ retention: null });
+  expect(await space.ok('data retain --on')).toContain('1,073,741,824 bytes');
   expect(await space.ok('data retain --max-size 2GiB')).toContain('2,147,483,648 bytes');
   const { retention } = await space.json('data retain --max-age 90m');
   expect(retention).toEqual({ bytesMax: 2 ** 31, ageMsMax: 5_400_000 });
@@ -188,6 +190,14 @@ describe('copy-rows', { tags: 'extended' }, () => {
     );
     await space.ok('data copy-rows before --table orders --where id<3');
     expect((await space.rows('data', ORDERS)).join(' ')).toBe('1,a 2,b 4,e');
+  });
+
+  test('explains a source that is an archive, or has other tables or columns', async () => {
+    const space = await afterMistake(SHOP, 'DELETE FROM orders', 'ALTER TABLE customers DROP name');
+    const errorOf = async (words: string) => (await space.run(`data copy-rows ${words}`)).stderr;
+    expect(await errorOf('archive --table orders')).toContain('first restore it');
+    expect(await errorOf('before --table order')).toContain('in before');
+    expect(await errorOf('before --table customers')).toContain('has no column "name"');
   });
 
   test('recreates a dropped table with its index, and continues its IDs', async () => {

@@ -125,6 +125,16 @@ export const DATABASE: Subject<Db> = {
     },
     watch: (db, b) => resolvesEarly(db, db.watch(b('a'), { seen: b('a') })),
     ...rangeRows('subscribe', (db, range) => firstResult((then) => db.subscribe(range, then))),
+    ...rangeRows('changes', (db, range) => {
+      const stream = db.changes({ ...range, follow: false });
+      return (async () => {
+        await db.retainChanges();
+        const seen: unknown[] = [];
+        for await (const { changes } of stream)
+          seen.push(...changes.map((change) => ('key' in change ? change.key : change.type)));
+        return seen;
+      })();
+    }),
     ...rangeRows('export', (db, range) => {
       const stream = db.export(range);
       return entriesAfter((copy) => copy.import(stream));
@@ -133,8 +143,8 @@ export const DATABASE: Subject<Db> = {
     compact: (db, b) =>
       db.compact({ prefix: b('a') }).then(async () => (await db.stats()).levels[0]),
   },
-  others: `backup checkpoint close crash flush properties setOptions snapshot stats transact
-    transactSync verify`,
+  others: `backup changeLog checkpoint close crash flush properties retainChanges setOptions
+    snapshot stats transact transactSync verify`,
 };
 
 export const SNAPSHOT: Subject<Tx['snapshot']> = {
@@ -143,7 +153,7 @@ export const SNAPSHOT: Subject<Tx['snapshot']> = {
     return await use(snapshot);
   },
   rows: READS,
-  others: 'release',
+  others: 'position release',
 };
 
 export const TRANSACTION: Subject<Tx> = {
@@ -201,7 +211,7 @@ export const PACKAGE: Subject<typeof ferrisdb> = {
     json: ({ json }, b) => json().decode(b('[1]')),
   },
   others: `FerrisError SimulatedCluster connect idbFiles isFerrisError joinCluster memoryFiles
-    nodeFiles open openLazy opfsFiles repair`,
+    nodeFiles open openLazy opfsFiles repair restoreArchive writeArchive`,
 };
 
 const PACKED = tuple.pack([

@@ -27,7 +27,7 @@ export const SQL: Subject<api.SqlDatabase> = {
     stream,
     subscribe: (sql, b) => firstResult((then) => sql.subscribe('SELECT ?', [b('a')], then)),
   },
-  others: 'connect exec in',
+  others: 'changes connect exec in',
 };
 
 export const SQL_CONNECTION: Subject<api.SqlConnection> = {

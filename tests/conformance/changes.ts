@@ -248,6 +248,16 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     await failsWith(readAll(db.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
   });
 
+  test('lowering the size limit keeps the position of a consumer that is nearly up to date', async () => {
+    const { db } = await start();
+    await db.batch(manyPuts('a/'));
+    const after = await positionNow(db);
+    await db.put('b', '1');
+    await db.retainChanges({ bytesMax: 1 << 16 });
+    const commits = await readAll(db.changes({ after, follow: false }));
+    expect(changesOf(commits)).toEqual([[put('b', '1')]]);
+  });
+
   test('a consumer that falls behind gets an error', async () => {
     const { db, after } = await start();
     await db.retainChanges({ bytesMax: 1 << 16 });

@@ -8,7 +8,7 @@
 // 2. The oldest segment is discarded when the log is too large, or when its last commit is too old.
 
 import { Batch } from '../../lsm/batch.ts';
-import type { Position, Retention } from '../../lsm/change-log.ts';
+import { exceedsSize, type Position, type Retention } from '../../lsm/change-log.ts';
 import { ByteWriter } from '../../wire/byte-cursor.ts';
 import { converted, type Field, list, struct, u64, type ValueOf } from '../../wire/fields.ts';
 import { retention, type Version } from '../records.ts';
@@ -62,8 +62,9 @@ export class RetainedLog {
   /** Reports whether the oldest segment exceeds a limit at this cluster time. */
   isOverLimit(timeMs: number): boolean {
     const [first] = this.segments;
-    const { bytesMax, ageMsMax } = this.retention;
-    return first !== undefined && (timeMs - first.last.timeMs > ageMsMax || this.bytes > bytesMax);
+    if (first === undefined) return false;
+    const isTooOld = timeMs - first.last.timeMs > this.retention.ageMsMax;
+    return isTooOld || exceedsSize(this.retention, this.bytes, first.bytes);
   }
 
   /** Discards the segments that exceed a limit, and returns the writes that update the stored log. */

@@ -15,7 +15,7 @@
 // 4. If a browser cannot open more files, the oldest ones are discarded early, so writes continue.
 
 import { entryCountOf, sequenceAt } from '../batch.ts';
-import { comparePositions, type Position, type Retention } from '../change-log.ts';
+import { comparePositions, exceedsSize, type Position, type Retention } from '../change-log.ts';
 import type { RetainedLog, Segment } from '../manifest/retained-log.ts';
 import type { Settings } from '../options.ts';
 import type { RecordPosition } from '../wal/replay.ts';
@@ -112,12 +112,12 @@ export class Segments {
 
   /** Discards the segments that exceed a limit, as far as they are durable. */
   applyLimits({ clock, files }: Settings, durableSequence: number): void {
-    const { bytesMax, ageMsMax } = this.retention;
-    const expiredBeforeMs = clock.nowMs() - ageMsMax;
+    const expiredBeforeMs = clock.nowMs() - this.retention.ageMsMax;
     const excess = this.#oldestFiles(files.excessFiles ?? 0);
-    this.discardWhile(({ number, last }) => {
+    this.discardWhile(({ number, last, startBytes, endBytes }) => {
       if (last.version > durableSequence) return false;
-      return this.#bytes > bytesMax || last.timeMs < expiredBeforeMs || excess.includes(number);
+      const isTooLarge = exceedsSize(this.retention, this.#bytes, endBytes - startBytes);
+      return isTooLarge || last.timeMs < expiredBeforeMs || excess.includes(number);
     });
   }
 

@@ -49,10 +49,12 @@ async function readList<T>(
 export function selectTables<T extends Table | View>(
   tables: readonly T[],
   names: readonly string[],
+  place?: string,
 ): T[] {
   return names.map((name) => {
     const table = tables.find((candidate) => foldName(candidate.name) === foldName(String(name)));
-    if (table === undefined) throw invalid(`there is no table ${quoteName(String(name))}`);
+    if (table === undefined)
+      throw invalid(`there is no table ${quoteName(String(name))}${place ? ` in ${place}` : ''}`);
     return table;
   });
 }

@@ -44,6 +44,7 @@ test('each failure of a read has its own code, and close ends a read that waits'
   const { admin } = backend;
   const start = cluster.retain({ ...AMPLE, bytesMax: 1 });
   await backend.write(new Batch().put(utf8('a'), utf8('1')).bytes, undefined, undefined);
+  await backend.write(new Batch().put(utf8('b'), utf8('2')).bytes, undefined, undefined);
   cluster.run(300);
   const codeOf = (read: Promise<unknown>) => read.catch(({ code }) => code);
   expect(await codeOf(admin.readChanges(start, 0))).toBe('FERRIS_POSITION_EXPIRED');
