@@ -82,7 +82,8 @@ export class Sources {
   readonly estimator: Estimator;
   readonly #scope: QueryScope;
   readonly #request: FromRequest;
-  readonly #candidates = new Map<string, Candidates>();
+  readonly #candidates = new Map<number, Candidates>();
+  readonly #conditionsByOffset: Condition[][] = [];
   readonly #viewPlans = new Map<string, Source>();
   /** True if the estimates are good enough to plan a view by them. */
   #isCompared: boolean | undefined;
@@ -94,13 +95,14 @@ export class Sources {
   }
 
   /** Returns the conditions that may decide which rows of `relation` are read. */
-  conditionsFor(relation: Relation): Condition[] {
-    const { bit, isPreserved, isOuterJoin } = relation;
+  conditionsFor(relation: Relation): readonly Condition[] {
+    const { bit, isPreserved, isOuterJoin, offset } = relation;
     if (isPreserved) return [];
-    return this.#request.conditions.filter(
+    this.#conditionsByOffset[offset] ??= this.#request.conditions.filter(
       ({ outerJoin, after, test }) =>
         test.relations & bit && outerJoin === (isOuterJoin ? relation : undefined) && after < bit,
     );
+    return this.#conditionsByOffset[offset];
   }
 
   /** Reports whether at most one row of `relation` can match, whatever the other relations hold. */
@@ -217,11 +219,14 @@ export class Sources {
   }
 
   #candidatesFor(relation: Relation, available: number, isFirst = false): Candidates {
-    const request = this.pathRequest(relation, available, isFirst);
-    const key = `${relation.bit} ${available & linksOf(request.conditions)} ${request.order.length}`;
-    if (!this.#candidates.has(key))
-      this.#candidates.set(key, candidatesFor(request, this.#isLimited));
-    return this.#candidates.get(key)!;
+    const links = available & linksOf(this.conditionsFor(relation)) & ~relation.bit;
+    const isOrdered = isFirst && Boolean(this.#request.order?.length);
+    // One number identifies the request, because a set of relations has at most 30 bits.
+    const key = (links * 2 + Number(isOrdered)) * 32 + Math.clz32(relation.bit);
+    let candidates = this.#candidates.get(key);
+    candidates ??= candidatesFor(this.pathRequest(relation, available, isFirst), this.#isLimited);
+    this.#candidates.set(key, candidates);
+    return candidates;
   }
 
   #narrowed(relation: Relation, available: number, isFirst: boolean): Candidates {
