@@ -60,7 +60,7 @@ export class ChangeLog {
     return this.#parts.manifest.settled;
   }
 
-  /** Commits up to this version can be read. A read-only store shows all that it recovered. */
+  /** Commits up to this version can be read. A read-only store shows every recovered commit. */
   get readableSequence(): number {
     const { store, settings } = this.#parts;
     const isReadOnly = settings.files.failure?.code === 'FERRIS_READ_ONLY';

@@ -26,7 +26,7 @@ import { Store } from '../../lsm/store.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { DatabaseOracle } from './database-oracle.ts';
 
-/** One write as a batch of its own. */
+/** One write as a separate batch. */
 type Write = TailWrites & { readonly version: number };
 
 /** The backup of an archive. It omits the values that had expired at `timeMs`. */

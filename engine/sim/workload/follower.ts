@@ -1,7 +1,7 @@
 // The follower workload: a consumer that saves a backup and then the change log in an archive, as
 // `ferrisdb backup --follow` does. After a crash, it resumes from the archive's last commit.
 //
-// An archive needs syncs that complete at once, so it has a disk of its own, which loses power
+// An archive needs syncs that complete at once, so it has its own disk, which loses power
 // whenever the node restarts. The command `{ cutAtCall: n }` cuts it partway through a later write.
 
 import { inspectArchive, isStarted } from '../../archive/reader.ts';

@@ -23,7 +23,7 @@ import { decodeValues } from '../storage/codec.ts';
 import { decodeDescriptor } from '../storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
 
-/** Where a stream starts. A copy has no position, and a position of the log alone has no tables. */
+/** The start of a stream. A copy has no position, and a position of the log alone has no tables. */
 export interface Start {
   readonly position: Position | undefined;
   readonly tables: readonly TableLayout[] | undefined;

@@ -1,5 +1,5 @@
-// What the planner has learned about the data for one statement, and for how long a plan that was
-// chosen from it may be reused (query/plan-cache.ts).
+// The planner's information about the data for one statement, and the rules for reusing a plan that
+// was chosen from it (query/plan-cache.ts).
 //
 // A plan is always correct, whatever the data and the parameters. It stops being a good choice when:
 //

@@ -71,7 +71,7 @@ export class JoinSearch {
     yield* this.#sources.gatherFacts(this.#nextRelations(0));
     const { limit = Infinity } = this.#request;
     const best = yield* this.#search(1);
-    // How early a plan can stop depends on the number of rows, which is known only now.
+    // The effect of a limit depends on the number of rows, which is known only now.
     const share = shareBeforeLimit(limit, best.rows);
     return share < 1 ? yield* this.#search(share) : best;
   }

@@ -1,4 +1,4 @@
-// Probes, which stand in for statistics in a table that has not been analyzed.
+// Probes, which replace statistics for a table that has not been analyzed.
 //
 // A probe reads the first entries of a range. If there are more, it also reads the last ones, and
 // extrapolates from the part of the key space that the two pages cover:

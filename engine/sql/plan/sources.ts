@@ -70,7 +70,7 @@ export interface Source extends Estimate {
   build(): Lookup;
 }
 
-/** Alternative plans for nested views multiply. After this many, they are not nested any more. */
+/** Alternative plans for nested views multiply. After this many, they are no longer nested. */
 const VIEW_PLANS_MAX = 300;
 /** The number of rows that a table-valued function is assumed to return. */
 const FUNCTION_ROWS = 10;

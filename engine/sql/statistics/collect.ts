@@ -2,7 +2,7 @@
 // summarizes each column and key.
 //
 // Each page of the scan may come from another transaction, so the table can have any size. Rows
-// that change meanwhile only make the statistics approximate, which they are in any case.
+// that change concurrently only make the statistics approximate, which they are in any case.
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';

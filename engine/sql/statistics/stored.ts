@@ -44,7 +44,7 @@ export interface TableStatistics {
   readonly rows: number;
   /** The average size of a row's stored value. */
   readonly rowBytes: number;
-  /** What a probe estimated at the time. Another probe can then show that the table has changed. */
+  /** The estimate of a probe at the time. A later probe can then show that the table has changed. */
   readonly probedRows: number;
   readonly distributions: readonly Distribution[];
   /** The number of entries in each partial index, by index ID. */

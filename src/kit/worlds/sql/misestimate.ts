@@ -47,7 +47,7 @@ function misestimatesOf(node: PlanNode, mayBeStopped: boolean): Misestimate[] {
   return isLow || isHigh ? [...below, { node, estimated, actual }] : below;
 }
 
-/** Estimates assume a complete run, so they are rightly too high for an input that is stopped. */
+/** Estimates assume a complete run, so they are correctly too high for an input that is stopped. */
 function mayStopInputs({ operator, detail }: PlanNode): boolean {
   const isExtreme = operator === 'Aggregate' && /^(min|max)\(/i.test(detail);
   return isExtreme || operator === 'Limit' || operator === 'SubPlan';
