@@ -23,9 +23,9 @@ import {
 import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 import {
   LIMIT_FIGURES_BYTES,
-  LIMIT_OPENING_BYTES,
   LIMIT_OPENING_MODULES,
   LIMIT_PLAIN_BYTES,
+  openingLimitBytes,
   openingModules,
   watchWeight,
   weightOf,
@@ -165,7 +165,7 @@ test('every page lists the modules of its opening figure, and they are few and s
     const modules = openingModules(path);
     const { totalBytes, list } = weightOf(modules);
     expect(modules, path).toContain(join(outDir, entry.slice(base.length)));
-    expect.soft(totalBytes, `${path}\n${list}`).toBeLessThan(LIMIT_OPENING_BYTES);
+    expect.soft(totalBytes, `${path}\n${list}`).toBeLessThan(openingLimitBytes(path));
     expect.soft(modules.length, `${path}\n${list}`).toBeLessThanOrEqual(LIMIT_OPENING_MODULES);
   }
 });

@@ -14,7 +14,11 @@ export const LIMIT_PLAIN_BYTES = 40_000;
 /** A whole store takes half of it. */
 export const LIMIT_FIGURES_BYTES = 110_000;
 /** At 1.6 Mbit/s this takes 1.4 s, which leaves a slow phone time to run it within five seconds. */
-export const LIMIT_OPENING_BYTES = 280_000;
+const LIMIT_OPENING_BYTES = 280_000;
+/** The only opening figure that needs both the SQL layer and a cluster. */
+const LARGER_OPENINGS: Record<string, number> = { 'operation/backups/': 340_000 };
+export const openingLimitBytes = (path: string): number =>
+  LARGER_OPENINGS[path] ?? LIMIT_OPENING_BYTES;
 /** Over HTTP/1.1, every six modules add a round trip. */
 export const LIMIT_OPENING_MODULES = 48;
 
