@@ -23,7 +23,7 @@ import type { BatchId, Commit, Version } from './records.ts';
  */
 type CommitWrites = Pick<Commit, 'writes' | 'stamps' | 'openEnded'>;
 
-/** What the coordinators have decided about a batch. */
+/** The coordinators' decision on a batch. */
 export type BatchOutcome = Pick<StoredWrites, 'timeMs' | 'skipped' | 'isLogged'>;
 
 const LOG_SERVER_FORMAT = list<CommitWrites>(

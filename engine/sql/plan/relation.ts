@@ -123,7 +123,7 @@ export class Relation {
   readonly usedColumns = new Set<number>();
   /** The arguments of `call`. */
   args: readonly PlannedExpression[] = [];
-  /** What the relation's query contains, at any depth. Either rules out running it for each row. */
+  /** The constructs in the relation's query, at any depth, that rule out running it for each row. */
   contains = { recursion: false, volatile: false };
   /** The columns that USING or NATURAL merges with those of the earlier relations. */
   using: readonly Name[] = [];
