@@ -16,7 +16,7 @@ const ENTRY_POINTS = [
   'engine/sql/index.ts',
   'engine/sql/transfer/load/index.ts',
 ];
-const STANDALONE_COMMANDS = ['cluster', 'recover', 'serve'];
+const STANDALONE_COMMANDS = ['archive', 'cluster', 'recover', 'serve'];
 const BUILT_IN_MEMBERS = ['constructor', 'length', 'name', 'prototype'];
 
 export async function publicNames(checkout: string) {
