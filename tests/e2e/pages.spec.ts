@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { inSlice } from '../../scripts/slices.ts';
 import { base, outDir, site } from '../../src/site/address.mjs';
+import { readFixture, releasesWith } from '../released/fixtures.ts';
+import { pageUrls } from '../released/write-urls.ts';
 import { captionOf, moment, press, seek, startWithEvents } from './figure.ts';
 import { checkOpeningFigure } from './opening-figures.ts';
 import {
@@ -129,6 +131,12 @@ test('the site has every page of the sample, and every figure with a known trace
   const html = paths.map((path) => readFileSync(join(outDir, path, 'index.html'), 'utf8')).join();
   const figures = Array.from(html.matchAll(/ data-figure="(.+?)"/g), ([, id]) => id);
   expect([...hashedFigures].filter((id) => !figures.includes(id))).toEqual([]);
+});
+
+test('every URL of a release is still a page or a redirect', () => {
+  const urls = pageUrls(outDir);
+  const released = releasesWith('urls.json').flatMap((name) => readFixture(name, 'urls.json'));
+  expect(released.filter((url) => !urls.includes(url))).toEqual([]);
 });
 
 test('no reference page skips a heading level', () => {

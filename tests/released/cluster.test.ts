@@ -1,10 +1,8 @@
 // Server directories, coordinator records and wire messages written by a release still work.
 // write-cluster.ts describes the fixtures.
 
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { crc32 } from 'node:zlib';
-import { unzipSync } from 'fflate';
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
@@ -13,14 +11,11 @@ import { readHistory } from '../../engine/distributed/recovery/history.ts';
 import { FRAME_BYTES_MAX, FrameReader } from '../../engine/drivers/tcp/frames.ts';
 import { decodeControl } from '../../engine/drivers/tcp/greeting.ts';
 import { readDiskId, readServerFile } from '../../engine/drivers/tcp/server-file.ts';
-import { connect, hex, nodeFiles, serve, text, utf8 } from '../../engine/node.ts';
-import { scratch } from '../cli/ferrisdb.ts';
+import { connect, hex, nodeFiles, serve, text } from '../../engine/node.ts';
 import { expectStoredBatches } from '../commit-path.ts';
-import { freePorts } from '../conformance/drivers/free-ports.ts';
-import { fixturePath, readFixture, releasesWith } from './fixtures.ts';
+import { readFixture, releasesWith } from './fixtures.ts';
 import { plainJson } from './plain-json.ts';
-
-const CRC_BYTES = 4;
+import { unpack } from './unpack.ts';
 
 const fromHex = (digits: string) => new Uint8Array(Buffer.from(digits.replaceAll(' ', ''), 'hex'));
 
@@ -55,37 +50,6 @@ describe.each(releasesWith('wire.json'))('release %s', (release) => {
   });
 });
 
-/** Unpacks the server directories, replacing the recorded ports with ones that are free now. */
-async function unpack(release: string, fixture: string) {
-  const cluster = readFixture(release, `${fixture}.json`);
-  const files = unzipSync(readFileSync(fixturePath(release, `${fixture}.zip`)));
-  const directory = scratch();
-  const ports = await freePorts(cluster.ports.length);
-  const withFreePorts = (json: Uint8Array) =>
-    utf8(
-      text(json).replace(
-        /(?<=127\.0\.0\.1:)\d+/g,
-        (port) => `${ports[cluster.ports.indexOf(+port)]}`,
-      ),
-    );
-  for (const [name, bytes] of Object.entries(files)) {
-    const path = join(directory, name);
-    mkdirSync(dirname(path), { recursive: true });
-    if (name.endsWith('server.json')) writeFileSync(path, withFreePorts(bytes));
-    else if (/identity-\d+$/.test(name))
-      writeFileSync(path, withChecksum(withFreePorts(bytes.subarray(CRC_BYTES))));
-    else writeFileSync(path, bytes);
-  }
-  return { cluster, files, directory };
-}
-
-/** Returns the contents of an identity file. */
-function withChecksum(json: Uint8Array): Uint8Array {
-  const bytes = Buffer.concat([Buffer.alloc(CRC_BYTES), json]);
-  bytes.writeUInt32LE(crc32(json));
-  return bytes;
-}
-
 // A restart does not show this, because the storage servers may already have the values.
 test.each(releasesWith('log-servers.zip'))(
   'the log servers of release %s have the values of every logged commit',
@@ -114,7 +78,7 @@ const CLUSTERS = ['cluster', 'log-servers'].flatMap((fixture) =>
 
 describe.each(CLUSTERS)('%s.zip of release %s', (fixture, release) => {
   test('servers restart from their snapshots and logs with every entry, and accept writes', {
-    tags: fixture === 'cluster' ? 'extended' : [],
+    tags: fixture === 'log-servers' && release === '752fe175' ? [] : 'extended',
   }, async () => {
     const { cluster, files, directory } = await unpack(release, fixture);
     expect(globSync('*/coordinator/*.snp', { cwd: directory })).toHaveLength(3);

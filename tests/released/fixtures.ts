@@ -12,6 +12,13 @@ export function releasesWith(name: string): string[] {
   return paths.map((path) => dirname(path)).sort();
 }
 
+/** Returns one release for each distinct content of this file, so that slow checks run once. */
+export function releasesWithDistinct(name: string): string[] {
+  const releases = releasesWith(name);
+  const contents = releases.map((release) => readFileSync(fixturePath(release, name), 'hex'));
+  return releases.filter((_, index) => contents.indexOf(contents[index]!) === index);
+}
+
 export function fixturePath(release: string, name: string): string {
   return join(RELEASED, release, name);
 }

@@ -61,3 +61,14 @@ describe.each(releasesWith('sql-2.json'))('format version 2 of release %s', (rel
         expect(await outcomeOf(sql.query(text)), text).toEqual(outcome);
     });
 });
+
+// Unreadable statistics are ignored, so correct query results would prove nothing.
+test.each(releasesWith('statistics.json'))('the planner uses statistics of %s', async (release) => {
+  const sql = await openTables(release, 'statistics.export');
+  expect(plainJson(await sql`SELECT * FROM pragma_statistics`)).toMatchObject(
+    readFixture(release, 'statistics.json'),
+  );
+  const [common] = await sql`EXPLAIN SELECT * FROM jobs WHERE state = 'done'`;
+  const [rare] = await sql`EXPLAIN SELECT * FROM jobs WHERE state = 'new'`;
+  expect([common?.estimated_rows, rare?.estimated_rows]).toEqual([93, 7]);
+});

@@ -6,14 +6,15 @@ import { readFixture, releasesWith } from './fixtures.ts';
 import { recordTabs } from './record-tabs.ts';
 import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
-test.for(['9ec5d873', '11223b8'])(
+test.for(['752fe175', '9ec5d873', '11223b8'])(
   'a rolling upgrade from %s serves old and new clients at every step',
   (release, context) => upgradeAndRollBack(checkOut(release, context)),
 );
 
-test('a cluster of 752fe175 on log servers is upgraded in the same way', async (context) => {
-  await upgradeAndRollBack(checkOut('752fe175', context), { hasLogServers: true });
-});
+test.for(['53801935', '752fe175'])(
+  'a cluster of %s on log servers is upgraded in the same way',
+  (release, context) => upgradeAndRollBack(checkOut(release, context), { hasLogServers: true }),
+);
 
 const TABS = releasesWith('tabs.json').flatMap((release) =>
   ['owner', 'client'].map((role) => ({ release, role })),

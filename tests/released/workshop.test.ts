@@ -12,7 +12,7 @@ import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { readLayout } from '../../src/workshop/work/layout-text.ts';
 import { byCode } from '../unit/chapters/answers/table.ts';
 import { firstFailure } from '../unit/workshop/raft/implementations/verdict.ts';
-import { readFixture, releasesWith } from './fixtures.ts';
+import { readFixture, releasesWithDistinct } from './fixtures.ts';
 
 /** From step 8 on, the drafts of this release throw on a reversed range. */
 const THROWS_ON_REVERSED = '11223b8';
@@ -32,7 +32,7 @@ function draftsIn(text: string): { step: number; draft: string }[] {
   }));
 }
 
-describe.each(releasesWith('workshop.json'))('the storage workshop of release %s', (release) => {
+describe.each(releasesWithDistinct('workshop.json'))('storage workshop of %s', (release) => {
   const saved = readFixture(release, 'workshop.json');
 
   test('every draft loads unchanged, and the last one passes its step once it is correct', {
@@ -55,7 +55,7 @@ test('a draft that throws on a reversed range is told how to fix it', async () =
   expect(executeRun(program, run, SORTED)?.message).toContain('Check for this first and return []');
 });
 
-test.each(releasesWith('raft-workshop.json'))(
+test.each(releasesWithDistinct('raft-workshop.json'))(
   'every Raft draft of release %s loads unchanged and passes its step',
   { tags: 'extended' },
   async (release) => {

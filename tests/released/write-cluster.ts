@@ -13,13 +13,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { concatBytes, hex } from '../../engine/base/bytes.ts';
+import type { Database } from '../../engine/index.ts';
 import { Processes } from '../cluster/processes.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { MESSAGES, RECORDS } from '../unit/engine/distributed/arbitraries.ts';
 import { importFrom } from './checkout.ts';
 import { plainJson } from './plain-json.ts';
 
-const CENTURY_MS = 100 * 365 * 86_400_000;
+export const CENTURY_MS = 100 * 365 * 86_400_000;
 
 export async function writeCluster(checkout: string, scratch: string, target: string) {
   const save = (name: string, value: unknown) =>
@@ -41,16 +42,7 @@ async function runCluster(checkout: string, directory: string, hasLogServers: bo
   const servers = new Processes(directory, checkout);
   await Promise.all(ports.map((port) => servers.start(port, ['--cluster', ports.join()])));
   const db = await connect(ports.map(String));
-  const writeEveryKind = async (prefix: string) => {
-    for (let i = 0; i < 10; i++) await db.put(`${prefix}/${i}`, `value ${i}`);
-    await db.delete(`${prefix}/1`);
-    await db.deleteRange({ gte: `${prefix}/4`, lt: `${prefix}/7` });
-    await db.put(`${prefix}/expires`, 'in a century', { ttlMs: CENTURY_MS });
-    await db.put(`${prefix}/expired`, 'at once', { ttlMs: 1 });
-    await db.add('counter', 100);
-    await db.transact(async (tx) => tx.put(`${prefix}/copy`, (await tx.get('counter'))!));
-  };
-  await writeEveryKind('before the snapshot');
+  await writeEveryKind(db, 'before the snapshot');
   if (hasLogServers) await db.setCommitPath('log-servers');
   // The key is long, because the coordinators do not log values that are on log servers.
   const filler = 'x'.repeat(4000);
@@ -64,7 +56,7 @@ async function runCluster(checkout: string, directory: string, hasLogServers: bo
     while ((await db.status()).servers.length < ports.length) await sleep(100);
   }
   await sleep(1000);
-  await writeEveryKind('after the snapshot');
+  await writeEveryKind(db, 'after the snapshot');
   await db.put(Uint8Array.of(0, 200, 255), Uint8Array.of(255, 0));
   await sleep(500);
   const entries = await db.scan().all();
@@ -74,7 +66,18 @@ async function runCluster(checkout: string, directory: string, hasLogServers: bo
   return { ports, nodes, entries };
 }
 
-function zipDirectory(directory: string): Uint8Array {
+/** Commits every kind of write. */
+export async function writeEveryKind(db: Database, prefix: string): Promise<void> {
+  for (let i = 0; i < 10; i++) await db.put(`${prefix}/${i}`, `value ${i}`);
+  await db.delete(`${prefix}/1`);
+  await db.deleteRange({ gte: `${prefix}/4`, lt: `${prefix}/7` });
+  await db.put(`${prefix}/expires`, 'in a century', { ttlMs: CENTURY_MS });
+  await db.put(`${prefix}/expired`, 'at once', { ttlMs: 1 });
+  await db.add('counter', 100);
+  await db.transact(async (tx) => tx.put(`${prefix}/copy`, (await tx.get('counter'))!));
+}
+
+export function zipDirectory(directory: string): Uint8Array {
   const files = globSync('**/*', { cwd: directory })
     .filter((name) => statSync(join(directory, name)).isFile() && !name.includes('=lock'))
     .map((name) => [name, readFileSync(join(directory, name))]);

@@ -2,8 +2,8 @@
 //
 //     node tests/released/write.ts CHECKOUT NAME
 //
-// CHECKOUT is a checkout of the release with its packages installed. Run this once per release and
-// never regenerate a fixture: every later version must open these exact bytes.
+// CHECKOUT is a checkout of the release with its packages installed and its site built. Run this
+// once per release and never regenerate a fixture: every later version must open these bytes.
 
 import { execFileSync } from 'node:child_process';
 import {
@@ -22,10 +22,13 @@ import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 import { recordTabs } from './record-tabs.ts';
 import { liveSetupsIn, scenariosIn } from './scenarios.ts';
+import { writeChanges } from './write-changes.ts';
 import { writeCluster } from './write-cluster.ts';
 import { publicNames } from './write-interface.ts';
 import { writeSql } from './write-sql.ts';
 import { writeSqlVersion2 } from './write-sql-version-2.ts';
+import { writeStatistics } from './write-statistics.ts';
+import { pageUrls } from './write-urls.ts';
 
 const [checkoutPath, release] = process.argv.slice(2);
 if (!checkoutPath || !release) throw new Error('usage: node tests/released/write.ts CHECKOUT NAME');
@@ -42,6 +45,7 @@ const NOW_MS = Date.UTC(2026, 0, 1);
 const HOUR_MS = 3_600_000;
 const clockAt = (ms: number) => ({ nowMs: () => ms });
 
+const urls = pageUrls(join(checkout, 'dist'));
 mkdirSync(target); // fails if the release is already frozen
 const scratch = mkdtempSync(join(target, 'scratch-'));
 const save = (name: string, content: string | Uint8Array) =>
@@ -336,9 +340,12 @@ await writeWorkshops();
 writeTextExports();
 await writeSql(checkout, target);
 await writeSqlVersion2(checkout, target);
+await writeStatistics(checkout, target);
+saveJson('urls.json', urls);
 saveJson('interface.json', await publicNames(checkout));
 // One line for each message.
 const tabs = JSON.stringify(await recordTabs({ owner: checkout, client: checkout }));
 save('tabs.json', `${tabs.replaceAll('{"from":', '\n$&')}\n`);
 await writeCluster(checkout, scratch, target);
+await writeChanges(checkout, scratch, target);
 rmSync(scratch, { recursive: true });

@@ -178,12 +178,8 @@ async function expectSharedStore(release: string, context: TestContext): Promise
   }
 }
 
-test(
-  'release 752fe175 shares a store with this version, whichever opens it first',
+test.for(['53801935', '752fe175', '9ec5d873'])(
+  'release %s shares a store with this version, whichever opens it first',
   { tags: 'extended' },
-  (context) => expectSharedStore('752fe175', context),
-);
-
-test('release 9ec5d873 shares a store with this version', { tags: 'extended' }, (context) =>
-  expectSharedStore('9ec5d873', context),
+  expectSharedStore,
 );
