@@ -1,8 +1,11 @@
 // Lets authors write `/tutorials/files/` in Markdown and MDX, whatever base path the site has.
 //
 // This Sätteri plugin prepends the base path to every link or image that starts with one slash, in
-// Markdown and in the `href` and `src` attributes of components (`<LinkCard href="/x/" />`). Links
-// that already have the base, absolute URLs, `//host` and `#anchors` are unchanged.
+// Markdown and in the `href` and `src` attributes of components (`<LinkCard href="/x/" />`).
+// Absolute URLs, `//host` and `#anchors` are unchanged.
+//
+// A path does not show whether it already has the base: under the base /sql/, the link /sql/ must
+// become /sql/sql/. This plugin must therefore run before any plugin that adds complete links.
 
 import { defineHastPlugin } from 'satteri';
 
@@ -10,8 +13,7 @@ const ATTRIBUTES = ['href', 'src'];
 
 /** @param {string} base with a slash at both ends, as in `address.mjs` */
 export function baseLinks(base) {
-  const isSiteLink = (value) =>
-    typeof value === 'string' && /^\/(?!\/)/.test(value) && !`${value}/`.startsWith(base);
+  const isSiteLink = (value) => typeof value === 'string' && /^\/(?!\/)/.test(value);
   const withBase = (value) => base + value.slice(1);
 
   const visitComponent = (node, context) => {

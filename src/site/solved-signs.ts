@@ -39,9 +39,8 @@ async function show(): Promise<void> {
     ':is(.contents, [data-shows-solved]) a[href]:not([href^="#"])',
   )) {
     link.querySelector('.solved-sign')?.remove();
-    const count = counts.get(
-      /((?:workshop\/(?:raft\/)?)?[^/]+)\/?$/.exec(link.pathname)?.[1] ?? '',
-    );
+    const path = link.pathname.slice(import.meta.env.BASE_URL.length);
+    const count = counts.get(/((?:workshop\/(?:raft\/)?)?[^/]+)\/?$/.exec(path)?.[1] ?? '');
     if (count) link.append(sign(count));
   }
 }
