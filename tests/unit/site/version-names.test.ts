@@ -31,11 +31,12 @@ test('every tarball name has the version of package.json', () => {
 test('the Upgrading page describes the current version', () => {
   const page = readFileSync('content/docs/start/upgrading.mdx', 'utf8');
   expect(page).toContain(`Version ${version} opens`);
+  expect(page).toContain(`\n## Version ${version}\n`);
 });
 
 test('no release is named by a commit hash', () => {
   expect(
     find(/\b(?:commit|release|version|build)s? `?(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40}\b/gi),
   ).toEqual([]);
-  expect(find(/\b(?:e2ff2b3|11223b8|9ec5d87)/g)).toEqual([]);
+  expect(find(/\b(?:e2ff2b3|11223b8|9ec5d87|752fe17|5380193)/g)).toEqual([]);
 });
