@@ -29,6 +29,27 @@ export function optionsOf<T extends object>(
   return given;
 }
 
+/**
+ * Like `optionsOf`, for a call that reads its options after it returns, when the caller may have
+ * reused them. It copies the known options, including inherited ones, and the arrays among them.
+ */
+export function copyOptions<T extends object>(
+  call: string,
+  given: T | null | undefined,
+  known: KnownOptions<T>,
+): Partial<T> {
+  const options = optionsOf(call, given, known);
+  const copy: Partial<T> = {};
+  for (const name of Object.keys(known) as (keyof T)[])
+    if (name in options) copy[name] = copyIfArray(options[name]);
+  return copy;
+}
+
+/** Returns a shallow copy of an array. Any other value is left for the caller to validate. */
+export function copyIfArray<T>(value: T): T {
+  return Array.isArray(value) ? ([...value] as T) : value;
+}
+
 /** Builds the warning. It suggests the options that start like `name`, or else all of them. */
 function unknownOption(call: string, name: string, known: readonly string[]): string {
   const prefix = name.slice(0, 3).toLowerCase();

@@ -63,18 +63,19 @@ export async function openDatabase<
 >(modules: OpenModules, options: OpenOptions<D, K, V>): Promise<Database<K, V>> {
   const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
+  const { clock: givenClock, merge } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
   const openBackend: OpenBackend = (options, owner) => openFirstAvailable(modules, options, owner);
   const { backend, notice } = shared
-    ? await (await modules.shared()).openShared(rest, openBackend)
-    : await openBackend(rest);
+    ? await (await modules.shared()).openShared(cloneable(rest), openBackend)
+    : await openBackend(cloneable(rest));
   // A store in a worker always uses the system clock.
-  const clock = backend.facts.runsIn === 'a worker' ? undefined : given.clock;
-  if (clock !== given.clock)
+  const clock = backend.facts.runsIn === 'a worker' ? undefined : givenClock;
+  if (clock !== givenClock)
     warnOnce(
       'the clock option has no effect on a store in a worker; use memoryFiles() or idbFiles()',
     );
-  return new Database<K, V>(backend, encodings, notice, clock, given.merge);
+  return new Database<K, V>(backend, encodings, notice, clock, merge);
 }
 
 /** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */

@@ -110,7 +110,7 @@ export async function runAttempts<T>(
   options: TransactOptions,
 ): Promise<T> {
   Nesting.checkAsync(home.backend);
-  const { isolation = 'serializable', signal } = options;
+  const { isolation = 'serializable', signal, seed } = options;
   if (!ISOLATIONS.includes(isolation))
     throw invalid(`isolation must be one of ${ISOLATIONS.join(', ')}, not ${String(isolation)}`);
   checkSignal(signal)?.throwIfAborted();
@@ -152,7 +152,7 @@ export async function runAttempts<T>(
       return result;
     }
     attempt.onConflict?.();
-    retries ??= new Retries(limits, new Xoshiro(options.seed ?? startedMs * 1000), startedMs);
+    retries ??= new Retries(limits, new Xoshiro(seed ?? startedMs * 1000), startedMs);
     const pauseMs = retries.pauseMs(performance.now());
     if (pauseMs === undefined) throw tooManyConflicts(retries.tries, conflict);
     if (pauseMs > 0) await sleep(pauseMs);

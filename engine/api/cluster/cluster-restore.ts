@@ -20,7 +20,7 @@ import type { RestoreReport } from '../../lsm/backup-stream.ts';
 import { Batch, checkBatch, readBatch } from '../../lsm/batch.ts';
 import type { UserMerge } from '../../lsm/operators.ts';
 import { ReadSet } from '../../txn/read-set.ts';
-import { optionsOf } from '../arguments.ts';
+import { copyOptions } from '../arguments.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../restore.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
@@ -107,9 +107,10 @@ export async function restoreCluster(
   backend: Backend,
   client: ClusterClient,
   stream: ByteStream,
-  options: ClusterRestoreOptions,
+  given: ClusterRestoreOptions,
 ): Promise<ClusterRestoreReport> {
-  const { staging, resume, merge } = optionsOf('restore', options, OPTIONS);
+  const options = copyOptions('restore', given, OPTIONS) as ClusterRestoreOptions;
+  const { staging, resume, merge } = options;
   if (typeof staging?.mount !== 'function') {
     const message = `restore needs a location to unpack the backup; pass { staging: nodeFiles('staging') }`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);

@@ -61,17 +61,18 @@ export interface NodeFilesOptions {
  * const archive = await open({ files: nodeFiles('archive', { readOnly: true }) });
  */
 export function nodeFiles(directory: string, options: NodeFilesOptions = {}): FilesSource {
+  const { readOnly, syncs } = options;
   const path = resolve(directory);
   setNativeCrc32(zlibCrc32);
   return {
     kind: 'node',
     name: directory,
     async mount(): Promise<Volume> {
-      if (options.readOnly) return mountReadOnly(directory, path);
+      if (readOnly) return mountReadOnly(directory, path);
       attempt(`create the directory ${path}`, {}, () => makeDirectory(path));
       const lock = attempt(`lock the directory ${path}`, {}, () => new DirectoryLock(path));
       try {
-        return volumeOf(directory, new NodeFiles(path, options), lock);
+        return volumeOf(directory, new NodeFiles(path, { syncs }), lock);
       } catch (error) {
         lock.release();
         throw error;

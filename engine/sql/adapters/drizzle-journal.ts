@@ -41,12 +41,15 @@ export async function readMigrations(
   source: MigrationFolder | MigrationBundle,
 ): Promise<Migration[]> {
   if (typeof source !== 'object' || source === null) throw usageError();
-  const { journal, migrations: files } = 'migrationsFolder' in source ? readFolder(source) : source;
-  if (!Array.isArray(journal?.entries) || !files) throw usageError();
+  const { journal, migrations: given } = 'migrationsFolder' in source ? readFolder(source) : source;
+  if (!Array.isArray(journal?.entries) || !given) throw usageError();
+  // The caller may reuse its objects while the hashes are computed.
+  const files = { ...given };
+  const entries = journal.entries.map(({ idx, when, tag }) => ({ idx, when, tag }));
   const paths = Object.keys(files);
   const tagsByPath = new Map<string, string>();
   const migrations = new Map<string, Migration>();
-  for (const { idx, when, tag } of journal.entries) {
+  for (const { idx, when, tag } of entries) {
     const path =
       paths.find((name) => `/${name}`.endsWith(`/${tag}.sql`)) ??
       `m${String(idx).padStart(4, '0')}`;

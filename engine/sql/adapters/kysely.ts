@@ -62,6 +62,7 @@ export function subscribe<DB, TB extends keyof DB, O>(
 ): () => void {
   checkLiveQuery(sql, query?.compile, listener);
   const compiled = query.compile();
+  const signal = options?.signal;
   let hasEnded = false;
   // Plugins are asynchronous, so a later result could otherwise overtake an earlier one.
   let previous: Promise<unknown> = Promise.resolve();
@@ -69,7 +70,7 @@ export function subscribe<DB, TB extends keyof DB, O>(
     const transforming = previous.then(() => query.withPlugin(respondWith(rows)).execute());
     previous = transforming.catch(() => {});
     const transformed = await transforming;
-    if (!hasEnded && !options?.signal?.aborted) return listener(transformed as Simplify<O>[]);
+    if (!hasEnded && !signal?.aborted) return listener(transformed as Simplify<O>[]);
   };
   const parameters = compiled.parameters as SqlParameter[];
   const unsubscribe = sql.subscribe(compiled.sql, parameters, deliver, options);

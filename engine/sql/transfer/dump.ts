@@ -4,7 +4,7 @@
 // No single script suits both SQLite and PostgreSQL, because they disagree on the types and literals
 // for blobs and infinities. sqlite.ts and postgresql/ define the two dialects.
 
-import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
+import { copyOptions, type KnownOptions } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import type { SqlContext } from '../context.ts';
@@ -45,11 +45,17 @@ const INSERT_CHARACTERS = 1 << 17;
  * @throws FERRIS_SQL_INVALID for an unknown or incomplete table, and FERRIS_UNSUPPORTED for data or
  *   a name that PostgreSQL cannot store
  */
-export async function* dumpSql(
+export function dumpSql(
   sql: SqlDatabase,
   options?: DumpSqlOptions,
 ): AsyncGenerator<string, void, void> {
-  const { dialect: name = 'sqlite', tables } = optionsOf('dumpSql', options, OPTIONS);
+  return streamDump(sql, copyOptions('dumpSql', options, OPTIONS));
+}
+
+async function* streamDump(
+  sql: SqlDatabase,
+  { dialect: name = 'sqlite', tables }: DumpSqlOptions,
+): AsyncGenerator<string, void, void> {
   const dialect = DIALECTS.get(name);
   if (dialect === undefined) throw invalid("dialect must be 'sqlite' or 'postgresql'");
   if (tables !== undefined && !Array.isArray(tables))

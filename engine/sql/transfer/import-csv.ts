@@ -6,7 +6,7 @@
 //    table is therefore marked as incomplete until it is filled and analyzed (load-session.ts).
 // 3. If an import fails, it drops the table that it created. An error says what remains.
 
-import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
+import { copyIfArray, copyOptions, type KnownOptions } from '../../api/arguments.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { autocommitScope } from '../api/scopes.ts';
 import { StatementCache } from '../api/statement-cache.ts';
@@ -29,8 +29,8 @@ import { analyzeStatement, quoteName } from './quote.ts';
 import { readSchema, selectTables } from './snapshot.ts';
 
 /**
- * The rows to import, starting with the header. Pass an array, or for a large file a function that
- * returns the same rows each time it is called.
+ * The rows to import, starting with the header. Pass an array, which is copied, or for a large file
+ * a function that returns the same rows each time it is called.
  */
 export type CsvSource = readonly TextRow[] | (() => Iterable<TextRow> | AsyncIterable<TextRow>);
 
@@ -88,7 +88,7 @@ export async function importRows(
   options: ImportCsvOptions | undefined,
   remedies: Remedies,
 ): Promise<ImportCsvResult> {
-  const { primaryKey, types, append, onProgress, ...format } = optionsOf(
+  const { primaryKey, types, append, onProgress, ...format } = copyOptions(
     'importCsv',
     options,
     OPTIONS,
@@ -101,12 +101,15 @@ export async function importRows(
     throw invalid('primaryKey must be an array of column names');
   if (append && (primaryKey || types))
     throw invalid('an existing table keeps its primary key and types; omit them to append');
-  const read = typeof source === 'function' ? source : () => source;
+  // The caller may reuse its arguments before they are read. The copies share the cells' text.
+  const copiedRows = typeof source === 'function' ? [] : source.map(copyIfArray);
+  const copiedTypes = { ...types };
+  const read = typeof source === 'function' ? source : () => copiedRows;
 
   const survey = await surveyRows(read(), format);
   const rules = append
     ? await existingRules(sql, table, survey.names)
-    : requestedRules(survey.names, types ?? {}, primaryKey ?? []);
+    : requestedRules(survey.names, copiedTypes, primaryKey ?? []);
   const layout = survey.conclude(
     rules,
     append ? { ...remedies, text: () => 'declare it as TEXT' } : remedies,
