@@ -1,9 +1,10 @@
 // The export command.
 //
-// A text export scans one snapshot twice, because the layout and the columns must be known before
-// the first line is written. Each scan holds one page of entries in memory.
+// A text export scans one snapshot repeatedly, because the layout and the header must be known
+// before the first line is written. Each scan holds one page of entries in memory.
 
 import { ExportReader } from '../../engine/lsm/export-stream.ts';
+import { withoutStatistics } from '../../engine/sql/transfer/omit-statistics.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
 import { type RangeOptions, rangeOf } from '../data.ts';
 import { BYTE_ORDER_MARK, type Format, formatOfName } from '../formats.ts';
@@ -79,13 +80,18 @@ async function* textChunks(
   result: Result,
 ): AsyncGenerator<string> {
   const snapshot = await database.snapshot();
+  const isTable = format === 'csv' || format === 'tsv';
+  let omitted = 0;
 
   async function* scan(label: string): AsyncGenerator<Page> {
     const progress = new Progress(label, 'key');
     result.entries = 0;
+    omitted = 0;
     try {
-      for await (const page of pagesOf(snapshot.scan(rangeOf(options)))) {
+      for await (const all of pagesOf(snapshot.scan(rangeOf(options)))) {
         await checkInterrupt();
+        const page = isTable ? await withoutStatistics(all, snapshot) : all;
+        omitted += all.length - page.length;
         result.entries += page.length;
         // The progress line would be mixed into output that goes to the same terminal.
         if (isFile || !process.stdout.isTTY) progress.show(result.entries);
@@ -97,14 +103,17 @@ async function* textChunks(
   }
 
   try {
-    const isTable = format === 'csv' || format === 'tsv';
-    const plan = await planLayout(scan('scanning'), isTable, options.layout);
-    if (plan.warning !== undefined) result.warnings.push(plan.warning);
+    const plan = await planLayout(() => scan('scanning'), isTable, options.layout);
+    result.warnings.push(...plan.warnings);
     const pages = scan('writing');
     if (isTable && isFile) yield BYTE_ORDER_MARK;
     if (format === 'json') yield* jsonArray(pages, plan);
     else if (format === 'jsonl') yield* jsonLines(pages, plan);
     else yield* tableLines(pages, plan, format === 'tsv' ? '\t' : (options.delimiter ?? ','));
+    if (omitted > 0)
+      result.warnings.push(
+        `omitted the statistics of ${counted(omitted, 'SQL table')}, which are binary; run ANALYZE after importing this export, or pass --format jsonl`,
+      );
   } finally {
     await snapshot.release();
   }

@@ -10,7 +10,12 @@
 // Entries always import back exactly. Rows are the default only if import would derive the same keys
 // from them, and they come with a warning if import would change any value.
 
-import { areEntryColumns, cleanCell, escapeFormula } from '../../engine/sql/transfer/csv/rules.ts';
+import {
+  areEntryColumns,
+  cleanCell,
+  escapeFormula,
+  isIndentedFormula,
+} from '../../engine/sql/transfer/csv/rules.ts';
 import { FerrisError } from '../../package/node.ts';
 import { JsonRow } from '../import/json-row.ts';
 import { isContainer, plainText } from '../json-text.ts';
@@ -23,15 +28,36 @@ export interface Plan {
   readonly layout: Layout;
   /** The header of a table. */
   readonly columns: readonly string[];
-  readonly warning?: string | undefined;
+  /** True if a table of entries needs `escapedEntriesHeader`. */
+  readonly hasIndentedFormula?: boolean;
+  readonly warnings: readonly string[];
 }
 
-const ENTRIES: Plan = { layout: 'entries', columns: ['key', 'value'] };
+const ENTRIES: Plan = { layout: 'entries', columns: ['key', 'value'], warnings: [] };
 const FALLBACK_WARNING =
   'wrote "key" and "value" so that the entries import unchanged; pass --layout rows to write the fields of each value instead';
 
 /** @throws FERRIS_INVALID_ARGUMENT if rows were requested and a value is not a JSON object */
 export async function planLayout(
+  scan: () => AsyncIterable<Page>,
+  isTable: boolean,
+  requested: Layout | undefined,
+): Promise<Plan> {
+  const plan = await chooseLayout(scan(), isTable, requested);
+  if (!isTable || plan.layout === 'rows') return plan;
+  for await (const page of scan())
+    if (page.some((entry) => entry.some(holdsIndentedFormula)))
+      return { ...plan, hasIndentedFormula: true };
+  return plan;
+}
+
+/** Most cells start with a visible ASCII character, and need not be decoded. */
+function holdsIndentedFormula(cell: Uint8Array): boolean {
+  const first = cell[0] ?? 0;
+  return (first <= 0x20 || first >= 0x80) && isIndentedFormula(textOf(cell) ?? '');
+}
+
+async function chooseLayout(
   pages: AsyncIterable<Page>,
   isTable: boolean,
   requested: Layout | undefined,
@@ -50,12 +76,13 @@ export async function planLayout(
       if (survey.keepsKeys || requested === 'rows') continue;
       const [firstField = ''] = row.fields.values();
       const areRowsExpected = isTable || plainText(firstField) === textOf(key);
-      return areRowsExpected ? { ...ENTRIES, warning: FALLBACK_WARNING } : ENTRIES;
+      return areRowsExpected ? { ...ENTRIES, warnings: [FALLBACK_WARNING] } : ENTRIES;
     }
   }
   if (isTable && survey.columns.size === 0) return ENTRIES;
   const warning = requested === undefined ? survey.warning() : undefined;
-  return { layout: 'rows', columns: [...survey.columns.keys()], warning };
+  const warnings = [warning, survey.surrogateWarning].filter((text) => text !== undefined);
+  return { layout: 'rows', columns: [...survey.columns.keys()], warnings };
 }
 
 function parseRow(value: Uint8Array): JsonRow | undefined {
@@ -74,6 +101,7 @@ class Survey {
   /** Maps each column to the name that import would store, as a JSON string. */
   readonly columns = new Map<string, string>();
   keepsKeys = true;
+  surrogateWarning: string | undefined;
   readonly #isTable: boolean;
   #keyColumn: string | undefined;
   #rows = 0;
@@ -89,6 +117,8 @@ class Survey {
     this.keepsKeys &&= this.#yieldsKey(row, key);
     const isUnchanged = this.#isTable ? this.#survivesTable(row) : row.json() === row.source;
     if (!isUnchanged) this.#changedRows++;
+    if (this.#isTable && hasLoneSurrogate(row))
+      this.surrogateWarning ??= `UTF-8 cannot encode an unpaired surrogate, so U+FFFD replaces it, first in the value of ${quoted(printable(key))}; pass --layout entries for an exact copy`;
     this.#rows++;
   }
 
@@ -124,6 +154,14 @@ class Survey {
     }
     return `{${fields.join(',')}}` === row.source;
   }
+}
+
+/** Only a JSON escape can produce one, and a nested array or object keeps its escapes. */
+function hasLoneSurrogate({ source, fields }: JsonRow): boolean {
+  if (!source.includes('\\u')) return false;
+  return [...fields].some(
+    ([name, json]) => !name.isWellFormed() || !plainText(json).isWellFormed(),
+  );
 }
 
 /** Returns what a cell contains after it has been exported and imported. */

@@ -1,5 +1,6 @@
 // Formats entries as JSON Lines, JSON, CSV or TSV.
 
+import { escapedEntriesHeader } from '../../engine/sql/transfer/csv/rules.ts';
 import { csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
@@ -32,10 +33,11 @@ function jsonRecords(page: Page, { layout }: Plan): string[] {
 /** @throws FERRIS_INVALID_ARGUMENT for a key or value that is not UTF-8 */
 export async function* tableLines(
   pages: AsyncIterable<Page>,
-  { layout, columns }: Plan,
+  { layout, columns, hasIndentedFormula }: Plan,
   delimiter: string,
 ): AsyncGenerator<string> {
-  yield csvLines([columns], delimiter, 'minimal');
+  if (hasIndentedFormula) yield `${escapedEntriesHeader(delimiter)}\r\n`;
+  else yield csvLines([columns], delimiter, 'minimal');
   for await (const page of pages) {
     const rows = page.map(([key, value]) =>
       layout === 'rows' ? rowCells(value, columns) : entryCells(key, value),

@@ -5,7 +5,9 @@ import { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
 import {
   areEntryColumns,
   cleanCell,
+  escapedEntriesHeader,
   unescapeFormula,
+  unescapeIndented,
 } from '../../engine/sql/transfer/csv/rules.ts';
 import { quoted } from '../terminal.ts';
 import { type ImportOptions, InputError, type Row } from './row.ts';
@@ -15,6 +17,8 @@ export class RowReader extends CsvReader<Row, ImportOptions> {
 
   protected readHeader({ cells, line }: CsvRecord): number {
     this.#header = new Header(this.clean(cells), line);
+    if (this.startsWith(escapedEntriesHeader(this.report.delimiter!)))
+      this.#header.unescape = unescapeIndented;
     const unnamed = this.#header.names.indexOf('');
     if (unnamed !== -1 && this.options.header === undefined) {
       this.report.warnings.push(
@@ -42,6 +46,8 @@ class Header {
   readonly names: readonly string[];
   /** The same names as JSON strings. */
   readonly jsonNames: readonly string[];
+  /** Restores the exact text of a key or a value. */
+  unescape: (cell: string) => string = unescapeFormula;
   readonly #taken = new Set<string>();
 
   /** @throws InputError if a name occurs twice */
@@ -94,7 +100,7 @@ class TableRow implements Row {
 
   exact(column: string): string {
     const cell = this.#cells[this.columns.indexOf(column)] ?? '';
-    return this.#isVerbatim ? cell : unescapeFormula(cell);
+    return this.#isVerbatim ? cell : this.#header.unescape(cell);
   }
 
   /** Builds the text directly, because an object would move a column named 2023 to the front. */

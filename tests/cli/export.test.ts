@@ -9,8 +9,10 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { importCsv, sqlDatabase } from '../../engine/sql/index.ts';
+import { nodeFiles, open, Subspace, tuple } from '../../package/node.ts';
 import { scratch } from './ferrisdb.ts';
-import { cli, databaseWith, fileWith } from './in-process.ts';
+import { cli, databaseWith, type Entries, entriesOf, fileWith } from './in-process.ts';
 
 const posixTest = test.skipIf(process.platform === 'win32');
 
@@ -19,6 +21,10 @@ test.each([
   ['csv', '{"country":"k","2023":"1"}', 'country,2023\r\nk,1\r\n'],
   ['tsv', '{"id":"k","=a":"@b","c":"-5","d":"＋1"}', "id\t'=a\tc\td\r\nk\t'@b\t-5\t'＋1\r\n"],
   ['csv', '\r=1', 'key,value\r\nk,"\'\r=1"\r\n'],
+  ['csv', '{"id":"k"," =a":" -5"}', 'id," \'=a"\r\nk," -5"\r\n'],
+  ['tsv', '{"id":"k","a":"\u3000@b","c":"d; =1"}', 'id\ta\tc\r\nk\t\u3000\'@b\t"d; =1"\r\n'],
+  ['csv', '\n =1', 'key,"value"\r\nk,"\n \'=1"\r\n'],
+  ['jsonl', '{"id":"k","a":"\\ud83d"}', '{"id":"k","a":"\\ud83d"}\n'],
   ['jsonl', '{\n  "id": "k"\n}', '{"id":"k"}\n'],
 ])('exports %s for the value %j', async (format, value, expected) => {
   const data = await databaseWith([['k', value]]);
@@ -100,4 +106,78 @@ test.each(['export --format csv', 'export', 'scan --json', 'get a --json'])(
 test('warnings escape control characters', async () => {
   const { stderr } = await cli([scratch(), 'import', '-'], { input: 'id,n\nTotal \x1b[2J,1\n' });
   expect(stderr).toContain('Total \\x1b[2J');
+});
+
+test('a formula after whitespace is escaped in a table, and imports as its trimmed text', async () => {
+  const data = await databaseWith([['a', 'b']]);
+  const { stdout: input } = await cli([data, 'export', '--query', `SELECT ' =1' AS " @a"`]);
+  expect(input).toBe(`" '@a"\r\n" '=1"\r\n`);
+  await cli([data, 'import', '-', '--table', 't'], { input });
+  expect((await cli([data, 'sql', '--json', 'SELECT * FROM t'])).stdout).toBe('{"@a":"=1"}\n');
+});
+
+test.each([
+  ['key,value', " '=1"],
+  ['"key","value"', " '=1"],
+  ['key,"value"', ' =1'],
+])('under the header %s, an apostrophe after a space imports as %j', async (header, value) => {
+  const data = scratch();
+  await cli([data, 'import', '-'], { input: `${header}\r\n' =1," '=1"\r\n` });
+  expect(JSON.parse((await cli([data, 'scan', '--json'])).stdout)).toEqual({ key: "' =1", value });
+});
+
+test.each([
+  ['"a":"\\ud83d"', true],
+  ['"\\uDE00":"a"', true],
+  ['"a":["\\ud83d"],"b":"\\ud800\\udc00","c":"\\\\ud83d"', false],
+])('a table warns if it replaces a surrogate in %s', async (fields, isReplaced) => {
+  const data = await databaseWith([['k', `{"id":"k",${fields}}`]]);
+  for (const flags of [['csv'], ['tsv', '--layout', 'rows']]) {
+    const { stdout, stderr } = await cli([data, 'export', '--format', ...flags]);
+    expect(stdout.includes('\ufffd')).toBe(isReplaced);
+    expect(/surrogate.*"k"/.test(stderr)).toBe(isReplaced);
+  }
+});
+
+/** Creates an analyzed table in two subspaces. Its row resembles statistics in key and value. */
+async function analyzedDatabase(): Promise<string> {
+  const data = scratch();
+  await using db = await open({ files: nodeFiles(data) });
+  const rows = ['name,a,b', 'statistics,1,0'].map((line) => line.split(','));
+  for (const subspace of [undefined, new Subspace(['shop', 7])])
+    await importCsv(sqlDatabase(db, { subspace }), 't', rows, { primaryKey: ['name'] });
+  return data;
+}
+
+test.each([
+  ['csv', 2],
+  ['tsv', 2],
+  ['jsonl', 0],
+  ['json', 0],
+  ['ferrisdb', 0],
+])('%s omits the statistics of %i tables, and imports back', async (format, omitted) => {
+  const [data, copy] = [await analyzedDatabase(), scratch()];
+  const all = await entriesOf(data);
+  const file = join(scratch(), `out.${format}`);
+  expect(JSON.parse((await cli([data, 'export', file, '--json'])).stdout)).toEqual({
+    entries: all.length - omitted,
+    warnings: omitted ? [expect.stringContaining('statistics of 2 SQL tables')] : [],
+  });
+  await cli([copy, 'import', file]);
+  expect(all).toEqual(expect.arrayContaining([...(await entriesOf(copy))]));
+  expect((await cli([copy, 'sql', '--json', 'SELECT a FROM t'])).stdout).toBe('{"a":1}\n');
+});
+
+test('an entry that only resembles statistics is not omitted', async () => {
+  const all = await entriesOf(await analyzedDatabase());
+  const key = Buffer.from(tuple.pack(['sql', 1, 'statistics']));
+  const [, statistics] = all.find(([each]) => key.equals(each as Uint8Array))!;
+  const similar: Entries = [
+    [tuple.pack(['player', 255, 'statistics']), statistics],
+    [tuple.pack(['sql', 9, 'statistics']), Uint8Array.of(0xff)],
+  ];
+  for (const entry of similar) {
+    const data = await databaseWith([...all, entry]);
+    expect((await cli([data, 'export', '--format', 'csv'])).stderr).toContain('binary data');
+  }
 });

@@ -72,6 +72,11 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
     return this.options.verbatim ? cells : cells.map(cleanCell);
   }
 
+  /** Tests the source text, in which optional quotes are still visible. */
+  protected startsWith(text: string): boolean {
+    return this.#sample.startsWith(text);
+  }
+
   #readSample(): Row[] {
     const dialect = detectDialect(this.#sample, this.options, this.report, this.remedy);
     Object.assign(this.report, dialect);

@@ -12,9 +12,34 @@ export function areEntryColumns(columns: readonly string[]): boolean {
 const FORMULA = /^'*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
 const NEGATIVE_NUMBER = /^-\d+(\.\d+)?$/;
 
-/** Prefixes an apostrophe to a cell that a spreadsheet would evaluate. */
+/**
+ * Puts an apostrophe before text that a spreadsheet would evaluate. Some programs trim a cell first,
+ * as `cleanCell` does, so the apostrophe of an indented formula follows the whitespace.
+ */
 export function escapeFormula(cell: string): string {
-  return FORMULA.test(cell) && !NEGATIVE_NUMBER.test(cell) ? `'${cell}` : cell;
+  if (isIndentedFormula(cell)) return cell.replace(/^\s+/, "$&'");
+  return isFormula(cell) ? `'${cell}` : cell;
+}
+
+function isFormula(cell: string): boolean {
+  return FORMULA.test(cell) && !NEGATIVE_NUMBER.test(cell);
+}
+
+export function isIndentedFormula(cell: string): boolean {
+  return /^[^\S\t\r]/.test(cell) && isFormula(cell.trim());
+}
+
+/**
+ * Returns the header of entries among which an indented formula is escaped. Entries are not trimmed,
+ * and under any other header, an apostrophe after whitespace is data (docs/decisions/0027).
+ */
+export function escapedEntriesHeader(delimiter: string): string {
+  return `key${delimiter}"value"`;
+}
+
+/** Reverses `escapeFormula` in a cell that has not been trimmed. */
+export function unescapeIndented(cell: string): string {
+  return isIndentedFormula(cell) ? cell.replace(/^(\s+)'/, '$1') : unescapeFormula(cell);
 }
 
 export function unescapeFormula(cell: string): string {
