@@ -138,3 +138,28 @@ test.each(TYPES)('a column of type %s has the same values', { tags: 'extended' }
   }
   await expectSame(sql, sqlite, 'INSERT INTO altered DEFAULT VALUES RETURNING *');
 });
+
+test.each([
+  ['(id INTEGER PRIMARY KEY)', 'kept'],
+  ['(id "INTEGER" PRIMARY KEY)', 'kept'],
+  ['(id INTEGER, PRIMARY KEY (id DESC))', 'kept'],
+  ['(id INTEGER PRIMARY KEY DESC COLLATE NOCASE)', 'kept'],
+  ['(id INTEGER UNSIGNED PRIMARY KEY)', 'kept'],
+  ['(id INTEGER, rowid TEXT)', 'kept'],
+  ['(id INTEGER(11) PRIMARY KEY)', 'is the primary key'],
+  ['(id "INTEGER"(11) PRIMARY KEY, rowid TEXT)', 'is the primary key'],
+  ['(id INT PRIMARY KEY)', 'cannot be queried'],
+  ['(id BIGINT PRIMARY KEY)', 'cannot be queried'],
+  ['(id INTEGER PRIMARY KEY DESC)', 'cannot be queried'],
+])('the rowid of a table %s: %s', async (definition, outcome) => {
+  const script = `CREATE TABLE same ${definition}; INSERT INTO same (id) VALUES (1), (2);
+    CREATE TABLE t ${definition}; INSERT INTO t (id) VALUES (1), (2), (50); DELETE FROM t WHERE id = 2;`;
+  const { sqlite, file } = application(script);
+  for (const input of [file, script]) {
+    const sql = await emptySql();
+    const { warnings } = await loadSqlite(sql, input);
+    if (outcome === 'kept') await expectSame(sql, sqlite, 'SELECT oid AS r, id FROM t ORDER BY id');
+    const warning = expect.stringMatching(`^the rowid of table "t" ${outcome}`);
+    expect(warnings).toEqual(outcome === 'kept' ? [] : [warning]);
+  }
+});

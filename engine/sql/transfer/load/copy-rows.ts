@@ -4,14 +4,14 @@
 // below a limit on size or time, or isolates the row that cannot be stored.
 
 import { FerrisError, isFerrisError } from '../../../base/errors.ts';
-import { ROWID_NAMES } from '../../plan/relation.ts';
-import { foldName } from '../../storage/schema.ts';
+import type { Table } from '../../storage/schema.ts';
 import { formatLiteral } from '../../values/format.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import { UNKNOWN_OUTCOMES_MAX } from '../load-session.ts';
 import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import type { Comparison } from './differences.ts';
+import { rowidName } from './rowids.ts';
 import type { SourceTable } from './source.ts';
 import type { Staging } from './staging.ts';
 import type { LoadPolicy } from './types.ts';
@@ -30,18 +30,11 @@ interface CopiedColumn {
 }
 
 /** Returns the columns that are not generated, and the rowid if FerrisDB stores it separately. */
-export function* columnsToCopy(table: SourceTable): LoadSteps<CopiedColumn[]> {
-  const columns = table.columns.filter(({ isGenerated }) => !isGenerated);
-  const key = columns.filter(({ isInKey }) => isInKey);
-  const isKeyRowid = key.length === 1 && /^INTEGER\s*(\(|$)/i.test(key[0]!.declaredType);
-  const rowid = ROWID_NAMES.find(
-    (alias) => !table.columns.some(({ name }) => foldName(name) === alias),
-  );
-  if (!table.hasRowid || isKeyRowid || rowid === undefined) return columns;
-  const error = yield* rejectionOf(
-    `EXPLAIN INSERT INTO ${quoteName(table.name)} (${rowid}) VALUES (1)`,
-  );
-  return error === undefined ? [...columns, { name: rowid, isInKey: key.length === 0 }] : columns;
+export function columnsToCopy(source: SourceTable, table: Table): CopiedColumn[] {
+  const columns = source.columns.filter(({ isGenerated }) => !isGenerated);
+  const name = rowidName(source);
+  if (name === undefined || !table.columns.some(({ hidden }) => hidden)) return columns;
+  return [...columns, { name, isInKey: !columns.some(({ isInKey }) => isInKey) }];
 }
 
 export class RowCopier {

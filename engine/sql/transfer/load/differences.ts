@@ -25,8 +25,9 @@ const VALUE_CHARACTERS_MAX = 60;
 export class Comparison {
   /** The expressions that select SQLite's values of the generated columns. */
   readonly generated: readonly string[];
+  /** The table as FerrisDB defines it. */
+  readonly table: Table;
   readonly #columns: readonly SourceColumn[];
-  readonly #table: Table;
   readonly #found: { count: number; example: string }[];
   #rowCount = 0;
 
@@ -38,7 +39,7 @@ export class Comparison {
       1,
       new Execution(context, []),
     );
-    this.#table = tableOf(context.prefix, definition);
+    this.table = tableOf(context.prefix, definition);
     this.#columns = created.columns;
     this.#found = created.columns.map(() => ({ count: 0, example: '' }));
     this.generated = created.columns
@@ -56,7 +57,7 @@ export class Comparison {
     // A row that cannot be converted is reported as skipped.
     unlessRejected(() => {
       const row = [...original];
-      convertRow(this.#table, row);
+      convertRow(this.table, row);
       for (let i = 0; i < row.length; i++) {
         const difference = describeDifference(row[i]!, original[i]!);
         if (difference && this.#found[i]!.count++ === 0)
@@ -69,13 +70,13 @@ export class Comparison {
   *warnings(staging: Staging): Generator<string> {
     for (const [i, { name, isGenerated, problem }] of this.#columns.entries()) {
       const { count, example } = this.#found[i]!;
-      const place = placeOf(this.#table, name);
+      const place = placeOf(this.table, name);
       const cause = isGenerated ? 'computed again' : 'converted to its declared type';
       if (problem) yield `${place} cannot be compared with the original: ${problem}`;
       else if (count > 0)
         yield `${place} differs from the original in ${count} of its ${this.#rowCount} rows, because its values were ${cause}; for example, ${example}`;
     }
-    yield* compareDefaults(staging, this.#table);
+    yield* compareDefaults(staging, this.table);
   }
 }
 

@@ -14,6 +14,7 @@ import { columnsToCopy, RowCopier } from './copy-rows.ts';
 import { createTable } from './create-table.ts';
 import { Comparison } from './differences.ts';
 import { requoteDefinition, requoteView } from './quoted-strings.ts';
+import { rowidWarnings } from './rowids.ts';
 import type { SchemaObject, SourceTable, SqliteSource } from './source.ts';
 import type { LoadPolicy, LoadResult } from './types.ts';
 
@@ -103,8 +104,9 @@ class Load {
     const copied: LoadResult['tables'] = [];
     let before = 0;
     for (const table of tables) {
-      const copier = new RowCopier(table, yield* columnsToCopy(table), this.#policy);
       const comparison = new Comparison(table);
+      const copier = new RowCopier(table, columnsToCopy(table, comparison.table), this.#policy);
+      this.#warnings.push(...rowidWarnings(staging, table, comparison.table));
       yield* copier.copy(staging, comparison, function* (rows) {
         yield { kind: 'progress', progress: { table: table.name, rows: before + rows, totalRows } };
       });
