@@ -55,8 +55,8 @@ export async function migrate(
 ): Promise<void> {
   const sql = orm?.$client;
   if (sql === undefined) throw usageError();
+  const table = quoteName(source?.migrationsTable ?? '__drizzle_migrations');
   const migrations = await readMigrations(source);
-  const table = quoteName(source.migrationsTable ?? '__drizzle_migrations');
   const columns = 'id INTEGER PRIMARY KEY, hash text NOT NULL, created_at numeric';
   await sql.query(`CREATE TABLE IF NOT EXISTS ${table} (${columns})`);
   for (const migration of choosePending(migrations, await readRecords(sql, table, migrations))) {
@@ -140,6 +140,11 @@ async function apply(
     const isLate = records.some((record) => record.when > when);
     const columns = await columnsOfDroppedTables(connection, isLate ? statements : []);
     await connection.exec(script);
+    const end = statements.findIndex(isControl);
+    if (end > 0 && statements[end]?.kind === 'rollback')
+      warnOnce(
+        `the ROLLBACK in migration ${tag} discarded all statements before it; if they are needed, put them in a new migration`,
+      );
     const lost = await findLostColumn(connection, columns);
     if (lost !== undefined)
       return warnOnce(

@@ -1,8 +1,9 @@
-// Drizzle's session. It extends that of Drizzle's proxy driver, which maps rows and implements
-// nested transactions with savepoints, and differs from it in two ways:
+// Drizzle's session. It extends that of Drizzle's proxy driver, which maps rows, and differs from it
+// in three ways:
 //
 // 1. Each transaction has its own connection, so other statements do not become part of it.
 // 2. A raw query returns objects, as it does with Drizzle's other SQLite drivers.
+// 3. A nested transaction that fails keeps its error, even if its savepoint no longer exists.
 
 import type { Logger, RelationalSchemaConfig, SQL, TablesRelationalConfig } from 'drizzle-orm';
 import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
@@ -10,7 +11,6 @@ import {
   type AsyncBatchRemoteCallback,
   SQLiteProxyTransaction,
   SQLiteRemoteSession,
-  type SqliteRemoteResult,
 } from 'drizzle-orm/sqlite-proxy';
 import { warnOnce } from '../../api/arguments.ts';
 import { isFerrisError } from '../../base/errors.ts';
@@ -25,8 +25,10 @@ import type {
 } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
 import { driverOf } from '../database.ts';
+import { checkStillOpen } from './arguments.ts';
 
 type Schema = Record<string, unknown>;
+type Transaction = SQLiteProxyTransaction<Schema, TablesRelationalConfig>;
 type Query = Parameters<AsyncBatchRemoteCallback>[0][number];
 
 /** The state that the sessions of one Drizzle database share. */
@@ -43,12 +45,8 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
 
   /** @param target runs the session's statements */
   constructor(setup: SessionSetup, target: SqlStatements) {
-    const savepoints = new Set<string>();
     super(
-      (sql, params, method) => {
-        trackSavepoints(savepoints, sql);
-        return runQuery(target, { sql, params, method });
-      },
+      (sql, params, method) => runQuery(target, { sql, params, method }),
       setup.dialect,
       setup.schema,
       (queries) => retryConflicts(() => runBatch(setup.sql, queries)),
@@ -57,30 +55,10 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
     this.setup = setup;
   }
 
-  override transaction<T>(
-    run: (tx: SQLiteProxyTransaction<Schema, TablesRelationalConfig>) => Promise<T>,
-  ): Promise<T> {
-    const { sql, dialect, schema } = this.setup;
-    return inTransaction(sql, (connection) => {
-      const session = new FerrisSession(this.setup, connection);
-      return run(new SQLiteProxyTransaction('async', dialect, session, schema));
-    });
-  }
-
-  /**
-   * Drizzle rolls back a nested transaction in a `catch`, where an error would replace that of the
-   * callback. If the whole transaction has been aborted, its next statement or commit reports that.
-   */
-  override async run(query: SQL): Promise<SqliteRemoteResult> {
-    try {
-      return await super.run(query);
-    } catch (error) {
-      const { cause, query: text = '' } = error as { cause?: unknown; query?: string };
-      const isAborted =
-        isFerrisError(cause, 'FERRIS_TOO_OLD') || isFerrisError(cause, 'FERRIS_CONFLICT');
-      if (isAborted && /^rollback to savepoint sp\d+$/.test(text)) return {};
-      throw error;
-    }
+  override transaction<T>(run: (tx: Transaction) => Promise<T>): Promise<T> {
+    return inTransaction(this.setup.sql, (connection) =>
+      run(createTransaction(this.setup, connection, 0)),
+    );
   }
 
   override async all<T>(query: SQL): Promise<T[]> {
@@ -102,16 +80,52 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
   }
 }
 
-/** Drizzle names a savepoint after its depth, so overlapping nested transactions repeat a name. */
-function trackSavepoints(open: Set<string>, statement: string): void {
-  const [, ending, name] = /^(release |rollback to )?savepoint (sp\d+)$/.exec(statement) ?? [];
-  if (name === undefined) return;
-  if (ending !== undefined) open.delete(name);
-  else if (!open.has(name)) open.add(name);
-  else
-    warnOnce(
-      'two nested transactions of the same tx overlap, so a rollback can undo the wrong writes; await each tx.transaction() before you start the next',
-    );
+/** Returns a `tx` whose nested transactions are savepoints, named by depth as in Drizzle. */
+function createTransaction(
+  setup: SessionSetup,
+  connection: SqlStatements,
+  depth: number,
+): Transaction {
+  const session = new FerrisSession(setup, connection);
+  const tx: Transaction = new SQLiteProxyTransaction('async', setup.dialect, session, setup.schema);
+  const savepoint = `savepoint sp${depth}`;
+  const execute = (text: string): Promise<unknown> => tx.run(text).execute();
+  let running = 0;
+
+  async function rollBack(): Promise<void> {
+    try {
+      await execute(`rollback to ${savepoint}`);
+      // ROLLBACK TO keeps the savepoint, which could then be mistaken for another of the same name.
+      await connection.query(`release ${savepoint}`);
+    } catch (error) {
+      // Any other error has ended the whole transaction, whose commit reports it.
+      if (isFerrisError((error as Error).cause, 'FERRIS_SQL_INVALID'))
+        warnOnce(
+          'a nested transaction could not be rolled back, so its writes may remain; remove the COMMIT, ROLLBACK or RELEASE that ended its savepoint',
+        );
+    }
+  }
+
+  async function runNested<T>(run: (nested: Transaction) => Promise<T>): Promise<T> {
+    await execute(savepoint);
+    try {
+      const result = await run(createTransaction(setup, connection, depth + 1));
+      await execute(`release ${savepoint}`);
+      return result;
+    } catch (error) {
+      await rollBack();
+      throw error;
+    }
+  }
+
+  tx.transaction = (run) => {
+    if (running++ > 0)
+      warnOnce(
+        'two nested transactions of the same tx overlap, so a rollback can undo the wrong writes; await each tx.transaction() before you start the next',
+      );
+    return runNested(run).finally(() => running--);
+  };
+  return tx;
 }
 
 /** For `get`, Drizzle expects `rows` to be the first row, or undefined. */
@@ -138,6 +152,7 @@ async function inTransaction<T>(
   try {
     await connection`BEGIN`;
     const result = await run(connection);
+    checkStillOpen(connection);
     // Closing at once makes a statement that was not awaited fail, instead of committing alone.
     await Promise.all([connection`COMMIT`, connection.close()]);
     return result;

@@ -25,6 +25,8 @@ import { createSession, type Session } from '../context.ts';
 import { driverOf } from '../database.ts';
 import { unsupported } from '../errors.ts';
 import { quoteName } from '../transfer/quote.ts';
+import { checkStillOpen } from './arguments.ts';
+import type { MigrationRecords } from './kysely-records.ts';
 
 /** The results of queries that need not run; see `respondWith`. */
 const responses = new WeakMap<RootOperationNode, ResultRow[]>();
@@ -67,18 +69,26 @@ export class FerrisConnection implements DatabaseConnection {
   hasOptions = false;
   /** The migration lock, if the connection holds it. */
   lock: { confirm(): Promise<void>; release(): Promise<void> } | undefined;
+  /** Present while a migrator uses the connection. */
+  records: MigrationRecords | undefined;
 
   constructor(sql: SqlConnection, shared: Session) {
     this.sql = sql;
     this.returnCounters = borrowCounters(shared, driverOf(sql).context.session);
   }
 
-  async executeQuery<R>({ sql, parameters, query }: CompiledQuery): Promise<QueryResult<R>> {
+  executeQuery<R>(compiled: CompiledQuery): Promise<QueryResult<R>> {
+    const run = (): Promise<QueryResult<R>> => this.#execute(compiled);
+    return this.records?.observe(compiled, run) ?? run();
+  }
+
+  async #execute<R>({ sql, parameters, query }: CompiledQuery): Promise<QueryResult<R>> {
     const response = responses.get(query);
     if (response !== undefined) return { rows: response as R[] };
     this.isReserved ||=
       ++this.#statementCount > 1 || (compiledAt.get(query) ?? 0) >= this.#acquiredAt;
-    await this.lock?.confirm();
+    // A rollback needs no lock, and its error would replace the one that caused it.
+    if (!/^\s*rollback\b/i.test(sql)) await this.lock?.confirm();
     const result = await this.sql.query(sql, parameters as SqlParameter[]);
     const rows = result.rows.map((row) => toResultObject(row, result.columns) as R);
     if (result.columns.length > 0) return { rows };
@@ -144,8 +154,9 @@ export class FerrisDriver implements Driver {
     return run(connection, 'begin');
   }
 
-  commitTransaction(connection: FerrisConnection): Promise<void> {
-    return run(connection, 'commit');
+  async commitTransaction(connection: FerrisConnection): Promise<void> {
+    checkStillOpen(connection.sql);
+    await run(connection, 'commit');
   }
 
   /** Kysely also calls this after the transaction has ended, where an error would hide the cause. */

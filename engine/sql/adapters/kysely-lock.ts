@@ -15,6 +15,7 @@ import { SYSTEM_ENV } from '../api/system-env.ts';
 import type { SqlConnection, SqlDatabase } from '../api/types.ts';
 import { quoteName } from '../transfer/quote.ts';
 import type { FerrisConnection } from './kysely-driver.ts';
+import { MigrationRecords } from './kysely-records.ts';
 
 const FREE = 0;
 const POLL_MS = 50;
@@ -42,13 +43,17 @@ export class LockingAdapter extends SqliteAdapter {
     const lease = new Lease(this.#sql.connect(), options);
     await lease.acquire();
     connection.lock = lease;
+    // An application that began a transaction around the migrator also ends it.
+    if (!connection.sql.inTransaction) connection.records = new MigrationRecords(connection.sql);
   }
 
   override async releaseMigrationLock(db: Kysely<unknown>): Promise<void> {
     const connection = await connectionOf(db);
-    const { lock } = connection;
+    const { lock, records } = connection;
     connection.lock = undefined;
+    connection.records = undefined;
     await lock?.release();
+    await records?.finish();
   }
 }
 

@@ -9,6 +9,7 @@
 //    because it would otherwise commit without the statements before it.
 // 3. A COMMIT that fails ends the transaction, unless a deferred foreign key is violated. ROLLBACK
 //    is still accepted next, so that an error handler does not replace the error with another.
+//    The same applies after a script with a syntax error, whose BEGIN has not run.
 
 import { FerrisError } from '../../base/errors.ts';
 import { checkControl, isControl } from '../drivers/common.ts';
@@ -25,7 +26,7 @@ export class ConnectionScope implements Scope {
   /** The latest call. It never rejects. */
   #latest: Promise<unknown> = Promise.resolve();
   #open: OpenTransaction | undefined;
-  #hasCommitFailed = false;
+  #ignoresRollback = false;
   #closing: Promise<void> | undefined;
 
   /** @param driver must have its own session */
@@ -44,6 +45,12 @@ export class ConnectionScope implements Scope {
   exec(statements: readonly Bound[]): Promise<void> {
     return this.#enqueue(async () => {
       for (const bound of statements) await this.#run(bound, DISCARD);
+    });
+  }
+
+  onInvalidScript(): void {
+    this.#latest = this.#latest.then(() => {
+      this.#ignoresRollback = !this.inTransaction;
     });
   }
 
@@ -73,8 +80,8 @@ export class ConnectionScope implements Scope {
 
   async #run(bound: Bound, sink: RowSink): Promise<StatementResult> {
     const { statement } = bound;
-    const isAlreadyRolledBack = this.#hasCommitFailed && statement.kind === 'rollback';
-    this.#hasCommitFailed = false;
+    const isAlreadyRolledBack = this.#ignoresRollback && statement.kind === 'rollback';
+    this.#ignoresRollback = false;
     if (isControl(statement)) {
       if (!isAlreadyRolledBack) await this.#control(statement);
       return { columns: [], changes: 0 };
@@ -97,7 +104,7 @@ export class ConnectionScope implements Scope {
       await open.commit();
       this.#endTransaction();
     } catch (error) {
-      this.#hasCommitFailed = open.isAborted;
+      this.#ignoresRollback = open.isAborted;
       if (open.isAborted) this.#endTransaction();
       throw error;
     }

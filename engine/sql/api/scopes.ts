@@ -22,6 +22,8 @@ export interface Scope {
   run<T>(bound: Bound, sink: RowSink, finish: (result: StatementResult) => T): Promise<T>;
   /** Runs the statements of a script. */
   exec(statements: readonly Bound[]): Promise<void>;
+  /** Called instead of `exec` if a script cannot be parsed. */
+  onInvalidScript?(): void;
 }
 
 export function autocommitScope(driver: TransactDriver): Scope {

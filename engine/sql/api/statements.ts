@@ -33,7 +33,14 @@ export function createStatements(scope: Scope, cache: StatementCache): SqlStatem
       return scope.run(bound, sink, (result) => toQueryResult(result, sink.rows as R[]));
     });
   const exec = (script: string): Promise<void> =>
-    rejectErrors(() => scope.exec(bindScript(script, limits.memoryBytesMax)));
+    rejectErrors(() => {
+      try {
+        return scope.exec(bindScript(script, limits.memoryBytesMax));
+      } catch (error) {
+        scope.onInvalidScript?.();
+        throw error;
+      }
+    });
   return Object.assign(tag, { query, exec });
 }
 

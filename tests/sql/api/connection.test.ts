@@ -198,3 +198,13 @@ test('a read-only database runs queries and transactions that do not write', asy
   await sql.exec('BEGIN; SELECT n FROM parent; COMMIT');
   await expect(sql`UPDATE parent SET n = 1`).rejects.toThrow('FERRIS_READ_ONLY');
 });
+
+test('ROLLBACK is accepted after a script whose syntax error kept BEGIN from running', async () => {
+  const connection = sqlDatabase(await openEmpty('local')).connect();
+  for (const before of ['SELECT 1', 'BEGIN']) {
+    await connection.exec(before);
+    await expect(connection.exec('BEGIN; SELEC 1; COMMIT')).rejects.toThrow('FERRIS_SQL_SYNTAX');
+    await connection`ROLLBACK`;
+    await expect(connection`ROLLBACK`).rejects.toThrow('no transaction');
+  }
+});

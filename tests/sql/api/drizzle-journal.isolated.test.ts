@@ -134,3 +134,23 @@ test.each([
   expect(await logged()).toBe('d');
   expectWarning(warning);
 });
+
+test('a migration that rolls back its own statements causes a warning', async () => {
+  const { orm, logged } = await setUp();
+  await migrate(orm, bundle('a1', { 'a1.sql': `${log('x')}; ROLLBACK; BEGIN; ${log('y')}` }));
+  expect(await logged()).toBe('y');
+  expectWarning('ROLLBACK');
+});
+
+test('a nested transaction without its savepoint warns, and undoes no earlier write', async () => {
+  const { orm, logged } = await setUp();
+  await orm.transaction(async (tx) => {
+    const fail = (text: string) =>
+      tx.transaction((inner) => inner.run(text).then(() => inner.rollback())).catch(() => {});
+    await fail(log('x'));
+    await tx.run(log('y'));
+    await fail('RELEASE sp0');
+  });
+  expect(await logged()).toBe('y');
+  expectWarning('could not be rolled back');
+});

@@ -141,3 +141,34 @@ test('the casing and logger options apply in a transaction', async () => {
   await orm.transaction((tx) => tx.select().from(records));
   expect(logQuery).toHaveBeenCalledWith(expect.stringContaining('created_at'), []);
 });
+
+test.each([
+  'ROLLBACK',
+  'COMMIT',
+  'COMMIT; BEGIN',
+  'RELEASE sp0',
+  'RELEASE earlier',
+  'ROLLBACK TO earlier',
+  'SAVEPOINT later',
+  "INSERT OR ROLLBACK INTO users (name) VALUES ('Ada')",
+])('a nested transaction keeps the error of its callback after %s', async (script) => {
+  const { orm } = await setUp();
+  using _warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const outer = orm.transaction(async (tx) => {
+    await tx.run('SAVEPOINT earlier');
+    await tx.transaction((middle) =>
+      middle.transaction(async (inner) => {
+        for (const text of script.split(';')) await inner.run(text).catch(() => {});
+        throw 'mine';
+      }),
+    );
+  });
+  await expect(outer).rejects.toBe('mine');
+});
+
+test.each(['COMMIT', 'ROLLBACK'])('a transaction reports a %s by its callback', async (text) => {
+  const { orm } = await setUp();
+  const expected = /FERRIS_SQL_INVALID.*already ended/;
+  await expect(orm.transaction((tx) => tx.run(text))).rejects.toThrow(expected);
+  await expect(orm.batch([orm.run(text)])).rejects.toThrow(expected);
+});

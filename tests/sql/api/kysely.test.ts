@@ -205,3 +205,66 @@ test('last_insert_rowid() and changes() do not depend on the pooled connection',
   const expected = { rows: [{ id: 7, count: 1 }] };
   expect(await Promise.all([read(), read()])).toEqual([expected, expected]);
 });
+
+/** Returns a migration that runs the statements in either direction. THROW stands for a failure. */
+function running(...statements: string[]): Migration {
+  async function run(db: Kysely<unknown>): Promise<void> {
+    for (const text of statements)
+      await (text === 'THROW' ? Promise.reject('mine') : raw.raw(text).execute(db));
+  }
+  return { up: run, down: run };
+}
+
+const UNCOMMITTED = { code: 'FERRIS_SQL_INVALID', message: expect.stringContaining('"first"') };
+
+test.each([
+  [[], [], UNCOMMITTED],
+  [['SAVEPOINT s', 'RELEASE s'], ['SELECT 1'], UNCOMMITTED],
+  [[], ['ROLLBACK'], UNCOMMITTED],
+  [[], ['ROLLBACK', 'BEGIN', 'COMMIT'], UNCOMMITTED],
+  [['THROW'], [], 'mine'],
+  [[], ['SELECT 1', 'THROW'], 'mine'],
+  [[], ['ROLLBACK', 'THROW'], 'mine'],
+  [['COMMIT'], ['BEGIN', 'ROLLBACK'], undefined],
+  [[], ['END'], undefined],
+])('a migration with BEGIN and %j, followed by one with %j', async (rest, next, error) => {
+  const { sql, orm } = await setUp();
+  using _warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const first = running('BEGIN', 'DELETE FROM users', ...rest);
+  const outcome = await migrate(orm, { first, second: running(...next) });
+  expect({ error: outcome.error }).toMatchObject({ error });
+  expect(await sql`SELECT * FROM users`).toHaveLength(error ? 1 : 0);
+  expect(await sql`SELECT * FROM kysely_migration`).toHaveLength(error ? 1 : 3);
+  expect(await sql`SELECT is_locked FROM kysely_migration_lock`).toEqual([{ is_locked: 0 }]);
+});
+
+test('a down migration that leaves BEGIN open fails, whichever table records it', async () => {
+  const { orm } = await setUp();
+  const getMigrations = async () => ({ first: { ...running('BEGIN'), up: async () => {} } });
+  const migrator = new Migrator({
+    db: orm,
+    provider: { getMigrations },
+    migrationTableName: 'a b',
+  });
+  await migrator.migrateUp();
+  expect(await migrator.migrateDown()).toMatchObject({ error: UNCOMMITTED });
+});
+
+test('a lost lock does not replace the error of a transaction in a migration', async () => {
+  const { sql, orm } = await setUp();
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const up: Migration['up'] = (db) =>
+    db.transaction().execute(async () => {
+      await sql`UPDATE kysely_migration_lock SET is_locked = 7`;
+      vi.advanceTimersByTime(60_000);
+      throw 'mine';
+    });
+  expect(await migrate(orm, { paused: { up } })).toMatchObject({ error: 'mine' });
+});
+
+test.each(['COMMIT', 'ROLLBACK'])('a transaction reports a %s by its callback', async (text) => {
+  const { orm } = await setUp();
+  const ended = orm.transaction().execute((tx) => raw.raw(text).execute(tx));
+  await expect(ended).rejects.toThrow(/FERRIS_SQL_INVALID.*already ended/);
+});
