@@ -31,6 +31,11 @@ export function unsupported(feature: string, at?: Position, remedy?: string): Sq
   return new SqlError('FERRIS_UNSUPPORTED', remedy ? `${message}; ${remedy}` : message, at);
 }
 
+/** Reports whether an expression has rejected a value, such as malformed JSON. */
+export function isValueError(error: unknown): error is SqlError {
+  return error instanceof SqlError && error.code !== 'FERRIS_TOO_LARGE';
+}
+
 /** Returns an error's message without its code and position, for use in another error. */
 export function problemOf({ code, message }: SqlError): string {
   return message.replace(`${code}: `, '').replace(/ \(line \d+, column \d+\)$/, '');

@@ -2,6 +2,7 @@
 // is true, 0 if it is false, and NULL if it is unknown. A comparison with NULL is unknown, which is
 // why `x NOT IN (1, NULL)` is never true.
 
+import { isValueError } from '../errors.ts';
 import type { ComparisonOperator } from '../syntax/ast.ts';
 import { type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
 import { type Collation, collationKey } from '../values/collation.ts';
@@ -51,6 +52,22 @@ export function compileLogical(
     const b = right(row);
     if (b !== null && isTrue(b) === decisive) return decided;
     return a === null || b === null ? null : otherwise;
+  };
+}
+
+/**
+ * Compiles an AND within WHERE or ON, where NULL has the same effect as false. An error in one operand
+ * does not count if the other is not true, as in `findMatches` (query/operator.ts).
+ */
+export function compileConjunction(left: Evaluator, right: Evaluator): Evaluator {
+  return (row) => {
+    try {
+      if (!isTrue(left(row))) return 0n;
+    } catch (error) {
+      if (!isValueError(error) || isTrue(right(row))) throw error;
+      return 0n;
+    }
+    return right(row);
   };
 }
 

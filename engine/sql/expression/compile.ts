@@ -31,6 +31,7 @@ import type { Row, SqlValue } from '../values/value.ts';
 import {
   compileBetween,
   compileComparison,
+  compileConjunction,
   compileInList,
   compileLogical,
   conversionFor,
@@ -53,18 +54,30 @@ export interface CompiledExpression extends Operand {
   readonly hasSubquery: boolean;
   /** True if it calls a function such as `random`, so that two evaluations can differ. */
   readonly isVolatile?: boolean;
+  /** True if it calls a function, which may reject its arguments. */
+  readonly hasCall?: boolean;
 }
 
 /** The approximate heap size of a node with its closure, and of a constant in the list of IN. */
 const NODE_BYTES = 400;
 const LIST_ITEM_BYTES = 200;
 
-/** Compiles `expression`, resolving its names in `scope`. */
-export function compileExpression(expression: Expression, scope: Scope): CompiledExpression {
+/**
+ * Compiles `expression`, resolving its names in `scope`.
+ * @param isCondition true if the caller only tests whether the result is true
+ */
+export function compileExpression(
+  expression: Expression,
+  scope: Scope,
+  isCondition = false,
+): CompiledExpression {
   const compiler = new Compiler(scope);
-  const { evaluate, affinity, collation, hasCollate, isJson } = compiler.compile(expression);
-  const { hasSubquery, isVolatile } = compiler;
-  return { evaluate, affinity, collation, hasCollate, isJson, hasSubquery, isVolatile };
+  const { evaluate, affinity, collation, hasCollate, isJson } = compiler.compile(
+    expression,
+    isCondition,
+  );
+  const { hasSubquery, isVolatile, hasCall } = compiler;
+  return { evaluate, affinity, collation, hasCollate, isJson, hasSubquery, isVolatile, hasCall };
 }
 
 /** Evaluates any expression, and runs the subqueries that the evaluation reaches. */
@@ -89,6 +102,7 @@ const OPERATIONS: Partial<Record<Binary['operator'], (a: Present, b: Present) =>
 class Compiler {
   hasSubquery = false;
   isVolatile = false;
+  hasCall = false;
   readonly #scope: Scope;
   /** The first COLLATE among the operands of the current node. */
   #collate: Collation | undefined;
@@ -99,12 +113,12 @@ class Compiler {
   }
 
   /** Compiles a node. A COLLATE in any of its operands also applies to the node itself. */
-  compile(node: Expression): Operand {
+  compile(node: Expression, isCondition = false): Operand {
     this.#reserve(NODE_BYTES);
     if (isConstant(node)) return this.#node(node);
     const earlier = this.#collate;
     this.#collate = undefined;
-    const operand = this.#node(expandRows(node, this.#widthOf));
+    const operand = this.#node(expandRows(node, this.#widthOf), isCondition);
     const collation = operand.hasCollate ? operand.collation : this.#collate;
     this.#collate = earlier ?? collation;
     return collation === undefined ? operand : { ...operand, collation, hasCollate: true };
@@ -118,7 +132,7 @@ class Compiler {
       throw new SqlError('FERRIS_TOO_LARGE', 'the expression is too complex; simplify it');
   }
 
-  #node(node: Expression): Operand {
+  #node(node: Expression, isCondition = false): Operand {
     const scope = this.#scope;
     switch (node.kind) {
       case 'literal':
@@ -152,7 +166,7 @@ class Compiler {
       case 'collate':
         return { ...this.compile(node.operand), collation: node.collation, hasCollate: true };
       case 'binary':
-        return { evaluate: this.#binary(node) };
+        return { evaluate: this.#binary(node, isCondition) };
       case 'between':
       case 'in-list':
       case 'in-select':
@@ -184,6 +198,7 @@ class Compiler {
   #adopt(operand: Operand & Partial<CompiledExpression>): Operand {
     if (operand.hasSubquery) this.hasSubquery = true;
     if (operand.isVolatile) this.isVolatile = true;
+    if (operand.hasCall) this.hasCall = true;
     return operand;
   }
 
@@ -197,13 +212,15 @@ class Compiler {
     return { evaluate: (row) => operation(evaluate(row)) };
   }
 
-  #binary(node: Binary): Evaluator {
+  #binary(node: Binary, isCondition: boolean): Evaluator {
     const { operator } = node;
-    const leftOperand = this.compile(node.left);
-    const rightOperand = this.compile(node.right);
+    const isLogical = operator === 'AND' || operator === 'OR';
+    const leftOperand = this.compile(node.left, isCondition && isLogical);
+    const rightOperand = this.compile(node.right, isCondition && isLogical);
     const left = leftOperand.evaluate;
     const right = rightOperand.evaluate;
-    if (operator === 'AND' || operator === 'OR') return compileLogical(operator, left, right);
+    if (isCondition && operator === 'AND') return compileConjunction(left, right);
+    if (isLogical) return compileLogical(operator, left, right);
     const operation = OPERATIONS[operator];
     if (!operation) {
       const test = compileComparison(operator as ComparisonOperator, leftOperand, rightOperand);
@@ -220,6 +237,7 @@ class Compiler {
     const { name, span } = node;
     if (WINDOW_FUNCTIONS.has(name))
       throw invalid(`the window function ${name}() requires OVER`, span);
+    this.hasCall = true;
     if (isVolatile(node)) this.isVolatile = true;
     const args = node.args.map((argument) => this.compile(argument));
     return compileCall(node, args, this.#scope.environment);

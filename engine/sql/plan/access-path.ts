@@ -334,6 +334,18 @@ export function enforces(path: AccessPath, relation: Relation, condition: Condit
   );
 }
 
+/** Returns a path through the same index, in the same order, that does not use some of the terms. */
+export function withoutTerms(path: AccessPath, isDropped: (term: Term) => boolean): AccessPath {
+  if (!termsOf(path).some(isDropped)) return path;
+  const alternatives = path.alternatives.map(({ equalities, bounds }) => {
+    const end = equalities.findIndex(isDropped);
+    if (end >= 0) return { equalities: equalities.slice(0, end), bounds: [] };
+    return { equalities, bounds: bounds.filter((bound) => !isDropped(bound)) };
+  });
+  const rank = Math.min(...alternatives.map((match) => rankOf(path.index, match)));
+  return { ...path, alternatives, rank, isLookup: false };
+}
+
 export function termsOf({ alternatives }: AccessPath): Term[] {
   return alternatives.flatMap(termsIn);
 }

@@ -88,6 +88,7 @@ export function readColumn(match: ColumnMatch): CompiledExpression {
     isJson,
     hasSubquery: false,
     isVolatile: false,
+    hasCall: false,
   };
 }
 

@@ -21,6 +21,7 @@ import type { Relation } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
 
 export const WHERE: Clause = { name: 'WHERE or ON', allowsAliases: true, allowsAggregates: false };
+export const CONDITION: Clause = { ...WHERE, isCondition: true };
 
 type Comparison = '=' | 'IS' | '<' | '<=' | '>' | '>=';
 
@@ -93,7 +94,7 @@ export class Condition {
   /** @param joined the relation whose ON clause contains the condition, or undefined for WHERE */
   constructor(expression: Expression, scope: QueryScope, joined: Relation | undefined) {
     this.expression = expression;
-    this.test = scope.plan(expression, WHERE);
+    this.test = scope.plan(expression, CONDITION);
     this.outerJoin = joined?.isOuterJoin ? joined : undefined;
     for (const { bit, isPreserved } of scope.relations)
       if (isPreserved && bit < (joined?.bit ?? Infinity)) this.after |= bit;
@@ -130,6 +131,23 @@ export class Condition {
       this.#negation ??= new Condition(positive, this.#scope, undefined);
     return this.#negation;
   }
+}
+
+/**
+ * Returns the tests of some conditions in their written order, with two exceptions that save reads.
+ * A correlated subquery comes last, as in SQLite, and a plain comparison precedes any subquery.
+ */
+export function testsOf(conditions: readonly Condition[]): PlannedExpression[] {
+  const first: PlannedExpression[] = [];
+  const next: PlannedExpression[] = [];
+  const last: PlannedExpression[] = [];
+  for (const { test } of conditions) {
+    const { hasSubquery, hasCall } = test.compiled;
+    if (test.subplans.some(({ isCorrelated }) => isCorrelated)) last.push(test);
+    else if (hasSubquery || (hasCall && next.length > 0)) next.push(test);
+    else first.push(test);
+  }
+  return first.concat(next, last);
 }
 
 function withoutNot(node: Expression): Expression | undefined {

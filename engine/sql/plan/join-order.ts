@@ -18,7 +18,7 @@
 // 4. Each condition is checked as soon as all of its tables have been read.
 
 import { conversionFor } from '../expression/comparisons.ts';
-import type { HashKey } from '../query/join.ts';
+import type { HashKey } from '../query/hash-table.ts';
 import type { Estimate } from '../query/operator.ts';
 import type { Steps } from '../requests.ts';
 import type { Condition } from './conditions.ts';
@@ -296,5 +296,5 @@ export function hashKeyOf({ sides, test }: Condition, { bit }: Relation): HashKe
   const [inner, outer] = left.relations === bit ? [left, right] : [right, left];
   if (inner.relations !== bit || outer.relations === 0 || outer.relations & bit) return undefined;
   const conversion = conversionFor(left.compiled, right.compiled);
-  return { outer, inner, conversion, condition: test };
+  return { outer, inner, conversion, matchesNull: false, condition: test };
 }

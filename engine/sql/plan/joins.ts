@@ -6,7 +6,8 @@ import { Scan } from '../query/scan.ts';
 import { Filter, Result } from '../query/streaming.ts';
 import type { Steps } from '../requests.ts';
 import { adviseIndex } from './advice.ts';
-import type { Condition } from './conditions.ts';
+import { type Condition, testsOf } from './conditions.ts';
+import { Guards } from './guards.ts';
 import { hashKeyOf, JoinSearch, type JoinStep, ownConditions } from './join-order.ts';
 import type { QueryScope } from './scope.ts';
 import { type FromRequest, type Source, Sources } from './sources.ts';
@@ -63,16 +64,18 @@ class JoinBuilder {
     if (step.previous === undefined) return this.#read(step, step.conditions, step);
     const outer = this.build(step.previous);
     const join =
-      step.method === 'lookup' ? lookupJoin(outer, step, step.source) : this.#hashJoin(outer, step);
+      step.method === 'lookup'
+        ? this.#lookupJoin(outer, step, step.source)
+        : this.#hashJoin(outer, step);
     return filtered(join.expect(step.joinedRows, step.cost), step.later, step);
   }
 
   /** Builds an independent source, and a filter for the conditions that it does not enforce. */
   #read(step: JoinStep, conditions: readonly Condition[], estimate: Estimate): Operator {
     const { source, relation, previous } = step;
-    const input = source.build();
+    const input = source.build(new Guards(conditions, this.#scope));
     const remaining = conditions.filter((condition) => !source.enforces(condition));
-    let untested: PlannedExpression[] | undefined;
+    let untested: (() => readonly PlannedExpression[]) | undefined;
     if (input instanceof Scan) {
       const { limit = Infinity } = this.#request;
       const stopsEarly = previous === undefined && limit < Infinity;
@@ -100,36 +103,27 @@ class JoinBuilder {
     const { width, execution } = this.#scope;
     const join = new HashJoin(
       { outer, inner, relation, conditions: tests },
-      keys,
+      { relation, keys, guards: new Guards(conditions, this.#scope) },
       width,
       execution,
     );
-    join.fallback = fallback && lookupJoin(outer, step, fallback);
+    join.fallback = fallback && this.#lookupJoin(outer, step, fallback);
     return join;
   }
-}
 
-function lookupJoin(
-  outer: Operator,
-  { relation, conditions }: JoinStep,
-  source: Source,
-): LookupJoin {
-  const remaining = conditions.filter((condition) => !source.enforces(condition));
-  return new LookupJoin({ outer, inner: source.build(), relation, conditions: testsOf(remaining) });
+  #lookupJoin(outer: Operator, { relation, conditions }: JoinStep, source: Source): LookupJoin {
+    const inner = source.build(new Guards(conditions, this.#scope));
+    const remaining = conditions.filter((condition) => !source.enforces(condition));
+    return new LookupJoin({ outer, inner, relation, conditions: testsOf(remaining) });
+  }
 }
 
 function filtered(
   input: Operator,
   conditions: readonly Condition[],
   estimate: Estimate,
-  untested?: readonly PlannedExpression[],
+  untested?: () => readonly PlannedExpression[],
 ): Operator {
   if (conditions.length === 0) return input;
   return new Filter(input, testsOf(conditions), untested).expect(estimate.rows, estimate.cost);
-}
-
-/** A subquery can make requests, so it runs only for the rows that pass the other conditions. */
-function testsOf(conditions: readonly Condition[]): PlannedExpression[] {
-  const tests = conditions.map(({ test }) => test);
-  return tests.sort((a, b) => Number(a.compiled.hasSubquery) - Number(b.compiled.hasSubquery));
 }

@@ -13,7 +13,7 @@ import { type CompiledExpression, compileExpression } from '../expression/compil
 import type { Operand, Scope, Subquery } from '../expression/scope.ts';
 import type { PlannedAggregate } from '../query/aggregate.ts';
 import type { Execution, MemoryAccount } from '../query/execution.ts';
-import type { Operator, PlannedExpression } from '../query/operator.ts';
+import type { PlannedExpression } from '../query/operator.ts';
 import type { SortKey } from '../query/sort.ts';
 import { SubPlan } from '../query/subplan.ts';
 import type {
@@ -59,6 +59,8 @@ export interface Clause {
   /** If true, the columns of `SET (a, b) = (SELECT ...)` share one run of their subquery. */
   readonly runsOncePerRow?: boolean;
   readonly allowsWindows?: boolean;
+  /** True if the only use of the result is to test whether it is true. */
+  readonly isCondition?: boolean;
 }
 
 interface PlannedSubquery {
@@ -218,7 +220,7 @@ export class ExpressionScope implements Scope {
   #lastSlot: number | undefined;
   #lastAlias: Expression | undefined;
   readonly #slots: number[] = [];
-  readonly #subplans: Operator[] = [];
+  readonly #subplans: SubPlan[] = [];
 
   constructor(query: QueryScope, clause: Clause) {
     this.#query = query;
@@ -239,7 +241,7 @@ export class ExpressionScope implements Scope {
 
   plan(expression: Expression): PlannedExpression {
     this.memory.add(EXPRESSION_BYTES);
-    const compiled = compileExpression(expression, this);
+    const compiled = compileExpression(expression, this, this.#clause.isCondition);
     if (compiled.isVolatile) this.environment.resolved.volatile++;
     return {
       compiled,

@@ -39,6 +39,7 @@ import { type Condition, isComputable } from './conditions.ts';
 import { rowsCost } from './cost.ts';
 import { Estimator, type TableFacts } from './estimate.ts';
 import { factsOf } from './facts.ts';
+import type { Guards } from './guards.ts';
 import { probeTable } from './probe.ts';
 import { orderFor, restrictionFor } from './pushdown.ts';
 import type { OfferedOrder, Relation } from './relation.ts';
@@ -67,7 +68,7 @@ export interface Source extends Estimate {
   enforces(condition: Condition): boolean;
   /** The conditions that the estimate of a view includes, although they are checked again. */
   readonly applied?: readonly Condition[];
-  build(): Lookup;
+  build(guards: Guards): Lookup;
 }
 
 /** Alternative plans for nested views multiply. After this many, they are no longer nested. */
@@ -255,14 +256,14 @@ export class Sources {
     return sources.reduce((a, b) => (b.cost < a!.cost ? b : a), sources[0]);
   }
 
-  #scanSource(relation: Relation, { path, rows, cost }: CostedPath): Source & { build(): Scan } {
+  #scanSource(relation: Relation, { path, rows, cost }: CostedPath): Source {
     return {
       rows,
       cost,
       path,
       isOrdered: path.isOrdered,
       enforces: (condition) => enforces(path, relation, condition),
-      build: () => new Scan(relation, path, this.#scope.width).expect(rows, cost),
+      build: (guards) => new Scan(relation, path, this.#scope.width, guards).expect(rows, cost),
     };
   }
 
@@ -272,9 +273,12 @@ export class Sources {
     );
     const rows = scans.reduce((sum, scan) => sum + scan.rows, 0);
     const cost = scans.reduce((sum, scan) => sum + scan.cost, rowsCost(rows));
-    const build = (): Lookup => {
-      const inputs = branches.map(({ tests }, at) => ({ tests, scan: scans[at]!.build() as Scan }));
-      return new IndexUnion(condition.test, inputs, this.#scope.width).expect(rows, cost);
+    const build = (guards: Guards): Lookup => {
+      const inputs = branches.map(({ tests }, at) => ({
+        tests,
+        scan: scans[at]!.build(guards) as Scan,
+      }));
+      return new IndexUnion(condition.test, inputs, this.#scope.width, guards).expect(rows, cost);
     };
     const isOrdered = !this.#request.order?.length;
     const isExact = condition.alternatives(relation).every((alternative) => alternative.isExact);
@@ -308,7 +312,7 @@ export class Sources {
     // Unless the conditions have reached an index, each run would read the whole view.
     if (source.cost >= whole.cost / 2) return undefined;
     const [rows, cost] = [runs * source.rows, runs * source.cost];
-    return { ...source, rows, cost, build: () => source.build().expect(rows, cost) };
+    return { ...source, rows, cost, build: (guards) => source.build(guards).expect(rows, cost) };
   }
 
   /** Plans a view or subquery with the conditions that involve only it and the `links`. */
@@ -329,14 +333,18 @@ export class Sources {
     else if (scope.relations.length > 1) factsOf(scope.execution).viewPlans.count++;
     const { rows, cost } = input.estimate;
     if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, rows));
-    const { name, offset } = relation;
+    const applied = offered.flatMap(({ condition, as }) => (as?.isApplied ? condition : []));
     const source: Source = {
       rows,
       cost,
       isOrdered: order?.isProvided ?? false,
       enforces: () => false,
-      applied: offered.flatMap(({ condition, as }) => (as?.isApplied ? condition : [])),
-      build: () => new SubqueryScan(input, name, offset, scope.width, outer).expect(rows, cost),
+      applied,
+      build: (guards) => {
+        const scan = new SubqueryScan(input, relation, scope.width, outer);
+        if (applied.some(({ test }) => test.compiled.hasCall)) scan.guards = guards;
+        return scan.expect(rows, cost);
+      },
     };
     this.#viewPlans.set(key, source);
     return source;

@@ -79,7 +79,11 @@ export class Aggregate extends Operator {
     this.#chooser = grouping.aggregates.findLastIndex(({ call }) => isMinOrMax(call));
   }
 
-  *run(sink: Sink): Steps<void> {
+  run(sink: Sink): Steps<void> {
+    return this.#memory.releaseAfter(this.#aggregate(sink));
+  }
+
+  *#aggregate(sink: Sink): Steps<void> {
     const { keys, width, stopsAtFirstValue } = this.#grouping;
     const groups = new Map<string, Group>();
     yield* this.#input.run((rows) => this.#add(groups, rows), stopsAtFirstValue ? 1 : Infinity);
@@ -93,7 +97,6 @@ export class Aggregate extends Operator {
       row.concat(accumulators.map((accumulator) => accumulator.result())),
     );
     yield* this.emitAll(results, sink);
-    this.#memory.release();
   }
 
   *#add(groups: Map<string, Group>, rows: Row[]): Steps<boolean> {

@@ -40,7 +40,12 @@ export class CommonTableScan extends Operator {
 
   *run(sink: Sink): Steps<void> {
     const stored = this.#stored;
-    stored.rows ??= yield* collectRows(stored.input!, stored.memory);
+    try {
+      stored.rows ??= yield* collectRows(stored.input!, stored.memory);
+    } catch (error) {
+      stored.memory.release();
+      throw error;
+    }
     yield* this.emitAll(stored.rows, sink);
   }
 
@@ -91,7 +96,11 @@ export class RecursiveUnion extends Operator {
     this.#memory = new MemoryAccount(execution, `the recursive query ${recursion.name}`, remedy);
   }
 
-  *run(sink: Sink): Steps<void> {
+  run(sink: Sink): Steps<void> {
+    return this.#memory.releaseAfter(this.#recurse(sink));
+  }
+
+  *#recurse(sink: Sink): Steps<void> {
     const { initial, steps, workTable, distinct, order, batchRows } = this.#recursion;
     const queue = new RowQueue(order);
     const isNew = distinct && firstOccurrences(distinct, this.#memory);
@@ -113,7 +122,6 @@ export class RecursiveUnion extends Operator {
       for (const step of steps) yield* step.run(enqueue, Infinity);
     }
     workTable.rows = [];
-    this.#memory.release();
   }
 
   explain(execution: Execution): PlanNode {

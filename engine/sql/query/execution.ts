@@ -141,6 +141,15 @@ export class MemoryAccount {
     );
   }
 
+  /** Runs `steps` and releases the account, even if they fail or are abandoned. */
+  *releaseAfter(steps: Steps<void>): Steps<void> {
+    try {
+      yield* steps;
+    } finally {
+      this.release();
+    }
+  }
+
   release(): void {
     this.#execution.memoryBytes -= this.#bytes;
     this.#bytes = 0;

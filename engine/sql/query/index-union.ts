@@ -7,6 +7,8 @@
 // Both scans find a row that satisfies both sides. Only the scan of the first side that a row
 // satisfies returns it, so the operator need not remember the rows that it has returned.
 
+import { isValueError } from '../errors.ts';
+import type { Guards } from '../plan/guards.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
@@ -24,10 +26,17 @@ export class IndexUnion extends Operator {
   readonly #condition: PlannedExpression;
   readonly #branches: readonly UnionBranch[];
   readonly #width: number;
+  readonly #guards: Guards;
 
   /** `width` is the number of values in a row of the query. */
-  constructor(condition: PlannedExpression, branches: readonly UnionBranch[], width: number) {
+  constructor(
+    condition: PlannedExpression,
+    branches: readonly UnionBranch[],
+    width: number,
+    guards: Guards,
+  ) {
     super();
+    this.#guards = guards;
     this.#condition = condition;
     this.#branches = branches;
     this.#width = width;
@@ -59,12 +68,24 @@ export class IndexUnion extends Operator {
 
   /** Sends the rows that satisfy the side at `position`, and no earlier side. */
   *#sendOwn(position: number, found: Row[], send: (rows: Row[]) => Steps<boolean>): Steps<boolean> {
-    let rows = found;
-    for (let side = 0; side <= position; side++) {
-      const matches = new Set(yield* findMatches(this.#branches[side]!.tests, rows));
-      rows = rows.filter((_, at) => matches.has(at) === (side === position));
+    const rows: Row[] = [];
+    for (const row of found) {
+      let side = 0;
+      while (side <= position && !(yield* this.#satisfies(side, row))) side++;
+      if (side === position) rows.push(row);
     }
     return yield* send(rows);
+  }
+
+  *#satisfies(side: number, row: Row): Steps<boolean> {
+    try {
+      return (yield* findMatches(this.#branches[side]!.tests, [row])).length > 0;
+    } catch (error) {
+      if (!isValueError(error)) throw error;
+      // This raises the error again, unless a guard protects the comparison.
+      yield* this.#guards.filter([row]);
+      return false;
+    }
   }
 
   explain(execution: Execution): PlanNode {

@@ -8,22 +8,20 @@
 // A right or full join ends with the inner rows that matched nothing, so it never uses lookups.
 // A hash join changes to lookups if the statement is running out of memory and there is an index.
 
-import { isFerrisError } from '../../base/errors.ts';
-import { type Conversion, convert } from '../expression/comparisons.ts';
+import { isValueError } from '../errors.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
 import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
 import type { Relation } from '../plan/relation.ts';
 import { PAUSE, type Steps } from '../requests.ts';
-import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
-import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
+import { type Execution, MemoryAccount } from './execution.ts';
+import { type Hashing, HashTable } from './hash-table.ts';
 import {
   BATCH_ROWS_MAX,
   findMatches,
   nullRow,
   Operator,
   type PlannedExpression,
-  project,
   runUntilStopped,
   type Sink,
   withValues,
@@ -46,14 +44,6 @@ export interface JoinInputs<Inner extends Operator> {
   readonly relation: Relation;
   /** The conditions that a candidate must also satisfy to be a match. */
   readonly conditions: readonly PlannedExpression[];
-}
-
-/** An equality between an expression of the outer rows and one of the inner rows. */
-export interface HashKey {
-  readonly outer: PlannedExpression;
-  readonly inner: PlannedExpression;
-  readonly conversion: Conversion;
-  readonly condition: PlannedExpression;
 }
 
 abstract class Join<Inner extends Operator> extends Operator {
@@ -149,64 +139,57 @@ export class HashJoin extends Join<Operator> {
   fallback: LookupJoin | undefined;
   /** True once `fallback` has taken over. */
   #usesFallback = false;
-  readonly #keys: readonly HashKey[];
+  readonly #hashing: Hashing;
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
-  /** The inner rows by key, once they have been read. */
-  #buckets: Map<string, Row[]> | undefined;
-  /** In a right or full join, the inner rows that have had no match so far. */
-  readonly #unmatched: Set<Row> | undefined;
+  /** The inner rows, once they have been read. */
+  #table: HashTable | undefined;
   /** The inner row of each of the candidates that were sent last. */
   #candidates: Row[] = [];
   readonly #width: number;
 
   /** `width` is the number of values in a row of the query. */
-  constructor(
-    inputs: JoinInputs<Operator>,
-    keys: readonly HashKey[],
-    width: number,
-    execution: Execution,
-  ) {
+  constructor(inputs: JoinInputs<Operator>, hashing: Hashing, width: number, execution: Execution) {
     super(inputs);
     this.#width = width;
-    if (inputs.relation.isPreserved) this.#unmatched = new Set();
-    this.#keys = keys;
+    this.#hashing = hashing;
     this.#execution = execution;
     const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
     this.#memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
   }
 
   override *run(sink: Sink, wanted: number): Steps<void> {
-    // If either input is empty, the other need not be read, so the cheaper one starts.
-    const { outer, inner } = this.inputs;
-    if (!this.isLeft && !this.#usesFallback && inner.estimate.cost < outer.estimate.cost)
-      this.#buckets = yield* this.#readInner();
-    const isEmpty = this.#buckets?.size === 0 && !this.#usesFallback;
-    if ((isEmpty || (yield* this.joinOuterRows(sink, wanted))) && this.#unmatched) {
-      this.#buckets ??= yield* this.#readInner();
-      const { offset } = this.inputs.relation;
-      const blank = nullRow(this.#width);
-      const rows = Array.from(this.#unmatched, (values) => withValues(blank, offset, values));
-      yield* this.emitAll(rows, sink);
+    const { outer, inner, relation } = this.inputs;
+    try {
+      // If either input is empty, the other need not be read, so the cheaper one starts.
+      if (!this.isLeft && !this.#usesFallback && inner.estimate.cost < outer.estimate.cost)
+        this.#table = yield* this.#readInner();
+      const isEmpty = this.#table?.isEmpty && !this.#usesFallback;
+      if ((isEmpty || (yield* this.joinOuterRows(sink, wanted))) && relation.isPreserved) {
+        const { unmatched } = this.#table ?? (yield* this.#readInner());
+        const blank = nullRow(this.#width);
+        const rows = Array.from(unmatched!, (values) => withValues(blank, relation.offset, values));
+        yield* this.emitAll(rows, sink);
+      }
+    } finally {
+      this.#table = undefined;
+      this.#candidates = [];
+      this.#memory.release();
     }
-    this.#buckets = undefined;
-    this.#unmatched?.clear();
-    this.#candidates = [];
-    this.#memory.release();
   }
 
   override *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
     // Another operator, such as a sort of the joined rows, may have come to need the memory.
     this.#usesFallback ||= this.fallback !== undefined && !this.#fits(0);
-    if (!this.#usesFallback) this.#buckets ??= yield* this.#readInner();
+    if (!this.#usesFallback) this.#table ??= yield* this.#readInner();
     if (!this.#usesFallback) return yield* super.joinBatch(outerRows, sink, wanted);
-    this.#buckets = undefined;
+    this.#table = undefined;
     this.#memory.release();
     return yield* this.fallback!.joinBatch(outerRows, (rows) => this.emit(rows, sink), wanted);
   }
 
   protected override onMatch(position: number): void {
-    this.#unmatched?.delete(this.#candidates[position]!);
+    this.#table!.unmatched?.delete(this.#candidates[position]!);
   }
 
   protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
@@ -215,9 +198,8 @@ export class HashJoin extends Join<Operator> {
     if (isInterruptible) yield PAUSE;
     let rows: Row[] = [];
     let owners: number[] = [];
-    for (const [owner, key] of (yield* this.#hashKeys('outer', outerRows)).entries()) {
-      if (key === undefined) continue;
-      for (const values of this.#buckets!.get(key) ?? []) {
+    for (const [owner, bucket = []] of (yield* this.#table!.find(outerRows)).entries()) {
+      for (const values of bucket) {
         this.#candidates[rows.length] = values;
         rows.push(withValues(outerRows[owner]!, offset, values));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
@@ -230,35 +212,21 @@ export class HashJoin extends Join<Operator> {
     return yield* sink(rows, owners);
   }
 
-  *#readInner(): Steps<Map<string, Row[]>> {
-    const buckets = new Map<string, Row[]>();
+  *#readInner(): Steps<HashTable> {
+    const table = new HashTable(this.#hashing);
+    const reserve = (bytes: number): boolean => {
+      this.#usesFallback = this.fallback !== undefined && !this.#fits(bytes);
+      if (!this.#usesFallback) this.#memory.add(bytes);
+      return !this.#usesFallback;
+    };
     try {
-      yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
+      yield* this.inputs.inner.run((rows) => table.add(rows, reserve), Infinity);
     } catch (error) {
       // A filter has failed on some row, which lookups will test only if it has a match.
-      if (this.fallback === undefined || !isFerrisError(error, 'FERRIS_SQL_INVALID')) throw error;
+      if (this.fallback === undefined || !isValueError(error)) throw error;
       this.#usesFallback = true;
     }
-    return buckets;
-  }
-
-  *#addToBuckets(buckets: Map<string, Row[]>, rows: Row[]): Steps<boolean> {
-    const { offset, columns } = this.inputs.relation;
-    for (const [position, key] of (yield* this.#hashKeys('inner', rows)).entries()) {
-      if (key === undefined && this.#unmatched === undefined) continue;
-      const values = rows[position]!.slice(offset, offset + columns.length);
-      const bytes = rowBytes(values);
-      this.#usesFallback = this.fallback !== undefined && !this.#fits(bytes);
-      if (this.#usesFallback) return false;
-      this.#memory.add(bytes);
-      this.#unmatched?.add(values);
-      if (key === undefined) continue;
-      const bucket = buckets.get(key);
-      if (bucket === undefined) buckets.set(key, [values]);
-      else bucket.push(values);
-      if (bucket === undefined) this.#memory.add(hashEntryBytes(key));
-    }
-    return true;
+    return table;
   }
 
   #fits(bytes: number): boolean {
@@ -266,22 +234,12 @@ export class HashJoin extends Join<Operator> {
     return memoryBytes + bytes <= MEMORY_SHARE_MAX * context.limits.memoryBytesMax;
   }
 
-  /** Returns each row's key, or undefined if the key contains a NULL, which equals nothing. */
-  *#hashKeys(side: 'outer' | 'inner', rows: Row[]): Steps<(string | undefined)[]> {
-    const expressions = this.#keys.map((key) => key[side]);
-    return (yield* project(expressions, rows)).map((values) =>
-      values.includes(null)
-        ? undefined
-        : rowHashKey(values.map((value, at) => convert(value, this.#keys[at]!.conversion))),
-    );
-  }
-
   explain(execution: Execution): PlanNode {
     const { outer, inner, conditions } = this.inputs;
-    const expressions = [...this.#keys.map((key) => key.condition), ...conditions];
+    const expressions = [...this.#hashing.keys.map((key) => key.condition), ...conditions];
     const [hash, loop] = OPERATOR_NAMES[this.inputs.relation.join];
     return this.planNode(execution, {
-      operator: this.#keys.length > 0 ? hash : loop,
+      operator: this.#hashing.keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),
       inputs: this.#usesFallback ? [outer, inner, this.fallback!.inputs.inner] : [outer, inner],
       expressions,

@@ -7,6 +7,8 @@
 // The ranges are sorted and do not overlap, so a scan returns each row once and in index order.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { isValueError } from '../errors.ts';
+import { evaluateSteps } from '../expression/compile.ts';
 import type { AccessPath, KeyCondition } from '../plan/access-path.ts';
 import type { Term } from '../plan/conditions.ts';
 import type { KeyRange, Steps } from '../requests.ts';
@@ -14,7 +16,19 @@ import { keyRange, matchingKey } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { hasSubquery, project } from './operator.ts';
+import { hasSubquery, type PlannedExpression } from './operator.ts';
+
+/** Reports whether a guard makes it unnecessary to compute a value (plan/guards.ts). */
+export type GuardTest = (value: PlannedExpression, outer: Row) => Steps<boolean>;
+
+/** Thrown if a value of a term cannot be computed, and no guard excludes it. */
+export class UnusableTerm {
+  readonly term: Term;
+
+  constructor(term: Term) {
+    this.term = term;
+  }
+}
 
 /** Reports whether a path reads at most one key, which can be computed without a request. */
 export function hasSingleKey({ isLookup, alternatives }: AccessPath): boolean {
@@ -33,10 +47,14 @@ export function singleKey({ index, alternatives }: AccessPath, outer: Row): Uint
 }
 
 /** Returns the complete keys that a path with `isLookup` reads, in the order of the scan. */
-export function* lookupKeys(path: AccessPath, outer: Row): Steps<Uint8Array[]> {
+export function* lookupKeys(
+  path: AccessPath,
+  outer: Row,
+  isGuarded: GuardTest,
+): Steps<Uint8Array[]> {
   const keys: Uint8Array[] = [];
   for (const { equalities } of path.alternatives) {
-    for (const values of yield* combinations(equalities, outer)) {
+    for (const values of yield* combinations(equalities, outer, isGuarded)) {
       const key = matchingKey(path.index, values);
       if (key !== undefined) keys.push(key);
     }
@@ -48,12 +66,18 @@ export function* lookupKeys(path: AccessPath, outer: Row): Steps<Uint8Array[]> {
 }
 
 /** Returns the ranges that a path reads, in the order of the scan. */
-export function* scanRanges(table: Table, path: AccessPath, outer: Row): Steps<KeyRange[]> {
+export function* scanRanges(
+  table: Table,
+  path: AccessPath,
+  outer: Row,
+  isGuarded?: GuardTest,
+): Steps<KeyRange[]> {
   const ranges: KeyRange[] = [];
   for (const condition of path.alternatives) {
     const limits: SqlValue[] = [];
-    for (const bound of condition.bounds) limits.push((yield* termValues(bound, outer))[0] ?? null);
-    for (const prefix of yield* combinations(condition.equalities, outer)) {
+    for (const bound of condition.bounds)
+      limits.push((yield* termValues(bound, outer, isGuarded))[0] ?? null);
+    for (const prefix of yield* combinations(condition.equalities, outer, isGuarded)) {
       const range = boundedRange(table, path, condition, prefix, limits);
       if (range !== undefined) ranges.push(range);
     }
@@ -63,20 +87,33 @@ export function* scanRanges(table: Table, path: AccessPath, outer: Row): Steps<K
 }
 
 /** Returns the values that a term compares its column with, converted as the comparison would. */
-function* termValues(term: Term, outer: Row): Steps<SqlValue[]> {
-  const values = term.list
-    ? [...new Set(yield* term.list.read(outer))]
-    : (yield* project(term.values, [outer]))[0]!;
+function* termValues(term: Term, outer: Row, isGuarded?: GuardTest): Steps<SqlValue[]> {
+  let values: SqlValue[] = [];
+  for (const value of term.values) {
+    const { compiled } = value;
+    try {
+      if (term.list) values = [...new Set(yield* term.list.read(outer))];
+      else if (compiled.hasSubquery) values.push(yield* evaluateSteps(compiled, outer));
+      else values.push(compiled.evaluate(outer));
+    } catch (error) {
+      if (!isValueError(error) || isGuarded === undefined) throw error;
+      if (!(yield* isGuarded(value, outer))) throw new UnusableTerm(term);
+    }
+  }
   // Only IS can be true for NULL.
   const comparable = term.operator === 'IS' ? values : values.filter((value) => value !== null);
   return comparable.map((value) => applyAffinity(value, term.affinity));
 }
 
 /** Returns every way to choose one value for each term. */
-function* combinations(equalities: readonly Term[], outer: Row): Steps<Row[]> {
+function* combinations(
+  equalities: readonly Term[],
+  outer: Row,
+  isGuarded?: GuardTest,
+): Steps<Row[]> {
   let prefixes: Row[] = [[]];
   for (const term of equalities) {
-    const values = yield* termValues(term, outer);
+    const values = yield* termValues(term, outer, isGuarded);
     const longer: Row[] = [];
     for (const prefix of prefixes) for (const value of values) longer.push(prefix.concat([value]));
     prefixes = longer;

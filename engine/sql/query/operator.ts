@@ -9,6 +9,7 @@
 // Rows therefore stream, and a query stops reading as soon as it has enough. Only sorts, groups,
 // windows, duplicate removal, stored common tables and the inner side of a hash join hold rows.
 
+import { isValueError, type SqlError } from '../errors.ts';
 import { type CompiledExpression, evaluateSteps } from '../expression/compile.ts';
 import type { Evaluator } from '../expression/scope.ts';
 import type { OperatorName, PlanActual, PlanNode } from '../plan/plan-node.ts';
@@ -40,7 +41,7 @@ export interface PlannedExpression {
   readonly slot: number | undefined;
   /** The positions of the columns that it reads outside its subqueries, if they are known. */
   readonly slots?: readonly number[];
-  readonly subplans: readonly Operator[];
+  readonly subplans: readonly (Operator & { readonly isCorrelated: boolean })[];
   /** Returns SQL text for EXPLAIN. */
   format(): string;
 }
@@ -146,7 +147,10 @@ export function* project(expressions: readonly PlannedExpression[], rows: Row[])
   return results;
 }
 
-/** Returns the positions of the rows for which every condition is true. */
+/**
+ * Returns the positions of the rows for which every condition is true. An error in one condition
+ * counts only if no other rejects the row, because another plan might have applied that one first.
+ */
 export function* findMatches(
   conditions: readonly PlannedExpression[],
   rows: Row[],
@@ -155,12 +159,19 @@ export function* findMatches(
   for (let index = 0; index < rows.length; index++) {
     const row = rows[index]!;
     let holds = true;
+    let failure: SqlError | undefined;
     for (let next = 0; holds && next < conditions.length; next++) {
       const { compiled } = conditions[next]!;
-      holds = isTrue(
-        compiled.hasSubquery ? yield* evaluateSteps(compiled, row) : compiled.evaluate(row),
-      );
+      try {
+        holds = isTrue(
+          compiled.hasSubquery ? yield* evaluateSteps(compiled, row) : compiled.evaluate(row),
+        );
+      } catch (error) {
+        if (!isValueError(error)) throw error;
+        failure ??= error;
+      }
     }
+    if (holds && failure) throw failure;
     if (holds) matches.push(index);
   }
   return matches;

@@ -8,6 +8,7 @@
 // The conditions are tested on one reused row, which is copied only if it passes all of them.
 
 import type { ByteRange } from '../../base/bytes.ts';
+import { isValueError } from '../errors.ts';
 import type { Evaluator } from '../expression/scope.ts';
 import type { AccessPath } from '../plan/access-path.ts';
 import type { Relation } from '../plan/relation.ts';
@@ -23,6 +24,8 @@ interface Stage {
 }
 
 export class RowBuilder {
+  /** True once a condition has raised an error. The row is kept, for the Filter to test again. */
+  hasFailed = false;
   readonly #stages: readonly Stage[];
   readonly #rest: ColumnReader | undefined;
   readonly #tested: Row;
@@ -55,7 +58,12 @@ export class RowBuilder {
     for (let i = 0; i < stages.length; i++) {
       const { columns, evaluate } = stages[i]!;
       columns?.read(key, value, tested);
-      if (!isTrue(evaluate(tested))) return undefined;
+      try {
+        if (!isTrue(evaluate(tested))) return undefined;
+      } catch (error) {
+        if (!isValueError(error)) throw error;
+        this.hasFailed = true;
+      }
     }
     const row = tested.slice();
     this.#rest?.read(key, value, row);

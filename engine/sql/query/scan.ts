@@ -13,12 +13,20 @@
 
 import { ByteRange, copyAt, hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
-import { type AccessPath, formatKeyConditions, termsOf } from '../plan/access-path.ts';
+import { isValueError } from '../errors.ts';
+import {
+  type AccessPath,
+  formatKeyConditions,
+  termsOf,
+  withoutTerms,
+} from '../plan/access-path.ts';
+import type { Guards } from '../plan/guards.ts';
 import type { IndexAdvice, OperatorName, PlanNode } from '../plan/plan-node.ts';
 import type { Relation } from '../plan/relation.ts';
 import {
   type Entry,
   type EntryReader,
+  type KeyRange,
   rangeAfter,
   type Source,
   type SqlRequest,
@@ -29,7 +37,14 @@ import { rowKeyOfEntry } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
-import { hasSingleKey, lookupKeys, scanRanges, singleKey } from './key-ranges.ts';
+import {
+  type GuardTest,
+  hasSingleKey,
+  lookupKeys,
+  scanRanges,
+  singleKey,
+  UnusableTerm,
+} from './key-ranges.ts';
 import {
   BATCH_ROWS_MAX,
   nullRow,
@@ -60,11 +75,15 @@ export class Scan extends Operator {
   readonly #path: AccessPath;
   readonly #hasSingleKey: boolean;
   readonly #blank: Row;
+  readonly #guards: Guards;
+  readonly #isGuarded: GuardTest = (value, outer) =>
+    this.#guards.exclude(outer, this.#relation.bit, value);
   #rows: RowBuilder;
 
   /** `width` is the number of values in a row of the query. */
-  constructor(relation: Relation, path: AccessPath, width: number) {
+  constructor(relation: Relation, path: AccessPath, width: number, guards: Guards) {
     super();
+    this.#guards = guards;
     this.#relation = relation;
     this.#table = relation.table!;
     this.#path = path;
@@ -74,18 +93,19 @@ export class Scan extends Operator {
   }
 
   /**
-   * Tests the first `conditions` of the Filter above this scan while decoding, and returns the rest.
-   * Their order is kept, because one condition may guard another against an error. EXPLAIN still
-   * counts the discarded rows as rows of the scan.
+   * Tests the first `conditions` of the Filter above this scan while decoding, and returns a
+   * function that lists those that the Filter must still test. EXPLAIN counts the discarded rows as
+   * rows of the scan.
    */
-  screenWith(conditions: readonly PlannedExpression[]): PlannedExpression[] {
+  screenWith(conditions: readonly PlannedExpression[]): () => readonly PlannedExpression[] {
     const end = conditions.findIndex(
       ({ compiled, slots }) => !slots || compiled.hasSubquery || compiled.isVolatile,
     );
     const tests = end < 0 ? conditions : conditions.slice(0, end);
     if (tests.length > 0)
       this.#rows = new RowBuilder(this.#relation, this.#path, this.#blank.length, tests);
-    return conditions.slice(tests.length);
+    const rest = conditions.slice(tests.length);
+    return () => (this.#rows.hasFailed ? conditions : rest);
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
@@ -104,7 +124,13 @@ export class Scan extends Operator {
   /** Makes the same requests as `#readAll`, without the cost of forming batches. */
   *#readOne(sink: Sink): Steps<void> {
     const path = this.#path;
-    let key = singleKey(path, this.#blank);
+    let key: Uint8Array | undefined;
+    try {
+      key = singleKey(path, this.#blank);
+    } catch (error) {
+      if (!isValueError(error)) throw error;
+      return yield* this.#readAll(sink, 1);
+    }
     if (key === undefined) return;
     let value = ((yield this.#get(path.index.source, [key])) as StoredValues)[0];
     if (value === undefined) return;
@@ -122,8 +148,7 @@ export class Scan extends Operator {
     yield* this.#read([this.#blank], (rows) => this.emit(rows, sink), wanted);
   }
 
-  *#read(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
-    const path = this.#path;
+  *#read(outerRows: Row[], sink: JoinSink, wanted: number, path = this.#path): Steps<boolean> {
     const { source } = path.index;
     const { reverse } = path;
     let batch = new Batch(this.#table, path, this.#rows, outerRows);
@@ -136,14 +161,24 @@ export class Scan extends Operator {
     };
 
     for (let owner = 0; owner < outerRows.length; owner++) {
-      if (path.isLookup) {
-        for (const key of yield* lookupKeys(path, outerRows[owner]!)) {
-          batch.size = batch.lookups.push({ owner, key, value: undefined });
-          if (batch.size === batchSize && !(yield* flush())) return false;
-        }
-        continue;
+      const outer = outerRows[owner]!;
+      let keys: Uint8Array[] = [];
+      let ranges: KeyRange[] = [];
+      try {
+        if (path.isLookup) keys = yield* lookupKeys(path, outer, this.#isGuarded);
+        else ranges = yield* scanRanges(this.#table, path, outer, this.#isGuarded);
+      } catch (thrown) {
+        if (!(thrown instanceof UnusableTerm)) throw thrown;
+        if (batch.size > 0 && !(yield* flush())) return false;
+        const wider = withoutTerms(path, (term) => term === thrown.term);
+        const test: JoinSink = (rows) => this.#testAsWritten(rows, owner, sink);
+        if (!(yield* this.#read([outer], test, 1, wider))) return false;
       }
-      for (let range of yield* scanRanges(this.#table, path, outerRows[owner]!)) {
+      for (const key of keys) {
+        batch.size = batch.lookups.push({ owner, key, value: undefined });
+        if (batch.size === batchSize && !(yield* flush())) return false;
+      }
+      for (let range of ranges) {
         this.actual.conflictRanges++;
         for (;;) {
           const { start, end } = range;
@@ -170,9 +205,15 @@ export class Scan extends Operator {
     return batch.size === 0 || (yield* flush());
   }
 
+  /** Filters the rows that were read without one of the path's terms (plan/guards.ts). */
+  *#testAsWritten(rows: Row[], owner: number, sink: JoinSink): Steps<boolean> {
+    const matches = yield* this.#guards.filter(rows);
+    return yield* sink(matches, new Array(matches.length).fill(owner));
+  }
+
   /** Completes the reads for a batch, and sends its rows to `sink`. */
   *#sendBatch(batch: Batch, mayRepeat: boolean, sink: JoinSink): Steps<boolean> {
-    const path = this.#path;
+    const { path } = batch;
     const table = this.#table;
     if (path.isLookup) {
       const found = yield* this.#fetch(path.index.source, batch.lookups, mayRepeat);
@@ -250,14 +291,14 @@ class Batch implements EntryReader {
   readonly references: Found[] = [];
   readonly rows: Row[] = [];
   readonly owners: number[] = [];
+  readonly path: AccessPath;
   readonly #table: Table;
-  readonly #path: AccessPath;
   readonly #builder: RowBuilder;
   readonly #outerRows: readonly Row[];
 
   constructor(table: Table, path: AccessPath, builder: RowBuilder, outerRows: readonly Row[]) {
     this.#table = table;
-    this.#path = path;
+    this.path = path;
     this.#builder = builder;
     this.#outerRows = outerRows;
   }
@@ -273,7 +314,7 @@ class Batch implements EntryReader {
 
   /** Adds an entry of the path's index. */
   addEntry(owner: number, key: Uint8Array, value: ByteRange): void {
-    const path = this.#path;
+    const { path } = this;
     if (path.kind === 'index') {
       const bytes = copyAt(value.bytes, value.start, value.end);
       const rowKey = rowKeyOfEntry(this.#table, path.storedIndex, key, bytes);

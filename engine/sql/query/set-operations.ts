@@ -48,7 +48,11 @@ export class SetOperation extends Operator {
     this.#memory = new MemoryAccount(execution, operator, 'select fewer rows or columns');
   }
 
-  *run(sink: Sink): Steps<void> {
+  run(sink: Sink): Steps<void> {
+    return this.#memory.releaseAfter(this.#combine(sink));
+  }
+
+  *#combine(sink: Sink): Steps<void> {
     /** Each distinct row, with the position of the last input that contained it. */
     const result = new Map<string, { row: Row; lastInput: number }>();
     for (const [position, input] of this.#inputs.entries()) {
@@ -76,7 +80,6 @@ export class SetOperation extends Operator {
     const rows = Array.from(result.values(), ({ row }) => row);
     rows.sort((a, b) => compareRows(order, a, b));
     yield* this.emitAll(rows, sink);
-    this.#memory.release();
   }
 
   explain(execution: Execution): PlanNode {

@@ -33,7 +33,11 @@ export class Sort extends Operator {
     this.#memory = new MemoryAccount(execution, 'the sort', remedy);
   }
 
-  *run(sink: Sink, wanted: number): Steps<void> {
+  run(sink: Sink, wanted: number): Steps<void> {
+    return this.#memory.releaseAfter(this.#sort(sink, wanted));
+  }
+
+  *#sort(sink: Sink, wanted: number): Steps<void> {
     // A Limit never takes more rows than it asks for. Any other parent might.
     const count = this.#isTopN ? wanted : Infinity;
     const compare = (a: Row, b: Row): number => compareRows(this.#keys, a, b);
@@ -61,7 +65,6 @@ export class Sort extends Operator {
     };
     yield* this.#input.run(add, this.isPresorted ? count + 1 : Infinity);
     yield* this.emitAll(kept.sort(compare).slice(0, count), sink);
-    this.#memory.release();
   }
 
   explain(execution: Execution): PlanNode {

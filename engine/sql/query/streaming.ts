@@ -3,7 +3,9 @@
 
 import { invalid, type Position } from '../errors.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
+import type { Guards } from '../plan/guards.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
+import type { Relation } from '../plan/relation.ts';
 import type { Steps } from '../requests.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { formatLiteral } from '../values/format.ts';
@@ -61,37 +63,39 @@ export interface OuterRow {
   row: Row;
 }
 
-/** Places the rows of a subquery in FROM at `offset` in rows of the enclosing query. */
+/** Places the rows of a subquery in FROM in rows of the enclosing query. */
 export class SubqueryScan extends Operator {
+  /** Set if a condition that has moved into the subquery, away from its guards, may fail. */
+  guards: Guards | undefined;
   readonly #input: Operator;
-  readonly #name: string;
-  readonly #offset: number;
+  readonly #relation: Relation;
   readonly #blank: Row;
   readonly #outer: OuterRow;
   #lookups = 0;
 
-  constructor(input: Operator, name: string, offset: number, width: number, outer: OuterRow) {
+  constructor(input: Operator, relation: Relation, width: number, outer: OuterRow) {
     super();
     this.#outer = outer;
     this.#input = input;
-    this.#name = name;
-    this.#offset = offset;
+    this.#relation = relation;
     this.#blank = nullRow(width);
   }
 
-  run(sink: Sink, wanted: number): Steps<void> {
-    const widen = (row: Row): Row => withValues(this.#blank, this.#offset, row);
-    return this.#input.run((rows) => this.emit(rows.map(widen), sink), wanted);
+  *run(sink: Sink, wanted: number): Steps<void> {
+    if (this.guards && (yield* this.guards.exclude(this.#blank, this.#relation.bit))) return;
+    const widen = (row: Row): Row => withValues(this.#blank, this.#relation.offset, row);
+    yield* this.#input.run((rows) => this.emit(rows.map(widen), sink), wanted);
   }
 
   /** Runs the subquery for each outer row of a join, in order. Returns false if `sink` did. */
   *lookUp(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
     for (const [owner, outerRow] of outerRows.entries()) {
+      if (this.guards && (yield* this.guards.exclude(outerRow, this.#relation.bit))) continue;
       this.#outer.row = outerRow;
       this.#lookups++;
       const extend = (rows: Row[]): Steps<boolean> => {
         this.actual.rows += rows.length;
-        const joined = rows.map((row) => withValues(outerRow, this.#offset, row));
+        const joined = rows.map((row) => withValues(outerRow, this.#relation.offset, row));
         return sink(joined, new Array(rows.length).fill(owner));
       };
       if (!(yield* runUntilStopped(this.#input, extend, wanted))) return false;
@@ -100,7 +104,7 @@ export class SubqueryScan extends Operator {
   }
 
   explain(execution: Execution): PlanNode {
-    const detail = this.#name && `on ${this.#name}`;
+    const detail = this.#relation.name && `on ${this.#relation.name}`;
     const node = this.planNode(execution, { operator: 'Subquery Scan', detail });
     return { ...node, children: [overRuns(this.#input.explain(execution), this.#lookups)] };
   }
@@ -110,10 +114,14 @@ export class SubqueryScan extends Operator {
 export class Filter extends Operator {
   readonly #input: Operator;
   readonly #conditions: readonly PlannedExpression[];
-  readonly #untested: readonly PlannedExpression[];
+  readonly #untested: () => readonly PlannedExpression[];
 
-  /** @param untested the conditions that `input` has not already tested (`Scan.screenWith`) */
-  constructor(input: Operator, conditions: readonly PlannedExpression[], untested = conditions) {
+  /** @param untested returns the conditions that `input` has not already tested (`Scan.screenWith`) */
+  constructor(
+    input: Operator,
+    conditions: readonly PlannedExpression[],
+    untested = () => conditions,
+  ) {
     super();
     this.#input = input;
     this.#conditions = conditions;
@@ -121,13 +129,13 @@ export class Filter extends Operator {
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    if (this.#untested.length === 0)
-      return this.#input.run((rows) => this.emit(rows, sink), wanted);
-    return this.#input.run((rows) => this.#filter(rows, sink), wanted);
+    const send: Sink = (rows) =>
+      this.#untested().length === 0 ? this.emit(rows, sink) : this.#filter(rows, sink);
+    return this.#input.run(send, wanted);
   }
 
   *#filter(rows: Row[], sink: Sink): Steps<boolean> {
-    const positions = yield* findMatches(this.#untested, rows);
+    const positions = yield* findMatches(this.#untested(), rows);
     const matches = positions.map((position) => rows[position]!);
     return yield* this.emit(matches, sink);
   }
@@ -185,10 +193,10 @@ export class Distinct extends Operator {
     this.#memory = new MemoryAccount(execution, 'DISTINCT', 'select fewer rows or columns');
   }
 
-  *run(sink: Sink, wanted: number): Steps<void> {
+  run(sink: Sink, wanted: number): Steps<void> {
     const isNew = firstOccurrences(this.#collations, this.#memory);
-    yield* this.#input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
-    this.#memory.release();
+    const steps = this.#input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
+    return this.#memory.releaseAfter(steps);
   }
 
   explain(execution: Execution): PlanNode {

@@ -1,5 +1,6 @@
 // A subquery in an expression: a scalar subquery, IN (SELECT ...) or EXISTS.
 
+import { isValueError, type SqlError } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
@@ -9,21 +10,24 @@ import { Operator, overRuns, type Sink } from './operator.ts';
 export class SubPlan extends Operator {
   /** The number by which EXPLAIN refers to the subquery. */
   readonly id: number;
+  readonly isCorrelated: boolean;
   #input!: Operator;
   #runs = 0;
-  readonly #correlated: boolean;
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   #result: Row[] | undefined;
+  /** The error of a subquery that runs once. A statement can continue after it (`findMatches`). */
+  #failure: SqlError | undefined;
 
   constructor(correlated: boolean, execution: Execution) {
     super();
     this.id = ++execution.subplanCount;
-    this.#correlated = correlated;
+    this.isCorrelated = correlated;
     this.#execution = execution;
     this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
     execution.onReset(() => {
       this.#result = undefined;
+      this.#failure = undefined;
       this.#memory.release();
     });
   }
@@ -32,12 +36,13 @@ export class SubPlan extends Operator {
   *plan(planning: Steps<Operator>): Steps<void> {
     this.#input = yield* planning;
     const { rows, cost } = this.#input.estimate;
-    this.expect(rows, this.#correlated ? cost : 0);
+    this.expect(rows, this.isCorrelated ? cost : 0);
   }
 
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
   *firstRows(limit: number, isSameOuterRow = false): Steps<Row[]> {
-    if (this.#result !== undefined && (!this.#correlated || isSameOuterRow)) return this.#result;
+    if (this.#result !== undefined && (!this.isCorrelated || isSameOuterRow)) return this.#result;
+    if (this.#failure) throw this.#failure;
     if (this.#execution.context.isInterruptible) yield PAUSE;
     const result: Row[] = [];
     this.#memory.release();
@@ -48,7 +53,13 @@ export class SubPlan extends Operator {
       }
       return true;
     };
-    yield* this.run(add, limit);
+    try {
+      yield* this.run(add, limit);
+    } catch (error) {
+      this.#memory.release();
+      if (!this.isCorrelated && isValueError(error)) this.#failure = error;
+      throw error;
+    }
     this.#result = result;
     return result;
   }
@@ -59,7 +70,7 @@ export class SubPlan extends Operator {
   }
 
   explain(execution: Execution): PlanNode {
-    const detail = `${this.id} (runs ${this.#correlated ? 'for each row' : 'once'})`;
+    const detail = `${this.id} (runs ${this.isCorrelated ? 'for each row' : 'once'})`;
     const node = this.planNode(execution, { operator: 'SubPlan', detail, inputs: [this.#input] });
     return overRuns(node, this.#runs);
   }

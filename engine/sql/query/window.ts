@@ -67,7 +67,11 @@ export class WindowAggregate extends Operator {
     this.#argumentMemory = new MemoryAccount(execution, 'the window', remedy);
   }
 
-  *run(sink: Sink): Steps<void> {
+  run(sink: Sink): Steps<void> {
+    return this.#memory.releaseAfter(this.#computeAll(sink));
+  }
+
+  *#computeAll(sink: Sink): Steps<void> {
     const { partitionBy, orderBy, calls } = this.#window;
     const partitionOrder = ascending(collationsOf(partitionBy));
     const order = [...partitionOrder, ...orderBy];
@@ -86,7 +90,6 @@ export class WindowAggregate extends Operator {
       for (const call of calls) yield* this.#compute(call, rows.slice(start, end), frames);
     }
     yield* this.emitAll(rows, sink);
-    this.#memory.release();
   }
 
   /** Stores the results of one call in the rows of one partition. */

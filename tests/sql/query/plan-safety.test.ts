@@ -1,11 +1,8 @@
 // A cheaper plan must not change a result, or fail where the obvious plan succeeds.
 
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
+import { connect, fill } from './connect.ts';
 
-const fill = (table: string, count: number, columns: string): string =>
-  `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
-   INSERT INTO ${table} SELECT ${columns} FROM n;`;
 const list = (length: number): string => Array.from({ length }, (_, at) => at).join();
 
 const TABLES = `
