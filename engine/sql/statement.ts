@@ -16,7 +16,7 @@ import {
   viewPlanner,
 } from './query/index.ts';
 import { runSelect } from './query/plan-cache.ts';
-import { type Entry, finished, observable, type Steps } from './requests.ts';
+import { type Entry, finished, isTracked, observable, type Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
 import type { Delete, Explain, Insert, Select, Statement, Update } from './syntax/ast.ts';
 import { runPragma } from './system/pragma.ts';
@@ -98,6 +98,7 @@ function* executeCommand(
 }
 
 function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
+  execution.isChange = true;
   if (statement.table.key === SEQUENCE_TABLE_NAME)
     return finished(planSequenceChange(statement, execution));
   return statement.kind === 'insert'
@@ -140,7 +141,8 @@ function* countReads<T>(steps: Steps<T>, total: PlanActual): Steps<T> {
     if (request.kind === 'get' || request.kind === 'scan') {
       total.roundTrips++;
       total.keys += request.kind === 'get' ? request.keys.length : (response as Entry[]).length;
-      total.conflictRanges += request.kind === 'get' ? request.keys.length : 1;
+      if (isTracked(request.source))
+        total.conflictRanges += request.kind === 'get' ? request.keys.length : 1;
     }
     step = steps.next(response);
   }

@@ -51,7 +51,7 @@ export function planSearch(
   return planSelect(
     { ...selectAll(from, span), columns, where, orderBy, limit, offset },
     execution,
-    { isChange: true },
+    { prefersIndexes: true },
   );
 }
 

@@ -363,9 +363,9 @@ class Compiler {
   }
 
   /** @param width the number of columns that the subquery must return, if that matters */
-  #subquery({ select, span }: ScalarSubquery | Exists | InSelect, width?: number): Subquery {
+  #subquery({ kind, select, span }: ScalarSubquery | Exists | InSelect, width?: number): Subquery {
     if (!this.#scope.subquery) throw invalid('a subquery is not allowed here', span);
-    const subquery = this.#scope.subquery(select);
+    const subquery = this.#scope.subquery(select, kind !== 'in-select');
     const { length } = subquery.columns;
     if (width !== undefined && length !== width) {
       const expected = width === 1 ? 'one column' : `${width} columns`;

@@ -57,6 +57,8 @@ export interface Subquery {
   readonly columns: readonly Comparand[];
   /** True if it refers to a column of any enclosing query. Otherwise, it runs at most once. */
   readonly correlated: boolean;
+  /** Reports whether the plan that needs the subquery is in a race (query/race.ts). */
+  isRacing(): boolean;
   /** Runs the subquery for one outer row, and returns its first `limit` rows (1 or Infinity). */
   run(outer: Row, limit: number): Steps<Row[]>;
 }
@@ -79,7 +81,7 @@ export interface Scope {
   /** Returns a reader of the window function's result. Omit it where windows are not allowed. */
   window?(call: WindowCall): Operand;
   /** Plans a subquery. Omit it where subqueries are not allowed. */
-  subquery?(select: Select): Subquery;
+  subquery?(select: Select, needsOneRow: boolean): Subquery;
   /** Registers a function that discards a value that was computed for one run of the statement. */
   onReset?(discard: () => void): void;
   /** The account for the memory of compiled expressions. */

@@ -8,18 +8,18 @@
 // A subquery therefore runs only if evaluation reaches it. One that is in an untaken branch of CASE
 // reads no keys, so it cannot cause a conflict.
 
-import type { Steps } from '../requests.ts';
+import { PAUSE, type Steps } from '../requests.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import type { Evaluator, Scope, Subquery } from './scope.ts';
 
 /** This is not an `Error`, because capturing a stack trace for every row would be slow. */
 class PendingSubquery {
-  /** Runs the subquery and saves its result. */
-  readonly run: () => Steps<void>;
+  /** Runs the subquery and saves its result. `isFirst` is true if the row has needed no other. */
+  readonly run: (isFirst: boolean) => Steps<void>;
   /** Discards the result if it is valid only for the current row. */
   readonly release: () => void;
 
-  constructor(run: () => Steps<void>, release: () => void) {
+  constructor(run: (isFirst: boolean) => Steps<void>, release: () => void) {
     this.run = run;
     this.release = release;
   }
@@ -36,7 +36,9 @@ export function subqueryResult<T>(
   scope.onReset?.(() => {
     saved = undefined;
   });
-  function* run(row: Row): Steps<void> {
+  function* run(row: Row, isFirst: boolean): Steps<void> {
+    // Nothing is saved for this row yet, so another plan can take a turn with the same closures.
+    if (isFirst && subquery.isRacing()) yield PAUSE;
     saved = { result: summarize(yield* subquery.run(row, limit)) };
   }
   function release(): void {
@@ -44,7 +46,7 @@ export function subqueryResult<T>(
   }
   return (row) => {
     if (saved) return saved.result;
-    throw new PendingSubquery(() => run(row), release);
+    throw new PendingSubquery((isFirst) => run(row, isFirst), release);
   };
 }
 
@@ -57,7 +59,7 @@ export function* evaluateWithSubqueries(evaluate: Evaluator, row: Row): Steps<Sq
         return evaluate(row);
       } catch (thrown) {
         if (!(thrown instanceof PendingSubquery)) throw thrown;
-        yield* thrown.run();
+        yield* thrown.run(finished.length === 0);
         finished.push(thrown);
       }
     }

@@ -111,17 +111,20 @@ export function allPaths({ paths, unions }: Candidates): AccessPath[] {
   return [...paths, ...unions.flatMap(({ branches }) => branches.flatMap(({ paths }) => paths))];
 }
 
+/** Reports whether `other` reads every row that `path` reads, whatever the data. */
+export function isWithin(path: AccessPath, other: AccessPath): boolean {
+  if (other.index.whereSql !== path.index.whereSql && other.index.whereSql) return false;
+  return path.alternatives.every((narrow) =>
+    other.alternatives.some((wide) => includesTerms(termsIn(narrow), termsIn(wide))),
+  );
+}
+
 /** Reports whether the best candidate depends on the data, because no path subsumes all others. */
 export function compete({ paths, unions }: Candidates): boolean {
-  const subsumes = (path: AccessPath, other: AccessPath): boolean => {
-    if (other.index.whereSql !== path.index.whereSql && other.index.whereSql) return false;
-    if (other.isOrdered && !path.isOrdered) return false;
-    return path.alternatives.every((narrow) =>
-      other.alternatives.some((wide) => includesTerms(termsIn(narrow), termsIn(wide))),
-    );
-  };
-  const areRivals = (list: readonly AccessPath[]): boolean =>
+  const subsumes = (path: AccessPath, other: AccessPath): boolean =>
+    (path.isOrdered || !other.isOrdered) && isWithin(path, other);
+  const competeAmong = (list: readonly AccessPath[]): boolean =>
     list.length > 1 && !list.some((path) => list.every((other) => subsumes(path, other)));
-  if (unions.length === 0) return areRivals(paths);
-  return paths.length + unions.length > 1 || unions[0]!.branches.some((b) => areRivals(b.paths));
+  if (unions.length === 0) return competeAmong(paths);
+  return paths.length + unions.length > 1 || unions[0]!.branches.some((b) => competeAmong(b.paths));
 }

@@ -86,7 +86,7 @@ export class Condition {
   span: Span | undefined;
   /** True if the condition comes from a join outside the view, and only some plans have it. */
   isTentative = false;
-  #sides: readonly [PlannedExpression, PlannedExpression] | undefined;
+  #operands: readonly [PlannedExpression, PlannedExpression] | undefined;
   #negation: Condition | undefined;
   readonly #scope: QueryScope;
   readonly #alternativesByOffset: (readonly Alternative[])[] = [];
@@ -111,17 +111,24 @@ export class Condition {
     return this.#alternativesByOffset[relation.offset]!;
   }
 
-  /** The operands, if the condition is an equality of two values. */
+  /** The operands, if the condition compares two values with `=`. */
   get sides(): readonly [PlannedExpression, PlannedExpression] | undefined {
     const node = this.expression;
-    if (node.kind !== 'binary' || node.operator !== '=') return undefined;
+    return node.kind === 'binary' && node.operator === '=' ? this.operands : undefined;
+  }
+
+  /** Like `sides`, but also for IS. */
+  get operands(): readonly [PlannedExpression, PlannedExpression] | undefined {
+    const node = this.expression;
+    if (node.kind !== 'binary' || (node.operator !== '=' && node.operator !== 'IS'))
+      return undefined;
     const scope = this.#scope;
     const { left, right } = node;
     const isRow =
       left.kind === 'subquery' &&
       scope.planSubquery(left.select, WHERE).subquery.columns.length > 1;
-    if (!isRow) this.#sides ??= [scope.plan(left, WHERE), scope.plan(right, WHERE)];
-    return this.#sides;
+    if (!isRow) this.#operands ??= [scope.plan(left, WHERE), scope.plan(right, WHERE)];
+    return this.#operands;
   }
 
   /** For a condition such as `a <> 1` or `a NOT IN (1, 2)`, the condition that it negates. */

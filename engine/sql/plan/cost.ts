@@ -66,7 +66,8 @@ export function heldRowsCost(rows: number, storedBytes = 0, memoryBytesMax = Inf
 
 /**
  * Returns the share of its work that a plan does if it stops after `limit` of its `rows`. Matching
- * rows are rarely spread evenly, and the plan reads everything if they come last, so this is doubled.
+ * rows are rarely spread evenly, so this is doubled. A race limits the loss if they come last
+ * (query/race.ts).
  */
 export function shareBeforeLimit(limit: number, rows: number): number {
   return Math.min(1, (2 * limit) / rows);

@@ -9,11 +9,13 @@
 //   assumption, which is computed again before every run.
 
 import type { Execution } from '../query/execution.ts';
+import type { Operator } from '../query/operator.ts';
 import { type Entry, finished, type Steps } from '../requests.ts';
 import { readStatistics, type TableStatistics } from '../statistics/stored.ts';
 import { isTable } from '../storage/catalog.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
+import type { Relation } from './relation.ts';
 
 const PLAN_LIFETIME_MS = 1000;
 /** An assumption holds if the numbers of rows differ by at most this factor, or are both small. */
@@ -40,6 +42,9 @@ export class Facts {
   readonly probes = new Map<string, Probe>();
   /** The number of plans for joined views that are being made for lookups, and of all so far. */
   readonly viewPlans = { open: 0, count: 0 };
+  /** The plan of each view without conditions, which every plan of the enclosing query can share. */
+  plainPlans = new Map<Relation, Operator>();
+  #isPlanningRival = false;
   readonly #execution: Execution;
   readonly #statistics = new Map<Table, TableStatistics | undefined>();
   readonly #assumptions: Assumption[] = [];
@@ -63,6 +68,23 @@ export class Facts {
 
   statisticsOf(table: Table): TableStatistics | undefined {
     return this.#statistics.get(table);
+  }
+
+  /**
+   * Plans a rival (query/race.ts), unless it would be part of another. It runs in turns with the
+   * favorite, so it needs its own operators for views. It adds no assumptions.
+   */
+  *planRival<T>(planning: Steps<T>): Steps<T | undefined> {
+    if (this.#isPlanningRival || !this.#execution.planMemory.hasRoom) return undefined;
+    const { plainPlans } = this;
+    const { length } = this.#assumptions;
+    this.plainPlans = new Map();
+    this.#isPlanningRival = true;
+    const rival = yield* planning;
+    this.#isPlanningRival = false;
+    this.plainPlans = plainPlans;
+    this.#assumptions.length = length;
+    return rival;
   }
 
   /** Returns the result of `read`, and whether it depends on the value of a parameter. */

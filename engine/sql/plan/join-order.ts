@@ -16,13 +16,13 @@
 // 3. A recursive step starts with its work table. A join with a recursive query normally starts with
 //    that query, which may have no end.
 // 4. Each condition is checked as soon as all of its tables have been read.
+// 5. A correlated subquery normally starts with a relation that an equality links to the outer row.
 
-import { conversionFor } from '../expression/comparisons.ts';
-import type { HashKey } from '../query/hash-table.ts';
 import type { Estimate } from '../query/operator.ts';
 import type { Steps } from '../requests.ts';
 import type { Condition } from './conditions.ts';
 import { heldRowsCost, rowsCost, shareBeforeLimit } from './cost.ts';
+import { cacheKeys, joinKeys } from './hash-keys.ts';
 import type { Relation } from './relation.ts';
 import type { QueryScope } from './scope.ts';
 import type { FromRequest, Source, Sources } from './sources.ts';
@@ -54,11 +54,15 @@ export interface JoinStep extends Estimate {
 const STEPS_MAX = 3000;
 /** A sort has no fallback, so it should fit in memory even with this many times the estimated rows. */
 const SORT_MARGIN = 20;
+/** Rule 5 saves most of the cost of later runs, so the first may cost this many times more. */
+const FIRST_RUN_FACTOR = 10;
 
 export class JoinSearch {
   readonly #scope: QueryScope;
   readonly #request: FromRequest;
   readonly #sources: Sources;
+  /** The plan that would be the cheapest without a limit. */
+  #unlimited: JoinStep | undefined;
 
   constructor(scope: QueryScope, request: FromRequest, sources: Sources) {
     this.#scope = scope;
@@ -69,21 +73,67 @@ export class JoinSearch {
   /** Returns the last step of the cheapest plan. */
   *run(): Steps<JoinStep> {
     yield* this.#sources.gatherFacts(this.#nextRelations(0));
+    const starters = this.#starters();
+    const best = yield* this.#searchWithLimit(starters);
+    if (starters.length === 1) return best;
+    const linked = starters.filter(
+      (one) => cacheKeys(this.#ready(0, one, undefined), one).length > 0,
+    );
+    if (linked.length === 0 || linked.includes(firstStep(best).relation)) return best;
+    const other = yield* this.#searchWithLimit(linked);
+    return this.#totalCost(other) <= FIRST_RUN_FACTOR * this.#totalCost(best) ? other : best;
+  }
+
+  /** Reports whether the result of `run` is a good plan only if it reaches its limit early. */
+  reliesOnLimit(plan: JoinStep): boolean {
+    const { order = [], limit = Infinity } = this.#request;
+    if (!plan.isOrdered || limit === Infinity) return false;
+    // Without ORDER BY, two pages of a result would overlap if different plans produced them.
+    if (order.length === 0 && limit > 1) return false;
+    if (
+      this.#scope.relations.some(({ contains, query }) => contains.recursion || query?.isWorkTable)
+    )
+      return false;
+    const { path } = firstStep(plan).source;
+    const hasEquality = path?.alternatives.every(({ equalities }) => equalities.length > 0);
+    return !hasEquality || path !== firstStep(this.#unlimited!).source.path;
+  }
+
+  /** Returns the cheapest plan that starts differently from `favorite`, if there is one. */
+  *rivalOf(favorite: JoinStep): Steps<JoinStep | undefined> {
+    const first = firstStep(favorite);
+    const own = yield* this.#sources.rivalOf(first.relation, first.source);
+    const starts = own ? [this.#start(first.relation, own, 1)] : [];
+    const isOrdered = !this.#request.order?.length;
+    for (const relation of this.#nextRelations(0)) {
+      if (relation === first.relation) continue;
+      const [source] = yield* this.#sources.independent(relation, false);
+      starts.push(this.#start(relation, { ...source!, isOrdered }, 1));
+    }
+    return starts.length > 0 ? yield* this.#complete(starts) : undefined;
+  }
+
+  *#searchWithLimit(starters: readonly Relation[]): Steps<JoinStep> {
     const { limit = Infinity } = this.#request;
-    const best = yield* this.#search(1);
+    this.#unlimited = yield* this.#search(starters, 1);
     // The effect of a limit depends on the number of rows, which is known only now.
-    const share = shareBeforeLimit(limit, best.rows);
-    return share < 1 ? yield* this.#search(share) : best;
+    const share = shareBeforeLimit(limit, this.#unlimited.rows);
+    return share < 1 ? yield* this.#search(starters, share) : this.#unlimited;
   }
 
   /** @param share the share of its rows that a plan in the requested order has to produce */
-  *#search(share: number): Steps<JoinStep> {
-    const { length } = this.#scope.relations;
-    let plans: JoinStep[] = [];
-    for (const relation of this.#starters())
+  *#search(starters: readonly Relation[], share: number): Steps<JoinStep> {
+    const starts: JoinStep[] = [];
+    for (const relation of starters)
       for (const source of yield* this.#sources.independent(relation, true))
-        plans.push(this.#start(relation, source, source.isOrdered ? share : 1));
+        starts.push(this.#start(relation, source, source.isOrdered ? share : 1));
+    return yield* this.#complete(starts);
+  }
 
+  /** Returns the cheapest plan that continues one of these first steps. */
+  *#complete(starts: JoinStep[]): Steps<JoinStep> {
+    const { length } = this.#scope.relations;
+    let plans = starts;
     for (let size = 2; size <= length; size++) {
       const longer: JoinStep[] = [];
       for (const plan of cheapestOfEachSet(plans, Math.ceil(STEPS_MAX / (length * length))))
@@ -106,13 +156,13 @@ export class JoinSearch {
   #starters(): Relation[] {
     const all = this.#nextRelations(0);
     if (all.length === 1) return all;
-    const { order = [], limit = Infinity, conditions, isChange } = this.#request;
+    const { order = [], limit = Infinity, conditions, prefersIndexes } = this.#request;
     const recursive = all.filter(({ contains }) => contains.recursion);
     const isFiltered = ({ bit, contains }: Relation): boolean =>
       !contains.recursion && conditions.some(({ test }) => test.relations === bit);
     if (recursive.length > 0 && order.length === 0 && (limit < Infinity || !all.some(isFiltered)))
       return recursive;
-    if (!isChange && all.every((relation) => this.#isSizeKnown(relation))) return all;
+    if (!prefersIndexes && all.every((relation) => this.#isSizeKnown(relation))) return all;
     const points = all.filter((relation) => this.#sources.isPoint(relation));
     return points.length > 0 ? points : all;
   }
@@ -192,14 +242,17 @@ export class JoinSearch {
       rows: this.#matches(relation, dependent, conditions, outer.rows),
       cost: outer.share * (dependent.cost + rowsCost(outer.rows + dependent.rows)),
     };
-    const hasKeys = conditions.some((condition) => hashKeyOf(condition, relation));
-    // A nested loop is quadratic, and a table of unknown size may be huge. A recursive step would
-    // build its hash table again for every batch.
-    const isHashRisky =
-      !hasKeys ||
-      this.#request.isChange ||
+    const hasKeys = joinKeys(conditions, relation).length > 0;
+    // A nested loop is quadratic, but so are the lookups for `a.email = b.email AND a.id < b.id`.
+    const looksUpRange = dependent?.path?.alternatives.some(({ equalities }) =>
+      equalities.every(({ needs }) => needs === 0),
+    );
+    // A table of unknown size may be huge, and a recursion may need only a few of its rows.
+    const prefersLookups =
+      this.#request.prefersIndexes ||
       !this.#isSizeKnown(relation) ||
       this.#scope.relations.some(({ query }) => query?.isWorkTable);
+    const isHashRisky = !hasKeys || (prefersLookups && !looksUpRange);
     if (lookup && (relation.call || (isHashRisky && relation.table))) return lookup;
 
     const source = (yield* this.#sources.independent(relation, false))[0]!;
@@ -262,6 +315,10 @@ export class JoinSearch {
   }
 }
 
+function firstStep(plan: JoinStep): JoinStep {
+  return plan.previous ? firstStep(plan.previous) : plan;
+}
+
 /** Keeps the cheapest plan for each set of relations and order, and then the best `count` of those. */
 function cheapestOfEachSet(plans: readonly JoinStep[], count: number): JoinStep[] {
   // Every later step has to handle the rows, so a plan with fewer is more promising.
@@ -287,14 +344,4 @@ export function ownConditions(conditions: readonly Condition[], relation: Relati
   // A right or full join also returns the inner rows that fail ON, so it must read them all.
   if (relation.isPreserved) return [];
   return conditions.filter(({ test }) => (test.relations & ~relation.bit) === 0);
-}
-
-/** Recognizes an equality with `relation` on one side and the earlier tables on the other. */
-export function hashKeyOf({ sides, test }: Condition, { bit }: Relation): HashKey | undefined {
-  if (sides === undefined) return undefined;
-  const [left, right] = sides;
-  const [inner, outer] = left.relations === bit ? [left, right] : [right, left];
-  if (inner.relations !== bit || outer.relations === 0 || outer.relations & bit) return undefined;
-  const conversion = conversionFor(left.compiled, right.compiled);
-  return { outer, inner, conversion, matchesNull: false, condition: test };
 }

@@ -1,5 +1,7 @@
 // Plans FROM and WHERE. join-order.ts chooses the steps, and this file builds their operators.
 
+import { HashCache } from '../query/hash-cache.ts';
+import type { HashKey } from '../query/hash-table.ts';
 import { HashJoin, LookupJoin } from '../query/join.ts';
 import type { Estimate, Operator, PlannedExpression } from '../query/operator.ts';
 import { Scan } from '../query/scan.ts';
@@ -8,7 +10,8 @@ import type { Steps } from '../requests.ts';
 import { adviseIndex } from './advice.ts';
 import { type Condition, testsOf } from './conditions.ts';
 import { Guards } from './guards.ts';
-import { hashKeyOf, JoinSearch, type JoinStep, ownConditions } from './join-order.ts';
+import { cacheKeys, joinKeys, varies } from './hash-keys.ts';
+import { JoinSearch, type JoinStep, ownConditions } from './join-order.ts';
 import type { QueryScope } from './scope.ts';
 import { type FromRequest, type Source, Sources } from './sources.ts';
 
@@ -22,6 +25,8 @@ export interface PlannedFrom {
   readonly isPresorted?: boolean;
   /** Estimates the number of distinct combinations of some expressions. */
   countGroups(keys: readonly PlannedExpression[]): number;
+  /** Set if the plan relies on reaching its limit early. It plans another to race it (query/race.ts). */
+  readonly planRival?: (() => Steps<PlannedFrom | undefined>) | undefined;
 }
 
 /** The number of distinct values that is assumed for a key without statistics. */
@@ -30,23 +35,34 @@ const GROUPS_GUESS = 100;
 /** Plans the rows that pass the conditions. Every other expression must already be resolved. */
 export function* planFrom(scope: QueryScope, request: FromRequest): Steps<PlannedFrom> {
   if (scope.relations.length === 0) {
-    const result = new Result();
+    const result = new Result(0);
     const root = filtered(result, request.conditions, result.estimate);
     return { root, isOrdered: true, countGroups: () => 1 };
   }
   // A right or full join returns its unmatched rows last, so no index can provide the order.
   if (request.order?.length && scope.relations.some(({ isPreserved }) => isPreserved)) {
     const unordered = yield* planFrom(scope, { ...request, order: [], limit: Infinity });
-    return { ...unordered, isOrdered: false };
+    return { ...unordered, isOrdered: false, isPresorted: false };
   }
   const sources = new Sources(scope, request);
-  const last = yield* new JoinSearch(scope, request, sources).run();
-  return {
-    root: new JoinBuilder(scope, request, sources).build(last),
-    isOrdered: last.isOrdered,
-    countGroups: (keys) =>
-      keys.reduce((count, key) => count * (sources.estimator.distinct(key) ?? GROUPS_GUESS), 1),
-  };
+  const search = new JoinSearch(scope, request, sources);
+  const last = yield* search.run();
+  const planned = new JoinBuilder(scope, request, sources).plan(last);
+  if (!search.reliesOnLimit(last)) return planned;
+  return { ...planned, planRival: () => planRival(scope, request, sources, last) };
+}
+
+/** A rival matters only if the estimates are misleading, so it uses every index that it can. */
+function* planRival(
+  scope: QueryScope,
+  original: FromRequest,
+  known: Sources,
+  favorite: JoinStep,
+): Steps<PlannedFrom | undefined> {
+  const request = { ...original, prefersIndexes: true };
+  const sources = known.withRequest(request);
+  const last = yield* new JoinSearch(scope, request, sources).rivalOf(favorite);
+  return last && new JoinBuilder(scope, request, sources).plan(last);
 }
 
 class JoinBuilder {
@@ -60,20 +76,74 @@ class JoinBuilder {
     this.#sources = sources;
   }
 
-  build(step: JoinStep): Operator {
-    if (step.previous === undefined) return this.#read(step, step.conditions, step);
-    const outer = this.build(step.previous);
-    const join =
-      step.method === 'lookup'
-        ? this.#lookupJoin(outer, step, step.source)
-        : this.#hashJoin(outer, step);
-    return filtered(join.expect(step.joinedRows, step.cost), step.later, step);
+  plan(last: JoinStep): PlannedFrom {
+    const { estimator } = this.#sources;
+    const { isPartialOrder = false } = this.#request;
+    return {
+      root: this.#build(last),
+      isOrdered: last.isOrdered && !isPartialOrder,
+      isPresorted: last.isOrdered && isPartialOrder,
+      countGroups: (keys) =>
+        keys.reduce((count, key) => count * (estimator.distinct(key) ?? GROUPS_GUESS), 1),
+    };
   }
 
-  /** Builds an independent source, and a filter for the conditions that it does not enforce. */
-  #read(step: JoinStep, conditions: readonly Condition[], estimate: Estimate): Operator {
+  #build(step: JoinStep): Operator {
+    const { previous, relation, conditions, source, fallback, joinedRows, cost } = step;
+    if (previous === undefined) {
+      const scan = source.build(new Guards(conditions, this.#scope));
+      return this.#cached(step, this.#filter(scan, step, conditions, step), scan);
+    }
+    const outer = this.#build(previous);
+    if (step.method === 'lookup')
+      return filtered(
+        this.#lookupJoin(outer, step, source).expect(joinedRows, cost),
+        step.later,
+        step,
+      );
+
+    const own = ownConditions(conditions, relation);
+    const scan = source.build(new Guards(own, this.#scope));
+    const inner = this.#filter(scan, step, own, { rows: step.heldRows!, cost: source.cost });
+    const join = this.#hashJoin(outer, inner, step, own, joinKeys(conditions, relation));
+    join.fallback = fallback && this.#lookupJoin(outer, step, fallback);
+    return filtered(
+      this.#cached(step, join.expect(joinedRows, cost), scan, outer),
+      step.later,
+      step,
+    );
+  }
+
+  /** Adds a hash cache to a step that may run many times, and has an equality without an index. */
+  #cached(step: JoinStep, original: Operator, scan: Operator, outer?: Operator): Operator {
+    const { relation, conditions, source } = step;
+    const { correlated, relations, width, execution } = this.#scope;
+    const mayRepeat =
+      correlated ||
+      relations.some(({ query }) => query?.isWorkTable) ||
+      this.#request.conditions.some(({ test }) => test.isCorrelated);
+    if (!mayRepeat || relation.isPreserved) return original;
+    const unindexed = conditions.filter((condition) => !source.enforces(condition));
+    const whole = cacheKeys(unindexed, relation).length > 0 && source.forAllRuns?.();
+    if (!whole) return original;
+
+    const fixed = ownConditions(conditions, relation).filter(({ test }) => !varies(test));
+    const inner = whole.build(new Guards(fixed, this.#scope));
+    const keys = cacheKeys(conditions, relation);
+    const join = this.#hashJoin(outer ?? new Result(width), inner, step, fixed, keys);
+    const filters = testsOf(fixed.filter((condition) => !whole.enforces(condition)));
+    const isWider = whole.path !== source.path;
+    return new HashCache({ original, scan, join, filters, isWider }, execution);
+  }
+
+  /** Adds a filter to an independent source, for the conditions that it does not enforce. */
+  #filter(
+    input: Operator,
+    step: JoinStep,
+    conditions: readonly Condition[],
+    estimate: Estimate,
+  ): Operator {
     const { source, relation, previous } = step;
-    const input = source.build(new Guards(conditions, this.#scope));
     const remaining = conditions.filter((condition) => !source.enforces(condition));
     let untested: (() => readonly PlannedExpression[]) | undefined;
     if (input instanceof Scan) {
@@ -91,24 +161,19 @@ class JoinBuilder {
     return filtered(input.expect(source.rows, estimate.cost), remaining, estimate, untested);
   }
 
-  #hashJoin(outer: Operator, step: JoinStep): HashJoin {
-    const { relation, conditions, source, fallback } = step;
-    const own = ownConditions(conditions, relation);
-    const keys = conditions.flatMap((condition) => hashKeyOf(condition, relation) ?? []);
-    const tests = conditions
-      .filter((condition) => !own.includes(condition))
-      .map(({ test }) => test)
-      .filter((test) => !keys.some((key) => key.condition === test));
-    const inner = this.#read(step, own, { rows: step.heldRows!, cost: source.cost });
+  /** @param applied the conditions that the inner rows have already passed */
+  #hashJoin(
+    outer: Operator,
+    inner: Operator,
+    { relation, conditions }: JoinStep,
+    applied: readonly Condition[],
+    keys: readonly HashKey[],
+  ): HashJoin {
     const { width, execution } = this.#scope;
-    const join = new HashJoin(
-      { outer, inner, relation, conditions: tests },
-      { relation, keys, guards: new Guards(conditions, this.#scope) },
-      width,
-      execution,
-    );
-    join.fallback = fallback && this.#lookupJoin(outer, step, fallback);
-    return join;
+    const isKey = ({ test }: Condition): boolean => keys.some((key) => key.condition === test);
+    const tests = testsOf(conditions.filter((each) => !applied.includes(each) && !isKey(each)));
+    const hashing = { relation, keys, guards: new Guards(conditions, this.#scope) };
+    return new HashJoin({ outer, inner, relation, conditions: tests }, hashing, width, execution);
   }
 
   #lookupJoin(outer: Operator, { relation, conditions }: JoinStep, source: Source): LookupJoin {

@@ -165,7 +165,7 @@ function store(table: CommonTable, query: ResolvedQuery, execution: Execution): 
     `the result of ${name}`,
     'declare it AS NOT MATERIALIZED',
   );
-  const stored: StoredResult = { name, memory };
+  const stored: StoredResult = { name, execution, memory };
   const shared: ResolvedQuery = {
     columns: query.columns,
     correlated: false,

@@ -31,6 +31,8 @@ export type OperatorName =
   | 'Nested Loop Left Join'
   | 'Nested Loop Right Join'
   | 'Nested Loop Full Join'
+  | 'Hash Cache' // a hash table that has replaced the repeated scans of a subquery
+  | 'Race' // two plans for a LIMIT that have run in turns
   | 'WindowAgg'
   | 'Aggregate'
   | 'HashAggregate'

@@ -46,8 +46,8 @@ export interface PlanRequest {
   readonly order?: OfferedOrder | undefined;
   /** True if an enclosing join compares plans by this one's estimate, which is then worth probes. */
   readonly isCompared?: boolean | undefined;
-  /** See `FromRequest.isChange`. */
-  readonly isChange?: boolean;
+  /** See `FromRequest.prefersIndexes`. */
+  readonly prefersIndexes?: boolean;
   /** If true, a query of one column may append the value that `Subquery.columns` describes. */
   readonly reportsJson?: boolean;
 }
@@ -64,6 +64,8 @@ export interface OfferedOrder {
   readonly limit: number;
   /** The query sets this if it returns its rows in that order. */
   isProvided: boolean;
+  /** The query sets this if its plan has a rival (`PlannedFrom.planRival`). */
+  planRival?: () => Steps<Operator | undefined>;
 }
 
 /** A condition of the enclosing query on the result columns (pushdown.ts). */

@@ -180,7 +180,7 @@ export class QueryScope implements FormatContext {
     return this.width + this.aggregates.length + position;
   }
 
-  planSubquery(select: Select, clause: Clause): PlannedSubquery {
+  planSubquery(select: Select, clause: Clause, needsOneRow = false): PlannedSubquery {
     this.#subqueries ??= new Map();
     const known = this.#subqueries.get(select);
     if (known !== undefined) return known;
@@ -188,10 +188,12 @@ export class QueryScope implements FormatContext {
     const query = this.resolveQuery(select, this.execution, references);
     const { correlated } = query;
     const subplan = new SubPlan(correlated, this.execution);
-    this.execution.unplanned.push(subplan.plan(query.plan({ reportsJson: true })));
+    const prefersIndexes = needsOneRow && !query.summarizes;
+    this.execution.unplanned.push(subplan.plan(query.plan({ reportsJson: true, prefersIndexes })));
     const subquery: Subquery = {
       columns: query.operands ?? query.columns,
       correlated,
+      isRacing: () => this.execution.isRacing,
       run: (row, limit) => {
         const isRepeated = clause.runsOncePerRow && references.currentRow === row;
         references.currentRow = row;
@@ -383,8 +385,12 @@ export class ExpressionScope implements Scope {
     return resultOf(node.call, (row) => row[query.windowSlot(position)]!);
   }
 
-  subquery(select: Select): Subquery {
-    const { subquery, subplan, references } = this.#query.planSubquery(select, this.#clause);
+  subquery(select: Select, needsOneRow: boolean): Subquery {
+    const { subquery, subplan, references } = this.#query.planSubquery(
+      select,
+      this.#clause,
+      needsOneRow,
+    );
     this.#relations |= references.#relations;
     this.#usesOuterQuery ||= references.#usesOuterQuery;
     this.#subplans.push(subplan);

@@ -22,6 +22,7 @@ import {
   type Operator,
   type PlannedExpression,
 } from '../query/operator.ts';
+import { Race } from '../query/race.ts';
 import type { SortKey } from '../query/sort.ts';
 import { Distinct, Filter, Project, ValuesScan } from '../query/streaming.ts';
 import { type PlannedWindow, WindowAggregate } from '../query/window.ts';
@@ -35,6 +36,7 @@ import type { OrderRequest } from './access-path.ts';
 import { type ResolvedLimit, resolveCompound, resolveLimit, sorted } from './compound.ts';
 import { Condition } from './conditions.ts';
 import { heldRowsCost, rowsCost } from './cost.ts';
+import { factsOf } from './facts.ts';
 import { addRelations, planConditions } from './from.ts';
 import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
 import { simplifyLeftJoins } from './outer-joins.ts';
@@ -66,6 +68,9 @@ const UNGROUPED_ORDER_BY: Clause = {
   allowsAggregates: false,
   allowsWindows: true,
 };
+
+/** Adds the operators of the later clauses to a plan of FROM and WHERE. */
+type Finish = (input: PlannedFrom) => Operator;
 
 /** Resolves any query. The descriptors of its tables must be in `execution.tables`. */
 export function resolveQuery(
@@ -180,18 +185,40 @@ class SimpleSelect implements ResolvedQuery {
     restrictions = [],
     order,
     isCompared,
-    isChange,
+    prefersIndexes,
     reportsJson,
   }: PlanRequest = {}): Steps<Operator> {
     const { distinct, limit } = this.#select;
-    const { execution } = this.#scope;
     const added = restrictions.flatMap((restriction) => this.#restrict(restriction) ?? []);
-    const from: FromRequest = { conditions: [...this.#conditions, ...added], isCompared, isChange };
+    const from: FromRequest = {
+      conditions: [...this.#conditions, ...added],
+      isCompared,
+      prefersIndexes,
+    };
     simplifyLeftJoins(from.conditions, this.#scope);
     const hasOwnOrder = this.summarizes || distinct || limit || this.#sortKeys.length > 0;
-    const input = yield* order && !hasOwnOrder
-      ? this.#planRowsIn(order, from)
-      : this.#planRows(from);
+    const finish: Finish = (input) => this.#planResult(input, reportsJson);
+    if (order && !hasOwnOrder) return yield* this.#planInOrder(order, from, finish);
+    if (this.summarizes) return finish(yield* this.#planSummary(from));
+    const wanted = this.#limit.wanted();
+    return yield* this.#withRival(yield* this.#planSortedRows(from, wanted), wanted, finish);
+  }
+
+  /** Finishes a plan that needs its first `wanted` rows, and races it against its rival, if any. */
+  *#withRival(input: PlannedFrom, wanted: number, finish: Finish): Steps<Operator> {
+    const { execution, relations } = this.#scope;
+    const rival =
+      input.planRival && (yield* factsOf(execution).planRival(finishRival(input, finish)));
+    if (rival === undefined) return finish(input);
+    // Each row takes an index entry, and a row of each table.
+    const expected = { keysMin: wanted * (1 + relations.length), cost: input.root.estimate.cost };
+    return new Race(finish(input), rival, expected, execution);
+  }
+
+  /** Plans the select list, DISTINCT, ORDER BY and LIMIT. */
+  #planResult(input: PlannedFrom, reportsJson: boolean | undefined): Operator {
+    const { distinct } = this.#select;
+    const { execution } = this.#scope;
     const needsSort = this.#sortKeys.length > 0 && !input.isOrdered;
     const results = this.#values.slice(0, this.columns.length);
     const unsorted = reportsJson ? withJsonFlag(results) : results;
@@ -233,18 +260,18 @@ class SimpleSelect implements ResolvedQuery {
     return condition;
   }
 
-  /** Like `#planRows`, but tries to provide the order of the enclosing query. */
-  *#planRowsIn(order: OfferedOrder, from: FromRequest): Steps<PlannedFrom> {
+  /** Tries to provide the order of the enclosing query. */
+  *#planInOrder(order: OfferedOrder, from: FromRequest, finish: Finish): Steps<Operator> {
     const keys = order.keys.map((key) => ({ ...key, expression: this.#values[key.position]! }));
     const input = yield* planFrom(this.#scope, { ...from, order: keys, limit: order.limit });
     order.isProvided = input.isOrdered;
-    return input;
+    order.planRival = () => finishRival(input, finish);
+    return finish(input);
   }
 
-  /** Plans the rows from which the select list is computed. */
-  *#planRows(from: FromRequest): Steps<PlannedFrom> {
+  /** Plans the groups and windows from which the select list is computed. */
+  *#planSummary(from: FromRequest): Steps<PlannedFrom> {
     const scope = this.#scope;
-    if (!this.summarizes) return yield* this.#planSortedRows(from);
     const input = yield* this.#isGrouped ? this.#planGroups(from) : planFrom(scope, from);
     if (this.#windows.length === 0) return input;
     // As in SQLite, the first window is computed last, so the rows stay in its order.
@@ -259,17 +286,21 @@ class SimpleSelect implements ResolvedQuery {
   }
 
   /** Tries to provide the order of ORDER BY, or under a LIMIT, at least that of its first key. */
-  *#planSortedRows(from: FromRequest): Steps<PlannedFrom> {
+  *#planSortedRows(from: FromRequest, limit: number): Steps<PlannedFrom> {
     const scope = this.#scope;
     const order = this.#sortKeys;
-    const limit = this.#limit.wanted();
     const whole = yield* planFrom(scope, { ...from, order, limit });
     // Planning a view twice at each level of nesting would take exponential time.
     const hasView = scope.relations.some(({ query }) => query !== undefined);
     if (whole.isOrdered || order.length < 2 || limit === Infinity || hasView) return whole;
     const ties = whole.root.estimate.rows / whole.countGroups([order[0]!.expression]);
-    const partly = yield* planFrom(scope, { ...from, order: [order[0]!], limit: limit + ties });
-    return partly.isOrdered ? { ...partly, isOrdered: false, isPresorted: true } : whole;
+    const partly = yield* planFrom(scope, {
+      ...from,
+      order: [order[0]!],
+      limit: limit + ties,
+      isPartialOrder: true,
+    });
+    return partly.isPresorted ? partly : whole;
   }
 
   /** Plans everything up to and including HAVING, for a query with GROUP BY or aggregates. */
@@ -289,19 +320,22 @@ class SimpleSelect implements ResolvedQuery {
     }
     const limit = order.length > 0 ? 1 : Infinity;
     const input = yield* planFrom(this.#scope, { ...from, order, limit, needsSort: false });
-    const stopsAtFirstValue = order.length > 0 && input.isOrdered;
-    const groups = new Aggregate(
-      input.root,
-      { keys, aggregates, width, stopsAtFirstValue },
-      execution,
-    );
-    const { rows, cost } = input.root.estimate;
-    const count = keys.length === 0 ? 1 : Math.min(rows, input.countGroups(keys));
-    let root: Operator = groups.expect(count, cost + rowsCost(rows));
+    const count =
+      keys.length === 0 ? 1 : Math.min(input.root.estimate.rows, input.countGroups(keys));
+    let root = yield* this.#withRival(input, limit, ({ root: rows, isOrdered }) => {
+      const stopsAtFirstValue = order.length > 0 && isOrdered;
+      const groups = new Aggregate(rows, { keys, aggregates, width, stopsAtFirstValue }, execution);
+      return groups.expect(count, rows.estimate.cost + rowsCost(rows.estimate.rows));
+    });
     if (this.#having)
       root = new Filter(root, [this.#having]).expect(count * HAVING_GUESS, root.estimate.cost);
     return { ...input, root, isOrdered: keys.length === 0 };
   }
+}
+
+function* finishRival({ planRival }: PlannedFrom, finish: Finish): Steps<Operator | undefined> {
+  const rival = planRival && (yield* planRival());
+  return rival && finish(rival);
 }
 
 /**

@@ -26,20 +26,23 @@ import {
   type PathRequest,
   readsEveryRow,
   termsOf,
+  withoutTerms,
 } from './access-path.ts';
 import {
   allPaths,
   type Candidates,
   candidatesFor,
   compete,
+  isWithin,
   preferringIndexes,
   type UnionCandidate,
 } from './candidates.ts';
-import { type Condition, isComputable } from './conditions.ts';
+import { type Condition, isBound, isComputable, type Term } from './conditions.ts';
 import { rowsCost } from './cost.ts';
 import { Estimator, type TableFacts } from './estimate.ts';
 import { factsOf } from './facts.ts';
 import type { Guards } from './guards.ts';
+import { varies } from './hash-keys.ts';
 import { probeTable } from './probe.ts';
 import { orderFor, restrictionFor } from './pushdown.ts';
 import type { OfferedOrder, Relation } from './relation.ts';
@@ -49,14 +52,19 @@ export interface FromRequest {
   readonly conditions: readonly Condition[];
   /** The order in which the query wants its rows. */
   readonly order?: readonly OrderRequest[];
+  /** True if `order` is only the first key of ORDER BY, so that the rows still need a sort. */
+  readonly isPartialOrder?: boolean;
   /** False if rows in another order need no sort, as for a lone `min` or `max`. */
   readonly needsSort?: boolean;
   /** The number of rows that the query needs, if it needs only the first ones in `order`. */
   readonly limit?: number;
   /** See `PlanRequest.isCompared`. */
   readonly isCompared?: boolean | undefined;
-  /** True for UPDATE and DELETE, where a scan of the table would conflict with every writer. */
-  readonly isChange?: boolean | undefined;
+  /**
+   * If true, any index beats a scan of the table or a hash join. In UPDATE and DELETE, those would
+   * conflict with every writer. In EXISTS, they could read many rows before the first match.
+   */
+  readonly prefersIndexes?: boolean | undefined;
 }
 
 /** One way to read a relation. Its estimate is for all of its runs. */
@@ -69,15 +77,16 @@ export interface Source extends Estimate {
   /** The conditions that the estimate of a view includes, although they are checked again. */
   readonly applied?: readonly Condition[];
   build(guards: Guards): Lookup;
+  /** Returns a source that has this one's rows for every run of the query, in the same order. */
+  forAllRuns?(): Source | undefined;
+  /** For a view, see `PlannedFrom.planRival`. */
+  planRival?(): Steps<Source | undefined>;
 }
 
 /** Alternative plans for nested views multiply. After this many, they are no longer nested. */
 const VIEW_PLANS_MAX = 300;
 /** The number of rows that a table-valued function is assumed to return. */
 const FUNCTION_ROWS = 10;
-
-/** The plan of a view without conditions, which every plan of the enclosing query can share. */
-const plainPlans = new WeakMap<Relation, Operator>();
 
 export class Sources {
   readonly estimator: Estimator;
@@ -89,10 +98,21 @@ export class Sources {
   /** True if the estimates are good enough to plan a view by them. */
   #isCompared: boolean | undefined;
 
-  constructor(scope: QueryScope, request: FromRequest) {
+  constructor(
+    scope: QueryScope,
+    request: FromRequest,
+    estimator = new Estimator(scope, request.conditions),
+  ) {
     this.#scope = scope;
     this.#request = request;
-    this.estimator = new Estimator(scope, request.conditions);
+    this.estimator = estimator;
+  }
+
+  /** Returns the sources for another plan of the same query, based on the facts gathered so far. */
+  withRequest(request: FromRequest): Sources {
+    const sources = new Sources(this.#scope, request, this.estimator);
+    sources.#isCompared = this.#isCompared;
+    return sources;
   }
 
   /** Returns the conditions that may decide which rows of `relation` are read. */
@@ -119,18 +139,19 @@ export class Sources {
    */
   *gatherFacts(starters: readonly Relation[]): Steps<void> {
     const { relations, execution, outer } = this.#scope;
-    const { isCompared, isChange } = this.#request;
+    const { isCompared, prefersIndexes } = this.#request;
     const tables = relations.filter(({ table }) => table !== undefined);
     // A joined view can run once or for each row, and only the sizes of the tables can decide that.
     const hasJoinedView =
       relations.length > 1 && relations.some(({ query }) => query && !query.isWorkTable);
     const ordersCompete =
       (starters.length > 1 || hasJoinedView) && !starters.some((one) => this.isPoint(one));
-    this.#isCompared = isCompared || ordersCompete || tables.some((one) => this.#hasRivals(one));
+    this.#isCompared = isCompared || ordersCompete || tables.some((one) => this.#hasContest(one));
     const hasChoice =
       this.#isCompared ||
       relations.length > 1 ||
-      (!isChange && tables.some((one) => allPaths(this.#candidatesFor(one, 0, true)).length > 1));
+      (!prefersIndexes &&
+        tables.some((one) => allPaths(this.#candidatesFor(one, 0, true)).length > 1));
     // The size of a subquery's result can affect the plan of the enclosing query.
     const isSizeUsed = outer !== undefined && !tables.every((one) => this.isPoint(one));
     if (!hasChoice && !isSizeUsed && !execution.isExplained) return;
@@ -144,7 +165,7 @@ export class Sources {
     }
   }
 
-  #hasRivals(relation: Relation): boolean {
+  #hasContest(relation: Relation): boolean {
     if (this.isPoint(relation)) return false;
     const own = this.#narrowed(relation, 0, true);
     if (compete(own) || this.#scope.relations.length === 1) return compete(own);
@@ -191,11 +212,23 @@ export class Sources {
       const source = yield* this.#viewSource(relation, 0, offered);
       return [{ ...source, isOrdered: offered ? source.isOrdered : order.length === 0 }];
     }
-    const { paths, unions } = this.#usable(relation, 0, isFirst);
+    let { paths, unions } = this.#usable(relation, 0, isFirst);
+    // An index goes straight to the first match, which a scan of the table might find last.
+    if (isFirst && this.#isLimited && paths.some((path) => path.isOrdered && !readsEveryRow(path)))
+      paths = paths.filter((path) => !readsEveryRow(path));
     const ordered = paths.filter(({ isOrdered }) => isOrdered);
     const cheapest = this.#cheapest(relation, { paths, unions }, 1)!;
     if (cheapest.isOrdered || ordered.length === 0) return [cheapest];
     return [this.#cheapest(relation, { paths: ordered, unions: [] }, 1)!, cheapest];
+  }
+
+  /** Returns the cheapest source that can skip rows that `favorite` has to read, if there is one. */
+  *rivalOf(relation: Relation, favorite: Source): Steps<Source | undefined> {
+    if (favorite.planRival) return yield* favorite.planRival();
+    if (favorite.path === undefined) return undefined;
+    const { paths, unions } = this.#candidatesFor(relation, 0, true);
+    const others = paths.filter((path) => !isWithin(favorite.path!, path));
+    return this.#cheapest(relation, { paths: others, unions }, 1);
   }
 
   /** Returns the cheapest source that uses each of `runs` rows of the `joined` relations, if any. */
@@ -240,7 +273,7 @@ export class Sources {
   #usable(relation: Relation, available: number, isFirst: boolean): Candidates {
     const facts = this.estimator.tables.get(relation);
     const hasStatistics = facts !== undefined && facts.probed === undefined;
-    return hasStatistics && !this.#request.isChange
+    return hasStatistics && !this.#request.prefersIndexes
       ? this.#candidatesFor(relation, available, isFirst)
       : this.#narrowed(relation, available, isFirst);
   }
@@ -264,6 +297,19 @@ export class Sources {
       isOrdered: path.isOrdered,
       enforces: (condition) => enforces(path, relation, condition),
       build: (guards) => new Scan(relation, path, this.#scope.width, guards).expect(rows, cost),
+      forAllRuns: () => {
+        const varying = termsOf(path).filter(hasVaryingValue);
+        if (varying.length === 0) return this.#scanSource(relation, { path, rows, cost });
+        // A write keeps to the index that matches its rows, because a wider range has more conflicts.
+        if (path.isLookup || (this.#scope.execution.isChange && !varying.every(isBound)))
+          return undefined;
+        const wider = withoutTerms(path, hasVaryingValue);
+        return this.#scanSource(relation, {
+          path: wider,
+          rows: this.estimator.rows(relation),
+          cost,
+        });
+      },
     };
   }
 
@@ -282,7 +328,17 @@ export class Sources {
     };
     const isOrdered = !this.#request.order?.length;
     const isExact = condition.alternatives(relation).every((alternative) => alternative.isExact);
-    return { rows, cost, isOrdered, enforces: (other) => isExact && other === condition, build };
+    const isFixed =
+      !varies(condition.test) && !scans.some(({ path }) => termsOf(path!).some(hasVaryingValue));
+    const source: Source = {
+      rows,
+      cost,
+      isOrdered,
+      enforces: (other) => isExact && other === condition,
+      build,
+      forAllRuns: () => (isFixed ? source : undefined),
+    };
+    return source;
   }
 
   #functionSource(relation: Relation, runs: number): Source {
@@ -328,27 +384,58 @@ export class Sources {
     const restrictions = offered.flatMap(({ as }) => as ?? []);
     const isPlain = restrictions.length === 0 && order === undefined;
     const request = { restrictions, order, isCompared: this.#isCompared };
+    const { plainPlans, viewPlans } = factsOf(scope.execution);
     const input = (isPlain && plainPlans.get(relation)) || (yield* relation.query!.plan(request));
     if (isPlain) plainPlans.set(relation, input);
-    else if (scope.relations.length > 1) factsOf(scope.execution).viewPlans.count++;
-    const { rows, cost } = input.estimate;
-    if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, rows));
+    else if (scope.relations.length > 1) viewPlans.count++;
+    if (links === 0) this.estimator.queryRows.set(relation, Math.max(1, input.estimate.rows));
     const applied = offered.flatMap(({ condition, as }) => (as?.isApplied ? condition : []));
+    const sourceOf = (plan: Operator): Source =>
+      this.#subquerySource(relation, plan, applied, outer);
     const source: Source = {
-      rows,
-      cost,
+      ...sourceOf(input),
       isOrdered: order?.isProvided ?? false,
-      enforces: () => false,
-      applied,
-      build: (guards) => {
-        const scan = new SubqueryScan(input, relation, scope.width, outer);
-        if (applied.some(({ test }) => test.compiled.hasCall)) scan.guards = guards;
-        return scan.expect(rows, cost);
+      *planRival() {
+        const rival = order?.planRival && (yield* order.planRival());
+        return rival && sourceOf(rival);
       },
     };
     this.#viewPlans.set(key, source);
     return source;
   }
+
+  #subquerySource(
+    relation: Relation,
+    input: Operator,
+    applied: readonly Condition[],
+    outer: OuterRow,
+  ): Source {
+    const { rows, cost } = input.estimate;
+    const { correlated, isWorkTable } = relation.query!;
+    const isFixed =
+      !correlated &&
+      !isWorkTable &&
+      !relation.contains.volatile &&
+      !applied.some(({ test }) => varies(test));
+    const source: Source = {
+      rows,
+      cost,
+      isOrdered: !this.#request.order?.length,
+      enforces: () => false,
+      applied,
+      build: (guards) => {
+        const scan = new SubqueryScan(input, relation, this.#scope.width, outer);
+        if (applied.some(({ test }) => test.compiled.hasCall)) scan.guards = guards;
+        return scan.expect(rows, cost);
+      },
+      forAllRuns: () => (isFixed ? source : undefined),
+    };
+    return source;
+  }
+}
+
+function hasVaryingValue({ values }: Term): boolean {
+  return values.some(varies);
 }
 
 /** Returns the relations that some conditions refer to. */

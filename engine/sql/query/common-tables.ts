@@ -23,6 +23,7 @@ export interface StoredResult {
   readonly name: string;
   /** It is set when the first reference is planned. */
   input?: Operator;
+  readonly execution: Execution;
   readonly memory: MemoryAccount;
   rows?: Row[] | undefined;
   /** The reference under which EXPLAIN shows `input`. */
@@ -41,7 +42,7 @@ export class CommonTableScan extends Operator {
   *run(sink: Sink): Steps<void> {
     const stored = this.#stored;
     try {
-      stored.rows ??= yield* collectRows(stored.input!, stored.memory);
+      stored.rows ??= yield* stored.execution.shared(collectRows(stored.input!, stored.memory));
     } catch (error) {
       stored.memory.release();
       throw error;

@@ -17,12 +17,21 @@ export class Execution implements Environment {
   readonly analyze: boolean;
   /** True for any EXPLAIN, which shows estimates even if the plan did not depend on them. */
   isExplained = false;
+  /** True for INSERT, UPDATE and DELETE. */
+  isChange = false;
   /** The planning of the subqueries that have been resolved, innermost first. */
   readonly unplanned: Steps<void>[] = [];
   /** The tables and views whose descriptors the planner has read, by folded name. */
   readonly tables = new Map<string, Table | View>();
   /** The estimated size of the rows that all operators are holding. */
   memoryBytes = 0;
+  /** The operators that hold rows only to save reads, and the size of those rows. */
+  readonly caches: { evict(): void }[] = [];
+  cachedBytes = 0;
+  /** True while a race is running one of its plans, which it can suspend at a `PAUSE`. */
+  isRacing = false;
+  /** The number of calls of `shared` that are in progress. */
+  sharedDepth = 0;
   /** The memory of the syntax tree and the plan. */
   readonly planMemory: MemoryAccount = new MemoryAccount(
     this,
@@ -60,6 +69,28 @@ export class Execution implements Environment {
   get parameters(): readonly SqlValue[] {
     this.hasReadParameters = true;
     return this.#parameters;
+  }
+
+  /** False for a SELECT that runs on a snapshot, and therefore cannot conflict. */
+  get hasReadSet(): boolean {
+    return this.isChange || this.context.inTransaction;
+  }
+
+  get isOverLimit(): boolean {
+    return this.memoryBytes + this.cachedBytes > this.context.limits.memoryBytesMax;
+  }
+
+  /**
+   * Runs steps whose state or result can serve more than one run of a plan. A race (race.ts) neither
+   * suspends them nor keeps their reads out of the read set.
+   */
+  *shared<T>(steps: Steps<T>): Steps<T> {
+    this.sharedDepth++;
+    try {
+      return yield* steps;
+    } finally {
+      this.sharedDepth--;
+    }
   }
 
   /** Prepares a cached plan for another run, which may be on another connection. */
@@ -128,6 +159,8 @@ export class MemoryAccount {
     }
     this.#bytes += bytes;
     this.#execution.memoryBytes += bytes;
+    if (!this.#execution.isOverLimit) return;
+    for (const cache of this.#execution.caches) cache.evict();
     const { memoryBytesMax } = this.#execution.context.limits;
     if (this.#execution.memoryBytes <= memoryBytesMax) return;
     throw memoryError(this.#purpose, memoryBytesMax, this.#remedy);

@@ -92,7 +92,7 @@ export function* planMatches(
   for (const position of columns.keys()) scope.relations[0]!.usedColumns.add(position);
   const conditions = splitConditions(where, scope);
   yield* planSubqueries(execution);
-  const { root } = yield* planFrom(scope, { conditions, isChange: true });
+  const { root } = yield* planFrom(scope, { conditions, prefersIndexes: true });
   return createQuery(root, columns, execution);
 }
 

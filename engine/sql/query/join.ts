@@ -139,7 +139,7 @@ export class HashJoin extends Join<Operator> {
   fallback: LookupJoin | undefined;
   /** True once `fallback` has taken over. */
   #usesFallback = false;
-  readonly #hashing: Hashing;
+  readonly hashing: Hashing;
   readonly #execution: Execution;
   readonly #memory: MemoryAccount;
   /** The inner rows, once they have been read. */
@@ -152,7 +152,7 @@ export class HashJoin extends Join<Operator> {
   constructor(inputs: JoinInputs<Operator>, hashing: Hashing, width: number, execution: Execution) {
     super(inputs);
     this.#width = width;
-    this.#hashing = hashing;
+    this.hashing = hashing;
     this.#execution = execution;
     const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
     this.#memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
@@ -178,6 +178,16 @@ export class HashJoin extends Join<Operator> {
     }
   }
 
+  /** Runs the join with a table that the caller has built from the inner input. */
+  *runWith(table: HashTable, sink: Sink, wanted: number): Steps<void> {
+    this.#table = table;
+    try {
+      yield* this.joinOuterRows(sink, wanted);
+    } finally {
+      this.#table = undefined;
+    }
+  }
+
   override *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
     // Another operator, such as a sort of the joined rows, may have come to need the memory.
     this.#usesFallback ||= this.fallback !== undefined && !this.#fits(0);
@@ -192,19 +202,21 @@ export class HashJoin extends Join<Operator> {
     this.#table!.unmatched?.delete(this.#candidates[position]!);
   }
 
-  protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
+  protected *findCandidates(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
     const { offset } = this.inputs.relation;
     const { isInterruptible } = this.#execution.context;
     if (isInterruptible) yield PAUSE;
+    let batchSize = Math.min(Math.max(wanted, outerRows.length), BATCH_ROWS_MAX);
     let rows: Row[] = [];
     let owners: number[] = [];
     for (const [owner, bucket = []] of (yield* this.#table!.find(outerRows)).entries()) {
       for (const values of bucket) {
         this.#candidates[rows.length] = values;
         rows.push(withValues(outerRows[owner]!, offset, values));
-        if (owners.push(owner) < BATCH_ROWS_MAX) continue;
+        if (owners.push(owner) < batchSize) continue;
         if (!(yield* sink(rows, owners))) return false;
         if (isInterruptible) yield PAUSE;
+        batchSize = Math.min(2 * batchSize, BATCH_ROWS_MAX);
         rows = [];
         owners = [];
       }
@@ -213,7 +225,7 @@ export class HashJoin extends Join<Operator> {
   }
 
   *#readInner(): Steps<HashTable> {
-    const table = new HashTable(this.#hashing);
+    const table = new HashTable(this.hashing);
     const reserve = (bytes: number): boolean => {
       this.#usesFallback = this.fallback !== undefined && !this.#fits(bytes);
       if (!this.#usesFallback) this.#memory.add(bytes);
@@ -236,10 +248,10 @@ export class HashJoin extends Join<Operator> {
 
   explain(execution: Execution): PlanNode {
     const { outer, inner, conditions } = this.inputs;
-    const expressions = [...this.#hashing.keys.map((key) => key.condition), ...conditions];
+    const expressions = [...this.hashing.keys.map((key) => key.condition), ...conditions];
     const [hash, loop] = OPERATOR_NAMES[this.inputs.relation.join];
     return this.planNode(execution, {
-      operator: this.#hashing.keys.length > 0 ? hash : loop,
+      operator: this.hashing.keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),
       inputs: this.#usesFallback ? [outer, inner, this.fallback!.inputs.inner] : [outer, inner],
       expressions,

@@ -75,6 +75,11 @@ export abstract class Operator {
   /** Returns the plan below this operator, with its counts so far if `execution.analyze` is set. */
   abstract explain(execution: Execution): PlanNode;
 
+  /** The number of rows that the operator has produced in all of its runs. */
+  get rowCount(): number {
+    return this.actual.rows;
+  }
+
   /** Sets the estimate, and returns the operator. */
   expect(rows: number, cost: number): this {
     this.estimate = { rows, cost };
@@ -110,7 +115,8 @@ export abstract class Operator {
 export function overRuns(node: PlanNode, runs: number): PlanNode {
   if (runs <= 1) return node;
   const estimatedRows = Math.min(node.estimatedRows! * runs, ESTIMATED_ROWS_MAX);
-  // A subquery has already counted its own runs.
+  // A subquery and a hash cache have already counted the runs of their inputs.
+  if (node.operator === 'Hash Cache') return { ...node, estimatedRows };
   const scale = (child: PlanNode): PlanNode =>
     child.operator === 'SubPlan' ? child : overRuns(child, runs);
   return { ...node, estimatedRows, children: node.children.map(scale) };

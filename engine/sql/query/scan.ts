@@ -132,11 +132,12 @@ export class Scan extends Operator {
       return yield* this.#readAll(sink, 1);
     }
     if (key === undefined) return;
-    let value = ((yield this.#get(path.index.source, [key])) as StoredValues)[0];
+    let value = this.#counted(yield { kind: 'get', source: path.index.source, keys: [key] })[0];
     if (value === undefined) return;
     if (path.kind === 'index') {
       key = rowKeyOfEntry(this.#table, path.storedIndex, key, value);
-      value = ((yield this.#get(this.#table.primaryKey.source, [key])) as StoredValues)[0];
+      const { source } = this.#table.primaryKey;
+      value = this.#counted(yield { kind: 'get', source, keys: [key] })[0];
       if (value === undefined) throw missingRow(this.#table, path);
     }
     const row = this.#rows.build(key, whole.set(value), this.#blank);
@@ -196,6 +197,7 @@ export class Scan extends Operator {
           const page = (yield request) as Entry[];
           for (const entry of page) batch.read(entry[0], whole.set(entry[1]));
           this.actual.roundTrips++;
+          this.actual.keys += limit - (batchSize - batch.size);
           if (batch.size < batchSize) break;
           range = rangeAfter(range, page.at(-1)![0], reverse);
           if (!(yield* flush())) return false;
@@ -218,7 +220,7 @@ export class Scan extends Operator {
     if (path.isLookup) {
       const found = yield* this.#fetch(path.index.source, batch.lookups, mayRepeat);
       for (const { owner, key, value } of found) batch.addEntry(owner, key, whole.set(value!));
-    } else this.actual.keys += batch.size;
+    }
     if (batch.failure !== undefined) throw batch.failure;
     if (path.kind === 'index') {
       const found = yield* this.#fetch(table.primaryKey.source, batch.references, mayRepeat);
@@ -242,17 +244,18 @@ export class Scan extends Operator {
       return requested.get(name)!;
     });
 
-    const values = (yield this.#get(source, keys)) as StoredValues;
+    const values = this.#counted(yield { kind: 'get', source, keys });
     for (let at = 0; at < entries.length; at++) entries[at]!.value = values[positions[at]!];
     return entries.filter(({ value }) => value !== undefined);
   }
 
-  /** Returns the request for `keys`, and counts it. */
-  #get(source: Source, keys: Uint8Array[]): SqlRequest {
+  /** Counts the response to a `get` request, and returns it. */
+  #counted(response: unknown): StoredValues {
+    const values = response as StoredValues;
     this.actual.roundTrips++;
-    this.actual.keys += keys.length;
-    this.actual.conflictRanges += keys.length;
-    return { kind: 'get', source, keys };
+    this.actual.keys += values.length;
+    this.actual.conflictRanges += values.length;
+    return values;
   }
 
   explain(execution: Execution): PlanNode {

@@ -27,10 +27,17 @@ import {
 } from './operator.ts';
 import type { JoinSink } from './scan.ts';
 
-/** Produces the single, empty row of a SELECT without FROM. */
+/** Produces a single row of NULLs, which is empty in a SELECT without FROM. */
 export class Result extends Operator {
+  readonly #width: number;
+
+  constructor(width: number) {
+    super();
+    this.#width = width;
+  }
+
   *run(sink: Sink): Steps<void> {
-    yield* this.emit([[]], sink);
+    yield* this.emit([nullRow(this.#width)], sink);
   }
 
   explain(execution: Execution): PlanNode {

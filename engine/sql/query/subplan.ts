@@ -43,7 +43,6 @@ export class SubPlan extends Operator {
   *firstRows(limit: number, isSameOuterRow = false): Steps<Row[]> {
     if (this.#result !== undefined && (!this.isCorrelated || isSameOuterRow)) return this.#result;
     if (this.#failure) throw this.#failure;
-    if (this.#execution.context.isInterruptible) yield PAUSE;
     const result: Row[] = [];
     this.#memory.release();
     const add = (rows: Row[]): boolean => {
@@ -54,7 +53,7 @@ export class SubPlan extends Operator {
       return true;
     };
     try {
-      yield* this.run(add, limit);
+      yield* this.#execution.shared(this.run(add, limit));
     } catch (error) {
       this.#memory.release();
       if (!this.isCorrelated && isValueError(error)) this.#failure = error;
@@ -64,9 +63,10 @@ export class SubPlan extends Operator {
     return result;
   }
 
-  run(sink: Sink, wanted: number): Steps<void> {
+  *run(sink: Sink, wanted: number): Steps<void> {
+    if (this.#execution.context.isInterruptible) yield PAUSE;
     this.#runs++;
-    return this.#input.run((rows) => this.emit(rows, sink), wanted);
+    yield* this.#input.run((rows) => this.emit(rows, sink), wanted);
   }
 
   explain(execution: Execution): PlanNode {

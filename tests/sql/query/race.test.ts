@@ -1,0 +1,147 @@
+// A plan that reads in the order of ORDER BY, and expects to reach its LIMIT early, has a rival.
+
+import { describe, expect, test } from 'vitest';
+import { errorCode, TestDatabase } from '../storage/harness.ts';
+import { CountingDatabase } from './best-plan.ts';
+import { connectSqlite, fill } from './connect.ts';
+
+/** A queue whose new jobs are its last ones. The priorities are spread evenly. */
+const queue = (done: number, pending: number): string => `
+  CREATE TABLE jobs (id INTEGER PRIMARY KEY, state TEXT, created INT, priority INT, body TEXT);
+  CREATE INDEX by_state ON jobs (state);
+  CREATE INDEX by_created ON jobs (created);
+  CREATE INDEX by_priority ON jobs (priority);
+  CREATE TABLE states (name TEXT PRIMARY KEY, is_open INT);
+  INSERT INTO states VALUES ('new', 1), ('done', 0);
+  CREATE VIEW pending AS SELECT * FROM jobs WHERE state = 'new';
+  CREATE VIEW state_names AS SELECT DISTINCT name FROM states;
+  ${fill('jobs', done + pending, `i, iif(i > ${done}, 'new', 'done'), i, i % 4, '{}'`)}`;
+const PENDING = 150;
+const QUEUE = queue(2500, PENDING);
+const NEXT = "SELECT id FROM jobs WHERE state = 'new' ORDER BY created LIMIT 1";
+const STATISTICS = {
+  missing: '',
+  fresh: 'ANALYZE',
+  stale: `UPDATE jobs SET state = 'new'; ANALYZE; UPDATE jobs SET state = 'done' WHERE id <= 2500`,
+};
+
+describe.for(Object.entries(STATISTICS))('with %s statistics', ([, script]) => {
+  const db = new CountingDatabase(QUEUE + script);
+  const sqlite = connectSqlite(QUEUE);
+
+  test.for([
+    NEXT,
+    `${NEXT} OFFSET 2`,
+    `SELECT body FROM jobs WHERE id = (${NEXT})`,
+    "SELECT min(created) FROM jobs WHERE state = 'new'",
+    "SELECT * FROM jobs WHERE state = 'new' LIMIT 2",
+    "SELECT EXISTS (SELECT * FROM jobs WHERE state = 'new')",
+    "SELECT * FROM jobs WHERE state = 'new' ORDER BY id LIMIT 1",
+    "SELECT * FROM jobs WHERE state IN ('new', 'retry') ORDER BY id LIMIT 1",
+    "SELECT * FROM jobs WHERE state = 'new' AND created < 9999 ORDER BY created LIMIT 1",
+    "SELECT * FROM jobs WHERE state = 'new' ORDER BY created, priority LIMIT 1",
+    "SELECT * FROM jobs WHERE state = 'new' OR id = 2 ORDER BY created LIMIT 2",
+    "SELECT DISTINCT created FROM jobs WHERE state = 'new' ORDER BY created LIMIT 2",
+    'SELECT * FROM jobs WHERE created > 2500 ORDER BY id LIMIT 1',
+    'SELECT max(id), body FROM jobs WHERE created <= 150',
+    'SELECT * FROM pending ORDER BY created LIMIT 1',
+    'SELECT min(created) FROM (SELECT * FROM pending)',
+    'SELECT id FROM pending LEFT JOIN state_names ON name = state ORDER BY created LIMIT 1',
+    'SELECT id FROM jobs JOIN states ON name = state WHERE is_open ORDER BY created LIMIT 1',
+    'SELECT id FROM jobs WHERE state IN (SELECT name FROM states WHERE is_open) ORDER BY created LIMIT 1',
+  ])('%s', (text) => {
+    for (const inTransaction of [false, true]) {
+      if (inTransaction) db.connection.run('BEGIN');
+      const { rows, keys, plannerKeys } = db.run(text, []);
+      if (inTransaction) db.connection.run('ROLLBACK');
+      expect(rows).toEqual(sqlite.prepare(text).all());
+      expect(keys + plannerKeys).toBeLessThan(5 * 2 * PENDING);
+    }
+  });
+
+  test('evenly spread matches are found without reading them all', () => {
+    const text = 'SELECT id FROM jobs WHERE priority = 3 ORDER BY created LIMIT ';
+    expect(db.run(text + 1, []).keys).toBeLessThan(10);
+    expect(db.run(text + 10, []).keys).toBeLessThan(250);
+  });
+
+  test('a plan is suspended between the subqueries of two rows', () => {
+    const near = '(SELECT count(*) FROM jobs k WHERE k.id BETWEEN j.id AND j.id + 99)';
+    const text = `SELECT id FROM jobs j WHERE priority = 3 AND ${near} + (SELECT j.id) > 135
+      ORDER BY created LIMIT 1`;
+    const { rows, keys } = db.run(text, []);
+    expect(rows).toEqual(sqlite.prepare(text).all());
+    expect(keys).toBeLessThan(3000);
+  });
+
+  test('EXPLAIN ANALYZE counts the keys of both plans', () => {
+    const { rows, keys } = db.run(`EXPLAIN ANALYZE ${NEXT}`, []);
+    expect(String(rows![0])).toMatch(/^Race/);
+    expect((rows as bigint[][]).reduce((sum, row) => sum + Number(row[2]), 0)).toBe(keys);
+  });
+});
+
+test('an empty queue is cheap to poll, whatever the statistics say', () => {
+  const db = new CountingDatabase(`${queue(300, 100)} ANALYZE; UPDATE jobs SET state = 'done'`);
+  expect(db.run(NEXT, []).keys).toBeLessThan(20);
+});
+
+describe('conflicts', () => {
+  const CLAIM = `UPDATE jobs SET state = 'running' WHERE id = (${NEXT})`;
+  const outcome = (script: string, claim: string, concurrent: string) => {
+    const db = new TestDatabase(script);
+    db.sql.exec(`BEGIN; ${claim}`);
+    db.connect().exec(concurrent);
+    return errorCode(() => db.sql.run('COMMIT'));
+  };
+
+  test.for([600, 40])('a claim does not conflict with %i finished jobs', (done) => {
+    const cleanup = "DELETE FROM jobs WHERE state = 'done'";
+    expect(outcome(queue(done, 100), CLAIM, cleanup)).toBeUndefined();
+  });
+
+  test('nor does a claim that is its own transaction', () => {
+    const db = new TestDatabase(queue(300, 100));
+    const onRequest = ({ kind }: { kind: string }): void => {
+      if (kind === 'write') db.sql.run('DELETE FROM jobs WHERE id = 1');
+    };
+    expect(db.connect({ onRequest }).run(CLAIM).changes).toBe(1);
+  });
+
+  describe.for([300, 1])('after %i finished jobs', (done) => {
+    test.for([
+      "UPDATE jobs SET state = 'new' WHERE id = 1",
+      `UPDATE jobs SET created = 0 WHERE id = ${done + 90}`,
+      "INSERT INTO jobs VALUES (9999, 'new', 0, 0, '')",
+    ])('a claim conflicts with %s', (change) => {
+      expect(outcome(queue(done, 100), CLAIM, change)).toBe('FERRIS_CONFLICT');
+    });
+  });
+
+  test('a subquery that the loser ran first is in the read set', () => {
+    const claim = CLAIM.replace("= 'new'", 'IN (SELECT name FROM states WHERE is_open)');
+    expect(outcome(queue(300, 100), claim, 'UPDATE states SET is_open = 1')).toBe(
+      'FERRIS_CONFLICT',
+    );
+  });
+});
+
+describe('a plan that fails leaves the race to the other', () => {
+  const script = `${queue(600, 200)} UPDATE jobs SET body = '{' WHERE id = 800; ANALYZE`;
+  const db = new TestDatabase(script);
+  const sqlite = connectSqlite(script);
+
+  test.for([20_000, 60_000, 200_000])('with %i bytes of memory', (memoryBytesMax) => {
+    const text = `SELECT id, printf('%.3000c', 'x') FROM jobs
+      WHERE state = 'new' OR id = 2 ORDER BY created LIMIT 10`;
+    const { rows } = db.connect({ limits: { memoryBytesMax } }).run(text);
+    expect(rows).toEqual(sqlite.prepare(text).all());
+  });
+
+  test('after an error in a row that the other does not return', () => {
+    const text = 'SELECT json(body) FROM pending WHERE id <> 0 ORDER BY created DESC LIMIT 1';
+    expect(() => db.sql.run(text)).toThrow('malformed JSON');
+    db.sql.run("UPDATE jobs SET state = 'new' WHERE id = 500");
+    expect(db.sql.run(text.replace(' DESC', '')).rows).toEqual([['{}']]);
+  });
+});
