@@ -46,8 +46,9 @@ export class CountingDatabase {
   readonly connection: SqlConnection;
   #reads: Reads = { keys: 0, plannerKeys: 0 };
 
-  constructor(script: string) {
-    this.connection = connect(script, {
+  /** @param open the `connect` of another release, to use its engine */
+  constructor(script: string, open = connect) {
+    this.connection = open(script, {
       onRequest: (request, response) => this.#count(request, response),
     });
   }
@@ -89,13 +90,17 @@ export class Sample {
   readonly seed: number;
   readonly queries: SkewedQuery[];
   readonly databases: Record<Mode, CountingDatabase>;
-  readonly #script: string;
+  readonly #sqliteScript: string;
 
   constructor(seed: number) {
     const random = new Random(seed);
     const schema = generateSchema(random);
     this.seed = seed;
-    this.#script = schema.script;
+    // Some of SQLite's plans ignore a guard, so its tables have no malformed JSON.
+    const repairs = schema.tables.map(
+      ({ name }) => `UPDATE ${name} SET body = NULL WHERE region = 0`,
+    );
+    this.#sqliteScript = [schema.script, ...repairs].join(';');
     this.queries = Array.from({ length: QUERIES_PER_SEED }, () => generateQuery(random, schema));
     this.databases = {
       analyzed: new CountingDatabase(`${schema.script}; ANALYZE`),
@@ -105,7 +110,7 @@ export class Sample {
 
   measure(): Measurement[] {
     using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-    sqlite.exec(this.#script);
+    sqlite.exec(this.#sqliteScript);
     return this.queries.map((query, number) => ({
       seed: this.seed,
       number,

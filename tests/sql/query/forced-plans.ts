@@ -157,11 +157,13 @@ function write(query: SkewedQuery, { relations, isForced, column }: Form): strin
     } else from += from === '' ? source : ` JOIN ${source} ON ${linkOf(relation)}`;
   }
 
-  const columns = query.output === 'count' ? `count(*), sum(${list.at(-1)})` : list.join(', ');
+  let columns = query.output === 'count' ? `count(*), sum(${list.at(-1)})` : list.join(', ');
+  if (query.output === 'min' || query.output === 'max')
+    columns = `${query.output}(${expand(query.order[0]!)})`;
   let text = `SELECT ${columns} FROM ${from}`;
   if (where.length > 0) text += ` WHERE ${where.join(' AND ')}`;
   if (query.output === 'first rows')
-    text += ` ORDER BY ${query.order.map(expand).join(', ')} LIMIT 10`;
+    text += ` ORDER BY ${query.order.map(expand).join(', ')} LIMIT ${query.limit}`;
   return query.usesParameters ? text : withLiterals(query, text);
 }
 

@@ -33,8 +33,9 @@ export type View =
 
 export interface SkewedQuery {
   readonly relations: readonly Relation[];
-  readonly output: 'rows' | 'count' | 'first rows';
-  /** The sort keys of `first rows`, which determine the order of the first relation's rows. */
+  readonly output: 'rows' | 'count' | 'first rows' | 'min' | 'max';
+  readonly limit: number;
+  /** The sort keys of `first rows`, which leave no ties in the first relation, or the argument of `min` or `max`. */
   readonly order: readonly string[];
   readonly subquery: 'EXISTS' | 'NOT EXISTS' | 'count';
   readonly usesParameters: boolean;
@@ -103,13 +104,26 @@ class Builder {
       if (!this.#join(isLast ? random.pick(roles) : 'inner')) break;
     }
     this.#addFilters();
-    const output = random.pick(['rows', 'rows', 'rows', 'count', 'first rows'] as const);
+    const output = random.pick([
+      'rows',
+      'rows',
+      'rows',
+      'count',
+      'first rows',
+      'first rows',
+      'min',
+      'max',
+    ] as const);
     const direction = random.pick(['', ' DESC']);
-    const keys = new Set([random.pick(['created', 'created', 'amount', 'name', 'id']), 'id']);
+    const first = random.pick(['created', 'created', 'due', 'amount', 'name', 'id']);
+    let order = output === 'min' || output === 'max' ? [`{a.${first}}`] : [];
+    if (output === 'first rows')
+      order = [...new Set([first, 'id'])].map((key) => `{a.${key}}${direction}`);
     return {
       relations: this.#relations,
       output,
-      order: output === 'first rows' ? [...keys].map((key) => `{a.${key}}${direction}`) : [],
+      order,
+      limit: random.pick([1, 1, 10, 50]),
       subquery: random.pick(['EXISTS', 'NOT EXISTS', 'count'] as const),
       usesParameters: random.chance(1, 2),
       constants: this.#constants,
@@ -193,6 +207,16 @@ class Builder {
   #comparison({ alias, table }: Relation, name: string): string {
     const random = this.#random;
     const column = `{${alias}.${name}}`;
+    if (name === 'body') {
+      const region = `{${alias}.region}`;
+      const list = "SELECT value FROM json_each('[1,2,3,4,5,6,7,8]')";
+      const guard = random.pick([
+        `json_valid(${column})`,
+        `${region} > 0`,
+        `${region} IN (${list})`,
+      ]);
+      return `${guard} AND ${column} ->> 0 = 1`;
+    }
     const values = table.columns[name]!.filter((value) => value !== null);
     if (values.length === 0 || (values.length < table.columns[name]!.length && random.chance(1, 6)))
       return `${column} ${random.pick(['IS NULL', 'IS NULL', 'IS NOT NULL'])}`;
@@ -204,7 +228,7 @@ class Builder {
       const prefix = (): Value[] => [`${String(any()).slice(0, random.between(1, 5))}%`];
       return `${column} LIKE ${this.#placeholders(prefix)[0]}`;
     }
-    if (name === 'created' || name === 'amount' || (name === 'id' && random.chance(1, 3)))
+    if (['created', 'due', 'amount'].includes(name) || (name === 'id' && random.chance(1, 3)))
       return this.#range(column, values as number[]);
     if (name !== 'status' && random.chance(1, 4))
       return `${column} IN (${Array.from({ length: random.between(2, 6) }, value).join(', ')})`;

@@ -7,6 +7,9 @@
 //     kind      a Zipf distribution, sometimes with NULLs
 //     region    few values, which are either uniform or determined by `kind`
 //     created   increases with `id`
+//     due       decreases with `id`
+//     batch     few values, each of which is in one run of consecutive rows
+//     body      JSON, except in region 0
 //     amount    many small values and a few large ones, sometimes with NULLs
 //     name      unique text, with a Zipf distribution of prefixes
 //     t0_id     a foreign key, with a uniform or a Zipf distribution
@@ -35,7 +38,11 @@ export interface SkewedSchema {
 
 const ROW_COUNTS = [30, 80, 200, 500, 1200, 2500, 4000];
 const PREFIXES = ['al', 'an', 'be', 'ca', 'ch', 'da', 'el', 'jo', 'li', 'ma', 'mo', 'sa', 'zo'];
-const TEXT_TYPES: Record<string, string> = { status: 'TEXT', name: 'TEXT COLLATE NOCASE' };
+const TEXT_TYPES: Record<string, string> = {
+  status: 'TEXT',
+  body: 'TEXT',
+  name: 'TEXT COLLATE NOCASE',
+};
 /** The condition of each table's `_live` view. `@` stands for the table. */
 export const LIVE = '@.region <> 0';
 
@@ -71,12 +78,17 @@ function generateTable(random: Random, size: number, earlier: SkewedTable[]): Sk
   const kind = withNulls(zipf(random, random.pick([8, 40, 300])));
   const isCorrelated = random.chance(1, 3);
   const prefix = zipf(random, PREFIXES.length);
+  const region = fill((row) => (isCorrelated ? Number(kind[row]) % 12 : random.below(12)));
+  const batches = random.pick([3, 10, 50]);
   const columns: Record<string, Value[]> = {
     id: fill((row) => row + 1),
     status: fill((row) => (isRare(row) ? 'open' : 'done')),
     kind,
-    region: fill((row) => (isCorrelated ? Number(kind[row]) % 12 : random.below(12))),
+    region,
     created: fill((row) => 10 * row + random.below(40)),
+    due: fill((row) => 10 * (size - row) + random.below(400)),
+    batch: fill((row) => Math.floor((batches * row) / size)),
+    body: fill((row) => (region[row] === 0 ? 'text' : `[${random.below(3)}]`)),
     amount: withNulls(() => Math.floor(1e6 / random.between(100, 100_000))),
     name: fill((row) => `${PREFIXES[prefix() - 1]}${random.pick(PREFIXES)}${row}`),
   };
@@ -91,7 +103,7 @@ function generateTable(random: Random, size: number, earlier: SkewedTable[]): Sk
 }
 
 function generateIndexes(random: Random, foreignKeys: string[]): string[][] {
-  const attributes = ['status', 'kind', 'region', 'created', 'amount', 'name'];
+  const attributes = ['status', 'kind', 'region', 'created', 'due', 'batch', 'amount', 'name'];
   const single = [
     ...foreignKeys.filter(() => random.chance(5, 6)),
     ...attributes.filter(() => random.chance(3, 5)),
