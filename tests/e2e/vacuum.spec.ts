@@ -95,7 +95,7 @@ test('a failed download can be retried, and a runaway query stopped', { tag: '@l
   await startEditor(page);
   await run(editor, 'SELECT 1');
   await expect(editor.getByRole('status')).toContainText('SELECT 1');
-  await run(editor, 'DO $$ BEGIN LOOP END LOOP; END $$');
+  await run(editor, 'SELECT generate_series(1, 1e18::bigint)');
   await expect(editor.getByRole('status')).toHaveText(/^Running/);
   await button(editor, 'Stop and discard').click();
   await expect(editor).toContainText('PostgreSQL was stopped');

@@ -61,7 +61,10 @@ export const EMPTY_HEAP: Heap = {
 };
 
 /** The settings of every instance, whether it records or runs in the reader's browser. */
-export const SETTINGS: PGliteOptions = { postgresqlconf: ['max_prepared_transactions = 4'] };
+export const SETTINGS: PGliteOptions = {
+  // Temporary files are in memory, which an endless recursive query would otherwise exhaust.
+  postgresqlconf: ['max_prepared_transactions = 4', 'temp_file_limit = 256MB'],
+};
 
 export type Database = Pick<PGliteInterface, 'query' | 'exec'>;
 

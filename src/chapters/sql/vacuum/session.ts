@@ -4,6 +4,8 @@ import type { messages, PGlite, protocol } from '@electric-sql/pglite';
 import { type Heap, readHeap } from './heap.ts';
 
 export const ROWS_MAX = 50;
+/** The number of rows that are in memory at a time. */
+const BATCH_ROWS = 100;
 const CELL_LENGTH_MAX = 200;
 const LINES_MAX = 40;
 const IN_FAILED_TRANSACTION = '25P02';
@@ -12,7 +14,9 @@ export interface Outcome {
   /** Command tags and notices, such as `UPDATE 1`. */
   readonly lines: string[];
   /** The result of the last statement that has columns. */
-  table?: { readonly columns: readonly string[]; readonly rows: string[][]; isCut: boolean };
+  table?:
+    | { readonly columns: readonly string[]; readonly rows: string[][]; isCut: boolean }
+    | undefined;
   error?: string;
   /** Whether a transaction block is open and has not failed. */
   isInTransaction?: boolean;
@@ -44,10 +48,10 @@ export class Session {
   async run(text: string): Promise<Outcome> {
     const outcome: Outcome = { lines: [] };
     for (const statement of statementsIn(text)) {
-      for (const message of await this.#execute(statement)) addMessage(outcome, message);
+      await this.#execute(statement, outcome);
       if (outcome.error) break;
     }
-    return { ...outcome, lines: outcome.lines.slice(-LINES_MAX) };
+    return outcome;
   }
 
   /** Returns the table, or a sentence that says why it cannot be drawn. */
@@ -63,24 +67,26 @@ export class Session {
     }
   }
 
-  /** The row limit of the wire protocol stops a large result at the server. */
-  async #execute(text: string): Promise<readonly messages.BackendMessage[]> {
+  /** Runs a statement to its end. Rows arrive in batches, and only the first ROWS_MAX are kept. */
+  async #execute(text: string, outcome: Outcome): Promise<void> {
     const wire = this.#serialize;
-    const parts = [
-      wire.parse({ text }),
-      wire.bind(),
-      wire.describe({ type: 'P' }),
-      wire.execute({ rows: ROWS_MAX + 1 }),
-      wire.sync(),
-    ];
-    const received: messages.BackendMessage[] = [];
-    for (const part of parts)
-      received.push(...(await this.#db.execProtocol(part, { throwOnError: false })).messages);
-    return received;
+    const previousTable = outcome.table;
+    let earlierRows = 0;
+    /** Returns whether the statement has more rows to send. */
+    const send = async (request: Uint8Array): Promise<boolean> => {
+      const response = await this.#db.execProtocol(request, { throwOnError: false });
+      for (const message of response.messages) addMessage(outcome, message, earlierRows);
+      return response.messages.some(({ name }) => name === 'portalSuspended');
+    };
+    for (const request of [wire.parse({ text }), wire.bind(), wire.describe({ type: 'P' })])
+      await send(request);
+    while (await send(wire.execute({ rows: BATCH_ROWS }))) earlierRows += BATCH_ROWS;
+    await send(wire.sync());
+    if (outcome.error) outcome.table = previousTable;
   }
 }
 
-function addMessage(outcome: Outcome, message: messages.BackendMessage): void {
+function addMessage(outcome: Outcome, message: messages.BackendMessage, earlierRows: number): void {
   switch (message.name) {
     case 'rowDescription': {
       const columns = (message as messages.RowDescriptionMessage).fields.map(({ name }) => name);
@@ -91,9 +97,12 @@ function addMessage(outcome: Outcome, message: messages.BackendMessage): void {
       if (outcome.table?.rows.length === ROWS_MAX) outcome.table.isCut = true;
       else outcome.table?.rows.push((message as messages.DataRowMessage).fields.map(cellOf));
       break;
-    case 'commandComplete':
-      outcome.lines.push((message as messages.CommandCompleteMessage).text);
+    case 'commandComplete': {
+      // The tag counts only the rows of the last batch.
+      const { text } = message as messages.CommandCompleteMessage;
+      outcome.lines.push(text.replace(/\d+$/, (count) => `${Number(count) + earlierRows}`));
       break;
+    }
     case 'notice':
       outcome.lines.push(reportOf(message as messages.NoticeMessage));
       break;
@@ -103,6 +112,7 @@ function addMessage(outcome: Outcome, message: messages.BackendMessage): void {
     case 'error':
       outcome.error ??= reportOf(message as messages.DatabaseError);
   }
+  if (outcome.lines.length > LINES_MAX) outcome.lines.shift();
 }
 
 function cellOf(field: string | null): string {

@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import { type PGlite, protocol } from '@electric-sql/pglite';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import deletes from '../../../../content/recorded/vacuum/deletes.json' with { type: 'json' };
 import designs from '../../../../content/recorded/vacuum/designs.json' with { type: 'json' };
 import updates from '../../../../content/recorded/vacuum/updates.json' with { type: 'json' };
@@ -146,14 +146,45 @@ describe('the editor', { tags: 'extended' }, () => {
 
   test('limits a large result, but completes the update that returns it', async () => {
     await reset();
-    const { table } = await session.run("SELECT generate_series(1, 1e9::int), repeat('x', 9999)");
+    const { table } = await session.run("SELECT generate_series(1, 200), repeat('x', 9999)");
     expect(table).toMatchObject({ isCut: true, rows: { length: ROWS_MAX } });
     expect(table?.rows[0]?.[1]?.length).toBeLessThan(300);
-    await session.run('INSERT INTO accounts SELECT generate_series(3, 100) RETURNING id');
+    const insert = 'INSERT INTO accounts SELECT generate_series(3, 100) RETURNING id';
+    expect((await session.run(insert)).lines).toEqual(['INSERT 0 98']);
     expect(await session.inspect(99)).toMatchObject({
       counts: { live: 100 },
       page: { number: 12 },
     });
+  });
+
+  test.each([0, ROWS_MAX, ROWS_MAX + 1, 1000, 1001])(
+    'runs a query to the end of its %i rows',
+    async (count) => {
+      await session.run('DROP SEQUENCE IF EXISTS calls; CREATE SEQUENCE calls');
+      expect(
+        await session.run(`SELECT nextval('calls') FROM generate_series(1, ${count})`),
+      ).toMatchObject({
+        lines: [`SELECT ${count}`],
+        table: { isCut: count > ROWS_MAX, rows: { length: Math.min(count, ROWS_MAX) } },
+      });
+      expect((await session.run("SELECT nextval('calls') - 1")).table?.rows).toEqual([
+        [`${count}`],
+      ]);
+    },
+  );
+
+  test('reports an error in a late row, without a partial result', async () => {
+    const { error, table } = await session.run('SELECT 1 / (5000 - generate_series(1, 5000))');
+    expect([error, table]).toEqual(['ERROR: division by zero', undefined]);
+    expect((await session.run('SELECT 1')).lines).toEqual(['SELECT 1']);
+  });
+
+  test('never holds a large result in memory', async () => {
+    using requests = vi.spyOn(db, 'execProtocol');
+    expect((await session.run('SELECT generate_series(1, 10000)')).lines).toEqual(['SELECT 10000']);
+    const counts = requests.mock.settledResults.map(({ value }) => value.messages.length);
+    expect(Math.max(...counts)).toBeLessThan(1000);
+    expect((await session.run('SHOW temp_file_limit')).table?.rows).toEqual([['256MB']]);
   });
 
   test('draws a redefined table, and explains an empty or missing one', async () => {
