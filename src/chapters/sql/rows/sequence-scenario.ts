@@ -29,7 +29,7 @@ const INITIAL: SequenceState = { ids: [1, 2], next: 3, duplicate: undefined };
 
 function stateAfter({ ids, next }: SequenceState, action: SequenceAction['do']): SequenceState {
   const highest = Math.max(...ids);
-  if (action === 'setval') return { ids, next: highest + 1, duplicate: undefined };
+  if (action === 'setval') return { ids, next: Math.max(next, highest + 1), duplicate: undefined };
   if (action === 'import') {
     const imported = Array.from({ length: IMPORTED_ROWS }, (_, i) => highest + 1 + i);
     return { ids: [...ids, ...imported], next, duplicate: undefined };
@@ -66,7 +66,7 @@ function sentenceOf({ action, ids, next, duplicate }: SequenceEvent): string {
     insert: `The sequence returns ${next - 1}, and the new row gets that ID.`,
     rollback: `The insert is rolled back, but the sequence is not, so it skips ID ${next - 1}.`,
     import: `The imported rows bring their own IDs, ${last - IMPORTED_ROWS + 1} to ${last}, so the sequence stays at ${next}.`,
-    setval: `setval sets the sequence to the highest ID in the table, so the next row gets ${next}.`,
+    setval: `setval advances the sequence if it is behind the table. The next row gets ${next}.`,
   }[action];
 }
 
