@@ -7,11 +7,12 @@
 // 3. A statement that must wait has no effect, and runs again when it gets the lock. PostgreSQL
 //    rechecks only the locked row, which is equivalent unless the statement also reads other rows.
 // 4. After an error, the transaction can only roll back.
+//
+// The model is exact only for simple statements, such as those of exercises/statement-forms.ts.
 
-import { bindParameters, toResultObject } from '../../../../engine/sql/api/values.ts';
+import { toResultObject } from '../../../../engine/sql/api/values.ts';
 import { createContext } from '../../../../engine/sql/context.ts';
 import { appendWrites } from '../../../../engine/sql/drivers/common.ts';
-import { invalid } from '../../../../engine/sql/errors.ts';
 import type { SqlWrite } from '../../../../engine/sql/requests.ts';
 import { executeStatement } from '../../../../engine/sql/statement.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
@@ -23,8 +24,7 @@ export interface QueryResult {
   readonly rowCount: number;
 }
 
-const LOCKING_CLAUSE = /\sFOR\s+(?:(?:NO\s+KEY\s+)?UPDATE|(SHARE))[\s;]*$/i;
-const READS_OTHER_ROWS = /\w.*\b(?:SELECT|JOIN)\b/is;
+const LOCKING_CLAUSE = /\sFOR\s+(?:(?:NO\s+KEY\s+)?UPDATE|(SHARE))$/i;
 
 export class LockingTransaction {
   readonly #id: number;
@@ -39,27 +39,25 @@ export class LockingTransaction {
     this.#tx = new StoreTransaction(store, new Committer(store), 'read committed');
   }
 
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
   get isWaiting(): boolean {
     return this.#locks.waiting.some(({ transaction }) => transaction === this.#id);
   }
 
   /** Runs a statement, or returns undefined if it waits. Repeat the call once the wait is over. */
-  query(sql: string, parameters: unknown = []): QueryResult | undefined {
-    if (this.#hasFailed) throw invalid('the transaction is aborted, because a statement failed');
+  query(sql: string): QueryResult | undefined {
     try {
       const clause = LOCKING_CLAUSE.exec(sql);
-      const text = sql.slice(0, clause?.index).replaceAll(/\$(?=\d)/g, '?');
-      const { result, writes } = this.#execute(text, parameters);
+      const text = sql.slice(0, clause?.index);
+      const { result, writes } = this.#execute(text);
       // The keys of the matching rows are those that a DELETE would write.
-      const locked = clause ? this.#execute(asDelete(text), parameters).writes : writes;
-      if (this.#lock(locked, clause?.[1] ? 'shared' : 'exclusive')) {
-        appendWrites(this.#tx.writes, writes);
-        return result;
-      }
-      if (!READS_OTHER_ROWS.test(text)) return undefined;
-      throw invalid(
-        'PostgreSQL would not reread the other rows after this wait; use two statements',
-      );
+      const locked = clause ? this.#execute(asDelete(text)).writes : writes;
+      if (!this.#lock(locked, clause?.[1] ? 'shared' : 'exclusive')) return undefined;
+      appendWrites(this.#tx.writes, writes);
+      return result;
     } catch (error) {
       this.#hasFailed = true;
       throw error;
@@ -81,15 +79,8 @@ export class LockingTransaction {
   }
 
   /** Runs the executor, and returns its writes instead of applying them. */
-  #execute(text: string, parameters: unknown): { result: QueryResult; writes: SqlWrite[] } {
-    const statement = parse(text);
-    if (!['select', 'insert', 'update', 'delete'].includes(statement.kind))
-      throw invalid('use only SELECT, INSERT, UPDATE and DELETE');
-    const steps = executeStatement(
-      statement,
-      bindParameters(statement, parameters),
-      createContext(),
-    );
+  #execute(text: string): { result: QueryResult; writes: SqlWrite[] } {
+    const steps = executeStatement(parse(text), [], createContext());
     const rows: Record<string, unknown>[] = [];
     const writes: SqlWrite[] = [];
     let step = steps.next();
@@ -109,6 +100,10 @@ export class LockingTransaction {
   }
 }
 
+/** Without RETURNING, a DELETE of every row would clear a range instead of writing each key. */
 function asDelete(select: string): string {
-  return select.replace(/^.*?\bFROM\b(.*?)(?:\b(?:ORDER\s+BY|LIMIT)\b.*)?$/is, 'DELETE FROM$1');
+  return select.replace(
+    /^.*? FROM (.*?)(?: (?:ORDER BY|LIMIT) .*)?$/is,
+    'DELETE FROM $1 RETURNING 1',
+  );
 }

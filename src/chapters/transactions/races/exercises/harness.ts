@@ -11,11 +11,20 @@ import {
 import { plural } from '../../../../kit/ui/format.ts';
 import { openDatabase } from '../../../../kit/worlds/sql/recorded-connection.ts';
 import { LockingTransaction, type QueryResult } from '../locking-transaction.ts';
+import { postgresResult, supportedStatement, UnsupportedStatement } from './statement-forms.ts';
 
 /** Stops a retry loop that never succeeds. */
 const TURNS_MAX = 40;
-/** PostgreSQL's error code, which an answer may test for. */
-const UNIQUE_VIOLATION = '23505';
+/** PostgreSQL's errors, which an answer may test for. */
+const UNIQUE_VIOLATION = {
+  code: '23505',
+  constraint: 'tickets_pkey',
+  message: 'duplicate key value violates unique constraint "tickets_pkey"',
+};
+const IN_FAILED_TRANSACTION = {
+  code: '25P02',
+  message: 'current transaction is aborted, commands ignored until end of transaction block',
+};
 
 export interface Sale {
   readonly title: string;
@@ -87,20 +96,37 @@ class Client {
       this.isDone = true;
       return command;
     }
-    const verb = next.sql.trim().split(/\s/)[0]!.toUpperCase();
+    const verb = /\b(?:SELECT|INSERT|UPDATE|DELETE)\b/.exec(next.sql.toUpperCase())?.[0] ?? '';
     try {
-      const result = this.tx.query(next.sql, next.parameters);
+      const result = this.#execute(next);
       if (result === undefined) return `${verb} (waits)`;
       next.resolve(result);
     } catch (error) {
-      const isDuplicate =
-        error instanceof FerrisError && error.message.includes('UNIQUE constraint');
-      next.reject(
-        isDuplicate ? Object.assign(new Error(error.message), { code: UNIQUE_VIOLATION }) : error,
-      );
+      if (error instanceof UnsupportedStatement) throw error;
+      next.reject(error);
     }
     this.#pending.shift();
     return verb;
+  }
+
+  /** Returns PostgreSQL's result, or undefined if the statement waits, or throws its error. */
+  #execute({ sql, parameters }: PendingQuery): QueryResult | undefined {
+    const statement = supportedStatement(sql, parameters);
+    if (this.tx.hasFailed) throw Object.assign(new Error(), IN_FAILED_TRANSACTION);
+    try {
+      const result = this.tx.query(statement);
+      if (result) return postgresResult(statement, result);
+    } catch (error) {
+      if (!(error instanceof FerrisError)) throw error;
+      if (error.code === 'FERRIS_SQL_CONSTRAINT')
+        throw Object.assign(new Error(), UNIQUE_VIOLATION);
+      throw new UnsupportedStatement(sql, 'Check its names and parentheses.');
+    }
+    if (!statement.includes(' select ')) return undefined;
+    throw new UnsupportedStatement(
+      sql,
+      'It waits for a lock, after which PostgreSQL would not reread its subquery. Use two statements.',
+    );
   }
 }
 
@@ -159,6 +185,9 @@ async function runOrder(
     return failure(
       `After ${plural(sale.sold, 'sale')}, seats went from ${sale.seats} to ${seats}.`,
     );
+  } catch (error) {
+    if (error instanceof UnsupportedStatement) return error.message;
+    throw error;
   } finally {
     store.close();
   }
