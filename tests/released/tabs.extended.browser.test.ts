@@ -48,8 +48,9 @@ const FIXTURES = import.meta.glob<Record<Storage, Recording>>('../fixtures/relea
 const CASES = Object.entries(FIXTURES).flatMap(([path, recordings]) =>
   Object.entries(recordings).map(([kind, recording]) => [path.split('/')[3], kind, recording]),
 ) as [string, Storage, Recording][];
+const WITHOUT_CHANGE_LOG = ['9ec5d873', '752fe175'];
 
-describe.each(CASES)('a tab of release %s on %s', (_release, kind, recording) => {
+describe.each(CASES)('a tab of release %s on %s', (version, kind, recording) => {
   const { locks, messages, results } = recording;
   const { channel: lobbyName, data: hello } = messages[0]!;
   const linkName = (hello as { link: string }).link;
@@ -167,7 +168,8 @@ describe.each(CASES)('a tab of release %s on %s', (_release, kind, recording) =>
     expect(outcome).toEqual(results);
     expect(db.report).toMatchObject({ lostDurableData: false, vouchedLoss: false });
     expect(verify.mock.settledResults).toMatchObject([{ value: { valid: true, sound: true } }]);
-    await expect(db.retainChanges()).rejects.toThrow(/FERRIS_UNSUPPORTED.*reload all tabs/);
+    if (WITHOUT_CHANGE_LOG.includes(version))
+      await expect(db.retainChanges()).rejects.toThrow(/FERRIS_UNSUPPORTED.*reload all tabs/);
     expect(served).toHaveLength(1);
     const { id, link, release } = await served[0]!;
     expect(await heldLocks()).toContain(`${id}:client`);
