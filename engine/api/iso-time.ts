@@ -1,24 +1,102 @@
-// Times in ISO 8601. Input must have a time zone, because a guess could be wrong by hours.
+// Parses the times that PostgreSQL's log, `date` and git print, and formats times in ISO 8601.
+//
+// Input must have an unambiguous time zone, because a guess could be wrong by hours. `Date.parse`
+// guesses, so the text is first rewritten in ISO 8601.
 
 import { FerrisError } from '../base/errors.ts';
 
-const ISO_TIME =
-  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(:\d\d(?:\.\d+)?)?(?:Z|([+-]\d\d)(?::?(\d\d))?)$/i;
+/** The abbreviations of the tz database, by their offsets. A few have several offsets. */
+const ZONES: Readonly<Record<string, string>> = {
+  '-11:00': 'SST',
+  '-10:00': 'HST',
+  '-09:00': 'AKST HDT',
+  '-08:00': 'AKDT PST',
+  '-07:00': 'MST PDT',
+  '-06:00': 'CST MDT',
+  '-05:00': 'CDT CST EST',
+  '-04:00': 'AST CDT EDT',
+  '-03:30': 'NST',
+  '-03:00': 'ADT',
+  '-02:30': 'NDT',
+  '+00:00': 'GMT UTC WET Z',
+  '+01:00': 'BST CET IST MET WAT WEST',
+  '+02:00': 'CAT CEST EET IST MEST SAST',
+  '+03:00': 'EAT EEST IDT MSK',
+  '+05:00': 'PKT',
+  '+05:30': 'IST',
+  '+07:00': 'WIB',
+  '+08:00': 'AWST CST HKT PST WITA',
+  '+09:00': 'JST KST WIT',
+  '+09:30': 'ACST',
+  '+10:00': 'AEST CHST',
+  '+10:30': 'ACDT',
+  '+11:00': 'AEDT',
+  '+12:00': 'NZST',
+  '+13:00': 'NZDT',
+};
+
+const MONTHS = 'JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC';
+const WEEKDAYS = 'SUN|MON|TUE|WED|THU|FRI|SAT';
+/** Seconds since 1970. Digits that start with 2 could be a date and an hour, so they need an @. */
+const UNIX_TIME = /^(?:@|(?=1))(\d{10})(?: [+-]\d{4})?$/;
 
 /** Returns milliseconds since 1970, rounded down. @throws FERRIS_INVALID_ARGUMENT */
 export function parseTime(given: string | Date, alternative = ''): number {
-  const timeMs = given instanceof Date ? given.getTime() : parseText(String(given));
+  const timeMs = given instanceof Date ? given.getTime() : parseText(String(given).trim());
   if (!Number.isNaN(timeMs)) return timeMs;
   const message = `"${given}" is not ${alternative}a time with a time zone; write a time like 2027-01-05T14:30:00Z for UTC, or 2027-01-05T15:30:00+01:00`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
+/** The order of the fields varies by locale, so each is removed in turn until the zone remains. */
 function parseText(text: string): number {
-  const [, day, minute, seconds = '', zoneHours = '+00', zoneMinutes = '00'] =
-    ISO_TIME.exec(text) ?? [];
-  const timeMs = Date.parse(`${day}T${minute}${seconds}${zoneHours}:${zoneMinutes}`);
-  // `Date.parse` turns February 30 into a day in March.
-  return new Date(`${day}`).toJSON()?.startsWith(`${day}`) ? timeMs : Number.NaN;
+  const unixSeconds = UNIX_TIME.exec(text)?.[1];
+  if (unixSeconds !== undefined) return Number(unixSeconds) * 1000;
+  let rest = text.toUpperCase();
+  const take = (pattern: RegExp): (string | undefined)[] => {
+    const groups = pattern.exec(rest)?.slice(1) ?? [];
+    rest = rest.replace(pattern, ' ');
+    return groups;
+  };
+  const takeName = (names: string): number =>
+    names.split('|').indexOf(take(new RegExp(`\\b(${names})[A-Z]*,?`))[0] ?? '');
+
+  let [date] = take(/^(\d{4}-\d\d-\d\d)[T ]/);
+  const [half] = take(/\s([AP]M)(?![A-Z])/);
+  const [hour, minute = ':00', seconds = ''] = take(
+    /\s(\d\d?)(?:(:\d\d)(:\d\d(?:[.,]\d+)?)?|(?=[+-]))/,
+  );
+  const weekday = takeName(WEEKDAYS);
+  if (date === undefined) {
+    const [year] = take(/\s(\d{4})\b/);
+    const [day] = take(/(?:^|\s)(\d\d?)\b,?/);
+    date = `${year}-${twoDigits(takeName(MONTHS) + 1)}-${twoDigits(Number(day))}`;
+  }
+  const midnight = new Date(date);
+  // `Date` turns February 30 into a day in March.
+  if (!midnight.toJSON()?.startsWith(date)) return Number.NaN;
+  if (weekday >= 0 && weekday !== midnight.getUTCDay()) return Number.NaN;
+  if (hour === undefined || (half === 'AM' && Number(hour) > 12)) return Number.NaN;
+  const hours = half ? Number(hour === '12' ? 0 : hour) + (half === 'PM' ? 12 : 0) : Number(hour);
+  const offset = offsetOf(rest.trim());
+  if (offset === undefined) return Number.NaN;
+  return Date.parse(`${date}T${twoDigits(hours)}${minute}${seconds.replace(',', '.')}${offset}`);
+}
+
+/** @throws FERRIS_INVALID_ARGUMENT for an abbreviation that does not have exactly one offset */
+function offsetOf(zone: string): string | undefined {
+  const [, hours, minutes = '00'] = /^([+-]\d\d)(?::?(\d\d))?$/.exec(zone) ?? [];
+  if (hours !== undefined) return `${hours}:${minutes}`;
+  if (!/^[A-Z]+$/.test(zone)) return undefined;
+  const offsets = Object.keys(ZONES).filter((offset) => ZONES[offset]?.split(' ').includes(zone));
+  if (offsets.length === 1) return offsets[0];
+  const problem = offsets.length === 0 ? 'is unknown' : `can mean ${offsets.join(' or ')}`;
+  const message = `the time zone ${zone} ${problem}; replace ${zone} with its offset from UTC, such as ${offsets[0] ?? '+01:00'}`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+function twoDigits(number: number): string {
+  return String(number).padStart(2, '0');
 }
 
 /** Formats a time in UTC. */
