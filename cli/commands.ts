@@ -214,11 +214,7 @@ function addRecoveryCommands(program: Command, session: Session, answer: Answer)
   program
     .command('copy-rows <dir>')
     .description('insert the rows of a restored directory that this database lacks')
-    .requiredOption(
-      '--table <name>',
-      'a table to copy; can be repeated, with parents first',
-      collect,
-    )
+    .requiredOption('--table <name>', 'a table to copy; can be repeated, in any order', collect)
     .option('--where <condition>', 'copy only the rows that satisfy this SQL condition')
     .option('--json', 'report as JSON')
     .action(async (directory, options) => {

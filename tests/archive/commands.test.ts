@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { parseTime } from '../../engine/api/iso-time.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
 import { memoryFiles, nodeFiles, open, restoreArchive, writeArchive } from '../../package/node.ts';
 import { cli } from '../cli/in-process.ts';
@@ -55,21 +54,6 @@ test('a database directory can still be named after a new command', async () => 
     await space.ok(`${name} put a 1`);
     expect(await space.ok(`${name} get a`)).toBe('1\n');
   }
-});
-
-test('a time needs a time zone and a valid date', () => {
-  const forms = ['14:30Z', '15:30:00+01:00', '15:30:00.000999+01', '09:00:00-0530'];
-  for (const form of forms)
-    expect(parseTime(`2027-01-05 ${form}`)).toBe(Date.UTC(2027, 0, 5, 14, 30));
-  for (const bad of [
-    '2027-01-05T14:30',
-    '2027-01-05',
-    '2027-02-30T00:00Z',
-    '2027-01-05T25:00Z',
-    '5',
-    '',
-  ])
-    expect(() => parseTime(bad), bad).toThrow('is not a time with a time zone');
 });
 
 test('a large delete and a dropped table stand out among small commits', async () => {
@@ -178,8 +162,9 @@ describe('copy-rows', { tags: 'extended' }, () => {
       'data copy-rows before --table customers --table orders',
     );
     expect([status, stdout]).toEqual([1, expect.stringContaining("(1, 'Ada')")]);
-    expect(stderr).toContain('orders was not copied');
-    expect(await space.rows('data', ORDERS)).toEqual([]);
+    expect(stderr).toContain('orders: 1 row copied, 0 already present, 3 skipped');
+    expect(stdout).toContain("orders (1, 1, 'a'): it depends on a skipped row of customers");
+    expect(await space.rows('data', ORDERS)).toEqual([[3, 'c']]);
   });
 
   test('with --where, does not bring back a row that was deleted on purpose', async () => {

@@ -2,7 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
+import { TransactDriver } from '../../engine/sql/drivers/transact.ts';
 import { type Ended, scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
 
@@ -21,6 +22,23 @@ export class Workspace {
   run(line: string, ...more: string[]): Promise<Ended> {
     const words = [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, ...forms]) => forms.join(''));
     return cli([...words, ...more], { cwd: this.root });
+  }
+
+  /** Runs a command that fails after `count` SQL transactions, if it has more. */
+  async interrupted(count: number, line: string, ...more: string[]): Promise<void> {
+    let remaining = count;
+    const spies = (['run', 'runTogether'] as const).map((name) => {
+      const original = TransactDriver.prototype[name];
+      return vi.spyOn(TransactDriver.prototype, name).mockImplementation(function (
+        this: TransactDriver,
+        ...given: unknown[]
+      ) {
+        if (remaining-- <= 0) throw new Error('interrupted');
+        return Reflect.apply(original, this, given);
+      });
+    });
+    await this.run(line, ...more);
+    for (const spy of spies) spy.mockRestore();
   }
 
   /** Returns the standard output of a command, which must succeed. */

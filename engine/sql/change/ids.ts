@@ -153,7 +153,7 @@ function* reserve(
   block.reservations++;
 }
 
-function* idAfterLastRow({ primaryKey }: Table): Steps<bigint> {
+export function* idAfterLastRow({ primaryKey }: Table): Steps<bigint> {
   const { source, prefix } = primaryKey;
   const [last] = yield* scanPage(source, prefixRange(prefix), 1, true);
   return last === undefined ? 1n : (decodeValues(last[0], prefix.length)[0] as bigint) + 1n;
