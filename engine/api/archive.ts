@@ -6,12 +6,15 @@
 //
 // 1. The archive is the follower's only state, so it can resume after a crash at any moment.
 // 2. The follower locks the directory. Readers ignore the lock, because files only grow.
+// 3. The follower checks that its files still exist before it appends or reports progress.
 
+import { isDataFile } from '../archive/format.ts';
 import { inspectArchive, isStarted } from '../archive/reader.ts';
 import { restoreUntil } from '../archive/restore.ts';
 import { ArchiveWriter, BaseWriter } from '../archive/writer.ts';
 import { type ErrorCode, FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Files, FilesSource, Volume } from '../env/files.ts';
+import { DirectoryCheck } from '../env/node/directory-check.ts';
 import { mountIgnoringLock, nodeFiles } from '../env/node/files-node.ts';
 import { formatPosition, notRetained, type Position, parsePosition } from '../lsm/change-log.ts';
 import { optionsOf } from './arguments.ts';
@@ -19,6 +22,7 @@ import type { Administration, Backend } from './backend.ts';
 import { Database } from './database.ts';
 import type { KeyEncoding, ValueEncoding } from './encoding.ts';
 import { formatTime, parseTime } from './iso-time.ts';
+import { throwIfReplaced } from './read-log.ts';
 import { SYSTEM_CLOCK, sleep, yieldIfDue } from './scheduling.ts';
 import { backupChunks } from './streams.ts';
 
@@ -88,6 +92,7 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
   const volume = await lockArchive(directory);
   let writer: ArchiveWriter | undefined;
   try {
+    const check = new DirectoryCheck(directory, volume.files, isDataFile);
     const start = async (): Promise<ArchiveWriter> => {
       if ((await db.changeLog()) === undefined) await db.retainChanges();
       return startArchive(backend, volume.files, given.signal);
@@ -95,7 +100,7 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
     writer = isStarted(volume.files)
       ? await resumeArchive(volume.files, given.signal)
       : await retrying(start, given);
-    await copyCommits(backend.admin, writer, given).catch((error: unknown) => {
+    await copyCommits(backend.admin, writer, check, given).catch((error: unknown) => {
       if (!Database.isClosed(db) && error !== given.signal?.reason) throw explained(error);
     });
     return { position: formatPosition(writer.position), timeMs: writer.position.timeMs };
@@ -142,6 +147,7 @@ async function resumeArchive(files: Files, signal?: AbortSignal): Promise<Archiv
 async function copyCommits(
   admin: Administration,
   writer: ArchiveWriter,
+  check: DirectoryCheck,
   options: WriteArchiveOptions,
 ): Promise<void> {
   const { follow = true, signal, onCaughtUp } = options;
@@ -149,8 +155,11 @@ async function copyCommits(
   for (let waitMs = 0; ; ) {
     const isLast = signal?.aborted === true;
     const askedMs = SYSTEM_CLOCK.nowMs();
-    const read = () => admin.readChanges(writer.position, isLast ? 0 : waitMs);
-    const { commits, more } = await retrying(read, options);
+    const { commits, more } = await retrying(() => {
+      requireFiles(check);
+      return admin.readChanges(writer.position, isLast ? 0 : waitMs);
+    }, options);
+    requireFiles(check);
     const isEnding = isLast || (!follow && !more);
     writer.append(commits);
     if (commits.length > 0) markDueMs = 0;
@@ -166,6 +175,13 @@ async function copyCommits(
   }
 }
 
+function requireFiles(check: DirectoryCheck): void {
+  const loss = check.findLoss();
+  if (loss === undefined) return;
+  const message = `the archive cannot be continued because ${loss}; put it back and restart the follower, or start a new archive in an empty directory`;
+  throw new FerrisError('FERRIS_CORRUPTION', message);
+}
+
 /** Repeats a call for as long as a cluster is unavailable, unless the follower is to end. */
 async function retrying<T>(call: () => Promise<T>, options: WriteArchiveOptions): Promise<T> {
   for (;;) {
@@ -175,6 +191,7 @@ async function retrying<T>(call: () => Promise<T>, options: WriteArchiveOptions)
       const isTransient = isFerrisError(error) && TRANSIENT.includes(error.code);
       if (!isTransient || options.follow === false) throw error;
       options.signal?.throwIfAborted();
+      throwIfReplaced(error);
       options.onRetry?.(error);
       await sleep(WAIT_MS);
     }

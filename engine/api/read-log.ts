@@ -8,7 +8,7 @@
 // 2. A copy looks like an import: it arrives in parts, and the last part has the snapshot's position.
 //    The earlier parts have none, so an interrupted copy starts again.
 
-import { isFerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { comparePositions, type LoggedCommit, type Position } from '../lsm/change-log.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import type { Backend } from './backend.ts';
@@ -57,6 +57,7 @@ export async function* readLog(
       if (commits.length > 0) continue;
     } catch (error) {
       if (!isTransient(error, follow)) throw error;
+      throwIfReplaced(error);
       await sleep(RETRY_MS);
     }
     yield undefined;
@@ -110,6 +111,13 @@ function isTransient(error: unknown, follow: boolean): boolean {
   const isOutage =
     isFerrisError(error, 'FERRIS_NO_QUORUM') || isFerrisError(error, 'FERRIS_LOCKED');
   return isOutage ? follow : isFerrisError(error, 'FERRIS_TOO_OLD');
+}
+
+/** @throws FERRIS_POSITION_UNKNOWN if an outage will not end, because the cluster was replaced */
+export function throwIfReplaced(error: unknown): void {
+  if (!isFerrisError(error) || !error.place.replaced) return;
+  const message = 'the cluster has been replaced; connect again, and start with a new copy';
+  throw new FerrisError('FERRIS_POSITION_UNKNOWN', message, error.place, error);
 }
 
 /** A release fails only if the resource is already gone. */

@@ -72,6 +72,11 @@ export function decodeRecord(payload: Uint8Array): SegmentRecord {
 
 export const segmentName = (number: number): string => `${padded(number)}.seg`;
 
+const SEGMENT_NAME = /^(\d{6,9})\.seg$/;
+
+/** Reports whether a file is the backup or a segment. */
+export const isDataFile = (name: string): boolean => name === BASE_NAME || SEGMENT_NAME.test(name);
+
 /** Marker 0 belongs to an archive whose backup is still being written. */
 export const markerName = (number: number): string => `last-segment-${padded(number)}`;
 
@@ -79,7 +84,7 @@ export const markerName = (number: number): string => `last-segment-${padded(num
 export function lastNumbers(files: Files): { segment: number; marker: number } {
   const highest = (pattern: RegExp): number =>
     files.list().reduce((max, name) => Math.max(max, Number(pattern.exec(name)?.[1] ?? -1)), -1);
-  return { segment: highest(/^(\d{6,9})\.seg$/), marker: highest(/^last-segment-(\d{6,9})$/) };
+  return { segment: highest(SEGMENT_NAME), marker: highest(/^last-segment-(\d{6,9})$/) };
 }
 
 /** Returns the checksum in the backup's trailer, which covers the whole backup. */

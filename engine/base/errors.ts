@@ -54,6 +54,8 @@ export interface ErrorPlace {
   readonly unopened?: true;
   /** Set if the browser deleted the database while it was open, as when site data is cleared. */
   readonly removed?: true;
+  /** Set if another cluster has taken the addresses of the one that the client connected to. */
+  readonly replaced?: true;
 }
 
 /** The error that the engine throws for every failure that is not a bug in the engine. */
@@ -71,7 +73,7 @@ export class FerrisError extends Error {
 
   /** True if retrying the same call later may succeed. */
   get retryable(): boolean {
-    return RETRYABLE.includes(this.code);
+    return RETRYABLE.includes(this.code) && !this.place.replaced;
   }
 }
 

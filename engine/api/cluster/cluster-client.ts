@@ -175,6 +175,12 @@ export function refused(reason: string, mayBeCommitted: boolean): FerrisError {
   return new FerrisError(mayBeCommitted ? 'FERRIS_UNKNOWN_OUTCOME' : 'FERRIS_NO_QUORUM', message);
 }
 
+export function replaced(): FerrisError {
+  const message =
+    'the cluster has been restored or replaced since this client connected; nothing was written; connect again';
+  return new FerrisError('FERRIS_NO_QUORUM', message, { replaced: true });
+}
+
 /** Returns the error for a read that failed. `hold` is set if its version was held. */
 export function readFailed(
   { outcome, replicas }: Exclude<PageResult, Page>,

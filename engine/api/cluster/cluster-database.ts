@@ -39,6 +39,7 @@ import {
   noLeader,
   PendingRequests,
   refused,
+  replaced,
   unknownOutcome,
 } from './cluster-client.ts';
 import type {
@@ -204,11 +205,15 @@ export type ClusterMembership<
   readonly knownNodes?: (() => readonly NodeId[]) | undefined;
   /** Returns the latest reason for which a server refused this client. Timeouts then quote it. */
   readonly rejection?: (() => string | undefined) | undefined;
+  /** Reports whether another cluster has taken this one's addresses, which ends every wait. */
+  readonly isReplaced?: (() => boolean) | undefined;
   /** Implements `ClusterDatabase.restore`. */
   readonly restore?: Restorer | undefined;
 };
 
 const DEFAULT_TIMEOUT_MS = 10_000;
+/** A watch has no deadline, so it checks at this interval whether the cluster has been replaced. */
+const WATCH_CHECK_MS = 2000;
 
 /** @throws FERRIS_INVALID_ARGUMENT unless `timeoutMs` is a positive number or undefined */
 export function checkTimeout(timeoutMs: unknown): void {
@@ -221,7 +226,8 @@ export function checkTimeout(timeoutMs: unknown): void {
 export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding = K & Encoding>(
   membership: ClusterMembership<K, V>,
 ): Promise<ClusterDatabase<K, V>> {
-  const { coordinators, network, addressOf, knownNodes } = membership;
+  const { coordinators, network, addressOf, knownNodes, rejection, isReplaced, restore } =
+    membership;
   checkTimeout(membership.timeoutMs);
   const timeoutMs = membership.timeoutMs ?? membership.patienceMs ?? DEFAULT_TIMEOUT_MS;
   const encoding = checkEncoding(membership.encoding);
@@ -235,14 +241,15 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
     ...membership,
     volume: await memoryFiles().mount(),
   });
-  const client = { ...clientOf(driven, membership.rejection), coordinators, knownNodes };
-  return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, membership.restore);
+  const client = { ...clientOf(driven, rejection, isReplaced), coordinators, knownNodes };
+  return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, restore);
 }
 
 /** Returns the promise interface of a running `ClientProgram`. */
 function clientOf(
   driven: Driven,
   rejection: (() => string | undefined) | undefined,
+  isReplaced: (() => boolean) | undefined,
 ): ClusterClient {
   const send = (command: ClientCommand) => driven.command(command);
   const pending: PendingRequests = new PendingRequests({
@@ -258,13 +265,22 @@ function clientOf(
     async request(request, signal) {
       if (hasEnded) throw closed();
       const isCommit = request.type === 'commit';
-      const response = await pending.start(request, signal).response.catch((cause: unknown) => {
+      const started = pending.start(request, signal);
+      if (request.type === 'watch' && isReplaced !== undefined) {
+        const timer = setInterval(() => {
+          if (isReplaced() && pending.fail(started.id, replaced())) send({ cancel: started.id });
+        }, WATCH_CHECK_MS);
+        const stop = (): void => clearInterval(timer);
+        started.response.then(stop, stop);
+      }
+      const response = await started.response.catch((cause: unknown) => {
         // The client may have sent the commit before it stopped.
         throw isCommit ? unknownOutcome(cause) : cause;
       });
       const reason = isTimeout(response) ? rejection?.() : undefined;
-      if (reason !== undefined) throw refused(reason, isCommit && response === undefined);
-      return response;
+      if (reason === undefined) return response;
+      const mayBeCommitted = isCommit && response === undefined;
+      throw isReplaced?.() && !mayBeCommitted ? replaced() : refused(reason, mayBeCommitted);
     },
   };
 }

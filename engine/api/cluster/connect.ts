@@ -78,6 +78,7 @@ export async function connect<
     addressOf: (node) => endpoint.addressOf(node),
     knownNodes: () => Object.keys(endpoint.metadata.book).map(Number),
     rejection: () => endpoint.rejection,
+    isReplaced: () => endpoint.isClusterReplaced,
     timeoutMs,
     ...(patienceMs && { patienceMs }),
   });

@@ -16,7 +16,12 @@
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { copyOf } from '../../base/bytes.ts';
 import { clientGate, type Gate } from '../../distributed/identity/gate.ts';
-import { findMismatch, type Hello, nodesInUse } from '../../distributed/identity/roster.ts';
+import {
+  areDifferentClusters,
+  findMismatch,
+  type Hello,
+  nodesInUse,
+} from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Hear, Network } from '../network.ts';
 import { type Address, addressOf } from './address.ts';
@@ -66,6 +71,8 @@ interface Receiver {
 }
 
 const REDIAL_MS = 200;
+/** Starts the refusal of a peer with other founders. Clients match it, so it must not change. */
+const CLUSTERS_DIFFER = 'the clusters differ';
 
 export class Endpoint {
   /** The current coordinators. The array is updated in place, because programs hold on to it. */
@@ -81,6 +88,8 @@ export class Endpoint {
   readonly #connections = new Set<Connection>();
   /** The outgoing connection to each address; undefined during the pause before a redial. */
   readonly #dialed = new Map<string, Connection | undefined>();
+  /** The addresses at which the latest connection found a running server of another cluster. */
+  readonly #foreign = new Map<string, Connection>();
   /** Nodes whose failure has yet to be reported. */
   readonly #unreachable = new Set<NodeId>();
   /** The fraction tells apart clients that start in the same millisecond. */
@@ -111,6 +120,16 @@ export class Endpoint {
   /** True if the cluster has no other member. */
   get isOnlyServer(): boolean {
     return Object.keys(this.#book.all).every((id) => this.#options.nodes.includes(Number(id)));
+  }
+
+  /**
+   * True if another cluster runs at the addresses of most voters, or at the only addresses that
+   * respond. One stray server therefore does not count while a member is still connected.
+   */
+  get isClusterReplaced(): boolean {
+    const voters = this.coordinators;
+    const taken = voters.filter((node) => this.#foreign.has(this.addressOf(node) ?? '')).length;
+    return taken > (this.#routes.peers.size === 0 ? 0 : voters.length / 2);
   }
 
   addressOf(node: NodeId): string | undefined {
@@ -297,6 +316,7 @@ export class Endpoint {
       this.#log(`closed the connection ${isOutgoing ? 'to' : 'from'} ${peer}: ${reason.message}`);
     else if (wasEstablished && isOutgoing) this.#log(`lost the connection to ${peer}`);
     if (!isOutgoing) return;
+    if (this.#foreign.get(peer) !== connection) this.#foreign.delete(peer);
     this.#dialed.set(peer, undefined);
     setTimeout(() => this.#dialed.delete(peer), REDIAL_MS).unref();
   }
@@ -311,12 +331,20 @@ export class Endpoint {
 
   #receiveControl(connection: Connection, control: ControlMessage): void {
     if (this.#state === 'closed') return;
+    if (connection.isOutgoing && this.#isForeign(control))
+      this.#foreign.set(connection.peer, connection);
     if ('refused' in control) {
       this.rejection = `${connection.peer} closed the connection: ${control.refused}`;
       this.#log(this.rejection);
     } else if ('asks' in control) this.#handleDiscovery(connection, control);
     else if ('nodes' in control) this.#receiveGreeting(connection, control);
     else this.#receiveUpdate(connection, control);
+  }
+
+  #isForeign(control: ControlMessage): boolean {
+    if ('refused' in control) return String(control.refused).startsWith(CLUSTERS_DIFFER);
+    const { hello } = control;
+    return hello?.isRunning === true && areDifferentClusters(hello, this.#gate.identity);
   }
 
   #handleDiscovery(connection: Connection, request: DiscoveryRequest): void {
@@ -352,7 +380,7 @@ export class Endpoint {
     const { cluster } = this.#options;
     const { nodes, sinceMs, book } = greeting;
     if (greeting.cluster !== cluster) {
-      connection.refuse(`the clusters differ: ${greeting.cluster} and ${cluster}`);
+      connection.refuse(`${CLUSTERS_DIFFER}: ${greeting.cluster} and ${cluster}`);
       return;
     }
     if (isClient(nodes) && this.#refuseIfFull(connection)) return;
@@ -365,6 +393,7 @@ export class Endpoint {
     else {
       if (!connection.isOutgoing) connection.sendControl(this.#greeting);
       this.rejection = undefined;
+      this.#foreign.clear();
       if (!isClient(nodes)) this.learn(greeting, connection);
     }
   }
