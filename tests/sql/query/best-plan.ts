@@ -92,15 +92,15 @@ export class Sample {
   readonly databases: Record<Mode, CountingDatabase>;
   readonly #sqliteScript: string;
 
-  constructor(seed: number) {
+  constructor(seed: number, isHard: boolean) {
     const random = new Random(seed);
-    const schema = generateSchema(random);
+    const schema = generateSchema(random, isHard);
     this.seed = seed;
     // Some of SQLite's plans ignore a guard, so its tables have no malformed JSON.
     const repairs = schema.tables.map(
       ({ name }) => `UPDATE ${name} SET body = NULL WHERE region = 0`,
     );
-    this.#sqliteScript = [schema.script, ...repairs].join(';');
+    this.#sqliteScript = [schema.script, ...(isHard ? repairs : [])].join(';');
     this.queries = Array.from({ length: QUERIES_PER_SEED }, () => generateQuery(random, schema));
     this.databases = {
       analyzed: new CountingDatabase(`${schema.script}; ANALYZE`),

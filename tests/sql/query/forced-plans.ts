@@ -142,6 +142,7 @@ function write(query: SkewedQuery, { relations, isForced, column }: Form): strin
   // Rows that tie in ORDER BY come from one row of `a`, and must look the same in every plan.
   const list = [...(query.output === 'first rows' ? ['a.id'] : ids), 'a.amount'];
   const where = inFrom.filter(({ role }) => role === 'inner').flatMap(filtersOf);
+  const isExtreme = query.output === 'min' || query.output === 'max';
   let from = '';
   for (const relation of relations) {
     const source = sourceOf(relation, isForced);
@@ -149,8 +150,8 @@ function write(query: SkewedQuery, { relations, isForced, column }: Form): strin
     if (relation.role === 'left') from += ` LEFT JOIN ${source} ON ${on}`;
     else if (relation.role === 'subquery') {
       const body = `FROM ${source} WHERE ${on}`;
-      if (query.subquery === 'count') list.push(`(SELECT count(*) ${body})`);
-      else where.push(`${query.subquery} (SELECT 1 ${body})`);
+      if (query.subquery !== 'count') where.push(`${query.subquery} (SELECT 1 ${body})`);
+      else (isExtreme ? where : list).push(`(SELECT count(*) ${body})`);
     } else if (isForced) {
       from += from === '' ? source : ` CROSS JOIN ${source}`;
       where.push(...linkOf(relation));
@@ -158,8 +159,7 @@ function write(query: SkewedQuery, { relations, isForced, column }: Form): strin
   }
 
   let columns = query.output === 'count' ? `count(*), sum(${list.at(-1)})` : list.join(', ');
-  if (query.output === 'min' || query.output === 'max')
-    columns = `${query.output}(${expand(query.order[0]!)})`;
+  if (isExtreme) columns = `${query.output}(${expand(query.order[0]!)})`;
   let text = `SELECT ${columns} FROM ${from}`;
   if (where.length > 0) text += ` WHERE ${where.join(' AND ')}`;
   if (query.output === 'first rows')

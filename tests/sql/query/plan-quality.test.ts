@@ -5,11 +5,18 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '../../suite.ts';
 import { goodPercent, Sample } from './best-plan.ts';
 
-const SEEDS = sampleSize(3, 30, 'SQL_PLAN_SEEDS');
+const SAMPLES = [
+  { name: 'ordinary', seedCount: sampleSize(3, 30, 'SQL_PLAN_SEEDS') },
+  { name: 'hard', seedCount: sampleSize(2, 12, 'SQL_PLAN_SEEDS') },
+];
 
-test('most plans read at most five times the keys of the best plan', { tags: 'extended' }, () => {
-  const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
-  const all = seeds.flatMap((seed) => new Sample(seed).measure());
-  expect.soft(goodPercent(all, 'analyzed'), 'after ANALYZE').toBeGreaterThanOrEqual(98);
-  expect.soft(goodPercent(all, 'unanalyzed'), 'without ANALYZE').toBeGreaterThanOrEqual(90);
-});
+test.for(SAMPLES)(
+  'most $name queries read at most five times the keys of the best plan',
+  { tags: 'extended' },
+  ({ name, seedCount }) => {
+    const seeds = Array.from({ length: seedCount }, (_, index) => index + 1);
+    const all = seeds.flatMap((seed) => new Sample(seed, name === 'hard').measure());
+    expect.soft(goodPercent(all, 'analyzed'), 'after ANALYZE').toBeGreaterThanOrEqual(98);
+    expect.soft(goodPercent(all, 'unanalyzed'), 'without ANALYZE').toBeGreaterThanOrEqual(90);
+  },
+);

@@ -1,6 +1,6 @@
 // Prints the share of good plans on generated queries (best-plan.ts), and the worst plans.
 //
-//     node tests/sql/query/plan-report.ts [--seeds 20] [--first 1] [--worst 5]
+//     node tests/sql/query/plan-report.ts [--seeds 20] [--first 1] [--worst 5] [--hard]
 
 import { parseArgs } from 'node:util';
 import {
@@ -17,6 +17,7 @@ const { values: options } = parseArgs({
   options: {
     seeds: { type: 'string', default: '20' },
     first: { type: 'string', default: '1' },
+    hard: { type: 'boolean', default: false },
     worst: { type: 'string', default: '5' },
   },
 });
@@ -31,7 +32,7 @@ function printPlan(sample: Sample, mode: Mode, text: string, { parameters }: Mea
 
 function printCase(measurement: Measurement, mode: Mode): void {
   const { seed, number, text, parameters, chosen, best } = measurement;
-  const sample = new Sample(seed);
+  const sample = new Sample(seed, options.hard);
   console.log(
     `\n${mode}, seed ${seed}, query ${number}: ${chosen[mode].keys} keys, best ${best.keys}`,
   );
@@ -42,7 +43,7 @@ function printCase(measurement: Measurement, mode: Mode): void {
 }
 
 const seeds = Array.from({ length: Number(options.seeds) }, (_, at) => Number(options.first) + at);
-const all = seeds.flatMap((seed) => new Sample(seed).measure());
+const all = seeds.flatMap((seed) => new Sample(seed, options.hard).measure());
 for (const mode of MODES) {
   const bad = all.filter((each) => ratioOf(each, mode) > RATIO_MAX);
   bad.sort((a, b) => ratioOf(b, mode) - ratioOf(a, mode));

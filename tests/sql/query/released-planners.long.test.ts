@@ -30,7 +30,7 @@ test.for(['752fe175', '53801935'])('no query is much worse than in %s', async (c
   const worse: string[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     const random = new Random(seed);
-    const schema = generateSchema(random);
+    const schema = generateSchema(random, seed % 4 !== 0);
     const script = seed % 2 === 0 ? `${schema.script}; ANALYZE` : schema.script;
     const [ours, theirs] = [new CountingDatabase(script), new CountingDatabase(script, connect)];
     for (let count = 0; count < QUERIES_PER_SEED; count++) {

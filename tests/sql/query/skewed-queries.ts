@@ -104,18 +104,14 @@ class Builder {
       if (!this.#join(isLast ? random.pick(roles) : 'inner')) break;
     }
     this.#addFilters();
-    const output = random.pick([
-      'rows',
-      'rows',
-      'rows',
-      'count',
-      'first rows',
-      'first rows',
-      'min',
-      'max',
-    ] as const);
+    const { isHard } = this.#schema;
+    const output = random.pick<SkewedQuery['output']>(
+      isHard
+        ? ['rows', 'first rows', 'first rows', 'min', 'max']
+        : ['rows', 'rows', 'rows', 'count', 'first rows'],
+    );
     const direction = random.pick(['', ' DESC']);
-    const first = random.pick(['created', 'created', 'due', 'amount', 'name', 'id']);
+    const first = random.pick(['created', isHard ? 'due' : 'created', 'amount', 'name', 'id']);
     let order = output === 'min' || output === 'max' ? [`{a.${first}}`] : [];
     if (output === 'first rows')
       order = [...new Set([first, 'id'])].map((key) => `{a.${key}}${direction}`);
@@ -123,7 +119,7 @@ class Builder {
       relations: this.#relations,
       output,
       order,
-      limit: random.pick([1, 1, 10, 50]),
+      limit: isHard ? random.pick([1, 1, 10, 50]) : 10,
       subquery: random.pick(['EXISTS', 'NOT EXISTS', 'count'] as const),
       usesParameters: random.chance(1, 2),
       constants: this.#constants,

@@ -7,12 +7,15 @@
 //     kind      a Zipf distribution, sometimes with NULLs
 //     region    few values, which are either uniform or determined by `kind`
 //     created   increases with `id`
-//     due       decreases with `id`
-//     batch     few values, each of which is in one run of consecutive rows
-//     body      JSON, except in region 0
 //     amount    many small values and a few large ones, sometimes with NULLs
 //     name      unique text, with a Zipf distribution of prefixes
 //     t0_id     a foreign key, with a uniform or a Zipf distribution
+//
+// A hard sample adds columns about which the statistics say too little:
+//
+//     due       decreases with `id`
+//     batch     few values, each of which is in one run of consecutive rows
+//     body      JSON, except in region 0
 //
 // The indexes are a random selection, and are created in a random order.
 
@@ -31,6 +34,7 @@ export interface SkewedTable {
 }
 
 export interface SkewedSchema {
+  readonly isHard: boolean;
   readonly tables: readonly SkewedTable[];
   /** Creates the tables, their rows, their indexes and their views. */
   readonly script: string;
@@ -46,23 +50,28 @@ const TEXT_TYPES: Record<string, string> = {
 /** The condition of each table's `_live` view. `@` stands for the table. */
 export const LIVE = '@.region <> 0';
 
-export function generateSchema(random: Random): SkewedSchema {
+export function generateSchema(random: Random, isHard: boolean): SkewedSchema {
   const sizes = Array.from({ length: random.pick([1, 2, 3, 3, 4, 4, 4]) }, () =>
     random.pick(ROW_COUNTS),
   );
   // A table usually has more rows than the tables that it refers to.
   if (random.chance(4, 5)) sizes.sort((a, b) => a - b);
   const tables: SkewedTable[] = [];
-  for (const size of sizes) tables.push(generateTable(random, size, tables));
+  for (const size of sizes) tables.push(generateTable(random, size, tables, isHard));
   const statements = tables.flatMap((table) => [
     ...createTable(table),
     ...createIndexes(table),
     ...createViews(table),
   ]);
-  return { tables, script: statements.join(';\n') };
+  return { isHard, tables, script: statements.join(';\n') };
 }
 
-function generateTable(random: Random, size: number, earlier: SkewedTable[]): SkewedTable {
+function generateTable(
+  random: Random,
+  size: number,
+  earlier: SkewedTable[],
+  isHard: boolean,
+): SkewedTable {
   const fill = (value: (row: number) => Value): Value[] =>
     Array.from({ length: size }, (_, row) => value(row));
   const withNulls = (value: () => Value): Value[] => {
@@ -78,32 +87,35 @@ function generateTable(random: Random, size: number, earlier: SkewedTable[]): Sk
   const kind = withNulls(zipf(random, random.pick([8, 40, 300])));
   const isCorrelated = random.chance(1, 3);
   const prefix = zipf(random, PREFIXES.length);
-  const region = fill((row) => (isCorrelated ? Number(kind[row]) % 12 : random.below(12)));
-  const batches = random.pick([3, 10, 50]);
   const columns: Record<string, Value[]> = {
     id: fill((row) => row + 1),
     status: fill((row) => (isRare(row) ? 'open' : 'done')),
     kind,
-    region,
+    region: fill((row) => (isCorrelated ? Number(kind[row]) % 12 : random.below(12))),
     created: fill((row) => 10 * row + random.below(40)),
-    due: fill((row) => 10 * (size - row) + random.below(400)),
-    batch: fill((row) => Math.floor((batches * row) / size)),
-    body: fill((row) => (region[row] === 0 ? 'text' : `[${random.below(3)}]`)),
     amount: withNulls(() => Math.floor(1e6 / random.between(100, 100_000))),
     name: fill((row) => `${PREFIXES[prefix() - 1]}${random.pick(PREFIXES)}${row}`),
   };
+  if (isHard) {
+    const batches = random.pick([3, 10, 50]);
+    columns['due'] = fill((row) => 10 * (size - row) + random.below(400));
+    columns['batch'] = fill((row) => Math.floor((batches * row) / size));
+    columns['body'] = fill((row) =>
+      columns['region']![row] === 0 ? 'text' : `[${random.below(3)}]`,
+    );
+  }
+  const attributes = Object.keys(columns).filter((name) => name !== 'id' && name !== 'body');
   const parents = shuffled(random, earlier).slice(0, random.pick([1, 1, 2]));
   for (const parent of parents) {
     const count = parent.columns['id']!.length;
     const next = random.chance(2, 3) ? zipf(random, count) : () => random.between(1, count);
     columns[foreignKey(parent)] = random.chance(1, 5) ? withNulls(next) : fill(next);
   }
-  const indexes = [['id'], ...generateIndexes(random, parents.map(foreignKey))];
+  const indexes = [['id'], ...generateIndexes(random, attributes, parents.map(foreignKey))];
   return { name: `t${earlier.length}`, columns, parents, indexes };
 }
 
-function generateIndexes(random: Random, foreignKeys: string[]): string[][] {
-  const attributes = ['status', 'kind', 'region', 'created', 'due', 'batch', 'amount', 'name'];
+function generateIndexes(random: Random, attributes: string[], foreignKeys: string[]): string[][] {
   const single = [
     ...foreignKeys.filter(() => random.chance(5, 6)),
     ...attributes.filter(() => random.chance(3, 5)),
