@@ -223,9 +223,16 @@ export function splitConditions(
 ): Condition[] {
   const conditions: Condition[] = [];
   for (const written of expression ? splitAt('AND', expression) : [])
-    for (const part of splitAt('AND', expandRows(written)))
+    for (const part of splitAt('AND', expandRows(withoutHint(written, scope))))
       conditions.push(new Condition(part, scope, joined));
   return conditions;
+}
+
+/** SQLite's hints return their first argument, and must not hide it from the planner. */
+function withoutHint(node: Expression, scope: QueryScope): Expression {
+  if (node.kind !== 'call' || !/^(likely|unlikely|likelihood)$/.test(node.name)) return node;
+  scope.plan(node, WHERE); // checks the arguments
+  return node.args[0]!;
 }
 
 /** Finds the terms on one stored table. */

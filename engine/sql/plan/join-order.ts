@@ -125,7 +125,7 @@ export class JoinSearch {
   *#search(starters: readonly Relation[], share: number): Steps<JoinStep> {
     const starts: JoinStep[] = [];
     for (const relation of starters)
-      for (const source of yield* this.#sources.independent(relation, true))
+      for (const source of yield* this.#sources.independent(relation, true, share))
         starts.push(this.#start(relation, source, source.isOrdered ? share : 1));
     return yield* this.#complete(starts);
   }

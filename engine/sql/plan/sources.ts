@@ -198,8 +198,9 @@ export class Sources {
   /**
    * Returns the cheapest source that runs once. For the first relation, it also returns the
    * cheapest one that provides the requested order.
+   * @param share the share of its rows that a source in that order has to produce
    */
-  *independent(relation: Relation, isFirst: boolean): Steps<Source[]> {
+  *independent(relation: Relation, isFirst: boolean, share = 1): Steps<Source[]> {
     if (relation.call) return [this.#functionSource(relation, 1)];
     const { order = [], limit = Infinity } = this.#request;
     if (relation.query) {
@@ -209,7 +210,11 @@ export class Sources {
       const mayOffer =
         relations.length === 1 || factsOf(execution).viewPlans.count <= VIEW_PLANS_MAX;
       const offered = isWanted && mayOffer ? orderFor(relation, order, limit) : undefined;
-      const source = yield* this.#viewSource(relation, 0, offered);
+      let source = yield* this.#viewSource(relation, 0, offered);
+      // A join that multiplies the rows needs fewer of them, which can make the order worthwhile.
+      const needed = Math.ceil(share * source.rows);
+      if (offered && !source.isOrdered && share < 1 && needed < limit)
+        source = yield* this.#viewSource(relation, 0, orderFor(relation, order, needed));
       return [{ ...source, isOrdered: offered ? source.isOrdered : order.length === 0 }];
     }
     let { paths, unions } = this.#usable(relation, 0, isFirst);
@@ -373,7 +378,7 @@ export class Sources {
 
   /** Plans a view or subquery with the conditions that involve only it and the `links`. */
   *#viewSource(relation: Relation, links: number, order: OfferedOrder | undefined): Steps<Source> {
-    const key = `${relation.bit} ${links} ${order !== undefined}`;
+    const key = `${relation.bit} ${links} ${order?.limit ?? false}`;
     const known = this.#viewPlans.get(key);
     if (known !== undefined) return known;
     const scope = this.#scope;

@@ -24,6 +24,8 @@ const ROWS_SHARE_MAX = 1 / 8;
 
 export class Contender {
   readonly plan: Operator;
+  /** True while its reads stay out of the read set. */
+  isProbing: boolean;
   readonly #execution: Execution;
   readonly #overhead: PlanActual;
   readonly #steps: Steps<void>;
@@ -43,6 +45,7 @@ export class Contender {
   /** @param overhead receives the counts of the reads that the plan's operators do not count */
   constructor(plan: Operator, wanted: number, execution: Execution, overhead: PlanActual) {
     this.plan = plan;
+    this.isProbing = execution.hasReadSet;
     this.#execution = execution;
     this.#overhead = overhead;
     this.#steps = plan.run((rows) => this.#output?.(rows) ?? this.#hold(rows), wanted);
@@ -134,10 +137,12 @@ export class Contender {
   *#readWithin(request: ReadRequest, keysMax: number): Steps<unknown[] | undefined> {
     const available = keysMax - this.#keys;
     if (available < (request.kind === 'get' ? request.keys.length : 1)) return undefined;
+    // The earlier pages of a scan may have been probes.
+    const mustRepeat = this.isProbing || (this.#execution.hasReadSet && this.#entries.length > 0);
     const response = yield* request.kind === 'get'
-      ? this.#probe(request)
+      ? this.#read(request)
       : this.#continueScan(observable(request), available);
-    if (response && this.#execution.hasReadSet) this.#reads.push(observable(request));
+    if (response && mustRepeat) this.#reads.push(observable(request));
     return response;
   }
 
@@ -145,7 +150,7 @@ export class Contender {
     const last = this.#entries.at(-1);
     const range = last ? rangeAfter(request, last[0], request.reverse) : request;
     const limit = Math.min(available, request.limit - this.#entries.length);
-    const page = (yield* this.#probe({ ...request, ...range, limit })) as Entry[];
+    const page = (yield* this.#read({ ...request, ...range, limit })) as Entry[];
     this.#entries.push(...page);
     if (page.length < limit || this.#entries.length === request.limit)
       return this.#entries.splice(0);
@@ -153,8 +158,8 @@ export class Contender {
     return undefined;
   }
 
-  #probe(request: ReadRequest): Steps<unknown[]> {
-    if (!this.#execution.hasReadSet) return this.#count(request);
+  #read(request: ReadRequest): Steps<unknown[]> {
+    if (!this.isProbing) return this.#count(request);
     return this.#count({ ...request, source: { ...request.source, kind: 'statistics' } });
   }
 

@@ -47,6 +47,8 @@ export class HashTable {
   /** Stores the inner table's columns of each row. Returns false as soon as `reserve` does. */
   *add(rows: Row[], reserve: (bytes: number) => boolean): Steps<boolean> {
     const { offset, columns } = this.#hashing.relation;
+    // A join on IS must succeed wherever a nested loop would, so only its rows count as memory.
+    const countsKeys = !this.#hashing.keys.some(({ matchesNull }) => matchesNull);
     for (const [position, key] of (yield* this.#keysOf('inner', rows)).entries()) {
       if (key === undefined && this.unmatched === undefined) continue;
       const values = rows[position]!.slice(offset, offset + columns.length);
@@ -55,7 +57,7 @@ export class HashTable {
       if (key === undefined) continue;
       const bucket = this.#buckets.get(key);
       if (bucket !== undefined) bucket.push(values);
-      else if (reserve(hashEntryBytes(key))) this.#buckets.set(key, [values]);
+      else if (!countsKeys || reserve(hashEntryBytes(key))) this.#buckets.set(key, [values]);
       else return false;
     }
     return true;

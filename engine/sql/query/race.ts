@@ -13,7 +13,9 @@
 //    at most 4 times the keys of the rival alone, and 5/3 times those of the favorite alone.
 // 3. In a transaction, both plans read as probes do, outside the read set. The winner's reads are
 //    then repeated, which adds them to it.
-// 4. A plan that fails, for example by exceeding the memory limit, leaves the race to the other.
+// 4. The favorite conflicts with every row that it skips, such as the finished jobs. A transaction
+//    therefore lets a small rival finish if the favorite promises little, or has missed its estimate.
+// 5. A plan that fails, for example by exceeding the memory limit, leaves the race to the other.
 
 import { SqlError } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
@@ -26,10 +28,13 @@ const RIVAL_SHARE = 1 / 3;
 /** The favorite runs alone for this many keys, plus those of its first batch, up to a maximum. */
 const HEAD_START_KEYS = 14;
 const HEAD_START_KEYS_MAX = 256;
-/** The matches are evidently not spread evenly once the favorite needs this many times its cost. */
-const UNEVEN_FACTOR = 4;
-/** A transaction then reads up to this many keys to avoid conflicts with rows that do not match. */
-const CONFLICT_AVOIDANCE_KEYS = 25_000;
+/** Rule 4 applies at once if the rival costs at most this much, or this many times the favorite. */
+const NEGLIGIBLE_COST = 500;
+const GAIN_MIN = 5;
+/** A plan has missed its estimate once it needs this many times more keys. */
+const ESTIMATE_MARGIN = 4;
+/** Rule 4 does not apply to a larger rival. */
+const SMALL_RIVAL_KEYS = 25_000;
 
 /** What the planner expects of the favorite. */
 interface Expectation {
@@ -42,18 +47,23 @@ interface Expectation {
 export class Race extends Operator {
   readonly #plans: readonly [favorite: Operator, rival: Operator];
   readonly #headStart: number;
-  readonly #unevenKeys: number;
+  readonly #expectedCost: number;
   readonly #execution: Execution;
   readonly #winners = new Set<Operator>();
+  /** In a correlated subquery, the winner of the previous run. */
+  #lastWinner: Operator | undefined;
   #hasRivalRun = false;
 
   constructor(favorite: Operator, rival: Operator, expected: Expectation, execution: Execution) {
     super();
     this.#plans = [favorite, rival];
     this.#headStart = Math.min(HEAD_START_KEYS + Math.ceil(expected.keysMin), HEAD_START_KEYS_MAX);
-    this.#unevenKeys = UNEVEN_FACTOR * expected.cost;
+    this.#expectedCost = expected.cost;
     this.#execution = execution;
     this.estimate = favorite.estimate;
+    execution.onReset(() => {
+      this.#lastWinner = undefined;
+    });
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
@@ -63,6 +73,7 @@ export class Race extends Operator {
       const winner = yield* this.#decide(favorite, rival);
       (winner === favorite ? rival : favorite).abandon();
       this.#winners.add(winner.plan);
+      this.#lastWinner = winner.plan;
       yield* winner.finish((rows) => this.emit(rows, sink));
     } finally {
       favorite.abandon();
@@ -74,11 +85,17 @@ export class Race extends Operator {
     let running = favorite;
     try {
       for (let budget = this.#headStart; ; budget *= 2) {
+        const allowance = this.#allowanceAgainstConflicts(budget);
+        // With an allowance, the rival is expected to win, so it saves the repetition of its reads.
+        if (allowance > 0) rival.isProbing = false;
+        if (allowance > 0 || budget > this.#headStart || this.#lastWinner === rival.plan) {
+          running = rival;
+          this.#hasRivalRun = true;
+          if (yield* rival.advance(Math.ceil(Math.max(RIVAL_SHARE * budget, allowance))))
+            return rival;
+        }
         running = favorite;
         if (yield* favorite.advance(budget)) return favorite;
-        running = rival;
-        this.#hasRivalRun = true;
-        if (yield* rival.advance(this.#rivalBudget(2 * budget))) return rival;
       }
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;
@@ -87,14 +104,15 @@ export class Race extends Operator {
     }
   }
 
-  /** Returns the keys that the rival may read before the favorite gets a budget of `keys`. */
-  #rivalBudget(keys: number): number {
-    const [, rival] = this.#plans;
-    const avoidsConflicts =
-      this.#execution.hasReadSet &&
-      keys > this.#unevenKeys &&
-      rival.estimate.cost < CONFLICT_AVOIDANCE_KEYS;
-    return Math.max(Math.ceil(RIVAL_SHARE * keys), avoidsConflicts ? CONFLICT_AVOIDANCE_KEYS : 0);
+  /** Returns the keys that rule 4 grants the rival before the favorite gets this `budget`. */
+  #allowanceAgainstConflicts(budget: number): number {
+    const { cost } = this.#plans[1].estimate;
+    // An allowance for every run of a subquery would multiply.
+    if (!this.#execution.hasReadSet || this.#lastWinner || cost > SMALL_RIVAL_KEYS) return 0;
+    if (budget > Math.max(this.#headStart, ESTIMATE_MARGIN * this.#expectedCost))
+      return SMALL_RIVAL_KEYS;
+    const promisesLittle = cost <= Math.max(NEGLIGIBLE_COST, GAIN_MIN * this.#expectedCost);
+    return promisesLittle ? ESTIMATE_MARGIN * Math.max(cost, NEGLIGIBLE_COST) : 0;
   }
 
   explain(execution: Execution): PlanNode {

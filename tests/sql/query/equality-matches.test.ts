@@ -29,6 +29,7 @@ const QUERIES = [
     `(SELECT count(*) ${OWN} AND shop = u.id % 2)`,
     `(SELECT count(*) ${OWN} AND EXISTS (SELECT 1 FROM items WHERE order_id = o.id AND price < u.id))`,
     '(SELECT count(*) FROM orders WHERE user_id IS u.boss)',
+    '(SELECT count(*) FROM orders WHERE likely(user_id = u.id))',
     '(SELECT count(*) FROM orders WHERE code = u.id)',
     '(SELECT count(*) FROM orders WHERE (user_id, amount) = (u.id, u.id % 13))',
     '(SELECT count(*) FROM users v WHERE v.email = u.email AND v.id < u.id)',
@@ -101,4 +102,11 @@ test.for([
   const value = `(SELECT sum(amount) ${OWN}), printf('%.${padding}c', 'x')`;
   const text = `${perUser(value)} WHERE id < 40 ORDER BY 2, 1`;
   expect(db.run(text).rows).toEqual(connectSqlite(TABLES).prepare(text).all());
+});
+
+test('a join on IS needs no more memory than a nested loop', () => {
+  const db = connect(TABLES, { limits: { memoryBytesMax: 36_000 } });
+  const join = 'SELECT count(*) FROM users u JOIN users v ON';
+  expect(db.run(`${join} NOT u.boss IS NOT v.boss`).rows).toEqual([[300n]]);
+  expect(db.run(`${join} u.boss IS v.boss`).rows).toEqual([[300n]]);
 });

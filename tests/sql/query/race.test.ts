@@ -1,7 +1,7 @@
 // A plan that reads in the order of ORDER BY, and expects to reach its LIMIT early, has a rival.
 
 import { describe, expect, test } from 'vitest';
-import { errorCode, TestDatabase } from '../storage/harness.ts';
+import { errorCode, requestsOf, TestDatabase } from '../storage/harness.ts';
 import { CountingDatabase } from './best-plan.ts';
 import { connectSqlite, fill } from './connect.ts';
 
@@ -65,6 +65,12 @@ describe.for(Object.entries(STATISTICS))('with %s statistics', ([, script]) => {
     expect(db.run(text + 10, []).keys).toBeLessThan(250);
   });
 
+  test('a view provides the order if a join multiplies its rows', () => {
+    const text = `SELECT v.id FROM (SELECT * FROM jobs WHERE created <= 150) v
+      JOIN jobs k ON k.priority = v.priority ORDER BY v.id LIMIT 20`;
+    expect(db.run(text, []).keys).toBeLessThan(200);
+  });
+
   test('a plan is suspended between the subqueries of two rows', () => {
     const near = '(SELECT count(*) FROM jobs k WHERE k.id BETWEEN j.id AND j.id + 99)';
     const text = `SELECT id FROM jobs j WHERE priority = 3 AND ${near} + (SELECT j.id) > 135
@@ -86,6 +92,12 @@ test('an empty queue is cheap to poll, whatever the statistics say', () => {
   expect(db.run(NEXT, []).keys).toBeLessThan(20);
 });
 
+test('a subquery starts with the plan that won its previous run', () => {
+  const db = new CountingDatabase(`${queue(300, 100)} ANALYZE`);
+  const { keys } = db.run(`SELECT (${NEXT.replace("'new'", 'j.body')}) FROM jobs j`, []);
+  expect(keys).toBeLessThan(450);
+});
+
 describe('conflicts', () => {
   const CLAIM = `UPDATE jobs SET state = 'running' WHERE id = (${NEXT})`;
   const outcome = (script: string, claim: string, concurrent: string) => {
@@ -95,10 +107,18 @@ describe('conflicts', () => {
     return errorCode(() => db.sql.run('COMMIT'));
   };
 
-  test.for([600, 40])('a claim does not conflict with %i finished jobs', (done) => {
-    const cleanup = "DELETE FROM jobs WHERE state = 'done'";
-    expect(outcome(queue(done, 100), CLAIM, cleanup)).toBeUndefined();
-  });
+  test.for([
+    [600, 100],
+    [3, 100],
+    [600, 400],
+    [40, 400],
+  ] as const)(
+    'a claim does not conflict with %i finished jobs before %i new ones',
+    ([done, pending]) => {
+      const cleanup = "DELETE FROM jobs WHERE state = 'done'";
+      expect(outcome(queue(done, pending), CLAIM, cleanup)).toBeUndefined();
+    },
+  );
 
   test('nor does a claim that is its own transaction', () => {
     const db = new TestDatabase(queue(300, 100));
@@ -108,19 +128,31 @@ describe('conflicts', () => {
     expect(db.connect({ onRequest }).run(CLAIM).changes).toBe(1);
   });
 
+  test('a claim from a short queue takes few round trips, which limits its conflicts', () => {
+    const db = new TestDatabase(`${queue(600, 100)} ANALYZE`);
+    expect(requestsOf(db, CLAIM).length).toBeLessThanOrEqual(6);
+  });
+
+  test('only the first run of a subquery reads extra keys to avoid conflicts', () => {
+    const db = new CountingDatabase(queue(20, 400));
+    const next = NEXT.replace('ORDER', 'AND +id > j.id ORDER');
+    const { keys } = db.run(`UPDATE jobs AS j SET body = (${next}) WHERE id <= 10`, []);
+    expect(keys).toBeLessThan(2000);
+  });
+
   describe.for([300, 1])('after %i finished jobs', (done) => {
     test.for([
       "UPDATE jobs SET state = 'new' WHERE id = 1",
       `UPDATE jobs SET created = 0 WHERE id = ${done + 90}`,
       "INSERT INTO jobs VALUES (9999, 'new', 0, 0, '')",
     ])('a claim conflicts with %s', (change) => {
-      expect(outcome(queue(done, 100), CLAIM, change)).toBe('FERRIS_CONFLICT');
+      expect(outcome(queue(done, 400), CLAIM, change)).toBe('FERRIS_CONFLICT');
     });
   });
 
   test('a subquery that the loser ran first is in the read set', () => {
     const claim = CLAIM.replace("= 'new'", 'IN (SELECT name FROM states WHERE is_open)');
-    expect(outcome(queue(300, 100), claim, 'UPDATE states SET is_open = 1')).toBe(
+    expect(outcome(queue(300, 400), claim, 'UPDATE states SET is_open = 1')).toBe(
       'FERRIS_CONFLICT',
     );
   });
