@@ -17,7 +17,7 @@ import type { Files, FilesSource, Volume } from '../env/files.ts';
 import { DirectoryCheck } from '../env/node/directory-check.ts';
 import { mountIgnoringLock, nodeFiles } from '../env/node/files-node.ts';
 import { formatPosition, notRetained, type Position, parsePosition } from '../lsm/change-log.ts';
-import { optionsOf } from './arguments.ts';
+import { copyOptions, optionsOf } from './arguments.ts';
 import type { Administration, Backend } from './backend.ts';
 import { Database } from './database.ts';
 import type { KeyEncoding, ValueEncoding } from './encoding.ts';
@@ -87,7 +87,7 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
   options?: WriteArchiveOptions,
 ): Promise<ArchivePoint> {
   const known = { follow: true, signal: true, onCaughtUp: true, onRetry: true } as const;
-  const given = optionsOf('writeArchive', options, known);
+  const given = copyOptions('writeArchive', options, known);
   const backend = Database.backendOf(db);
   const volume = await lockArchive(directory);
   let writer: ArchiveWriter | undefined;

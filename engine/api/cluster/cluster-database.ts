@@ -149,9 +149,10 @@ export class ClusterDatabase<
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
    */
   async coordinate(nodes: readonly NodeId[]): Promise<void> {
-    const result = await this.self().#administer({ admin: 'coordinate', nodes: [...nodes] });
+    const voters = [...nodes];
+    const result = await this.self().#administer({ admin: 'coordinate', nodes: voters });
     if (result === 'done') return;
-    const message = `cannot make ${nodes.join(', ')} the voters: a majority of them must be running as coordinators`;
+    const message = `cannot make ${voters.join(', ')} the voters: a majority of them must be running as coordinators`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
