@@ -26,6 +26,8 @@ export class Contender {
   readonly plan: Operator;
   /** True while its reads stay out of the read set. */
   isProbing: boolean;
+  /** The keys that it has read outside its subqueries. */
+  ownKeys = 0;
   readonly #execution: Execution;
   readonly #overhead: PlanActual;
   readonly #steps: Steps<void>;
@@ -142,6 +144,7 @@ export class Contender {
     const response = yield* request.kind === 'get'
       ? this.#read(request)
       : this.#continueScan(observable(request), available);
+    this.ownKeys += response?.length ?? 0;
     if (response && mustRepeat) this.#reads.push(observable(request));
     return response;
   }

@@ -163,7 +163,7 @@ export class HashJoin extends Join<Operator> {
     try {
       // If either input is empty, the other need not be read, so the cheaper one starts.
       if (!this.isLeft && !this.#usesFallback && inner.estimate.cost < outer.estimate.cost)
-        this.#table = yield* this.#readInner();
+        this.#table = yield* this.#readInnerEarly();
       const isEmpty = this.#table?.isEmpty && !this.#usesFallback;
       if ((isEmpty || (yield* this.joinOuterRows(sink, wanted))) && relation.isPreserved) {
         const { unmatched } = this.#table ?? (yield* this.#readInner());
@@ -222,6 +222,17 @@ export class HashJoin extends Join<Operator> {
       }
     }
     return yield* sink(rows, owners);
+  }
+
+  /** An error counts only if there is an outer row, because a guard may exclude all of them. */
+  *#readInnerEarly(): Steps<HashTable | undefined> {
+    try {
+      return yield* this.#readInner();
+    } catch (error) {
+      if (!isValueError(error)) throw error;
+      this.#memory.release();
+      return undefined;
+    }
   }
 
   *#readInner(): Steps<HashTable> {

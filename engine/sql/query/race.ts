@@ -36,7 +36,7 @@ const ESTIMATE_MARGIN = 4;
 /** Rule 4 does not apply to a larger rival. */
 const SMALL_RIVAL_KEYS = 25_000;
 
-/** What the planner expects of the favorite. */
+/** The planner's estimates for the favorite. */
 interface Expectation {
   /** The keys that it reads if every row matches. */
   readonly keysMin: number;
@@ -85,7 +85,7 @@ export class Race extends Operator {
     let running = favorite;
     try {
       for (let budget = this.#headStart; ; budget *= 2) {
-        const allowance = this.#allowanceAgainstConflicts(budget);
+        const allowance = this.#allowanceAgainstConflicts(favorite);
         // With an allowance, the rival is expected to win, so it saves the repetition of its reads.
         if (allowance > 0) rival.isProbing = false;
         if (allowance > 0 || budget > this.#headStart || this.#lastWinner === rival.plan) {
@@ -104,13 +104,13 @@ export class Race extends Operator {
     }
   }
 
-  /** Returns the keys that rule 4 grants the rival before the favorite gets this `budget`. */
-  #allowanceAgainstConflicts(budget: number): number {
+  /** Returns the keys that rule 4 grants the rival before the favorite's next turn. */
+  #allowanceAgainstConflicts(favorite: Contender): number {
     const { cost } = this.#plans[1].estimate;
     // An allowance for every run of a subquery would multiply.
     if (!this.#execution.hasReadSet || this.#lastWinner || cost > SMALL_RIVAL_KEYS) return 0;
-    if (budget > Math.max(this.#headStart, ESTIMATE_MARGIN * this.#expectedCost))
-      return SMALL_RIVAL_KEYS;
+    // That turn can double the favorite's keys.
+    if (2 * favorite.ownKeys > ESTIMATE_MARGIN * this.#expectedCost) return SMALL_RIVAL_KEYS;
     const promisesLittle = cost <= Math.max(NEGLIGIBLE_COST, GAIN_MIN * this.#expectedCost);
     return promisesLittle ? ESTIMATE_MARGIN * Math.max(cost, NEGLIGIBLE_COST) : 0;
   }

@@ -85,6 +85,12 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
       expect(db.run(`${start} ${where}`, ['{'])).toMatchObject({ rows: [], keys: 0 });
   });
 
+  test('a guard protects the inner table of a hash join, which may be read first', () => {
+    const text = `SELECT 1 FROM users u CROSS JOIN (SELECT id FROM kinds LIMIT 3) k ON k.id = u.plain
+      WHERE json_valid(?1) AND k.id = ?1 ->> 'id'`;
+    expect(db.run(text, ['{']).rows).toEqual([]);
+  });
+
   test('a function is not moved ahead of IN', () => {
     const text = `SELECT 1 FROM events e WHERE +${GUARDS[2]} AND ${USER} = 3`;
     expect(db.planOf(text, [])).toMatch(/Filter .*SubPlan.* AND .*body/);

@@ -140,6 +140,13 @@ describe('conflicts', () => {
     expect(keys).toBeLessThan(2000);
   });
 
+  test('the keys of subqueries are not mistaken for skipped rows', () => {
+    const db = new CountingDatabase(`${queue(600, 10)} ANALYZE; BEGIN`);
+    const near = '(SELECT count(*) FROM jobs k WHERE k.id BETWEEN j.id AND j.id + 49)';
+    const text = `SELECT ${near} FROM jobs j WHERE state = 'done' ORDER BY created LIMIT 3`;
+    expect(db.run(text, []).keys).toBeLessThan(300);
+  });
+
   describe.for([300, 1])('after %i finished jobs', (done) => {
     test.for([
       "UPDATE jobs SET state = 'new' WHERE id = 1",
