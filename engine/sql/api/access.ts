@@ -214,7 +214,7 @@ function readSchemaKey(
   return known.value;
 }
 
-/** Runs `readPage`. It returns a promise only if the values exceed `PAGE_BYTES`. */
+/** Runs `readPage`. It returns a promise only if the values exceed `PAUSE_BYTES`. */
 function readDirectly(
   reading: Generator<void, Entry[], void>,
   direct: DirectAccess,

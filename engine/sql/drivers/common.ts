@@ -1,7 +1,7 @@
 // The parts that every driver needs: answering a scan, applying a write request, and the errors for
 // misusing a connection.
 
-import { type DirectCursor, PAGE_BYTES } from '../../api/backend.ts';
+import type { DirectCursor } from '../../api/backend.ts';
 import { ByteRange, show } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { SlabAllocator } from '../../base/slab-allocator.ts';
@@ -31,6 +31,9 @@ export class SqlConflict extends FerrisError {
   }
 }
 
+/** The size of the values that a scan reads between pauses. */
+export const PAUSE_BYTES = 64 << 10;
+
 /** Holds short-lived copies, for which a buffer each would cost more than the read. */
 export const slabs: SlabAllocator = /* @__PURE__ */ new SlabAllocator(1 << 15);
 
@@ -41,7 +44,7 @@ export function scanRangeOf({ start, end, reverse, limit }: ScanRequest): ScanRa
 
 /**
  * Answers a scan request from a cursor over `scanRangeOf(request)`, and closes the cursor. It pauses
- * after every `PAGE_BYTES` of values, so that the driver can yield to the event loop.
+ * after every `PAUSE_BYTES` of values, so that the driver can yield to the event loop.
  * @param state the transaction, if any, whose writes must not affect the range
  */
 export function* readPage(
@@ -54,7 +57,7 @@ export function* readPage(
   const value = new ByteRange();
   let count = 0;
   let sizeBytes = 0;
-  let pauseAtBytes = PAGE_BYTES;
+  let pauseAtBytes = PAUSE_BYTES;
   try {
     const scanned = state?.scan(request, reverse, limit, isTracked(source)).scanned;
     while (sizeBytes <= bytesMax && cursor.next()) {
@@ -65,7 +68,7 @@ export function* readPage(
       else entries.push([slabs.copy(cursor.key), cursor.value]);
       sizeBytes += value.end - value.start;
       if (sizeBytes < pauseAtBytes) continue;
-      pauseAtBytes = sizeBytes + PAGE_BYTES;
+      pauseAtBytes = sizeBytes + PAUSE_BYTES;
       yield;
     }
     const last = count < limit ? undefined : entries.at(-1);

@@ -1,12 +1,12 @@
 // Counts the work that a statement does on a store in this thread, which timing cannot test.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { PAGE_BYTES } from '../../../engine/api/backend.ts';
 import { SlabAllocator } from '../../../engine/base/slab-allocator.ts';
 import { KeyBuffer } from '../../../engine/lsm/cursor.ts';
 import { Scan } from '../../../engine/lsm/scan.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import { Block } from '../../../engine/lsm/table/block.ts';
+import { PAUSE_BYTES } from '../../../engine/sql/drivers/common.ts';
 import { sqlDatabase } from '../../../engine/sql/index.ts';
 import { ValueReader } from '../../../engine/sql/storage/codec.ts';
 import { memoryFiles, open } from '../../../package/node.ts';
@@ -121,7 +121,7 @@ async function openWide() {
   const { db, sql, clock } = await openUsers();
   await sql.exec('CREATE TABLE wide (id INTEGER PRIMARY KEY, body TEXT)');
   for (let id = 1; id <= WIDE_ROWS; id++)
-    await sql`INSERT INTO wide VALUES (${id}, ${'x'.repeat(PAGE_BYTES)})`;
+    await sql`INSERT INTO wide VALUES (${id}, ${'x'.repeat(PAUSE_BYTES)})`;
   const decode = vi.spyOn(ValueReader.prototype, 'value');
   const startMs = performance.now();
   clock.mockImplementation(() => startMs + 10 * decode.mock.calls.length);
