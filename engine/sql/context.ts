@@ -10,7 +10,7 @@ import type { Row } from './values/value.ts';
 /** The tuple `('sql')`. */
 export const DEFAULT_PREFIX: Uint8Array = Uint8Array.of(0x02, 0x73, 0x71, 0x6c, 0x00);
 
-/** The IDs that a connection has reserved for one table and not yet used (change/ids.ts). */
+/** The IDs that a connection has reserved for one table and not yet used (modify/ids.ts). */
 export interface IdBlock {
   next: bigint;
   /** The first ID after the block. The block is empty if `next` is not below it. */
@@ -43,7 +43,7 @@ export interface Session {
   load?: LoadMark;
 }
 
-/** The values of a deferred foreign key that COMMIT must check (change/deferred-keys.ts). */
+/** The values of a deferred foreign key that COMMIT must check (modify/deferred-keys.ts). */
 export interface DeferredCheck {
   readonly child: Table;
   readonly foreignKey: ForeignKey;
@@ -83,7 +83,7 @@ export interface SqlContext {
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; descriptor: Descriptor }>;
   /**
    * The last plan of each SELECT and INSERT, which is kept for as long as the syntax tree is. Only
-   * query/plan-cache.ts and change/insert.ts know the types of the plans.
+   * query/plan-cache.ts and modify/insert.ts know the types of the plans.
    */
   readonly plans: WeakMap<Select | Insert, unknown>;
   /** The number of times that this client has stored statistics. Older cached plans are replaced. */
@@ -131,7 +131,7 @@ export function createSession(): Session {
 
 /**
  * Returns the context for all statements of one attempt at a transaction. It shares the session and
- * the caches. The driver must run `checkDeferredKeys` (change/deferred-keys.ts) before it commits.
+ * the caches. The driver must run `checkDeferredKeys` (modify/deferred-keys.ts) before it commits.
  * @param ageMsMax the transaction's time limit
  */
 export function transactionContext(

@@ -21,7 +21,7 @@ export type {
 export { type SqlOptions, sqlDatabase } from './database.ts';
 export { type Position, SqlError } from './errors.ts';
 export type { SqlLimits } from './limits.ts';
-export type { IndexAdvice, OperatorName, PlanActual, PlanNode } from './plan/plan-node.ts';
+export type { IndexAdvice, OperatorName, PlanActual, PlanNode } from './plan/explain/plan-node.ts';
 export type { CellType, DecimalMark } from './transfer/cells.ts';
 export type { CsvFormatOptions } from './transfer/column-survey.ts';
 export { type DumpSqlOptions, dumpSql } from './transfer/dump.ts';

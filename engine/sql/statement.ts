@@ -1,12 +1,12 @@
 // The executor's entry point: runs one parsed statement as a sequence of requests (requests.ts).
 
-import { type Change, runChange } from './change/change.ts';
-import { planInsert } from './change/insert.ts';
-import { planSequenceChange, SEQUENCE_TABLE_NAME } from './change/sequence-table.ts';
-import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
-import type { PlanActual, PlanNode } from './plan/plan-node.ts';
+import { type Change, runChange } from './modify/change.ts';
+import { planInsert } from './modify/insert.ts';
+import { planSequenceChange, SEQUENCE_TABLE_NAME } from './modify/sequence-table.ts';
+import { planUpdateOrDelete } from './modify/update-delete.ts';
+import type { PlanActual, PlanNode } from './plan/explain/plan-node.ts';
 import {
   Execution,
   forEachBatch,

@@ -5,8 +5,8 @@
 // missing. Values are identical only if their types and bytes are, whatever the collation.
 
 import { createHash } from 'node:crypto';
-import { keyValues } from '../../../engine/sql/change/references.ts';
 import { SQL_KEY_BYTES_MAX } from '../../../engine/sql/limits.ts';
+import { keyValues } from '../../../engine/sql/modify/references.ts';
 import { getKeys, type Steps } from '../../../engine/sql/requests.ts';
 import { matchingKey } from '../../../engine/sql/storage/keys.ts';
 import { rowDecoder, rowKeyOfEntry } from '../../../engine/sql/storage/rows.ts';

@@ -2,7 +2,8 @@
 // order of the inserts. Those of the restored tables still identify a row's parents if a migration
 // has dropped the constraint.
 
-import { PendingWrites } from '../../../engine/sql/change/pending-writes.ts';
+import type { SqlContext } from '../../../engine/sql/context.ts';
+import { PendingWrites } from '../../../engine/sql/modify/pending-writes.ts';
 import {
   keyValues,
   matchId,
@@ -10,8 +11,7 @@ import {
   resolveReference,
   violation,
   withoutParents,
-} from '../../../engine/sql/change/references.ts';
-import type { SqlContext } from '../../../engine/sql/context.ts';
+} from '../../../engine/sql/modify/references.ts';
 import type { Steps } from '../../../engine/sql/requests.ts';
 import { referencedKey, type Table } from '../../../engine/sql/storage/schema.ts';
 import type { Row } from '../../../engine/sql/values/value.ts';

@@ -2,13 +2,13 @@
 
 import { DISCARD } from '../../../engine/sql/api/collector.ts';
 import { bind } from '../../../engine/sql/api/script.ts';
-import { idAfterLastRow } from '../../../engine/sql/change/ids.ts';
-import { commitSeparately } from '../../../engine/sql/change/retry.ts';
-import { readSequence, sequenceWrite } from '../../../engine/sql/change/sequences.ts';
 import { type SqlContext, transactionContext } from '../../../engine/sql/context.ts';
 import { driverOf } from '../../../engine/sql/database.ts';
 import type { SqlDatabase } from '../../../engine/sql/index.ts';
-import { ROWID_NAMES } from '../../../engine/sql/plan/relation.ts';
+import { idAfterLastRow } from '../../../engine/sql/modify/ids.ts';
+import { commitSeparately } from '../../../engine/sql/modify/retry.ts';
+import { readSequence, sequenceWrite } from '../../../engine/sql/modify/sequences.ts';
+import { ROWID_NAMES } from '../../../engine/sql/plan/resolve/relation.ts';
 import { type Steps, write as writeKeys } from '../../../engine/sql/requests.ts';
 import { executeStatement } from '../../../engine/sql/statement.ts';
 import { readTable } from '../../../engine/sql/storage/catalog.ts';

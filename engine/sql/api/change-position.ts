@@ -16,12 +16,12 @@ import { readBatch } from '../../lsm/batch.ts';
 import type { Position } from '../../lsm/change-log.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_PUT } from '../../lsm/entry.ts';
 import { spansMeet } from '../../lsm/key-span.ts';
-import { startsWith } from '../changes/decoder.ts';
-import type { TableLayout } from '../changes/table-layout.ts';
 import { isTable } from '../storage/catalog.ts';
 import { decodeValues } from '../storage/codec.ts';
 import { decodeDescriptor } from '../storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
+import { startsWith } from '../streams/decoder.ts';
+import type { TableLayout } from '../streams/table-layout.ts';
 
 /** The start of a stream. A copy has no position, and a position of the log alone has no tables. */
 export interface Start {

@@ -11,11 +11,11 @@ import {
 import { readLog } from '../../api/read-log.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { formatPosition } from '../../lsm/change-log.ts';
-import { ChangeDecoder, type DecodedChange } from '../changes/decoder.ts';
-import { layoutOf, type TableLayout } from '../changes/table-layout.ts';
 import type { TransactDriver } from '../drivers/transact.ts';
 import { listTables } from '../storage/catalog.ts';
 import { prefixRange } from '../storage/keys.ts';
+import { ChangeDecoder, type DecodedChange } from '../streams/decoder.ts';
+import { layoutOf, type TableLayout } from '../streams/table-layout.ts';
 import { formatSchema, parseStart, type Start, tablesAt } from './change-position.ts';
 import { DISCARD } from './collector.ts';
 import type { SqlChange, TableChange } from './types.ts';

@@ -6,7 +6,7 @@ import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
 import type { Transaction } from '../../api/transaction.ts';
 import type { SqlLimits } from '../limits.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 
 /**
  * A value that can be bound to a parameter. A safe integer or a bigint is an INTEGER, any other

@@ -14,9 +14,9 @@ import type { Store } from '../../lsm/store.ts';
 import type { Committer } from '../../txn/committer.ts';
 import { StoreTransaction } from '../../txn/store-transaction.ts';
 import type { Isolation } from '../../txn/transaction-state.ts';
-import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
 import type { SqlLimits } from '../limits.ts';
+import { checkDeferredKeys } from '../modify/deferred-keys.ts';
 import {
   type Entry,
   isTracked,

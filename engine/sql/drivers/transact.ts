@@ -24,9 +24,9 @@ import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/ac
 import { InsertQueues } from '../api/insert-queues.ts';
 import { OuterWrites } from '../api/outer-writes.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
-import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createSession, type SqlContext, transactionContext } from '../context.ts';
 import { resolveLimits } from '../limits.ts';
+import { checkDeferredKeys } from '../modify/deferred-keys.ts';
 import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement } from '../syntax/ast.ts';

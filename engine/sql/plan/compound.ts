@@ -11,11 +11,11 @@ import type { Expression, Select } from '../syntax/ast.ts';
 import { isConstant, withoutCollate } from '../syntax/walk.ts';
 import { comparisonAffinity } from '../values/affinity.ts';
 import type { Collations } from '../values/order.ts';
-import { heldRowsCost } from './cost.ts';
-import { factsOf } from './facts.ts';
-import type { RelationColumn, ResolvedQuery } from './relation.ts';
-import { type QueryScope, sortKey } from './scope.ts';
-import { ordinalPosition } from './select-list.ts';
+import { heldRowsCost } from './optimize/cost.ts';
+import { factsOf } from './optimize/facts.ts';
+import type { RelationColumn, ResolvedQuery } from './resolve/relation.ts';
+import { type QueryScope, sortKey } from './resolve/scope.ts';
+import { ordinalPosition } from './resolve/select-list.ts';
 
 export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuery {
   const { execution } = scope;

@@ -32,23 +32,28 @@ import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { plainValues } from '../syntax/queries.ts';
 import { withoutCollate } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import type { OrderRequest } from './access-path.ts';
 import { type ResolvedLimit, resolveCompound, resolveLimit, sorted } from './compound.ts';
-import { Condition } from './conditions.ts';
-import { heldRowsCost, rowsCost } from './cost.ts';
-import { factsOf } from './facts.ts';
-import { addRelations, planConditions } from './from.ts';
 import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
-import { simplifyLeftJoins } from './outer-joins.ts';
+import type { OrderRequest } from './optimize/access-path.ts';
+import { Condition } from './optimize/conditions.ts';
+import { heldRowsCost, rowsCost } from './optimize/cost.ts';
+import { factsOf } from './optimize/facts.ts';
+import { addRelations, planConditions } from './resolve/from.ts';
 import type {
   OfferedOrder,
   PlanRequest,
   RelationColumn,
   ResolvedQuery,
   Restriction,
-} from './relation.ts';
-import { type Clause, type ExpressionScope, QueryScope, sortKey } from './scope.ts';
-import { aliasPosition, type Output, ordinalPosition, planSelectList } from './select-list.ts';
+} from './resolve/relation.ts';
+import { type Clause, type ExpressionScope, QueryScope, sortKey } from './resolve/scope.ts';
+import {
+  aliasPosition,
+  type Output,
+  ordinalPosition,
+  planSelectList,
+} from './resolve/select-list.ts';
+import { simplifyLeftJoins } from './rewrite/outer-joins.ts';
 import { hasAggregateInWindow, planWindows } from './windows.ts';
 
 const VALUES: Clause = {

@@ -17,7 +17,7 @@ import {
   isMinOrMax,
   returnsJson,
 } from '../expression/aggregates.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import type { Steps } from '../requests.ts';
 import { ascending, type Collations, collatedHashKey, compareRows } from '../values/order.ts';
 import type { Row } from '../values/value.ts';

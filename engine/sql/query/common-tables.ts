@@ -9,7 +9,7 @@
 // Rows that leave the queue are returned, and become the work table, which is what the step reads
 // as `reports`. The step's rows enter the queue, and the query ends when the queue is empty.
 
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Collations, ColumnOrder } from '../values/order.ts';
 import type { Row } from '../values/value.ts';

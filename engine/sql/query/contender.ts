@@ -1,7 +1,7 @@
 // One run of a plan in a race (race.ts). It stands between the plan and the driver, so that it can
 // suspend the plan at a budget of keys, hold back its rows, and keep its reads out of the read set.
 
-import type { PlanActual } from '../plan/plan-node.ts';
+import type { PlanActual } from '../plan/explain/plan-node.ts';
 import {
   type Entry,
   isTracked,

@@ -1,8 +1,8 @@
 // Reads a table whose rows are computed. In `FROM posts, json_each(posts.tags)`, the argument
 // depends on another table, so a Lookup Join calls the function for each row of that table.
 
-import type { PlanNode } from '../plan/plan-node.ts';
-import type { Relation } from '../plan/relation.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
+import type { Relation } from '../plan/resolve/relation.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';

@@ -10,9 +10,9 @@
 // the remaining runs use the original plan.
 
 import { SqlError } from '../errors.ts';
-import { formatConjunction } from '../plan/format-expression.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
-import { probeRows } from '../plan/probe.ts';
+import { formatConjunction } from '../plan/explain/format-expression.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
+import { probeRows } from '../plan/optimize/probe.ts';
 import type { Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';

@@ -2,8 +2,8 @@
 
 import { isValueError } from '../errors.ts';
 import { type Conversion, convert } from '../expression/comparisons.ts';
-import type { Guards } from '../plan/guards.ts';
-import type { Relation } from '../plan/relation.ts';
+import type { Guards } from '../plan/optimize/guards.ts';
+import type { Relation } from '../plan/resolve/relation.ts';
 import type { Steps } from '../requests.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';

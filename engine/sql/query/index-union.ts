@@ -8,8 +8,8 @@
 // satisfies returns it, so the operator need not remember the rows that it has returned.
 
 import { isValueError } from '../errors.ts';
-import type { Guards } from '../plan/guards.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
+import type { Guards } from '../plan/optimize/guards.ts';
 import type { Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';

@@ -5,14 +5,14 @@
 //   yield* sendRows(query);                                          // or forEachBatch
 //   const plan = query.explain();                                    // has `actual` if `analyze`
 
-import { splitConditions } from '../plan/conditions.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { planFrom } from '../plan/joins.ts';
-import { viewColumns } from '../plan/named-queries.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
-import type { PlanRequest, RelationColumn } from '../plan/relation.ts';
-import { type Clause, QueryScope } from '../plan/scope.ts';
+import { splitConditions } from '../plan/optimize/conditions.ts';
+import { viewColumns } from '../plan/resolve/named-queries.ts';
+import type { PlanRequest, RelationColumn } from '../plan/resolve/relation.ts';
+import { type Clause, QueryScope } from '../plan/resolve/scope.ts';
+import { readTables } from '../plan/resolve/tables.ts';
 import { resolveQuery } from '../plan/select.ts';
-import { readTables } from '../plan/tables.ts';
 import type { Steps } from '../requests.ts';
 import { foldName, type Table } from '../storage/schema.ts';
 import type { Expression, Name, Select } from '../syntax/ast.ts';
@@ -21,7 +21,7 @@ import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
 import { explainSubplans, type Operator, type PlannedExpression, project } from './operator.ts';
 
-export { planRows } from '../plan/plan-node.ts';
+export { planRows } from '../plan/explain/plan-node.ts';
 export { Execution } from './execution.ts';
 
 export interface Query {

@@ -9,9 +9,9 @@
 // A hash join changes to lookups if the statement is running out of memory and there is an index.
 
 import { isValueError } from '../errors.ts';
-import { formatConjunction } from '../plan/format-expression.ts';
-import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
-import type { Relation } from '../plan/relation.ts';
+import { formatConjunction } from '../plan/explain/format-expression.ts';
+import type { OperatorName, PlanNode } from '../plan/explain/plan-node.ts';
+import type { Relation } from '../plan/resolve/relation.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount } from './execution.ts';

@@ -9,8 +9,8 @@
 import { compareBytes } from '../../base/bytes.ts';
 import { isValueError } from '../errors.ts';
 import { evaluateSteps } from '../expression/compile.ts';
-import type { AccessPath, KeyCondition } from '../plan/access-path.ts';
-import type { Term } from '../plan/conditions.ts';
+import type { AccessPath, KeyCondition } from '../plan/optimize/access-path.ts';
+import type { Term } from '../plan/optimize/conditions.ts';
 import type { KeyRange, Steps } from '../requests.ts';
 import { keyRange, matchingKey } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
@@ -18,7 +18,7 @@ import { applyAffinity } from '../values/affinity.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { hasSubquery, type PlannedExpression } from './operator.ts';
 
-/** Reports whether a guard makes it unnecessary to compute a value (plan/guards.ts). */
+/** Reports whether a guard makes it unnecessary to compute a value (plan/optimize/guards.ts). */
 export type GuardTest = (value: PlannedExpression, outer: Row) => Steps<boolean>;
 
 /** Thrown if a value of a term cannot be computed, and no guard excludes it. */

@@ -12,7 +12,7 @@
 import { isValueError, type SqlError } from '../errors.ts';
 import { type CompiledExpression, evaluateSteps } from '../expression/compile.ts';
 import type { Evaluator } from '../expression/scope.ts';
-import type { OperatorName, PlanActual, PlanNode } from '../plan/plan-node.ts';
+import type { OperatorName, PlanActual, PlanNode } from '../plan/explain/plan-node.ts';
 import { finished, type Steps } from '../requests.ts';
 import type { Expression } from '../syntax/ast.ts';
 import { isTrue } from '../values/convert.ts';
@@ -55,7 +55,7 @@ export interface Description {
   expressions?: readonly PlannedExpression[];
 }
 
-/** What the planner expects of an operator. The cost includes that of its inputs (plan/cost.ts). */
+/** What the planner expects of an operator. The cost includes that of its inputs (plan/optimize/cost.ts). */
 export interface Estimate {
   readonly rows: number;
   readonly cost: number;

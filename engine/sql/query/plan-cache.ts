@@ -4,14 +4,14 @@
 // without one. The statement is planned again if:
 //
 // - a descriptor has changed
-// - the estimates from which the plan was chosen are old, or do not suit the parameters (plan/facts.ts)
+// - the estimates from which the plan was chosen are old, or do not suit the parameters (plan/optimize/facts.ts)
 // - the plan is in use, or its last run did not finish, because operators hold the state of a run
 // - the plan is large enough to count toward the memory limit
 // - the planner used the value of a parameter, as it does to choose a partial index
 
 import type { SqlContext } from '../context.ts';
-import { type Facts, factsByExecution } from '../plan/facts.ts';
-import { type DescriptorRead, readTables } from '../plan/tables.ts';
+import { type Facts, factsByExecution } from '../plan/optimize/facts.ts';
+import { type DescriptorRead, readTables } from '../plan/resolve/tables.ts';
 import type { Steps } from '../requests.ts';
 import { readDescriptor } from '../storage/catalog.ts';
 import type { Descriptor } from '../storage/schema.ts';

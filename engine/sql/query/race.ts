@@ -18,7 +18,7 @@
 // 5. A plan that fails, for example by exceeding the memory limit, leaves the race to the other.
 
 import { SqlError } from '../errors.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import type { Steps } from '../requests.ts';
 import { Contender } from './contender.ts';
 import type { Execution } from './execution.ts';

@@ -10,8 +10,8 @@
 import type { ByteRange } from '../../base/bytes.ts';
 import { isValueError } from '../errors.ts';
 import type { Evaluator } from '../expression/scope.ts';
-import type { AccessPath } from '../plan/access-path.ts';
-import type { Relation } from '../plan/relation.ts';
+import type { AccessPath } from '../plan/optimize/access-path.ts';
+import type { Relation } from '../plan/resolve/relation.ts';
 import { ColumnReader } from '../storage/rows.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';

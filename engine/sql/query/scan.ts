@@ -14,15 +14,15 @@
 import { ByteRange, copyAt, hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { isValueError } from '../errors.ts';
+import type { IndexAdvice, OperatorName, PlanNode } from '../plan/explain/plan-node.ts';
 import {
   type AccessPath,
   formatKeyConditions,
   termsOf,
   withoutTerms,
-} from '../plan/access-path.ts';
-import type { Guards } from '../plan/guards.ts';
-import type { IndexAdvice, OperatorName, PlanNode } from '../plan/plan-node.ts';
-import type { Relation } from '../plan/relation.ts';
+} from '../plan/optimize/access-path.ts';
+import type { Guards } from '../plan/optimize/guards.ts';
+import type { Relation } from '../plan/resolve/relation.ts';
 import {
   type Entry,
   type EntryReader,
@@ -207,7 +207,7 @@ export class Scan extends Operator {
     return batch.size === 0 || (yield* flush());
   }
 
-  /** Filters the rows that were read without one of the path's terms (plan/guards.ts). */
+  /** Filters the rows that were read without one of the path's terms (plan/optimize/guards.ts). */
   *#testAsWritten(rows: Row[], owner: number, sink: JoinSink): Steps<boolean> {
     const matches = yield* this.#guards.filter(rows);
     return yield* sink(matches, new Array(matches.length).fill(owner));

@@ -1,7 +1,7 @@
 // Set operations. UNION ALL streams one input after the other. UNION, INTERSECT and EXCEPT remove
 // duplicates, so they read all of their inputs before they return a row.
 
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import type { Steps } from '../requests.ts';
 import type { SetOperator } from '../syntax/ast.ts';
 import { ascending, type Collations, collatedHashKey, compareRows } from '../values/order.ts';

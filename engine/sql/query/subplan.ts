@@ -1,7 +1,7 @@
 // A subquery in an expression: a scalar subquery, IN (SELECT ...) or EXISTS.
 
 import { isValueError, type SqlError } from '../errors.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';

@@ -7,7 +7,7 @@ import {
   type Partition,
   WINDOW_FUNCTIONS,
 } from '../expression/window-functions.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
+import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { PAUSE, type Steps } from '../requests.ts';
 import type { Frame, WindowCall } from '../syntax/ast.ts';
 import { applyAffinity } from '../values/affinity.ts';

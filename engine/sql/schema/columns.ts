@@ -1,10 +1,10 @@
 // ADD COLUMN and DROP COLUMN. Both change only descriptors, and leave the stored rows as they are
 // (storage/rows.ts). The exception is a generated column, whose value is written to every row.
 
-import { PendingWrites } from '../change/pending-writes.ts';
-import { checkRow, computeGenerated, storedValue } from '../change/row-rules.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
+import { PendingWrites } from '../modify/pending-writes.ts';
+import { checkRow, computeGenerated, storedValue } from '../modify/row-rules.ts';
 import { Execution } from '../query/index.ts';
 import { type Steps, scanAll, scanPage, write } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';

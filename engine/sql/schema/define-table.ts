@@ -1,10 +1,10 @@
 // Validates the columns and constraints of CREATE TABLE and ADD COLUMN, and turns them into a
 // table's definition. Nothing here reads or writes the catalog.
 
-import { compileGenerated } from '../change/row-rules.ts';
 import { invalid, SqlError, unsupported } from '../errors.ts';
 import type { Environment } from '../expression/scope.ts';
 import { COLUMNS_MAX } from '../limits.ts';
+import { compileGenerated } from '../modify/row-rules.ts';
 import { compileRule } from '../storage/expressions.ts';
 import {
   type Column,

@@ -14,11 +14,11 @@
 // statement again resumes an interrupted build. See docs/decisions/0039.
 
 import { compareBytes } from '../../base/bytes.ts';
-import { PendingWrites } from '../change/pending-writes.ts';
-import { commitSeparately } from '../change/retry.ts';
-import { addEntry, checkKeySize, isUnique } from '../change/table-writer.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid, SqlError } from '../errors.ts';
+import { PendingWrites } from '../modify/pending-writes.ts';
+import { commitSeparately } from '../modify/retry.ts';
+import { addEntry, checkKeySize, isUnique } from '../modify/table-writer.ts';
 import {
   type Entry,
   getKeys,

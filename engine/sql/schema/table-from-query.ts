@@ -1,12 +1,12 @@
 // CREATE TABLE ... AS. The table has a column for each result of the query, with the same affinity,
 // and no constraints. Its descriptor and its rows are written together.
 
-import { StatementIds } from '../change/ids.ts';
-import { PendingWrites } from '../change/pending-writes.ts';
-import { convertRow } from '../change/row-rules.ts';
 import type { SqlContext } from '../context.ts';
-import { TYPE_NAMES } from '../plan/named-queries.ts';
-import { withKeys } from '../plan/relation.ts';
+import { StatementIds } from '../modify/ids.ts';
+import { PendingWrites } from '../modify/pending-writes.ts';
+import { convertRow } from '../modify/row-rules.ts';
+import { TYPE_NAMES } from '../plan/resolve/named-queries.ts';
+import { withKeys } from '../plan/resolve/relation.ts';
 import { Execution, forEachBatch, planSelect, type Query } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { rowKey, rowValue } from '../storage/rows.ts';

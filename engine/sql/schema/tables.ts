@@ -1,10 +1,10 @@
 // CREATE and DROP for tables and views. Each is an ordinary transaction on the catalog. Dropping a
 // table deletes one range of keys, however large the table is.
 
-import { sequenceWrite } from '../change/sequences.ts';
-import { deleteBeforeDrop } from '../change/update-delete.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
+import { sequenceWrite } from '../modify/sequences.ts';
+import { deleteBeforeDrop } from '../modify/update-delete.ts';
 import { Execution } from '../query/index.ts';
 import { getKeys, type SqlWrite, type Steps, write } from '../requests.ts';
 import { CATALOG, isTable, isView, readDescriptor, readRelation } from '../storage/catalog.ts';

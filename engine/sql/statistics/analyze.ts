@@ -9,9 +9,9 @@
 //    if they would use up the time limit of the caller's transaction.
 
 import { type ErrorCode, isFerrisError } from '../../base/errors.ts';
-import { commitSeparately } from '../change/retry.ts';
 import type { SqlContext } from '../context.ts';
-import { probeRows } from '../plan/probe.ts';
+import { commitSeparately } from '../modify/retry.ts';
+import { probeRows } from '../plan/optimize/probe.ts';
 import { type Steps, write } from '../requests.ts';
 import { readIndex } from '../schema/indexes.ts';
 import { listTables, readTable } from '../storage/catalog.ts';

@@ -6,7 +6,7 @@
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
-import { probeRows } from '../plan/probe.ts';
+import { probeRows } from '../plan/optimize/probe.ts';
 import { type Entry, type KeyRange, PAUSE, rangeAfter, type Steps, scanPage } from '../requests.ts';
 import { ValueReader } from '../storage/codec.ts';
 import { readPart } from '../storage/key-parts.ts';

@@ -1,8 +1,8 @@
 // The pragmas that read whole tables to verify them.
 
-import { foreignKeyViolations } from '../change/foreign-key-check.ts';
 import type { SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
+import { foreignKeyViolations } from '../modify/foreign-key-check.ts';
 import { Execution } from '../query/execution.ts';
 import { type Steps, scanAll } from '../requests.ts';
 import { isView, listTables, readRelation, requireTable } from '../storage/catalog.ts';

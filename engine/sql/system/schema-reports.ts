@@ -1,9 +1,9 @@
 // The pragmas that describe tables, indexes and foreign keys. As in SQLite, a name that does not
 // exist produces no rows.
 
-import { idColumn } from '../change/row-rules.ts';
 import type { SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
+import { idColumn } from '../modify/row-rules.ts';
 import type { Steps } from '../requests.ts';
 import {
   isTable,

@@ -1,9 +1,9 @@
 // The tables that describe the database: sqlite_master, sqlite_sequence, and a table function for
 // each pragma that returns rows. Their rows are computed from the catalog whenever they are read.
 
-import { readSequences } from '../change/sequences.ts';
 import type { SqlContext } from '../context.ts';
 import { unsupported } from '../errors.ts';
+import { readSequences } from '../modify/sequences.ts';
 import type { Steps } from '../requests.ts';
 import { isView, listRelations } from '../storage/catalog.ts';
 import { foldName, type Table, type View } from '../storage/schema.ts';

@@ -15,9 +15,9 @@ import { formatPosition, type LoggedCommit, type Position } from '../../lsm/chan
 import { KIND_DELETE, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import type { ScanRange } from '../../lsm/scan.ts';
 import type { Store } from '../../lsm/store.ts';
-import { ChangeDecoder } from '../changes/decoder.ts';
 import { DEFAULT_PREFIX } from '../context.ts';
 import { dataPrefix } from '../storage/keys.ts';
+import { ChangeDecoder } from '../streams/decoder.ts';
 
 /** The changes to one table or, if `table` is null, to the keys outside SQL. */
 export interface Tally {

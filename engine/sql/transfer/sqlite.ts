@@ -4,11 +4,11 @@
 // hold after every statement. Otherwise, the dump turns them off, and must run on one connection.
 
 import { utf8 } from '../../base/bytes.ts';
-import { foreignKeyViolations } from '../change/foreign-key-check.ts';
-import { WRITE_OVERHEAD_BYTES } from '../change/pending-writes.ts';
-import { readSequence } from '../change/sequences.ts';
 import type { SqlContext } from '../context.ts';
 import { DEFAULT_LIMITS } from '../limits.ts';
+import { foreignKeyViolations } from '../modify/foreign-key-check.ts';
+import { WRITE_OVERHEAD_BYTES } from '../modify/pending-writes.ts';
+import { readSequence } from '../modify/sequences.ts';
 import { type Steps, scanAll } from '../requests.ts';
 import { dataPrefix, prefixRange } from '../storage/keys.ts';
 import { rowDecoder } from '../storage/rows.ts';

@@ -1,6 +1,6 @@
 // The wording of index advice, and of the comparison after the reader has tried an index.
 
-import type { IndexAdvice } from '../../../engine/sql/plan/plan-node.ts';
+import type { IndexAdvice } from '../../../engine/sql/plan/explain/plan-node.ts';
 import { grouped } from '../../kit/ui/format.ts';
 import { counted, durationText } from './counted.ts';
 import type { Cost, Trial, Tuning } from './events.ts';

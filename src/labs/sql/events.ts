@@ -1,7 +1,7 @@
 // The events of the SQL lab. They summarize the simulator's trace, which has thousands of events
 // for one large statement. They are plain JSON, because they pass from a worker to the page.
 
-import type { IndexAdvice, PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { IndexAdvice, PlanNode } from '../../../engine/sql/plan/explain/plan-node.ts';
 import type { Connection, ImportAction, OpenAction } from './actions.ts';
 
 /** The keys of a table's rows or of one of its indexes. */

@@ -1,6 +1,6 @@
 // Folds the lab's events into the state that it draws.
 
-import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../engine/sql/plan/explain/plan-node.ts';
 import type { Recorded } from '../../kit/engine.ts';
 import type { Connection, ImportAction, OpenAction } from './actions.ts';
 import {

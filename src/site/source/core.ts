@@ -54,9 +54,9 @@ const PARTS: Record<string, Record<string, string>> = {
   },
   SQL: {
     'engine/sql/storage/keys.ts': 'how rows and index entries become keys',
-    'engine/sql/plan/access-path.ts': 'choosing an index',
+    'engine/sql/plan/optimize/access-path.ts': 'choosing an index',
     'engine/sql/query/join.ts': 'the join operators',
-    'engine/sql/change/table-writer.ts': 'how a write maintains indexes and checks constraints',
+    'engine/sql/modify/table-writer.ts': 'how a write maintains indexes and checks constraints',
   },
 };
 

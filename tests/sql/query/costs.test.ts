@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { Committer, MemoryFiles, Store } from '../../../engine/index.ts';
 import { type ConnectionOptions, SqlConnection } from '../../../engine/sql/drivers/store.ts';
-import { positionBetween } from '../../../engine/sql/plan/interpolate.ts';
-import { likeRanges } from '../../../engine/sql/plan/patterns.ts';
+import { positionBetween } from '../../../engine/sql/plan/optimize/interpolate.ts';
+import { likeRanges } from '../../../engine/sql/plan/optimize/patterns.ts';
 import { parse } from '../../../engine/sql/syntax/parse.ts';
 import type { SqlValue } from '../../../engine/sql/values/value.ts';
 

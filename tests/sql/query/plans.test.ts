@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { SqlConnection } from '../../../engine/sql/drivers/store.ts';
-import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../engine/sql/plan/explain/plan-node.ts';
 import { connect } from './connect.ts';
 
 /** 50 customers with 50 orders each. Every 10 consecutive orders share a value of `created`. */

@@ -11,7 +11,7 @@ import type {
   Values,
 } from './queries.ts';
 
-/** The treatment of a row that violates a constraint (change/conflicts.ts). */
+/** The treatment of a row that violates a constraint (modify/conflicts.ts). */
 export type Resolution = 'ABORT' | 'IGNORE' | 'REPLACE';
 
 export interface Insert extends Node {

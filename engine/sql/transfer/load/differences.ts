@@ -3,8 +3,8 @@
 // differ because versions of SQLite format numbers differently, because the application replaced a
 // function such as upper(), or because a column's type was edited after its rows were written.
 
-import { convertRow, storedValue } from '../../change/row-rules.ts';
 import { createContext } from '../../context.ts';
+import { convertRow, storedValue } from '../../modify/row-rules.ts';
 import { Execution } from '../../query/execution.ts';
 import { defineTable } from '../../schema/define-table.ts';
 import { tableOf } from '../../storage/descriptor.ts';

@@ -3,7 +3,7 @@
 //
 //     CHECK ("state" IN ("new", "done"))    becomes    CHECK ("state" IN ('new', 'done'))
 
-import { ROWID_NAMES } from '../../plan/relation.ts';
+import { ROWID_NAMES } from '../../plan/resolve/relation.ts';
 import { applyEdits, type TextEdit } from '../../schema/stored-text.ts';
 import { foldName } from '../../storage/schema.ts';
 import type { Name, Select, Statement } from '../../syntax/ast.ts';

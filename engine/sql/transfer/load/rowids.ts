@@ -6,7 +6,7 @@
 //     INTEGER(11)                      hidden             the key
 //     INT, INTEGER DESC, TEXT, (a, b)  hidden             an error
 
-import { ROWID_NAMES } from '../../plan/relation.ts';
+import { ROWID_NAMES } from '../../plan/resolve/relation.ts';
 import { foldName, type Table } from '../../storage/schema.ts';
 import { quoteName } from '../quote.ts';
 import type { SourceTable } from './source.ts';

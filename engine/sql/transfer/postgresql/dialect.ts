@@ -4,8 +4,8 @@
 // rows does not matter. The named indexes come first, because PostgreSQL generates the other names,
 // such as users_email_key, and avoids only those that already exist.
 
-import { readSequence } from '../../change/sequences.ts';
 import type { SqlContext } from '../../context.ts';
+import { readSequence } from '../../modify/sequences.ts';
 import type { Steps } from '../../requests.ts';
 import { type Column, declaredKey, type Index, type Table } from '../../storage/schema.ts';
 import { viewSql } from '../../storage/schema-sql.ts';

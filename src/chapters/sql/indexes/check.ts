@@ -1,6 +1,6 @@
 // Judges a pair of indexes by the number of keys that three queries read.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { extraKeyCauses } from '../../../kit/worlds/sql/cost-causes.ts';

@@ -1,6 +1,6 @@
 // Runs one query of the indexes figure on a new copy of the shop.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { ReadEvent, ResultEvent, ShownKey } from '../../../kit/worlds/sql/events.ts';
 import {
   openDatabase,

@@ -1,6 +1,6 @@
 // Judges a remedy for correlated columns by the number of keys that a join reads.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { firstMisestimate, misestimateText } from '../../../kit/worlds/sql/misestimate.ts';

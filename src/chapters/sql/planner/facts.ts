@@ -1,6 +1,6 @@
 // Measures the numbers and plans that the chapter quotes.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';

@@ -1,6 +1,6 @@
 // One query that either of two indexes can serve, on a table whose contents change after ANALYZE.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { keysRead, readsIn } from '../../../kit/worlds/sql/events.ts';
 import { openDatabase, planOf } from '../../../kit/worlds/sql/recorded-connection.ts';

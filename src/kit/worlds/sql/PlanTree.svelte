@@ -1,6 +1,6 @@
 <script lang="ts">
 // A query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { grouped } from '../../ui/format.ts';
 import { firstMisestimate } from './misestimate.ts';
 

@@ -1,7 +1,7 @@
 // Explains why a query with the correct result exceeded an exercise's budget. The plans come from
 // EXPLAIN ANALYZE, so that a verdict blames only the operators that did extra work.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 
 /** Returns a sentence for each operator that made the query read rows that it did not return. */
 export function extraKeyCauses(plan: PlanNode): string[] {

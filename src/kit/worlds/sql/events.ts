@@ -3,7 +3,7 @@
 // Events are plain JSON. Values are SQL literals, because JSON has no 64-bit integers, and keys are
 // hexadecimal strings, which sort in the same order as their bytes.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Source, SqlWrite } from '../../../../engine/sql/requests.ts';
 
 /** A stored key, and the values that it encodes. */

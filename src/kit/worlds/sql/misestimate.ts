@@ -1,7 +1,7 @@
 // Finds the operator at which a plan's estimates go badly wrong. An error spreads to every operator
 // that consumes the rows, so only the first one in the order of execution is worth a look.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { grouped } from '../../ui/format.ts';
 
 /** An estimate is badly wrong if it is off by this factor. */

@@ -1,6 +1,6 @@
 // Exercises run the reader's query on the page's own thread, so they inspect its plan first.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 
 export const GENERATES_ROWS = 'The query does not need recursion or a table-valued function.';
 

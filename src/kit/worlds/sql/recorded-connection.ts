@@ -7,7 +7,7 @@
 
 import { createContext } from '../../../../engine/sql/context.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Entry } from '../../../../engine/sql/requests.ts';
 import { isTable } from '../../../../engine/sql/storage/catalog.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';

@@ -1,6 +1,6 @@
 // A fresh database on which an exercise tries the reader's SQL.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { FerrisError, type Store } from '../../engine.ts';

@@ -4,7 +4,7 @@
 // runs before and after in transactions that are rolled back, and a query that other statements
 // followed is measured again before the index is built.
 
-import type { IndexAdvice, PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { IndexAdvice, PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
