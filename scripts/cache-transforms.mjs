@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto';
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { digestOf, ROOT, readInputs } from './cached-build.ts';
+import { digestOf, ROOT, readInputs } from '../src/build/cached-build.ts';
 
 const CACHE = join(ROOT, 'node_modules/.cache/transforms');
 const CONFIGURATION = ['astro.config.mjs', 'svelte.config.js'];

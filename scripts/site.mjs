@@ -24,7 +24,7 @@ const HEAP = [
   '--max-semi-space-size=128',
   '--initial-old-space-size=1024',
 ];
-const PREBUILD = 'scripts/prebuild.mjs';
+const PREBUILD = 'src/build/prebuild.mjs';
 
 /** Runs a script with this Node, and exits if it fails. */
 async function run(...args) {
@@ -45,7 +45,7 @@ switch (verb) {
     await Promise.all([run(PREBUILD, 'library', 'types'), run(PREBUILD, 'reference')]);
     // Astro needs the workers only after it has compiled the pages.
     await Promise.all([run(PREBUILD, 'workers', 'code'), run(ASTRO, 'build', ...options)]);
-    await run('scripts/check-links.mjs');
+    await run('src/build/check-links.mjs');
     if (!process.env.SITE_URL)
       console.log(
         `No SITE_URL was given, so the pages name ${site} as their home. To publish them, build with SITE_URL=https://example.org`,

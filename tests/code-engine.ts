@@ -1,7 +1,7 @@
 // Opens the instrumented engine in Node, as src/kit/code/open-engine.ts does in a browser.
 
 import { Worker as Thread } from 'node:worker_threads';
-import { prebuilt } from '../scripts/prebuild.mjs';
+import { prebuilt } from '../src/build/prebuild.mjs';
 import { connect } from '../src/kit/code/connect.ts';
 import type { CodeEngine } from '../src/kit/code/protocol.ts';
 

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { ERROR_CODES } from '../engine/base/errors.ts';
-import { findEmitters } from '../src/site/build/engine-scan.mjs';
+import { findEmitters } from '../src/build/engine-scan.mjs';
 import { deadExports } from './tidy/dead-exports.ts';
 import { expectNone } from './tidy/expect-none.ts';
 import { forbiddenImport } from './tidy/import-rule.ts';
@@ -21,8 +21,8 @@ const TEXT = [
 ];
 const PROJECT = [
   ...TEXT,
-  'scripts/**/*.mjs',
-  '{tests,bench}/**/*.{ts,mjs}',
+  '{scripts,src/build}/**/*.mjs',
+  '{tests,bench,mutants}/**/*.{ts,mjs}',
   'docs/**/*.md',
   '*.{md,mjs,ts}',
 ];
@@ -242,7 +242,7 @@ test('no dead exports, and no code that only tests use', () => {
     ({ path }) => !ENTRY_POINTS.some((pattern) => pattern.test(path)),
   );
   const importers = sources(
-    '{engine,cli,package,src,tests,bench,scripts}/**/*.{ts,cts,mjs,svelte,astro}',
+    '{engine,cli,package,src,tests,bench,mutants,scripts}/**/*.{ts,cts,mjs,svelte,astro}',
     'content/**/*.mdx',
     '*.{ts,mjs}',
   );
@@ -289,16 +289,17 @@ function functionLines(source: Source, node: ts.Node): number {
 }
 
 test(`no function over ${FUNCTION_LINES_MAX} lines`, () => {
-  const problems = sources('{engine,cli,src}/**/*.{ts,svelte,astro}', 'scripts/**/*.mjs').flatMap(
-    (source) => {
-      const found: string[] = [];
-      walk(source, (node) => {
-        if (!ts.isFunctionLike(node) || functionLines(source, node) <= FUNCTION_LINES_MAX) return;
-        found.push(`${at(source, node)} has ${functionLines(source, node)} lines`);
-      });
-      return found;
-    },
-  );
+  const problems = sources(
+    '{engine,cli,src}/**/*.{ts,svelte,astro}',
+    '{scripts,src/build}/**/*.mjs',
+  ).flatMap((source) => {
+    const found: string[] = [];
+    walk(source, (node) => {
+      if (!ts.isFunctionLike(node) || functionLines(source, node) <= FUNCTION_LINES_MAX) return;
+      found.push(`${at(source, node)} has ${functionLines(source, node)} lines`);
+    });
+    return found;
+  });
   expectNone(problems, 'Keep the branching in it, and move the pure parts into functions below.');
 });
 
@@ -306,7 +307,7 @@ test(`no function over ${FUNCTION_LINES_MAX} lines`, () => {
 
 test('no object literal is spread into another to save lines', () => {
   const problems = sources(
-    '{engine,cli,package,scripts,bench}/**/*.ts',
+    '{engine,cli,package,mutants,scripts,bench}/**/*.ts',
     'src/**/*.{ts,svelte,astro}',
   ).flatMap((source) => {
     const found: string[] = [];

@@ -1,9 +1,9 @@
 // Runs one simulator measurement. The argument names the call, and the result is printed as JSON.
 
-import { clusterTraffic, costOf, type Listener, LOADS } from '../../scripts/sim/bench-cluster.ts';
-import { databaseTraffic, timesRealTime } from '../../scripts/sim/bench-database.ts';
-import { floorOf } from '../../scripts/sim/floor.ts';
-import { leastOf } from '../../scripts/sim/timing.ts';
+import { clusterTraffic, costOf, type Listener, LOADS } from './cluster.ts';
+import { databaseTraffic, timesRealTime } from './database.ts';
+import { floorOf } from './floor.ts';
+import { leastOf } from './timing.ts';
 
 const CLUSTER_ROUNDS = 7;
 const DATABASE_ROUNDS = 20;

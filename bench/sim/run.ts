@@ -5,10 +5,10 @@
 
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Listener } from '../../scripts/sim/bench-cluster.ts';
-import type { Floor } from '../../scripts/sim/floor.ts';
 import { median } from '../../src/labs/benchmarks/compare.ts';
 import type { Measurements } from './child.ts';
+import type { Listener } from './cluster.ts';
+import type { Floor } from './floor.ts';
 
 const CHILD = fileURLToPath(new URL('./child.ts', import.meta.url));
 

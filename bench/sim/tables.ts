@@ -1,6 +1,6 @@
 // Formats the simulator's results as tables, for the report and bench/README.md.
 
-import type { Floor } from '../../scripts/sim/floor.ts';
+import type { Floor } from './floor.ts';
 import type { SimSpeeds } from './run.ts';
 
 interface Table {

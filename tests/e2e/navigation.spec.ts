@@ -153,7 +153,7 @@ test('a search has the page about its subject among the first three results', as
 
 test('every former anchor still exists on its page', () => {
   const aliases: Record<string, object> = JSON.parse(
-    readFileSync('src/site/anchor-aliases.json', 'utf8'),
+    readFileSync('src/build/markdown/anchor-aliases.json', 'utf8'),
   );
   const missing = Object.entries(aliases).flatMap(([page, anchors]) => {
     const html = readFileSync(join(outDir, page.replace(/(^|\/)index$/, ''), 'index.html'), 'utf8');

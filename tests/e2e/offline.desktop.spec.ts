@@ -14,8 +14,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { SiteServer } from '../../scripts/site-server.ts';
+import { writeServiceWorker } from '../../src/build/offline/integration.mjs';
 import { base, outDir } from '../../src/site/address.mjs';
-import { writeServiceWorker } from '../../src/site/offline/integration.mjs';
 import { moment, startFigure } from './figure.ts';
 import { builtPages, watchForTrouble } from './pages.ts';
 

@@ -5,8 +5,8 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { inCopy } from '../../scripts/mutants/run.ts';
-import { STORAGE_MUTANTS } from '../../scripts/mutants/storage.ts';
+import { inCopy } from '../../mutants/engine/run.ts';
+import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
 
 const HELPERS = ['suite', 'counted-files', 'lent-bytes'].map((name) => `tests/${name}.ts`);
 const TESTS = ['tests/model', 'tests/crash', 'tests/fuzz', 'tests/unit/engine/lsm/changes'];

@@ -3,13 +3,13 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cachedBuild, ROOT, readInputs } from '../../scripts/cached-build.ts';
+import { cachedBuild, ROOT, readInputs } from '../../src/build/cached-build.ts';
 
 export { ROOT };
 
 /** The files from which the package is built. */
 const SOURCES = [
-  ...['cli', 'engine', 'package', 'scripts/package.mjs', 'scripts/target.mjs'],
+  ...['cli', 'engine', 'package', 'scripts/package.mjs', 'src/build/target.mjs'],
   ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
 

@@ -1,6 +1,7 @@
 // Workshop drafts saved by a release still load, and the judges still accept the correct ones.
 
 import { describe, expect, test } from 'vitest';
+import { firstFailure } from '../../mutants/raft-workshop/verdict.ts';
 import { parseProgress } from '../../src/kit/exercise/progress.ts';
 import type { Program } from '../../src/kit/runner/harness.ts';
 import { programOf } from '../../src/kit/runner/program-in-node.ts';
@@ -11,7 +12,6 @@ import { executeRun } from '../../src/workshop/judge/execute-run.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { readLayout } from '../../src/workshop/work/layout-text.ts';
 import { byCode } from '../unit/chapters/answers/table.ts';
-import { firstFailure } from '../unit/workshop/raft/implementations/verdict.ts';
 import { readFixture, releasesWithDistinct } from './fixtures.ts';
 
 /** From step 8 on, the drafts of this release throw on a reversed range. */

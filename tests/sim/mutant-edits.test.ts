@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { MUTANTS } from '../../scripts/mutants/mutants.ts';
-import { problemOf } from '../../scripts/mutants/run.ts';
-import { STORAGE_MUTANTS } from '../../scripts/mutants/storage.ts';
-import { TRANSACTION_MUTANTS } from '../../scripts/mutants/transactions.ts';
+import { MUTANTS } from '../../mutants/engine/mutants.ts';
+import { problemOf } from '../../mutants/engine/run.ts';
+import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
+import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
 
 test('each edit of a mutant matches the engine exactly once', () => {
   expect(MUTANTS.length).toBeGreaterThanOrEqual(15);

@@ -4,8 +4,8 @@
 // `npm run sim:mutants` does the same and reports how each was caught and after how many seeds.
 
 import { expect, test } from 'vitest';
-import { MUTANTS } from '../../scripts/mutants/mutants.ts';
-import { hunt } from '../../scripts/mutants/run.ts';
+import { MUTANTS } from '../../mutants/engine/mutants.ts';
+import { hunt } from '../../mutants/engine/run.ts';
 
 const SEEDS_MAX = 10_000;
 /** Most mutants are caught sooner than another thread could load the engine. */

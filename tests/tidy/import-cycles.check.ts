@@ -6,7 +6,9 @@ import { findCycles, importGraph } from './import-cycles.ts';
 import { sources } from './sources.ts';
 
 test('the source has no import cycles, even through type-only imports', () => {
-  const files = sources('{engine,cli,package,src,bench,scripts}/**/*.{ts,mjs,svelte,astro}');
+  const files = sources(
+    '{engine,cli,package,src,bench,mutants,scripts}/**/*.{ts,mjs,svelte,astro}',
+  );
   // A file that imports its own text to show it is not a cycle.
   const cycles = findCycles(importGraph(files)).filter((cycle) => cycle.length > 2);
   expectNone(

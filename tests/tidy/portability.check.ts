@@ -5,9 +5,10 @@ import { test } from 'vitest';
 import { expectNone } from './expect-none.ts';
 import { paths } from './sources.ts';
 
-const DIRECTORIES = '{bench,cli,content,docs,engine,examples,package,public,scripts,src,tests}';
+const DIRECTORIES =
+  '{bench,cli,content,docs,engine,examples,mutants,package,public,scripts,src,tests}';
 const NODE_SOURCES = [
-  '{bench,cli,package,scripts,tests}/**/*.{ts,mjs}',
+  '{bench,cli,mutants,package,scripts,src/build,tests}/**/*.{ts,mjs}',
   'src/**/*.mjs',
   '*.{ts,mjs}',
 ];

@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inCopy, problemOf } from '../../scripts/mutants/run.ts';
+import { inCopy, problemOf } from '../../mutants/engine/run.ts';
 
 const SEEDS_MAX = 2_000;
 const TIMEOUT_MS = 120_000;

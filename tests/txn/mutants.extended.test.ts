@@ -5,8 +5,8 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inCopy } from '../../scripts/mutants/run.ts';
-import { TRANSACTION_MUTANTS } from '../../scripts/mutants/transactions.ts';
+import { inCopy } from '../../mutants/engine/run.ts';
+import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
 
 const SEEDS_MAX = 2_000;
 const TIMEOUT_MS = 300_000;

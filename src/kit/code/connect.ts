@@ -1,4 +1,4 @@
-// The page's side of a `CodeEngine`. It downloads a scenario's chunks (scripts/build-code.mjs), joins
+// The page's side of a `CodeEngine`. It downloads a scenario's chunks (src/build/build-code.mjs), joins
 // them into one script, and calls the session (session.ts) that the script starts in a worker.
 
 import { WorkerClient, WorkerError } from '../play/worker-client.ts';

@@ -12,7 +12,7 @@ import type { SymbolName } from './symbols.ts';
 export interface Experiment {
   /** The button's text, such as "Grant a second vote". */
   readonly label: string;
-  /** The name of a mutant (scripts/mutants/), whose edits must all lie within the function. */
+  /** The name of a mutant (mutants/engine/), whose edits must all lie within the function. */
   readonly mutant: string;
 }
 

@@ -1,4 +1,4 @@
-// The scenarios of all challenges, for the instrumented engine (scripts/build-code.mjs).
+// The scenarios of all challenges, for the instrumented engine (src/build/build-code.mjs).
 
 import { CHALLENGES } from './challenges.ts';
 import { challengeScenario } from './scenario.ts';

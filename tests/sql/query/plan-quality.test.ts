@@ -1,5 +1,5 @@
 // Checks that the planner chooses good plans for generated queries on skewed data (best-plan.ts).
-// `node tests/sql/query/plan-report.ts` prints the worst plans.
+// `node bench/sql/plan-report.ts` prints the worst plans.
 
 import { expect, test } from 'vitest';
 import { sampleSize } from '../../suite.ts';

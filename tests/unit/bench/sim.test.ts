@@ -1,8 +1,8 @@
 // Tests the simulator benchmark: its workloads and their baseline cost.
 
 import { expect, test } from 'vitest';
-import { clusterTraffic, costOf, LOADS } from '../../../scripts/sim/bench-cluster.ts';
-import { databaseTraffic } from '../../../scripts/sim/bench-database.ts';
+import { clusterTraffic, costOf, LOADS } from '../../../bench/sim/cluster.ts';
+import { databaseTraffic } from '../../../bench/sim/database.ts';
 
 test('the requested writes complete, with or without a listener', { tags: 'extended' }, () => {
   const load = { ...LOADS['100 writes a second'], seconds: 3 };

@@ -1,8 +1,8 @@
 import { pathToFileURL } from 'node:url';
 import { markdownToHtml, mdxToJs } from 'satteri';
 import { describe, expect, test } from 'vitest';
-import { baseLinks } from '../../../src/site/base-links.mjs';
-import { markTerms } from '../../../src/site/glossary/mark-terms.mjs';
+import { baseLinks } from '../../../src/build/markdown/base-links.mjs';
+import { markTerms } from '../../../src/build/markdown/mark-terms.mjs';
 
 // A repository can have the same name as a part of the site.
 describe.each(['/', '/ferrisdb/', '/sql/', '/reference/'])('under %s', (base) => {

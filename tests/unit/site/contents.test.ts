@@ -3,6 +3,7 @@
 import { pathToFileURL } from 'node:url';
 import { mdxToJs } from 'satteri';
 import { describe, expect, test } from 'vitest';
+import { numberExercises } from '../../../src/build/markdown/number-exercises.mjs';
 import {
   allChapters,
   chapters,
@@ -11,7 +12,6 @@ import {
   raftInDepth,
 } from '../../../src/site/contents.ts';
 import { PATHS } from '../../../src/site/learning-paths.ts';
-import { numberExercises } from '../../../src/site/number-exercises.mjs';
 
 test('the parts and the conclusion list every chapter in the order of its number', () => {
   expect([...parts.flatMap((part) => part.chapters), conclusion]).toEqual(chapters);

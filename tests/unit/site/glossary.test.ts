@@ -4,7 +4,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { markdownToHtml } from 'satteri';
 import { describe, expect, test } from 'vitest';
-import { markTerms } from '../../../src/site/glossary/mark-terms.mjs';
+import { markTerms } from '../../../src/build/markdown/mark-terms.mjs';
 import { anchorOf } from '../../../src/site/glossary/term.ts';
 import { terms } from '../../../src/site/glossary/terms.ts';
 import { momentOf } from '../../../src/site/moment-of.ts';

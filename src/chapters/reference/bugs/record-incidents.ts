@@ -1,5 +1,5 @@
 // The incidents of the Bugs page, which are recorded when the site is built. In each broken engine,
-// one mutant of scripts/mutants/operations.ts undoes the fix.
+// one mutant of mutants/engine/operations.ts undoes the fix.
 
 import { Deployment as WithoutEviction } from 'virtual:database-without/a-dead-replica-pins-the-tail';
 import { Deployment as WithoutIdentity } from 'virtual:database-without/a-wiped-disk-is-admitted';

@@ -1,4 +1,4 @@
-// The files of PGlite that the site publishes (src/site/build/postgres.mjs), for the SQL editor.
+// The files of PGlite that the site publishes (src/build/postgres.mjs), for the SQL editor.
 
 /** Relative to the site's base. The version keeps a browser from mixing cached files with new ones. */
 export const DIRECTORY = '_postgres/0.6.4/';

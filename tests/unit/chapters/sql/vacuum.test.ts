@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import deletes from '../../../../content/recorded/vacuum/deletes.json' with { type: 'json' };
 import designs from '../../../../content/recorded/vacuum/designs.json' with { type: 'json' };
 import updates from '../../../../content/recorded/vacuum/updates.json' with { type: 'json' };
+import { postgresFiles } from '../../../../src/build/postgres.mjs';
 import { BEST, checkDesign } from '../../../../src/chapters/sql/vacuum/check.ts';
 import { deletedRows } from '../../../../src/chapters/sql/vacuum/deletes-scenario.ts';
 import { DESIGNS, JOB, LOGIN } from '../../../../src/chapters/sql/vacuum/designs.ts';
@@ -25,7 +26,6 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import site from '../../../../src/package.json' with { type: 'json' };
-import { postgresFiles } from '../../../../src/site/build/postgres.mjs';
 import { completePaths, setupOf, startPostgres } from './recorder.ts';
 
 const actionsOf = (names: readonly string[]) => names.map((name) => ({ do: name }));

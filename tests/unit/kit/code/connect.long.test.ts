@@ -1,7 +1,7 @@
 // Tests the instrumented engine on every scenario, and faulty edits of every trial's function.
 
 import { expect, test } from 'vitest';
-import { trialFiles } from '../../../../scripts/instrumented-files.mjs';
+import { trialFiles } from '../../../../src/build/instrumented-files.mjs';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
 import { scaling } from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
 import { load } from '../../../../src/chapters/operation/load/scenario.ts';

@@ -1,10 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import {
-  declaredTypes,
-  findEmitters,
-  typedObjectsIn,
-} from '../../../../src/site/build/engine-scan.mjs';
+import { declaredTypes, findEmitters, typedObjectsIn } from '../../../../src/build/engine-scan.mjs';
 import { highlightLines } from '../../../../src/site/source/highlight.mjs';
 
 const emitters = findEmitters('.');

@@ -2,7 +2,7 @@
 // order.
 
 import { expect, test } from 'vitest';
-import { rulesFor } from '../../../../src/site/build/own-styles.mjs';
+import { rulesFor } from '../../../../src/build/own-styles.mjs';
 
 const CSS = [
   '@import "a;b.css";',

@@ -1,6 +1,7 @@
 // Tests that a replay finds the state of a server, in the styles that readers write.
 
 import { expect, test } from 'vitest';
+import { IMPLEMENTATIONS } from '../../../../mutants/raft-workshop/mutants.ts';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { failureOf } from '../../../../src/workshop/raft/judge/failure.ts';
@@ -9,7 +10,6 @@ import type { ClusterEvent } from '../../../../src/workshop/raft/sim/events.ts';
 import { FIRST_CLIENT } from '../../../../src/workshop/raft/sim/events.ts';
 import { Scheduler } from '../../../../src/workshop/raft/sim/scheduler.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
-import { IMPLEMENTATIONS } from './implementations/mutants.ts';
 
 const request = {
   client: FIRST_CLIENT,

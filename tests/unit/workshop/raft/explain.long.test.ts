@@ -1,6 +1,10 @@
 // Checks the explanations against the correct implementations, on the judge's own schedules.
 
 import { describe, expect, test } from 'vitest';
+import type { Bug } from '../../../../mutants/raft-workshop/bugs.ts';
+import { EARLY_RESPONSES, LABEL } from '../../../../mutants/raft-workshop/early-responses.ts';
+import { IMPLEMENTATIONS, mutantOf } from '../../../../mutants/raft-workshop/mutants.ts';
+import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
@@ -15,10 +19,6 @@ import {
   rerunEnding,
   runPlan,
 } from '../../../../src/workshop/raft/judge/test-plan.ts';
-import type { Bug } from './implementations/bugs.ts';
-import { EARLY_RESPONSES, LABEL } from './implementations/early-responses.ts';
-import { IMPLEMENTATIONS, mutantOf } from './implementations/mutants.ts';
-import { firstFailure } from './implementations/verdict.ts';
 
 const STALLS_PER_BUG = 3;
 const CAUSES: readonly (readonly [Bug, RegExp])[] = [

@@ -1,15 +1,19 @@
 // Tests the explanations of typical mistakes: the property, the cause and the line.
 
 import { expect, test } from 'vitest';
+import type { Bug, Edit } from '../../../../mutants/raft-workshop/bugs.ts';
+import {
+  IMPLEMENTATIONS,
+  type Implementation,
+  mutantOf,
+} from '../../../../mutants/raft-workshop/mutants.ts';
+import { firstFailure, messageCountOf } from '../../../../mutants/raft-workshop/verdict.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { messageText, valueText } from '../../../../src/workshop/raft/judge/explain/text.ts';
 import type { Replay } from '../../../../src/workshop/raft/judge/replay.ts';
 import { isClient } from '../../../../src/workshop/raft/sim/events.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
-import type { Bug, Edit } from './implementations/bugs.ts';
-import { IMPLEMENTATIONS, type Implementation, mutantOf } from './implementations/mutants.ts';
-import { firstFailure, messageCountOf } from './implementations/verdict.ts';
 
 const mutant = (bug: Bug) => mutantOf(IMPLEMENTATIONS[0] as Implementation, bug);
 

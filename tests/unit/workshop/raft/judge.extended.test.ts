@@ -2,10 +2,10 @@
 // would otherwise run forever. The mutants of the last step are in implementations/.
 
 import { describe, expect, test } from 'vitest';
+import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
-import { firstFailure } from './implementations/verdict.ts';
 
 type Mistake = readonly [
   name: string,

@@ -2,14 +2,18 @@
 // `npm run raft-workshop:mutants` judges all of them with every case.
 
 import { describe, expect, test } from 'vitest';
+import type { Bug } from '../../../../mutants/raft-workshop/bugs.ts';
+import {
+  IMPLEMENTATIONS,
+  mutantOf,
+  referenceAt,
+} from '../../../../mutants/raft-workshop/mutants.ts';
+import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { checksOf } from '../../../../src/workshop/raft/judge/cases.ts';
 import { findViolation } from '../../../../src/workshop/raft/judge/search.ts';
-import type { Bug } from './implementations/bugs.ts';
-import { IMPLEMENTATIONS, mutantOf, referenceAt } from './implementations/mutants.ts';
-import { firstFailure } from './implementations/verdict.ts';
 
 const HARNESS = raftHarnessOf(11);
 

@@ -1,11 +1,11 @@
 // The Raft judge must accept every solution, and other valid designs of the last step.
 
 import { expect, test } from 'vitest';
+import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 import { raftSteps } from '../../../../src/workshop/raft/steps.ts';
 import { sampleSize } from '../../../suite.ts';
-import { firstFailure } from './implementations/verdict.ts';
 
 // Steps 9 and 10 run nearly the same cases on nearly the same code as step 11.
 const steps = raftSteps.filter(({ number }) => number <= sampleSize(8, 10) || number === 11);

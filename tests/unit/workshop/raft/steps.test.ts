@@ -2,11 +2,11 @@
 // teaches, and accept its own. steps.extended.test.ts runs the solutions on all the seeds.
 
 import { expect, test } from 'vitest';
+import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import type { Property } from '../../../../src/workshop/raft/judge/replay.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 import { raftSteps } from '../../../../src/workshop/raft/steps.ts';
-import { firstFailure } from './implementations/verdict.ts';
 
 const OPENING_FAILURES: readonly (readonly [Property, RegExp])[] = [
   ['linearizability', /returned null/],

@@ -1,0 +1,128 @@
+// Builds the instrumented engine and the scenarios into dist/, for prebuild.mjs. The layout is
+// described by `ScenarioIndex` in src/kit/code/connect.ts, and the design in docs/decisions/0057.
+
+import { createHash } from 'node:crypto';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { build } from 'rolldown';
+import { MUTANTS } from '../../mutants/engine/mutants.ts';
+import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
+import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
+import { loaderOf } from '../kit/code/connect.ts';
+import { instrument } from '../kit/code/instrument.ts';
+import { declarationsIn, findDeclaration, textOf } from '../kit/code/symbols.ts';
+import { scenariosIn } from '../kit/play/scenario.ts';
+import { engineWithout } from './engine-without.mjs';
+import { INSTRUMENTED_LIST, trialFiles } from './instrumented-files.mjs';
+import { target, treeshake } from './target.mjs';
+
+const SESSION = 'src/kit/code/session.ts';
+const COMPILER = 'src/kit/code/instrument.ts';
+const LINKER = resolve('src/kit/code/probes.ts');
+const CHALLENGES = 'src/labs/challenges/all-scenarios.ts';
+
+const read = (path) => readFileSync(path, 'utf8');
+const pathOf = (id) => relative('.', id).replaceAll('\\', '/');
+
+const instrumented = new Set(JSON.parse(read(INSTRUMENTED_LIST)));
+const scenarioFiles = [...globSync('src/chapters/**/{,*-}scenario.ts').map(pathOf), CHALLENGES];
+const trials = trialFiles('.');
+
+const { output } = await build({
+  input: [SESSION, COMPILER, ...scenarioFiles, ...trials].toSorted(),
+  tsconfig: false,
+  write: false,
+  platform: 'browser',
+  treeshake,
+  transform: { target, define: { 'import.meta': '{}' } },
+  checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+  plugins: [
+    engineWithout(),
+    {
+      name: 'instrument',
+      transform: {
+        filter: { id: /\.ts$/ },
+        handler: (source, id) =>
+          instrumented.has(pathOf(id)) ? instrument(pathOf(id), source, LINKER).module : undefined,
+      },
+    },
+  ],
+  output: {
+    format: 'cjs',
+    exports: 'named',
+    minify: true,
+    entryFileNames: '[hash].js',
+    chunkFileNames: '[hash].js',
+  },
+});
+
+const chunks = new Map(output.map((chunk) => [chunk.fileName, chunk]));
+for (const { fileName, code } of output) write(fileName, code);
+
+// The IDs of scenarios and the contents of trials are known only after evaluating them.
+const codes = output.map(({ fileName, code }) => [fileName, code]);
+const load = new Function(`${loaderOf(codes)} return load;`)();
+const exportsOf = (path) => load(chunksOf(path)[0]);
+
+const sourceNames = new Map([...instrumented].map((path) => [path, writeSource(path)]));
+const trialOf = new Map(trials.map((path) => [exportsOf(path).trial.scenario.id, path]));
+for (const path of scenarioFiles)
+  for (const { id } of scenariosIn(Object.values(exportsOf(path)).flat())) {
+    const trial = trialOf.get(id);
+    const index = {
+      session: chunksOf(SESSION),
+      compiler: trial ? chunksOf(COMPILER) : [],
+      scenario: chunksOf(path),
+      ...(trial && { trial: chunksOf(trial), editable: editableOf(exportsOf(trial).trial) }),
+      sources: Object.fromEntries(sourceNames),
+    };
+    write(`${id}.json`, JSON.stringify(index));
+  }
+
+function write(name, text) {
+  mkdirSync(dirname(`dist/${name}`), { recursive: true });
+  writeFileSync(`dist/${name}`, text);
+}
+
+/** Returns the chunk of an entry point, followed by every chunk that it imports. */
+function chunksOf(path) {
+  const entry = output.find((chunk) => chunk.isEntry && pathOf(chunk.facadeModuleId) === path);
+  const names = new Set([entry.fileName]);
+  for (const name of names) for (const next of chunks.get(name).imports) names.add(next);
+  return [...names];
+}
+
+function writeSource(path) {
+  const text = read(path);
+  const lines = declarationsIn(text).map((one) => [one.symbol, [one.firstLine, one.lastLine]]);
+  const json = JSON.stringify({ text, symbols: Object.fromEntries(lines) });
+  const name = `sources/${createHash('sha256').update(json).digest('hex').slice(0, 10)}.json`;
+  write(name, json);
+  return name;
+}
+
+/** @param {import('../kit/code/trial.ts').AnyTrial} trial */
+function editableOf({ editable: { path, symbol }, experiments, checks }) {
+  if (!instrumented.has(path)) throw new Error(`${path} is editable, but no chapter quotes it`);
+  const declaration = findDeclaration(read(path), { path, symbol });
+  const text = textOf(read(path), declaration);
+  const mutate = (name) => {
+    const mutant = [...MUTANTS, ...STORAGE_MUTANTS, ...TRANSACTION_MUTANTS].find(
+      (one) => one.name === name,
+    );
+    if (!mutant) throw new Error(`mutant "${name}" not found in mutants/engine`);
+    return mutant.edits.reduce((edited, { file, find, replace }) => {
+      if (file !== path || !edited.includes(find))
+        throw new Error(`mutant "${name}" has an edit outside ${symbol} in ${path}`);
+      return edited.replace(find, () => replace);
+    }, text);
+  };
+  return {
+    path,
+    symbol,
+    text,
+    firstLine: declaration.firstLine,
+    checks,
+    experiments: experiments.map(({ label, mutant }) => ({ label, text: mutate(mutant) })),
+  };
+}

@@ -1,0 +1,45 @@
+// Bundles all of the site's workers into dist/, for prebuild.mjs. Every file named `worker.ts` or
+// `NAME-worker.ts` is an entry point. In one build, the engine is compiled once, and the workers
+// share its chunks.
+
+import { globSync } from 'node:fs';
+import { basename } from 'node:path';
+import { build } from 'vite';
+import { engineWithout } from './engine-without.mjs';
+import { target, treeshake } from './target.mjs';
+
+/**
+ * Makes each worker import all of its chunks directly. The browser would otherwise discover them
+ * import by import, in up to six round trips.
+ * @type {import('vite').Plugin}
+ */
+const hoistImports = {
+  name: 'hoist-imports',
+  renderChunk(code, { isEntry, imports }, _options, { chunks }) {
+    if (!isEntry) return undefined;
+    const paths = new Set(imports);
+    for (const path of paths) for (const next of chunks[path].imports) paths.add(next);
+    return [code, ...[...paths].map((path) => `import './${basename(path)}';`)].join('\n');
+  },
+};
+
+await build({
+  configFile: false,
+  publicDir: false,
+  logLevel: 'warn',
+  base: './',
+  plugins: [engineWithout(), hoistImports],
+  worker: { format: 'es' },
+  build: {
+    target,
+    assetsDir: '_astro',
+    manifest: 'manifest.json',
+    modulePreload: false, // it needs a document
+    reportCompressedSize: false,
+    rolldownOptions: {
+      input: globSync(['src/{chapters,labs,workshop}/**/{,*-}worker.ts', 'engine/api/worker.ts']),
+      checks: { pluginTimings: false },
+      treeshake,
+    },
+  },
+});

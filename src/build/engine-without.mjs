@@ -1,0 +1,64 @@
+// A Vite plugin that builds a copy of the engine with a deliberate bug (a test mutant) applied.
+//
+//     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
+//     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
+//
+// Each copy is one module: a bundle of the source files, edited as mutants.ts
+// specifies. It shares no classes with the unmodified engine. The default export of
+// `virtual:mutant-count` is the number of mutants.
+
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
+import { MUTANTS } from '../../mutants/engine/mutants.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+/** The entry module for each import prefix. */
+const ENTRIES = {
+  'virtual:engine-without': 'engine/sim/swarm-world.ts',
+  'virtual:database-without': 'engine/sim/database/deployment.ts',
+};
+const filter = { id: /virtual:((engine|database)-without\/|mutant-count)/ };
+
+/** @returns {import('vite').Plugin} */
+export function engineWithout() {
+  return {
+    name: 'engine-without',
+    resolveId: { filter, handler: (id) => (id.startsWith('\0') ? id : `\0${id}`) },
+    load: {
+      filter,
+      async handler(id) {
+        if (id.endsWith('mutant-count')) return `export default ${MUTANTS.length};`;
+        const [prefix, name] = id.slice(1).split('/');
+        const { code } = await bundle(ENTRIES[prefix], name);
+        return { code, map: { mappings: '' } };
+      },
+    },
+  };
+}
+
+/**
+ * @param {string} entry
+ * @param {string} name of a mutant, with hyphens for its spaces
+ * @returns {Promise<import('rolldown').OutputChunk>}
+ */
+async function bundle(entry, name) {
+  const mutant = MUTANTS.find((one) => one.name.replaceAll(' ', '-') === name);
+  if (!mutant) throw new Error(`mutant "${name}" not found in mutants/engine`);
+  const { output } = await build({
+    input: join(root, entry),
+    tsconfig: false,
+    write: false,
+    external: /^[\w@-]+(\/|$)/, // packages
+    treeshake: { moduleSideEffects: false },
+    output: { comments: { jsdoc: false } },
+    plugins: mutant.edits.map(({ file, find, replace }) => ({
+      name: 'edit',
+      transform: {
+        filter: { id: new RegExp(`/${file}$`) },
+        handler: (text) => text.replace(find, () => replace),
+      },
+    })),
+  });
+  return output[0];
+}

@@ -1,0 +1,19 @@
+// An Astro integration that injects page.ts into every page, and registers the `client:use`
+// directive (client-use.ts).
+
+import { fileURLToPath } from 'node:url';
+
+const play = fileURLToPath(new URL('../kit/play/', import.meta.url));
+
+/** @returns {import('astro').AstroIntegration} */
+export function figures() {
+  return {
+    name: 'figures',
+    hooks: {
+      'astro:config:setup': ({ addClientDirective, injectScript }) => {
+        addClientDirective({ name: 'use', entrypoint: `${play}client-use.ts` });
+        injectScript('page', `import ${JSON.stringify(`${play}page.ts`)};`);
+      },
+    },
+  };
+}
