@@ -4,19 +4,19 @@
 // a share of its cases. The environment variable SLICE selects a slice; without it, everything runs.
 
 import { readFileSync } from 'node:fs';
-import seconds from '../tests/long-seconds.json' with { type: 'json' };
+import seconds from '../tests/support/long-seconds.json' with { type: 'json' };
 
 /** The number of slices that a commit can choose from. */
 export const SLICES = 12;
 /** One more slice has the longest files, which repeat or measure other tests. `.ci/run` omits it. */
 export const EXTRA_SLICE = SLICES + 1;
 const EXTRA_FILES = [
-  'tests/cluster/procedures-on-log-servers.long.test.ts',
-  'tests/conformance/level.long.browser.test.ts',
-  'tests/model/mutants.long.test.ts',
-  'tests/sim/mutants.long.test.ts',
+  'tests/cli/cluster/procedures-on-log-servers.long.test.ts',
+  'tests/engine/conformance/level.long.browser.test.ts',
+  'tests/engine/lsm/model/mutants.long.test.ts',
+  'tests/engine/sim/swarm/mutants.long.test.ts',
 ];
-/** The assumed duration of a file that tests/long-seconds.json does not list. */
+/** The assumed duration of a file that tests/support/long-seconds.json does not list. */
 const USUAL_SECONDS = 6;
 
 const selected = (): number | undefined => Number(process.env['SLICE']) || undefined;

@@ -10,8 +10,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { connect } from '../tests/sql/query/connect.ts';
-import { type Report, runScript } from '../tests/sql/sqllogictest/runner.ts';
+import { connect } from '../tests/engine/sql/query/connect.ts';
+import { type Report, runScript } from '../tests/engine/sql/sqllogictest/runner.ts';
 
 const FAILURES_SHOWN_PER_FILE = 5;
 

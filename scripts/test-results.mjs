@@ -61,7 +61,7 @@ export function playwrightOutcomes({ specs = [], suites = [] }) {
       return {
         name: `[${projectName}] ${file}: ${skipReason ?? title}`,
         status: PLAYWRIGHT_STATUS[status] ?? 'failed',
-        file: `tests/e2e/${file}`,
+        file: `tests/${file}`,
         seconds: results.reduce((sum, { duration }) => sum + duration, 0) / 1000,
       };
     }),

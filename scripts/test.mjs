@@ -139,7 +139,7 @@ const STAGES = {
   browser: [vitest('browser', 'default', ['browser'])],
   build: [
     { name: 'build', run: 'node scripts/site.mjs build', forbids: WARNING },
-    { name: 'library types', run: 'tsc -p tests/consumer/tsconfig.json' },
+    { name: 'library types', run: 'tsc -p tests/package/consumer/tsconfig.json' },
   ],
   e2e: [playwright('e2e', ['core'])],
   'setup-extended': [setup('browsers and servers', '--firefox --webkit --postgres')],

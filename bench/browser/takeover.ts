@@ -2,7 +2,7 @@
 //
 //     npx node bench/browser/takeover.ts [ROUNDS] [PATTERN]     for example: 9 'opfs (close|crash)'
 
-import { FAULTS, openTabs, startBrowser } from '../../tests/tabs/tabs.ts';
+import { FAULTS, openTabs, startBrowser } from '../../tests/engine/api/tabs/tabs.ts';
 
 const rounds = Number(process.argv[2] ?? 5);
 const pattern = new RegExp(process.argv[3] ?? '');

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '../../engine/node.ts';
-import { freePorts } from '../../tests/conformance/drivers/free-ports.ts';
+import { freePorts } from '../../tests/engine/conformance/drivers/free-ports.ts';
 import { EtcdClient } from './etcd-client.ts';
 
 export interface Client {

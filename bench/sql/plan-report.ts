@@ -11,7 +11,7 @@ import {
   RATIO_MAX,
   ratioOf,
   Sample,
-} from '../../tests/sql/query/best-plan.ts';
+} from '../../tests/engine/sql/query/best-plan.ts';
 
 const { values: options } = parseArgs({
   options: {

@@ -12,7 +12,7 @@
 //     |== durable ==|- - - - volatile - - - -|
 //      survives       any subset of sectors may survive, torn
 //
-// Every implementation follows these rules, which tests/conformance/files.ts checks:
+// Every implementation follows these rules, which tests/engine/conformance/files.ts checks:
 //
 // 1. An `append` is immediately visible to `read` and in `size`, but may not survive a power cut.
 //    It does survive the end of the process, with two exceptions: lazy appends made by the task

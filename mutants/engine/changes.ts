@@ -152,5 +152,5 @@ export const CHANGE_MUTANTS: readonly Mutant[] = CLUSTER_AND_ARCHIVE.map((bug) =
 
 export const EMBEDDED_CHANGE_MUTANTS: readonly StorageMutant[] = EMBEDDED.map((bug) => ({
   ...mutantOf(bug),
-  test: 'tests/unit/engine/lsm/changes/crash.test.ts',
+  test: 'tests/engine/lsm/changes/crash.test.ts',
 }));

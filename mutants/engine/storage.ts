@@ -1,12 +1,12 @@
 // Mutants of the log and the LSM tree. The store's own tests must catch them, rather than the swarm
-// (tests/model/mutants.long.test.ts).
+// (tests/engine/lsm/model/mutants.long.test.ts).
 
 import { EMBEDDED_CHANGE_MUTANTS } from './changes.ts';
 import type { StorageMutant } from './mutant.ts';
 
-const MODEL = 'tests/model/store.test.ts';
-const CRASH = 'tests/crash/store.test.ts';
-const DAMAGE = 'tests/fuzz/store.test.ts';
+const MODEL = 'tests/engine/lsm/model/store.test.ts';
+const CRASH = 'tests/engine/lsm/crash/store.test.ts';
+const DAMAGE = 'tests/engine/lsm/fuzz/store.test.ts';
 
 const RETENTION = 'engine/lsm/compaction/retention.ts';
 const RUNS = 'engine/lsm/runs.ts';

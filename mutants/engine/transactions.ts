@@ -1,4 +1,4 @@
-// Mutants of transactions, which random histories must expose (tests/txn/mutants.extended.test.ts).
+// Mutants of transactions, which random histories must expose (tests/engine/txn/mutants.extended.test.ts).
 
 import type { Mutant } from './mutant.ts';
 

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 
 const ENTRY_POINTS = new Map([
-  ['virtual:workshop-judge', 'judge.ts'],
-  ['virtual:raft-workshop-judge', 'raft-judge.ts'],
+  ['virtual:workshop-judge', '../workshop/project/judge.ts'],
+  ['virtual:raft-workshop-judge', '../workshop/project/raft-judge.ts'],
 ]);
 const filter = { id: /virtual:.*workshop-judge$/ };
 

@@ -1,5 +1,5 @@
 // The moments in the figures that content/docs/symptoms.mdx links to. Each is a history at whose end
-// the failure is on display; tests/unit/site/symptoms.test.ts checks the caption there.
+// the failure is on display; tests/site/pages/symptoms.test.ts checks the caption there.
 
 import { SCRIPT as INTACT_LOG } from '../chapters/durability/log-bytes/scenario.ts';
 import { runPool } from '../chapters/operation/load/pool-scenario.ts';

@@ -1,5 +1,5 @@
 // The stops of the tour. Each shows one figure in its opening state, without its page, and names one
-// button to press. TourStop.astro draws the banner, and tests/e2e/tour.spec.ts walks the whole tour.
+// button to press. TourStop.astro draws the banner, and tests/site/pages/tour.extended.spec.ts walks the whole tour.
 
 export interface Stop {
   readonly title: string;

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { loadSqlite } from '../../engine/sql/transfer/load/index.ts';
-import { APPLICATION, APPLICATION_QUERIES } from '../sql/api/sqlite-sample.ts';
-import { comparable, dumpText, QUERIES, sampleSql } from '../sql/api/transfer-sample.ts';
+import { APPLICATION, APPLICATION_QUERIES } from '../engine/sql/api/sqlite-sample.ts';
+import { comparable, dumpText, QUERIES, sampleSql } from '../engine/sql/api/transfer-sample.ts';
 import { POSTGRES_BIN, Postgres } from './postgres.ts';
 
 /** Valid in FerrisDB, but beyond PostgreSQL's limits or in conflict with the names that it generates. */

@@ -11,7 +11,7 @@ import {
   Request,
 } from '../../src/chapters/transactions/races/programs.ts';
 import { TABLES } from '../../src/chapters/transactions/races/run.ts';
-import { everyRun } from '../unit/chapters/transactions/race-orders.ts';
+import { everyRun } from '../site/chapters/transactions/race-orders.ts';
 import { outcome, POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
 const UNIQUE_VIOLATION = '23505';

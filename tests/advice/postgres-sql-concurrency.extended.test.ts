@@ -2,7 +2,7 @@
 // server. Each group of tests is named after the page that makes the statement.
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { SUBQUERY_CHANGES, SUBQUERY_TABLES } from '../sql/storage/subquery-changes.ts';
+import { SUBQUERY_CHANGES, SUBQUERY_TABLES } from '../engine/sql/storage/subquery-changes.ts';
 import { outcome, POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
 const SERIALIZATION_FAILURE = '40001';

@@ -8,8 +8,8 @@ import {
   type Sale,
   schemaOf,
 } from '../../src/chapters/transactions/races/exercises/harness.ts';
-import { allAnswers, UNSUPPORTED } from '../unit/chapters/answers/races.ts';
-import { reportOf } from '../unit/chapters/answers/table.ts';
+import { allAnswers, UNSUPPORTED } from '../site/chapters/answers/races.ts';
+import { reportOf } from '../site/chapters/answers/table.ts';
 import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
 const TURNS_MAX = 40;

@@ -7,7 +7,7 @@ import { interrupt } from '../../cli/interrupt.ts';
 import { Database } from '../../engine/api/database.ts';
 import { serve } from '../../engine/drivers/tcp/serve.ts';
 import { FerrisError } from '../../package/node.ts';
-import { freePorts } from '../conformance/drivers/free-ports.ts';
+import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, fileWith, numberedRows } from './in-process.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { chmodSync, closeSync, existsSync, openSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { compiledUrl } from '../compiled.ts';
+import { compiledUrl } from '../support/compiled.ts';
 import { ferrisdb, scratch } from './ferrisdb.ts';
 import { cli, databaseWith } from './in-process.ts';
 

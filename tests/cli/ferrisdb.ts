@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { compiled } from '../compiled.ts';
+import { compiled } from '../support/compiled.ts';
 
 export interface Ended {
   readonly status: number | null;

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import initialize from '@sqlite.org/sqlite-wasm';
 import { MemoryFile, type ScratchFile } from '../../engine/sql/transfer/load/scratch.ts';
 import { ScratchVfs } from '../../engine/sql/transfer/load/vfs.ts';
-import { numbers } from '../sql/api/sqlite-sample.ts';
+import { numbers } from '../engine/sql/api/sqlite-sample.ts';
 
 /** The contents of each file, by its name. */
 export type CrashState = Map<string, Uint8Array>;

@@ -3,7 +3,7 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { codeBlocks } from '../code-blocks.ts';
+import { codeBlocks } from '../support/code-blocks.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli } from './in-process.ts';
 

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { compiled } from '../compiled.ts';
+import { compiled } from '../support/compiled.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, contentsOf, databaseWith, fileWith, numberedRows } from './in-process.ts';
 

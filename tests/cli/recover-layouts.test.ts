@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { markDiverged } from '../../engine/distributed/storage/divergence.ts';
 import { numbersOf } from '../../engine/replication/file-names.ts';
 import { FIRST_STORAGE } from '../../engine/sim/database/database-world.ts';
-import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
+import { TestCluster } from '../engine/distributed/test-cluster.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli } from './in-process.ts';
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fixturePath, releasesWith } from '../released/fixtures.ts';
-import { sampleSize } from '../suite.ts';
+import { fixturePath, releasesWith } from '../compatibility/fixtures.ts';
+import { sampleSize } from '../support/tiers.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, contentsOf, databaseWith, type Entries, entriesOf } from './in-process.ts';
 

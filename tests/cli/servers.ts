@@ -7,7 +7,7 @@ import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
 import { serve } from '../../engine/drivers/tcp/serve.ts';
 import { type ClusterDatabase, connect } from '../../package/node.ts';
-import { freePorts } from '../conformance/drivers/free-ports.ts';
+import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
 import { scratch } from './ferrisdb.ts';
 
 const RELEASE = join(import.meta.dirname, '../fixtures/released/11223b8');

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Sorter } from '../../cli/import/sorter.ts';
 import { SpillFile } from '../../cli/import/spill-file.ts';
 import { hex, text } from '../../engine/base/bytes.ts';
-import { sampleSize } from '../suite.ts';
+import { sampleSize } from '../support/tiers.ts';
 import { scratch } from './ferrisdb.ts';
 
 test('sorts by bytes across runs and keeps the last value of each key', () => {

@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import { SpillFile } from '../../cli/import/spill-file.ts';
 import { Database } from '../../engine/api/database.ts';
-import { DUMP, numbers, sqliteFile } from '../sql/api/sqlite-sample.ts';
+import { DUMP, numbers, sqliteFile } from '../engine/sql/api/sqlite-sample.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, fileWith } from './in-process.ts';
 import { fingerprintOf } from './servers.ts';

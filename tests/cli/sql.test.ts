@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { DUMP } from '../sql/api/sqlite-sample.ts';
+import { DUMP } from '../engine/sql/api/sqlite-sample.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, fileWith, numberedRows } from './in-process.ts';
 import { fingerprintOf, startCluster } from './servers.ts';

@@ -6,7 +6,7 @@ import { formatStatus } from '../../cli/status.ts';
 import { completeStatus } from '../../engine/api/cluster/cluster-status.ts';
 import { databaseMetrics } from '../../engine/sim/database/database-world.ts';
 import type { ClusterStatus } from '../../package/node.ts';
-import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
+import { TestCluster } from '../engine/distributed/test-cluster.ts';
 
 function statusOf(cluster: TestCluster): ClusterStatus {
   const status = { ...cluster.view, metrics: databaseMetrics(cluster.world) };

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { compiledUrl } from '../compiled.ts';
+import { compiledUrl } from '../support/compiled.ts';
 import { checkThreeWorkers } from './three-workers.ts';
 
 const { startInNode } = await import(compiledUrl('examples/three-workers/node.ts'));

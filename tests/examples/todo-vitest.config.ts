@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { compiled } from '../compiled.ts';
+import { compiled } from '../support/compiled.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { memoryFiles, open, restore } from '../../engine/index.ts';
 import { move, openAccounts, sum } from '../../examples/whole-database/bank.ts';
-import { compiledUrl } from '../compiled.ts';
+import { compiledUrl } from '../support/compiled.ts';
 import { checkWholeDatabase, during } from './whole-database.ts';
 
 const { startInNode } = await import(compiledUrl('examples/three-workers/node.ts'));

@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { expect, test, vi } from 'vitest';
 import { openLazy } from '../../engine/api/open-lazy.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
-import { at, importsOf, type Source, sources, walk } from '../tidy/sources.ts';
+import { at, importsOf, type Source, sources, walk } from '../conventions/sources.ts';
 
 vi.mock('../../engine/api/in-thread.ts', () => Promise.reject(new Error('Failed to fetch')));
 

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { codeBlocks } from '../code-blocks.ts';
+import { codeBlocks } from '../support/code-blocks.ts';
 import { emptyFolder, expectBundle, expectToWork, install, TIMEOUT_MS } from './installation.ts';
 import { ROOT, run } from './project.ts';
 

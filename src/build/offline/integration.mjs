@@ -36,7 +36,7 @@ export async function writeServiceWorker(root, base) {
       emptyOutDir: false,
       modulePreload: false,
       rolldownOptions: {
-        input: fileURLToPath(new URL('service-worker.ts', import.meta.url)),
+        input: fileURLToPath(new URL('../../site/offline/service-worker.ts', import.meta.url)),
         // Emit a classic script, because not every browser supports module service workers.
         output: { format: 'iife', entryFileNames: 'service-worker.js' },
       },

@@ -1,4 +1,4 @@
-// Conformance checks that every scenario must pass. tests/unit/site/scenarios.test.ts runs them on
+// Conformance checks that every scenario must pass. tests/site/pages/scenarios.test.ts runs them on
 // each scenario's script, and a figure's own test can run them on other histories.
 //
 // On failure, each function throws an Error that names the violated property and its position.

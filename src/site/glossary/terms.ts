@@ -1,7 +1,7 @@
 // All glossary terms, in alphabetical order.
 //
 // The Glossary page lists them, and mark-terms.mjs links their first mention on other pages.
-// tests/unit/site/glossary.test.ts reports missing terms.
+// tests/site/pages/glossary.test.ts reports missing terms.
 
 import type { Term } from './term.ts';
 import { distribution } from './terms/distribution.ts';

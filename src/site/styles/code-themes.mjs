@@ -3,7 +3,7 @@
  *
  * Most code uses the text color. Keywords are bold, strings and numbers use the colors of values
  * and keys, and comments are muted. Expressive Code reads these colors at build time, so they
- * cannot be CSS variables. Keep them consistent with tokens.css (tests/unit/site/contrast.test.ts
+ * cannot be CSS variables. Keep them consistent with tokens.css (tests/site/pages/contrast.test.ts
  * compares them).
  */
 

@@ -1,0 +1,7 @@
+// The long tests of this directory, on the commit path `log-servers`. Select one with `-t NAME`.
+
+import { describeOnLogServers } from '../../support/commit-path.ts';
+
+describeOnLogServers(
+  import.meta.glob(['./*.long.test.ts', '!./*log-servers*'], { query: '?log-servers' }),
+);

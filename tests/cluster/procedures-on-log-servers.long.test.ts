@@ -1,7 +1,0 @@
-// The long tests of this directory, on the commit path `log-servers`. Select one with `-t NAME`.
-
-import { describeOnLogServers } from '../commit-path.ts';
-
-describeOnLogServers(
-  import.meta.glob(['./*.long.test.ts', '!./*log-servers*'], { query: '?log-servers' }),
-);

@@ -1,0 +1,127 @@
+// Freezes a release's cluster formats; write.ts calls it.
+//
+//     cluster.zip      the directories of three real servers that were stopped with SIGKILL,
+//                      including their identity files
+//     cluster.json     their ports, and every entry that the cluster held
+//     log-servers.*    the same on the commit path `log-servers`. A fourth server joined after the
+//                      snapshots, so both the snapshots and the logs contain a roster.
+//     wire.json        samples of every message and log record, and the TCP handshake
+
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
+import { zipSync } from 'fflate';
+import { concatBytes, hex } from '../../engine/base/bytes.ts';
+import type { Database } from '../../engine/index.ts';
+import { Processes } from '../cli/cluster/processes.ts';
+import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
+import { MESSAGES, RECORDS } from '../engine/distributed/arbitraries.ts';
+import { importFrom } from './checkout.ts';
+import { plainJson } from './plain-json.ts';
+
+export const CENTURY_MS = 100 * 365 * 86_400_000;
+
+export async function writeCluster(checkout: string, scratch: string, target: string) {
+  const save = (name: string, value: unknown) =>
+    writeFileSync(join(target, name), `${JSON.stringify(plainJson(value), null, 1)}\n`);
+  for (const name of ['cluster', 'log-servers']) {
+    const directory = join(scratch, name);
+    save(`${name}.json`, await runCluster(checkout, directory, name === 'log-servers'));
+    writeFileSync(join(target, `${name}.zip`), zipDirectory(directory));
+  }
+  save('wire.json', await wireSamples(checkout, join(scratch, 'cluster')));
+}
+
+async function runCluster(checkout: string, directory: string, hasLogServers: boolean) {
+  const { connect }: typeof import('../../engine/node.ts') = await importFrom(
+    checkout,
+    'engine/node.ts',
+  );
+  const ports = await freePorts(3);
+  const servers = new Processes(directory, checkout);
+  await Promise.all(ports.map((port) => servers.start(port, ['--cluster', ports.join()])));
+  const db = await connect(ports.map(String));
+  await writeEveryKind(db, 'before the snapshot');
+  if (hasLogServers) await db.setCommitPath('log-servers');
+  // The key is long, because the coordinators do not log values that are on log servers.
+  const filler = 'x'.repeat(4000);
+  const snapshots = () => globSync('*/coordinator/*.snp', { cwd: directory });
+  while (snapshots().length < ports.length) await db.put(filler, '');
+  await db.delete(filler);
+  if (hasLogServers) {
+    const [port] = (await freePorts(1)) as [number];
+    await servers.start(port, ['--cluster', ports.join()]);
+    ports.push(port);
+    while ((await db.status()).servers.length < ports.length) await sleep(100);
+  }
+  await sleep(1000);
+  await writeEveryKind(db, 'after the snapshot');
+  await db.put(Uint8Array.of(0, 200, 255), Uint8Array.of(255, 0));
+  await sleep(500);
+  const entries = await db.scan().all();
+  const nodes = (await db.status()).servers.map(({ node }) => node);
+  await servers.close();
+  await db.close();
+  return { ports, nodes, entries };
+}
+
+/** Commits every kind of write. */
+export async function writeEveryKind(db: Database, prefix: string): Promise<void> {
+  for (let i = 0; i < 10; i++) await db.put(`${prefix}/${i}`, `value ${i}`);
+  await db.delete(`${prefix}/1`);
+  await db.deleteRange({ gte: `${prefix}/4`, lt: `${prefix}/7` });
+  await db.put(`${prefix}/expires`, 'in a century', { ttlMs: CENTURY_MS });
+  await db.put(`${prefix}/expired`, 'at once', { ttlMs: 1 });
+  await db.add('counter', 100);
+  await db.transact(async (tx) => tx.put(`${prefix}/copy`, (await tx.get('counter'))!));
+}
+
+export function zipDirectory(directory: string): Uint8Array {
+  const files = globSync('**/*', { cwd: directory })
+    .filter((name) => statSync(join(directory, name)).isFile() && !name.includes('=lock'))
+    .map((name) => [name, readFileSync(join(directory, name))]);
+  return zipSync(Object.fromEntries(files), { level: 9 });
+}
+
+async function wireSamples(checkout: string, directory: string) {
+  const load = (path: string) => importFrom(checkout, 'engine', path);
+  const { DATABASE_CODEC } = await load('distributed/codec.ts');
+  const { encodeRecord, stampRecord } = await load('distributed/records.ts');
+  const { frameHeader } = await load('drivers/tcp/frames.ts');
+  const { PROTOCOL, wordBytes, encodeControl = wordBytes } = await load('drivers/tcp/greeting.ts');
+  const samples = (kinds: readonly unknown[]) =>
+    kinds.flatMap((kind) => fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 }));
+  const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
+  const coordinators = { version: 7, nodes: [1] };
+  const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
+  const [serverFile] = globSync(join(directory, '*/server.json'));
+  const hello = { ...JSON.parse(readFileSync(serverFile!, 'utf8')).identity, isRunning: true };
+  const { clusterId, members } = hello.roster;
+  const roster = { type: 'roster', membership: { clusterId, members } };
+  const handshake = [
+    { ferrisdb: PROTOCOL, asks: 'client' },
+    { ...common, id: 32771 },
+    { ...common, nodes: [32771], sinceMs: 1_767_225_601_000 },
+    { ferrisdb: PROTOCOL, asks: 'client', cluster: common.cluster, hello },
+    { ...common, nodes: [1, 11], sinceMs: 1_767_225_601_000, hello },
+    { book, hello },
+    { book },
+    { coordinators },
+    { refused: 'a reason', isReplaced: true },
+  ];
+  return {
+    messages: samples(MESSAGES).map((value) => ({
+      value,
+      bytes: hex(DATABASE_CODEC.encode(1, 2, value)),
+    })),
+    records: [...samples(RECORDS), roster].map((record, timeMs) => ({
+      value: { record, timeMs },
+      bytes: hex(stampRecord(encodeRecord(record), timeMs)),
+    })),
+    handshake: handshake.map((value) => {
+      const body = encodeControl(value); // named `wordBytes` in older releases
+      return { value, bytes: hex(concatBytes(frameHeader(0, 0, body.length), body)) };
+    }),
+  };
+}

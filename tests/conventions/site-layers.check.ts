@@ -1,0 +1,45 @@
+// The layers of the site (docs/decisions/0048-figure-kit-and-narration.md), and the layout of the
+// tests.
+
+import { existsSync, globSync } from 'node:fs';
+import { test } from 'vitest';
+import { expectNone } from './expect-none.ts';
+import { importsOf, sources } from './sources.ts';
+
+/** The directory within which a file may import anything: a chapter, a lab, the workshops or the kit. */
+const UNIT = /^src\/(kit|workshop|site|labs\/[^/]+|chapters\/[^/]+\/[^/]+)\//;
+
+test('chapters, labs and workshops import the kit and not each other, and the kit imports none', () => {
+  const problems = sources('src/{kit,chapters,labs,workshop}/**/*.{ts,svelte,astro}').flatMap(
+    (source) => {
+      const unit = UNIT.exec(source.path)?.[0];
+      if (!unit) return [`${source.path} is not in a chapter's or a lab's directory`];
+      return importsOf(source)
+        .filter(({ target }) => target?.startsWith('src/'))
+        .filter(({ target }) => !target!.startsWith(unit) && !target!.startsWith('src/kit/'))
+        .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`);
+    },
+  );
+  expectNone(problems, 'Move the shared part to src/kit, or combine the parts in the page.');
+});
+
+test('the site imports only recorded data from bench/, and nothing from scripts/', () => {
+  const problems = sources('src/**/*.{ts,mjs,svelte,astro}', 'content/docs/**/*.mdx').flatMap(
+    (source) =>
+      importsOf(source)
+        .filter(({ target = '' }) => /^(bench|scripts)\//.test(target) && !target.endsWith('.json'))
+        .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`),
+  );
+  expectNone(problems, 'Move the module to src/, or pass it to the site in astro.config.mjs.');
+});
+
+test('each directory of tests is named after its subject', () => {
+  const others = /^tests\/(advice|compatibility|conventions|engine\/conformance|site\/pages)\b/;
+  const problems = globSync('tests/**/*.{test,spec}.ts')
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => {
+      const subject = /^tests\/((?:engine\/|site\/)?[^/]+)/.exec(path)![1]!;
+      return !others.test(path) && !existsSync(subject.replace(/^site\//, 'src/'));
+    });
+  expectNone(problems, 'Put the test at the path of its subject. tests/site/ stands for src/.');
+});

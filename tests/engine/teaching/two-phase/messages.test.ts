@@ -1,0 +1,70 @@
+// Tests the wire format of two-phase commit messages.
+
+import { expect, test } from 'vitest';
+import { describeTwoPhase, type Span } from '../../../../engine/index.ts';
+import {
+  decodeTwoPhase,
+  encodeTwoPhase,
+  nameTwoPhase,
+  type TwoPhaseMessage,
+} from '../../../../engine/teaching/two-phase/message.ts';
+import { expectGolden } from '../../../support/golden.ts';
+
+const transaction = 4_001_000_001;
+const transfer = { from: 101, to: 201, amount: 30 };
+
+const MESSAGES: readonly TwoPhaseMessage[] = [
+  { type: 'request', run: 1, request: 1_000_001, ...transfer },
+  { type: 'prepare', transaction, ...transfer },
+  { type: 'vote', transaction, yes: 1 },
+  { type: 'decision', transaction, commit: 0 },
+  { type: 'acknowledge', transaction },
+  { type: 'inquire', transaction },
+  { type: 'reply', run: 1, request: 1_000_001, committed: 1 },
+];
+
+test('a message round-trips, and decodes only for its sender and receiver', () => {
+  for (const message of MESSAGES) {
+    const bytes = encodeTwoPhase(1, 4, message);
+    expect(decodeTwoPhase(bytes, 1, 4)).toEqual(message);
+    expect(decodeTwoPhase(bytes, 2, 4)).toBeUndefined();
+    expect(decodeTwoPhase(bytes, 1, 5)).toBeUndefined();
+  }
+});
+
+test('a message is rejected if any bit is flipped or it is truncated', () => {
+  const bytes = encodeTwoPhase(1, 4, MESSAGES[2] as TwoPhaseMessage);
+  for (let bit = 0; bit < bytes.length * 8; bit++) {
+    const damaged = new Uint8Array(bytes);
+    damaged[bit >>> 3] = (damaged[bit >>> 3] as number) ^ (1 << (bit & 7));
+    expect(decodeTwoPhase(damaged, 1, 4), `bit ${bit}`).toBeUndefined();
+  }
+  for (let size = 0; size < bytes.length; size++) {
+    expect(decodeTwoPhase(bytes.subarray(0, size), 1, 4), `${size} bytes`).toBeUndefined();
+    expect(nameTwoPhase(bytes.subarray(0, size)).name).toBe('damaged');
+    expect(describeTwoPhase(bytes.subarray(0, size)).size).toBe(size);
+  }
+});
+
+/** One line a span, children indented; fails where children don't tile their parent. */
+function linesOf(span: Span, depth = 0): string {
+  const { name, offset, size, value, doc, children = [] } = span;
+  let at = offset;
+  for (const child of children) {
+    expect(child.offset, child.name).toBe(at);
+    at += child.size;
+  }
+  if (children.length > 0) expect(at, name).toBe(offset + size);
+  const what = value === undefined ? name : `${name} = ${value}`;
+  const line = `${String(offset).padStart(3)} +${String(size).padEnd(3)}${'  '.repeat(depth)}${what} (${doc})\n`;
+  return line + children.map((child) => linesOf(child, depth + 1)).join('');
+}
+
+test('every byte of a message has a name', () => {
+  const lines = MESSAGES.map((message) => {
+    const bytes = encodeTwoPhase(1, 4, message);
+    const { name, note } = nameTwoPhase(bytes);
+    return `${`${name} ${note}`.trim()}\n${linesOf(describeTwoPhase(bytes))}`;
+  });
+  expectGolden('two-phase/messages.txt', lines.join('\n'));
+});

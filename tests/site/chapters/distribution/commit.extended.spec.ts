@@ -1,0 +1,84 @@
+// Tests the distributed commit page: killing servers during a transfer, and blocking both two-phase
+// commit and the replicated log.
+
+import { expect, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'distribution/commit/';
+
+test('the transfer survives the leader, and waits for a majority', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+  browser,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'crash-transfer');
+  const act = async (name: RegExp) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+  };
+  await expect(figure.locator('[data-cargo]')).toHaveText(['$30']);
+  await act(/^Crash the leader/);
+  await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
+  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
+  await act(/^Coordinator B/);
+  await expect(figure.locator('.figure-caption')).toContainText('no majority');
+  await act(/^Coordinator A/);
+  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
+  await (await sharesItsMoment(figure, browser)).page().context().close();
+  expect(trouble).toEqual([]);
+});
+
+test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'commit/client-gone');
+  const verdict = await predict(prediction, 'It is committed.', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  const figure = await startFigure(page, 'crash-transfer');
+  await expect(figure.locator('[data-part="client"]')).toContainText('crashed');
+  await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
+});
+
+test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'two-phase');
+  await toTheEnd(figure);
+  const vote = figure.getByRole('button', { name: /^vote, yes, from B to C/ });
+  await vote.dispatchEvent('click'); // its line is thin
+  await press(figure.getByRole('button', { name: 'Crash C right after it was sent' }), hasTouch);
+  await toTheEnd(figure);
+  const verdict = verdictOf(page, 'commit/block-two-phase');
+  await expect(verdict).toContainText('Both accounts stay locked');
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  expect(trouble).toEqual([]);
+});
+
+test('stopping a replicated log takes two crashes', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'stop-the-log');
+  const verdict = verdictOf(page, 'commit/stop-the-log');
+  const act = async (name: RegExp) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+  };
+  await act(/^Crash A$/);
+  await act(/^Transfer/);
+  await expect(verdict).toContainText('the transfer still committed');
+  await act(/^Coordinator B/);
+  await act(/^Transfer/);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});

@@ -1,0 +1,144 @@
+// Tests the elections page: crashing a server by mouse, touch and keyboard, branching a run, and
+// solving the exercise.
+
+import { expect, test } from '@playwright/test';
+import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import {
+  captionOf,
+  type Hooked,
+  moment,
+  predict,
+  press,
+  seek,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { overflowPx, watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'distribution/election/';
+
+test('one press crashes the leader, and a new term elects another', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await expect(figure.locator('.tally .node')).toHaveCount(3);
+  await press(figure.getByRole('button', { name: 'Crash the leader' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.server[data-node="4"]')).toContainText('down');
+  await expect(figure.locator('.tally')).toContainText('Term 2');
+  await expect(captionOf(figure)).toContainText('no further election');
+});
+
+test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  const before = await moment(figure);
+  const leader = figure.locator('.server[data-role="leader"]');
+  for (let at = 0; at < before.length && (await leader.count()) === 0; at += 20)
+    await seek(figure, at);
+  await press(leader, hasTouch);
+  await press(figure.getByRole('button', { name: 'Crash', exact: true }), hasTouch);
+  expect(
+    await figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.branches.list.length),
+  ).toBe(2);
+  expect((await moment(figure)).hash).not.toBe(before.hash);
+  await toTheEnd(figure);
+  await expect(figure.locator('.server[data-machine="down"]')).toHaveCount(1);
+  expect(await overflowPx(page)).toBe(0);
+  expect(trouble).toEqual([]);
+});
+
+test('a message in flight is large enough to tap and does not cover the servers', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  const cursor = run(election, scriptOf(election)).entries.findIndex(
+    ({ event }) => event.type === 'net.deliver',
+  );
+  await seek(figure, cursor); // the four vote requests have just left
+  const reaches = figure.locator('.ring .reach');
+  expect(await reaches.count()).toBeGreaterThanOrEqual(4);
+  for (const reach of await reaches.all()) {
+    const { width = 0, height = 0 } = (await reach.boundingBox()) ?? {};
+    expect(Math.min(width, height)).toBeGreaterThanOrEqual(43.9);
+  }
+  await press(figure.locator('.message').first(), hasTouch);
+  await expect(figure.locator('.picked')).toContainText('arrives at');
+  await press(figure.locator('.server[data-node="4"]'), hasTouch);
+  await expect(figure.locator('.picked .node')).toHaveText('D');
+});
+
+test('a line across the ring partitions the servers on either side', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  const ring = figure.locator('.scene');
+  await ring.scrollIntoViewIfNeeded();
+  const { x = 0, y = 0, width = 0, height = 0 } = (await ring.boundingBox()) ?? {};
+  await page.mouse.move(x + 4, y + 0.66 * height);
+  await page.mouse.down();
+  await page.mouse.move(x + width - 4, y + 0.66 * height, { steps: 4 });
+  await page.mouse.up();
+  await toTheEnd(figure);
+  await expect(ring.locator('.link.cut')).toHaveCount(6);
+  await expect(ring.locator('.wall')).toHaveCount(1);
+});
+
+test('by keys alone a server is picked, crashed and restarted, and a vote is split', async ({
+  page,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  await toTheEnd(figure);
+  await figure.locator('.server[data-node="1"]').press('Enter');
+  await page.keyboard.press('c');
+  await toTheEnd(figure);
+  const first = figure.locator('.server[data-node="1"]');
+  await expect(first).toHaveAttribute('data-machine', 'down');
+  await page.keyboard.press('c');
+  await toTheEnd(figure);
+  await expect(first).toHaveAttribute('data-machine', 'up');
+  const { length } = await moment(figure);
+  await page.keyboard.press('1');
+  await toTheEnd(figure);
+  expect((await moment(figure)).length).toBeGreaterThan(length);
+  await expect(figure.locator('.tape')).toContainText('split vote');
+  expect(trouble).toEqual([]);
+});
+
+test('equal timeouts: the prediction is answered by the run', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const part = await startPrediction(page, 'election/equal-timeouts');
+  const verdict = await predict(part, 'Every vote is split', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});
+
+test('slow messages cause three split votes in a row', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'three-splits');
+  await toTheEnd(figure);
+  const verdict = page.locator('[data-exercise="election/three-splits"] .verdict');
+  await figure.getByRole('button', { name: 'Messages take 150 to 300 ms' }).click();
+  for (let runs = 0; runs < 6; runs++) {
+    await toTheEnd(figure);
+    await figure.getByRole('button', { name: 'Run 400 ms' }).click();
+  }
+  await toTheEnd(figure);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});

@@ -1,0 +1,127 @@
+// Tests the linearizability page: editing and checking histories by mouse, touch and keyboard,
+// comparing two clusters, and the exercise.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'distribution/linearizability/';
+
+const stamp = (root: Locator) => root.locator('.stamp');
+
+test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'linearizability');
+  await press(root.getByRole('button', { name: 'Check' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('.copy')).toContainText('No order');
+  await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('.value')).toHaveText(['x = 1', 'x = 2']);
+});
+
+test('an edit reverses the verdict, and a link reproduces it', {
+  tag: '@phone',
+}, async ({ page, hasTouch, browser }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'linearizability');
+  await root.getByRole('tab', { name: 'Edit' }).click();
+  await expect(stamp(root)).toHaveText('not checked yet');
+  await root.getByRole('slider').focus();
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(stamp(root)).toHaveText('not linearizable');
+  await expect(root.locator('.figure-caption')).toContainText('c read x = 1');
+
+  const earlier = root.getByRole('button', { name: 'start of c get x earlier' });
+  await press(earlier, hasTouch);
+  await expect(stamp(root)).toHaveText('not linearizable');
+  await press(earlier, hasTouch);
+  await expect(stamp(root)).toHaveText('linearizable');
+  await expect(root.locator('.point')).toHaveCount(4);
+
+  const there = await sharesItsMoment(root, browser);
+  await expect(stamp(there)).toHaveText('linearizable');
+  await there.page().context().close();
+  expect(trouble).toEqual([]);
+});
+
+test('histories and results can be changed by keyboard', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'linearizability');
+  await root.getByRole('tab', { name: 'Edit' }).click();
+  await root.getByRole('button', { name: 'No response' }).press('Enter');
+  await expect(root.getByText('never')).toBeVisible();
+  await toTheEnd(root);
+  await expect(stamp(root)).toHaveText('linearizable');
+  await root.getByLabel('Result of c get x at 6 ms').selectOption('2');
+  await expect(stamp(root)).toHaveText('linearizable');
+  await root.getByLabel('Result of c get x at 11 ms').selectOption('1');
+  await expect(stamp(root)).toHaveText('not linearizable');
+  await root.getByRole('button', { name: 'end of c get x later' }).last().focus();
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Enter');
+  await expect(root.getByRole('group', { name: 'end of c get x' }).last()).toContainText('13');
+  await root.getByRole('slider').focus();
+  for (let i = 0; i < 4; i++) await page.keyboard.press('Shift+ArrowLeft');
+  await expect(stamp(root)).toHaveText('linearizable');
+  expect(trouble).toEqual([]);
+});
+
+test('the prediction is answered by the checker', async ({ page }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'linearizability/new-then-old');
+  const verdict = await predict(prediction, 'No: once a client has read 2', false);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(stamp(page.locator('[data-figure="linearizability"]'))).toHaveText(
+    'not linearizable',
+  );
+});
+
+test('a lease serves a stale read where ReadIndex waits; with accurate clocks neither does', {
+  tag: '@phone',
+}, async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'leases');
+  const left = root.getByRole('region', { name: 'Lease reads' });
+  const right = root.getByRole('region', { name: 'ReadIndex reads' });
+  await expect(stamp(left)).toHaveText('linearizable');
+  await toTheEnd(root);
+  await expect(stamp(left)).toHaveText('not linearizable');
+  await expect(stamp(right)).toHaveText('linearizable');
+  await page.getByRole('link', { name: 'With accurate clocks' }).click();
+  await toTheEnd(root);
+  await expect(stamp(left)).toHaveText('linearizable');
+  await expect(stamp(right)).toHaveText('linearizable');
+  expect(trouble).toEqual([]);
+});
+
+test('a lease is broken by a slow clock, and the checker says so', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'break-a-lease');
+  const verdict = verdictOf(page, 'linearizability/break-a-lease');
+  const steps = ['B’s clock slow', 'Isolate B', 'k puts x', 'm gets x'];
+  for (const name of steps) {
+    await toTheEnd(root);
+    await press(root.getByRole('button', { name }).first(), hasTouch);
+    await toTheEnd(root);
+    if (name !== 'm gets x') await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  }
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(stamp(root)).toHaveText('not linearizable');
+  expect(trouble).toEqual([]);
+});

@@ -1,0 +1,58 @@
+// Tests the membership page: changing members, and the exercise.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  press,
+  sharesItsMoment,
+  startFigure,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'distribution/membership/';
+
+const needs = (root: Locator) => root.locator('.beliefs td.needed');
+
+test('a majority of the new voters alone can’t commit the change', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'membership');
+  await press(root.getByRole('button', { name: 'Add during a partition' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-set="new"] .tally')).toContainText('majority');
+  await expect(root.locator('[data-set="old"] .tally')).toContainText('has 1, needs 2');
+});
+
+test('a joint configuration completes, the leader is removed, and a link reproduces the run', {
+  tag: '@phone',
+}, async ({ page, hasTouch, browser }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'membership');
+  await root.getByRole('tab', { name: 'Ring' }).click();
+  await root.getByRole('button', { name: 'Step forward' }).click();
+  await expect(needs(root).filter({ hasText: '2 of 3 and 3 of 5' }).first()).toBeVisible();
+  await toTheEnd(root);
+  await expect(needs(root)).toHaveText(Array(5).fill('3 of 5'));
+  await press(root.getByRole('button', { name: 'Remove the leader' }), hasTouch);
+  await toTheEnd(root);
+  await expect(needs(root).filter({ hasText: '3 of 4' }).first()).toBeVisible();
+  await (await sharesItsMoment(root, browser)).page().context().close();
+  expect(trouble).toEqual([]);
+});
+
+test('two leaders can be elected by hand', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'both-lead');
+  for (const move of [
+    ...['A times out', 'D times out', 'A to B arrives', 'D to C arrives'],
+    ...['D to E arrives', 'B to A arrives', 'C to D arrives', 'E to D arrives'],
+  ]) {
+    await press(root.getByRole('button', { name: move }), hasTouch);
+    await toTheEnd(root);
+  }
+  await expect(verdictOf(page, 'membership/two-leaders')).toHaveAttribute('data-verdict', 'right');
+});

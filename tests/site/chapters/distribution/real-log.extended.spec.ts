@@ -1,0 +1,104 @@
+// Tests the page on the real log: each server's bytes, a lying disk and the invariant that detects
+// it, the comparison of two clusters, and the exercise.
+
+import { expect, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'distribution/real-log/';
+
+test('a vote survives a crash only after the fsync', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'real-log');
+  await expect(root.locator('.held')).toContainText('not sent yet');
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-part="disk"]')).toContainText('no vote');
+  await expect(root.locator('.figure-caption')).toContainText('never sent');
+  await press(root.getByRole('button', { name: 'Back to the vote' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Let the fsync finish' }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-part="disk"]')).toContainText('voted for A');
+});
+
+test('the bytes of each server are one press away, and a link reproduces the run', {
+  tag: '@phone',
+}, async ({ page, hasTouch, browser }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'real-log');
+  await root.getByRole('tab', { name: 'Bytes' }).click();
+  await expect(root.locator('.server-bytes')).toContainText('vote for A');
+  await expect(root.locator('.doc')).toContainText('record');
+  await press(root.getByRole('radio', { name: 'A', exact: true }), hasTouch);
+  await expect(root.locator('.server-bytes .node')).toHaveText('A');
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'B’s disk lies' }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Put x' }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Restart B' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('.violation').first()).toContainText('what was persisted stays');
+  await (await sharesItsMoment(root, browser)).page().context().close();
+  await press(root.getByRole('button', { name: /^Event 1 of/ }), hasTouch);
+  await expect(root.locator('.violation')).toHaveCount(0);
+  expect(trouble).toEqual([]);
+});
+
+test('two clusters, the same actions: only lying disks elect two leaders in a term', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'forgetful');
+  await toTheEnd(root);
+  const lying = root.getByRole('region', { name: 'disks that lie' });
+  const honest = root.getByRole('region', { name: 'honest disks' });
+  await expect(lying.locator('.violation')).toContainText('election safety');
+  await expect(honest.locator('.violation')).toHaveCount(0);
+});
+
+test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'real-log/before-a-vote');
+  const verdict = await predict(prediction, 'The term, and which server', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});
+
+test('by keyboard alone two servers are made to lead one term', async ({ page }) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'two-leaders');
+  const isolate = async (server: string) => {
+    await root.getByRole('button', { name: new RegExp(`Server ${server}`) }).press('Enter');
+    await root.getByRole('button', { name: 'Isolate', exact: true }).press('Enter');
+    await toTheEnd(root);
+  };
+  await toTheEnd(root);
+  await isolate('C');
+  await root.getByRole('button', { name: 'Crash B' }).press('Enter');
+  await toTheEnd(root);
+  await isolate('A');
+  await root.getByRole('button', { name: 'Restart B' }).press('Enter');
+  await toTheEnd(root);
+  await root.getByRole('button', { name: 'Run 400 ms' }).press('Enter');
+  await toTheEnd(root);
+  await expect(verdictOf(page, 'real-log/two-leaders')).toHaveAttribute('data-verdict', 'right');
+});

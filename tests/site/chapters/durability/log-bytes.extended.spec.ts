@@ -1,0 +1,145 @@
+// Tests the page on the log's bytes: each way to change a byte, the immediate recovery verdict,
+// share links and the exercises.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  startFigure,
+  startPrediction,
+  stateOf,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'durability/log-bytes/';
+
+/** The table footer's verdict for the default mode. */
+const usual = (log: Locator) => log.locator('tfoot td').first();
+
+test('a flipped bit fails the checksum of the selected record', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const button = (name: string | RegExp) => log.getByRole('button', { name });
+  await press(button('Flip a bit'), hasTouch);
+  await toTheEnd(log);
+  await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(log.locator('.figure-caption')).toContainText('record 2 was durable');
+  await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
+
+  await press(button('Restore all bytes'), hasTouch);
+  await toTheEnd(log);
+  await press(button(/^Record 5/), hasTouch);
+  await press(button('Flip a bit'), hasTouch);
+  await toTheEnd(log);
+  await expect(button(/^Record 5/)).toContainText('43');
+  await expect(log.locator('.outcome')).toHaveText('The store opens with 4 of 5 writes');
+});
+
+test('flipping a bit with the pointer changes the verdict at once, and every byte can be restored', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
+  await expect(usual(log)).toContainText('opens intact');
+
+  // The reader finds the value of the last record selected.
+  await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
+  await expect(usual(log)).toContainText('opens torn tail');
+
+  await press(log.getByRole('button', { name: 'Restore all bytes' }), hasTouch);
+  await expect(usual(log)).toContainText('opens intact');
+
+  await press(log.getByRole('button', { name: '2 put eel = 7' }), hasTouch);
+  await press(log.getByRole('button', { name: /^Flip bit 7/ }), hasTouch);
+  await expect(usual(log)).toContainText('refuses corrupt');
+  await expect(log.locator('.result')).toContainText('has an invalid record at byte 102');
+
+  await press(log.getByRole('button', { name: 'Compare four recovery modes' }), hasTouch);
+  await press(log.getByRole('button', { name: 'skip-corrupt' }), hasTouch);
+  await expect(log.locator('.result')).toContainText('crab');
+  expect(trouble).toEqual([]);
+});
+
+test('two digits typed in the grid write a byte; the keyboard alone is enough', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
+  await log.getByRole('listbox', { name: 'Bytes of the log' }).focus();
+  await page.keyboard.type('ff');
+  await expect(usual(log)).toContainText('opens torn tail');
+  await expect(log.locator('.figure-caption')).toContainText('opens with 4 of 5 writes');
+
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.type('00');
+  await expect(usual(log)).not.toContainText('intact');
+
+  // Back through the steps of recovery, without leaving the keys.
+  const before = await stateOf(log);
+  await log.getByRole('slider').focus();
+  await page.keyboard.press('ArrowLeft');
+  expect(await stateOf(log)).not.toBe(before);
+  await page.keyboard.press('End');
+  expect(await stateOf(log)).toBe(before);
+});
+
+test('a share link shows the same damage in a fresh profile', async ({ page, browser }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
+  await log.getByRole('button', { name: /^Copy record 5 to the end/ }).click();
+  await log.getByRole('button', { name: /^Truncate at byte/ }).click();
+  const state = await stateOf(log);
+  await log.getByRole('button', { name: /^Share/ }).click();
+  await expect(page).toHaveURL(/#f=log-bytes\./);
+
+  const fresh = await browser.newContext();
+  const other = await fresh.newPage();
+  await other.goto(page.url());
+  const there = await startFigure(other, 'log-bytes');
+  expect(await stateOf(there)).toBe(state);
+  await expect(there.getByRole('button', { pressed: true, name: /^Record/ })).toContainText('ray');
+  await fresh.close();
+});
+
+test('a prediction is answered by the figure', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const prediction = await startPrediction(page, 'log-bytes/flip-second');
+  const verdict = await predict(prediction, 'It opens with four writes', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(prediction.locator('[data-verdict="right"]')).toContainText('It refuses');
+  await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
+});
+
+test('an exercise is solved by changing two bytes', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes-exercise');
+  const exercise = page.locator('[data-exercise="log-bytes/loses-the-last-two"]');
+  const check = exercise.getByRole('button', { name: 'Check the log above' });
+  const verdict = exercise.locator('.verdict');
+
+  await press(log.getByRole('button', { name: '4 delete eel' }), hasTouch);
+  await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
+  await press(check, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+
+  await press(log.getByRole('button', { name: '5 put ray = 42' }), hasTouch);
+  await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
+  await press(check, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(exercise.locator('.solved')).toBeVisible();
+});

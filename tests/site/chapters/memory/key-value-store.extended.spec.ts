@@ -1,0 +1,138 @@
+// Tests the first page: typing into the table, resizing, losing data on reload, share links, the
+// prediction, the console and the four exercises.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  solveByTheSolution,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'memory/key-value-store/';
+
+const lastCall = (figure: Locator) => figure.locator('.calls li').last();
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('the hash of a key selects its bucket', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  await press(figure.getByRole('button', { name: 'Get cy' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('mark')).toHaveText('011');
+  await expect(figure.locator('.bin[data-here]')).toHaveText('011');
+  await expect(figure.locator('[data-part="client"]')).toContainText('"30"');
+  await press(figure.getByRole('button', { name: 'Put a new key' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.entry[data-current]')).toHaveText('gus 70');
+});
+
+test('typed keys can be put, found and deleted until the program restarts', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  await expect(figure.locator('.figure-caption')).toContainText('The table holds 5 keys');
+  const call = async (button: string) => {
+    await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
+    await toTheEnd(figure);
+  };
+  await figure.getByLabel('key', { exact: true }).fill('zoe');
+  await figure.getByLabel('value', { exact: true }).fill('99');
+  await call('Put');
+  await expect(lastCall(figure)).toHaveText('put("zoe", "99")new');
+  await call('Get');
+  await expect(lastCall(figure)).toHaveText('get("zoe")"99"');
+  await call('List');
+  await expect(lastCall(figure)).toContainText('zoe');
+  await call('Delete');
+  await expect(lastCall(figure)).toHaveText('delete("zoe")true');
+  await call('Restart the program');
+  await expect(figure.locator('.figure-caption')).toContainText('were volatile and are now lost');
+  await call('Get');
+  await expect(lastCall(figure)).toHaveText('get("zoe")undefined');
+  expect(trouble).toEqual([]);
+});
+
+test('the table grows when it is full, and a restart during the resize also empties it', async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  await press(page.getByRole('link', { name: 'it doubles the number of buckets' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('grows from 4 buckets to 8');
+  await figure.press('Shift+ArrowRight');
+  await expect(figure.locator('.figure-caption')).toContainText(/(stays in|moves from) bucket/);
+  await press(figure.getByRole('button', { name: 'Restart the program' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('The program restarts');
+  await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
+});
+
+test('by keyboard: Enter in the value field puts, and a link restores the state elsewhere', async ({
+  page,
+  browser,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  const key = figure.getByLabel('key', { exact: true });
+  await key.focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('hal');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  await expect(lastCall(figure)).toHaveText('put("hal", "70")new');
+  const there = await sharesItsMoment(figure, browser);
+  await there.getByRole('tab', { name: 'Console' }).click();
+  await expect(lastCall(there)).toHaveText('put("hal", "70")new');
+  await there.page().context().close();
+});
+
+test('the prediction leads to the empty table', async ({ page }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'key-value-store/reload');
+  const verdict = await predict(prediction, 'undefined: there is no such key.', false);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  const figure = await startFigure(page, 'hash-table');
+  await expect(figure.locator('[data-part="client"]')).toContainText(/get\("eve"\)\s*undefined/);
+});
+
+test('the table is available in the console as the page describes', async ({ page }) => {
+  await page.goto(PAGE);
+  const value = await page.evaluate(async () => {
+    type Table = {
+      put(key: Uint8Array, value: Uint8Array): void;
+      get(key: Uint8Array): Uint8Array;
+    };
+    type Engine = {
+      HashTable: new () => Table;
+      utf8(text: string): Uint8Array;
+      text(bytes: Uint8Array): string;
+    };
+    const { ferrisdb } = window as unknown as { ferrisdb: { load(): Promise<Engine> } };
+    const { HashTable, utf8, text } = await ferrisdb.load();
+    const table = new HashTable();
+    table.put(utf8('crab'), utf8('orange'));
+    return text(table.get(utf8('crab')));
+  });
+  expect(value).toBe('orange');
+});
+
+for (const name of ['delete', 'expire', 'fold-case', 'prefix-scan']) {
+  test(`exercise ${name}: the starter code fails and the solution passes`, async ({ page }) => {
+    await page.goto(PAGE);
+    await solveByTheSolution(await startExercise(page, `key-value-store/${name}`));
+  });
+}

@@ -1,0 +1,109 @@
+// Tests the second page: scanning one range of both structures in both directions, share links, the
+// prediction and the exercise.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  solveByTheSolution,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'memory/order/';
+
+const answers = (figure: Locator) =>
+  figure.locator('dl', { hasText: 'result' }).locator('dd').allTextContents();
+const taken = (figure: Locator) => figure.locator('[data-wanted][data-checked]');
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('the hash table checks every entry even for a short range', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'order');
+  await expect(figure.locator('[data-wanted]')).toHaveCount(8);
+  await press(figure.getByRole('button', { name: 'Scan d to h' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.checked b')).toHaveText(['12', '8']);
+  await press(figure.getByRole('radio', { name: '10,000' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.checked b')).toHaveText(['10,000', /^\d\d$/]);
+});
+
+test('both structures return the same range in both directions, at different costs', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'order');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  await expect(figure.locator('.figure-caption')).toContainText('from d up to but not including h');
+  expect(await answers(figure)).toEqual(['', '']);
+  await toTheEnd(figure);
+  expect(await answers(figure)).toEqual(['dee eve flo gus', 'dee eve flo gus']);
+  await expect(taken(figure)).toHaveCount(8);
+  await expect(figure.locator('.checked b')).toHaveText(['12', '8']);
+
+  const ask = async (button: string) => {
+    await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
+    await toTheEnd(figure);
+  };
+  await figure.getByLabel('from').fill('e');
+  await figure.getByLabel('up to').fill('g');
+  await ask('Reverse scan');
+  expect(await answers(figure)).toEqual(['flo eve', 'flo eve']);
+  await ask('Put');
+  await ask('Scan');
+  expect(await answers(figure)).toEqual(['eve fay flo', 'eve fay flo']);
+  await ask('Get');
+  expect(await answers(figure)).toEqual(['fay', 'fay']);
+  for (const key of ['xa', 'xb', 'xc']) {
+    await figure.getByLabel('key').fill(key);
+    await ask('Put');
+  }
+  await expect(figure.getByRole('button', { name: 'Put' })).toBeDisabled();
+  expect(trouble).toEqual([]);
+});
+
+test('by keyboard: Enter scans, and a link restores the state elsewhere', async ({
+  page,
+  browser,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'order');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  await figure.getByLabel('up to').focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('f');
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  expect(await answers(figure)).toEqual(['dee eve', 'dee eve']);
+  await (await sharesItsMoment(figure, browser)).page().context().close();
+});
+
+test('the prediction leads to the cost of the range scan', async ({ page }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'order/range');
+  const verdict = await predict(prediction, 'All twelve.', false);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  const figure = await startFigure(page, 'order');
+  await expect(figure.locator('[data-wanted][data-checked]')).toHaveCount(8);
+  await expect(figure.locator('.checked').first()).toHaveText('checked 12 of 12');
+});
+
+test('the exercise: the starter code scans too far, and the solution passes', {
+  tag: '@phone',
+}, async ({ page }) => {
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'order/scan-reverse');
+  await solveByTheSolution(exercise, '5001 cursor steps for 10 entries');
+});

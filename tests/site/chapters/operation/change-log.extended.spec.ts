@@ -1,0 +1,50 @@
+// Tests the main interactions of the chapters on backups and change streams.
+
+import { expect, test } from '@playwright/test';
+import {
+  captionOf,
+  press,
+  startFigure,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+
+test('the marker follows the pointer and the keyboard, and the rows return', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto('operation/backups/');
+  const figure = await startFigure(page, 'bad-delete');
+  await press(figure.getByRole('button', { name: 'DELETE FROM orders' }), hasTouch);
+  await toTheEnd(figure);
+  const marker = figure.getByRole('slider', { name: 'Restore up to' });
+  await marker.press('End');
+  await expect(captionOf(figure)).toContainText('Too far');
+  // The middle of the archive is the last commit before the mistake.
+  await press(marker, hasTouch);
+  await expect(captionOf(figure)).toContainText('last good moment');
+  await press(figure.getByRole('button', { name: 'Copy the rows back' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.getByText('8 orders', { exact: true })).toHaveCount(3);
+});
+
+test('the exercise accepts the rows that the mistake deleted', async ({ page }) => {
+  await page.goto('operation/backups/');
+  const figure = await startFigure(page, 'repair-orders');
+  for (const _ of [1, 2]) await figure.getByRole('slider', { name: 'Restore' }).press('ArrowRight');
+  for (const name of ['1', '3', '5']) await figure.getByRole('checkbox', { name }).check();
+  await figure.getByRole('button', { name: 'Copy the rows back' }).click();
+  await toTheEnd(figure);
+  await expect(verdictOf(page, 'backups/repair-orders')).toContainText('without the mistake');
+});
+
+test('a crash leaves a stale price, which the change stream corrects', async ({ page }) => {
+  await page.goto('operation/change-streams/');
+  const figure = await startFigure(page, 'dual-write');
+  const stale = figure.getByText('stale', { exact: true });
+  await figure.getByRole('button', { name: 'Change a price and crash' }).click();
+  await toTheEnd(figure);
+  await expect(stale).toHaveCount(1);
+  await figure.getByRole('button', { name: 'Use a change stream' }).click();
+  await toTheEnd(figure);
+  await expect(stale).toHaveCount(0);
+});

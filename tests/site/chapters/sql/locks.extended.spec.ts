@@ -1,0 +1,51 @@
+// Tests the chapter on locks: causing and resolving a deadlock, and the exercise.
+
+import { expect, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'sql/locks/';
+
+test('two transfers deadlock, and aborting the victim lets the other continue', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'deadlock');
+  const caption = root.locator('.figure-caption');
+  await press(root.getByRole('button', { name: 'Update Ann' }), hasTouch);
+  await toTheEnd(root);
+  await expect(caption).toContainText('Deadlock');
+  await expect(root.locator('[data-cycle="true"]')).toHaveCount(4);
+  await press(root.getByRole('button', { name: 'Abort the victim' }), hasTouch);
+  await expect(caption).toContainText('T1 gets Bob’s row');
+  await root.getByRole('radio', { name: 'Ann first' }).click();
+  await expect(root.getByRole('button', { name: 'Update Ann' })).toHaveCount(2);
+  const prediction = await startPrediction(page, 'locks/same-order');
+  await expect(await predict(prediction, 'T2 waits until', hasTouch)).toContainText('Correct');
+  await expect(caption).toContainText('T2 gets Ann’s row');
+  expect(trouble).toEqual([]);
+});
+
+test('the exercise needs both a lock order and an exclusive read', async ({ page }) => {
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'locks/three-transfers');
+  const check = exercise.getByRole('button', { name: 'Check every interleaving' });
+  const third = exercise.getByRole('group', { name: 'T3' });
+  await third.getByRole('button', { name: 'Move SELECT Ann up' }).click();
+  await third.getByRole('button', { name: 'Move UPDATE Ann up' }).click();
+  await check.click();
+  await toTheEnd(exercise.locator('[data-figure]'));
+  await expect(exercise.locator('.verdict')).toContainText('upgrade');
+  await third.getByRole('button', { name: 'FOR SHARE' }).click();
+  await check.click();
+  await toTheEnd(exercise.locator('[data-figure]'));
+  await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+});

@@ -1,0 +1,93 @@
+// Tests the main interaction and the exercise of the pages on joins, conflicts and migrations.
+
+import { expect, test } from '@playwright/test';
+import { SOLUTION } from '../../../../src/chapters/sql/joins/budget.ts';
+import {
+  captionOf,
+  predict,
+  press,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+test('the loop takes a round trip for each order, and the join takes one', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/joins/');
+  const root = await startFigure(page, 'page-load');
+  for (const [method, trips] of [
+    ['loop', '101 round trips'],
+    ['join', '1 round trip,'],
+  ] as const) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(root.locator(`[data-method="${method}"]`)).toContainText(trips);
+    await expect(root).toContainText('100 of 100 names');
+  }
+  const prediction = await startPrediction(page, 'joins/longer-list');
+  await expect(await predict(prediction, 'Still 5', false)).toContainText('Correct');
+
+  const exercise = await startExercise(page, 'joins/round-trip-budget');
+  await exercise.getByRole('textbox').fill(SOLUTION);
+  await exercise.getByRole('button', { name: 'Run' }).click();
+  await expect(verdictOf(page, 'joins/round-trip-budget')).toContainText('within the budget');
+  expect(trouble).toEqual([]);
+});
+
+test('an index lets both transactions commit', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('transactions/serializable/');
+  const root = await startFigure(page, 'own-orders');
+  const ann = root.locator('[data-stage][data-part="Ann"]');
+  for (const outcome of ['aborted', 'committed']) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(ann).toContainText(outcome);
+  }
+  const prediction = await startPrediction(page, 'conflicts/concurrent-insert');
+  await expect(await predict(prediction, 'Only if', false)).toContainText('Correct');
+  await expect(captionOf(root)).toContainText('Ann aborts');
+
+  const exercise = await startExercise(page, 'conflicts/both-commit');
+  const choose = async (group: string, name: string) => {
+    await exercise.getByRole('radiogroup', { name: group }).getByRole('radio', { name }).check();
+    await toTheEnd(exercise.locator('[data-figure]'));
+  };
+  await choose('First column', 'status');
+  await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('order 9');
+  await choose('Second column', 'day');
+  await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('Both commit');
+  expect(trouble).toEqual([]);
+});
+
+test('a backfill survives an update and a power cut', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/migrations/');
+  const root = await startFigure(page, 'index-build');
+  for (const [name, caption] of [
+    ['Update order 5', 'one correct entry: $96'],
+    ['Continue building', 'reads orders 6 to 8'],
+    ['Cut the power', 'the position survive'],
+    ['Resume', 'continues at the saved position'],
+  ] as const) {
+    await press(root.getByRole('button', { name }), hasTouch);
+    await toTheEnd(root);
+    await expect(root.locator('.figure-caption')).toContainText(caption);
+  }
+  const prediction = await startPrediction(page, 'migrations/slow-writer');
+  await expect(await predict(prediction, 'It aborts', hasTouch)).toContainText('Correct');
+  await expect(captionOf(root)).toContainText('slow writer aborts');
+
+  const exercise = await startExercise(page, 'migrations/rename-column');
+  for (const name of ['Add the column', 'Server 1', 'Backfill', 'Server 2', 'Read amount'])
+    await press(exercise.getByRole('button', { name }).first(), hasTouch);
+  await toTheEnd(exercise.locator('[data-figure]'));
+  await expect(verdictOf(page, 'migrations/rename-column')).toContainText('the old code');
+  expect(trouble).toEqual([]);
+});

@@ -1,0 +1,130 @@
+// Tests the main interaction and the exercise of the chapters on rows, indexes, pagination and
+// the planner.
+
+import { expect, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  predict,
+  press,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+  verdictOf,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+/** Checks that the starting text is wrong, and that replacing parts of it solves the exercise. */
+async function solve(page: Page, id: string, ...edits: [string, string][]): Promise<void> {
+  const exercise = await startExercise(page, id);
+  const editor = exercise.getByRole('textbox');
+  const run = exercise.getByRole('button', { name: 'Run' });
+  await run.click();
+  await expect(verdictOf(page, id)).toHaveAttribute('data-verdict', 'wrong');
+  for (const [from, to] of edits) await editor.fill((await editor.inputValue()).replace(from, to));
+  await run.click();
+  await expect(verdictOf(page, id)).toHaveAttribute('data-verdict', 'right');
+}
+
+test('a power cut loses a row together with its index entries', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/rows/');
+  const root = await startFigure(page, 'rows');
+  const keys = (concept: string) => root.locator(`[role="row"][data-concept="${concept}"]`);
+  for (const [name, concept] of [
+    ['Crash mid-INSERT', 'volatile'],
+    ['Restart', 'lost'],
+    ['Insert an order', 'durable'],
+  ] as const) {
+    await press(root.getByRole('button', { name }), hasTouch);
+    await toTheEnd(root);
+    await expect(keys(concept)).toHaveCount(3);
+  }
+  const prediction = await startPrediction(page, 'rows/torn-insert');
+  await expect(await predict(prediction, 'Neither the row', hasTouch)).toContainText('Correct');
+  await expect(captionOf(root)).toContainText('discards the torn record');
+  await solve(page, 'rows/choose-a-key', ['KEY (id)', 'KEY (customer_id, id)']);
+  expect(trouble).toEqual([]);
+});
+
+test('an index is used only if its first column is in the filter', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/indexes/');
+  const opening = await startFigure(page, 'scattered-rows');
+  for (const [part, cost] of [
+    ['scan', '120 keys read'],
+    ['indexed', '8 keys read'],
+  ] as const) {
+    await opening.locator('[data-primary]').click();
+    await toTheEnd(opening);
+    await expect(opening.locator(`[data-part="${part}"]`)).toContainText(cost);
+  }
+  const root = await startFigure(page, 'indexes');
+  await expect(root.locator('.tally')).toContainText('18 keys read');
+  for (const [control, tally] of [
+    [root.getByRole('radio', { name: 'day' }), '6 keys read'],
+    [root.getByRole('radio', { name: '3,000' }), '6 keys read'],
+    [root.getByRole('button', { name: 'Swap columns' }), '3,000 keys read'],
+  ] as const) {
+    await control.click();
+    await toTheEnd(root);
+    await expect(root.locator('.tally')).toContainText(tally);
+  }
+  await expect(captionOf(root)).toContainText('The index is ignored');
+  const prediction = await startPrediction(page, 'indexes/column-order');
+  await expect(await predict(prediction, '(status, day), because', false)).toContainText('Correct');
+  await expect(captionOf(root)).toContainText('other column order');
+  const edits: [string, string][] = [
+    ['(customer_id)', '(customer_id, day)'],
+    ['(day)', '(status, day)'],
+  ];
+  await solve(page, 'indexes/two-indexes', ...edits);
+  expect(trouble).toEqual([]);
+});
+
+test('OFFSET reads more keys for each page, and a cursor does not', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/pagination/');
+  const root = await startFigure(page, 'pagination');
+  const offset = root.locator('[data-method="offset"]');
+  const cursor = root.locator('[data-method="cursor"]');
+  await root.getByRole('button', { name: 'Insert, then next page' }).click();
+  await toTheEnd(root);
+  await expect(offset).toContainText('duplicate');
+  await expect(cursor).not.toContainText('duplicate');
+  await root.getByRole('radio', { name: '3,000' }).check();
+  await toTheEnd(root);
+  await expect(offset.getByText('read 3,000')).toBeVisible();
+  await expect(cursor.getByText('read 3', { exact: true })).toBeVisible();
+  const prediction = await startPrediction(page, 'pagination/new-order');
+  await expect(await predict(prediction, 'Neither.', false)).toContainText('Correct');
+  await expect(captionOf(root)).toContainText('order 13 twice');
+  await solve(
+    page,
+    'pagination/next-page',
+    [' OFFSET :offset', ''],
+    ['ORDER BY', 'WHERE total <= :total AND (total < :total OR id < :id) ORDER BY'],
+  );
+  expect(trouble).toEqual([]);
+});
+
+test('stale statistics make a query slow, until ANALYZE', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/planner/');
+  const root = await startFigure(page, 'stale-statistics');
+  for (const [part, cost] of [
+    ['before', '2 keys'],
+    ['stale', '2,002 keys'],
+    ['analyzed', '10 keys'],
+  ] as const) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(root.locator(`[data-part="${part}"] b`)).toHaveText(cost);
+  }
+  const index = 'CREATE INDEX i ON products (brand_id, category_id)';
+  await solve(page, 'planner/fix-estimate', ['ANALYZE', `${index}; ANALYZE`]);
+  expect(trouble).toEqual([]);
+});

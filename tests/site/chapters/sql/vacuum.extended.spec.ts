@@ -1,0 +1,118 @@
+// Tests the chapter on VACUUM: the recorded figure, the exercise, and PostgreSQL in the browser.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { press, startExercise, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
+import { start, violations, watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'sql/vacuum/';
+const LOADING = { timeout: 120_000 };
+
+const button = (root: Locator, name: string | RegExp) =>
+  root.getByRole('button', { name, exact: true });
+
+async function startEditor(page: Page): Promise<Locator> {
+  const editor = page.locator('.own-sql');
+  await start(editor);
+  await button(editor, /^Type your own SQL \(\d MB/).click();
+  return editor;
+}
+
+async function run(editor: Locator, sql: string): Promise<void> {
+  await expect(editor).toHaveAttribute('data-phase', 'ready', LOADING);
+  await editor.getByLabel('SQL statements').fill(sql);
+  await button(editor, 'Run').click();
+}
+
+test('an old transaction makes the table grow', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'heap-page');
+  for (const name of ['Update 3 times', 'Open a transaction', 'Update 1,000 times', 'Run VACUUM']) {
+    await press(button(figure, name), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('.figure-caption')).toContainText('has to keep 1,000');
+  await expect(figure).toContainText('126 pages');
+  expect(trouble).toEqual([]);
+});
+
+test('the exercise needs fewer indexes and room on each page', async ({ page }) => {
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'vacuum/heap-only');
+  await exercise.getByLabel('Index on last_seen').uncheck();
+  await button(exercise, 'Check the design').click();
+  await expect(exercise.locator('.verdict')).toContainText('0 of 2,000');
+  await exercise.getByRole('radio', { name: '80' }).check();
+  await button(exercise, 'Check the design').click();
+  await expect(exercise.locator('.verdict')).toContainText('Every update was heap-only, in');
+});
+
+test('PostgreSQL loads on the press, and continues from the figure', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  const trouble = watchForTrouble(page);
+  const urls: string[] = [];
+  context.on('request', (request) => urls.push(request.url()));
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'heap-page');
+  await button(figure, 'Update 3 times').click();
+  await toTheEnd(figure);
+  await start(page.locator('.own-sql'));
+  expect(urls.filter((url) => url.includes('/_postgres/'))).toEqual([]);
+  expect(await (await page.request.get('service-worker.js')).text()).not.toContain('pglite.');
+
+  const editor = await startEditor(page);
+  const versions = editor.locator('.version');
+  await expect(versions).toHaveText(await figure.locator('.version').allTextContents(), LOADING);
+  await run(editor, "UPDATE accounts SET balance = 7 WHERE name = 'Bob'; TABLE accounts");
+  await expect(versions).toHaveCount(6);
+  await expect(versions.last()).toContainText('Bob 7');
+  expect(await violations(page)).toEqual([]);
+  await run(editor, 'SELEKT');
+  await expect(editor).toContainText('syntax error');
+  await run(editor, 'DROP TABLE accounts');
+  await expect(editor).toContainText('There is no table');
+
+  expect(urls.some((url) => url.includes('/_postgres/'))).toBe(true);
+  const { origin } = new URL(page.url());
+  expect(urls.filter((url) => new URL(url).origin !== origin)).toEqual([]);
+  expect(trouble).toEqual([]);
+});
+
+test('a failed download can be retried, and a runaway query stopped', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  await page.goto(PAGE);
+  await context.route('**/pglite.data*', (route) => route.abort());
+  const editor = await startEditor(page);
+  await expect(editor).toContainText('could not be loaded', LOADING);
+  await context.unrouteAll();
+
+  await startEditor(page);
+  await run(editor, 'SELECT 1');
+  await expect(editor.getByRole('status')).toContainText('SELECT 1');
+  await run(editor, 'SELECT generate_series(1, 1e18::bigint)');
+  await expect(editor.getByRole('status')).toHaveText(/^Running/);
+  await button(editor, 'Stop and discard').click();
+  await expect(editor).toContainText('PostgreSQL was stopped');
+  await expect(button(editor, 'Start PostgreSQL again')).toBeFocused();
+});
+
+test('the editor stays in view when a page gains many rows', { tag: '@long' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto(PAGE);
+  const editor = await startEditor(page);
+  await expect(editor).toHaveAttribute('data-phase', 'ready', LOADING);
+  // The browser anchors its scroll position to the first element below the header: make it a version.
+  await editor
+    .locator('.version')
+    .last()
+    .evaluate((version) => scrollBy(0, version.getBoundingClientRect().top - 70));
+  await run(editor, 'INSERT INTO accounts (id, notes) SELECT generate_series(3, 300), NULL');
+  await expect(editor).toContainText('INSERT 0 298');
+  await expect(button(editor, 'Run')).toBeInViewport();
+});

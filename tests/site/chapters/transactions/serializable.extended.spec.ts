@@ -1,0 +1,60 @@
+// Tests the validation page: placing other commits in the range that was read, and the exercise.
+
+import { expect, test } from '@playwright/test';
+import {
+  predict,
+  press,
+  sharesItsMoment,
+  solveByTheSolution,
+  startExercise,
+  startFigure,
+  startPrediction,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'transactions/serializable/';
+
+test('a booking inside the read range conflicts, and one outside it does not', {
+  tag: '@phone',
+}, async ({ page, hasTouch, browser }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'validation');
+  const caption = root.locator('.figure-caption');
+  await expect(caption).toContainText('Press “Commit”');
+  await press(root.getByRole('button', { name: 'Commit Ann’s booking' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.getByText('Ann: aborted')).toBeVisible();
+  await expect(caption).toContainText('is aborted');
+  const eleven = root.getByRole('button', { name: 'at 11:00' });
+  await press(eleven, hasTouch);
+  await toTheEnd(root);
+  await expect(eleven).toHaveAccessibleName('+ Book for Bob at 11:00');
+  await expect(caption).toContainText('committed');
+  await root.getByLabel('Ann reads').selectOption('scan the whole day');
+  await toTheEnd(root);
+  await expect(caption).toContainText('aborted, because Bob booked 15:00');
+  const there = await sharesItsMoment(root, browser);
+  await expect(there.locator('.figure-caption')).toContainText('15:00');
+  await there.page().context().close();
+  expect(trouble).toEqual([]);
+});
+
+test('the prediction is answered by the engine, and shown', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'serializable/a-key-that-was-not-there');
+  const verdict = await predict(prediction, 'No: 11:00 is in the range', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(page.locator('[data-figure="validation"] .figure-caption')).toContainText(
+    'is aborted',
+  );
+});
+
+test('overlapping meetings are caught by the range that is read', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'serializable/book-room');
+  await solveByTheSolution(exercise, 'Booked: 10:00 and 10:30');
+  expect(trouble).toEqual([]);
+});

@@ -1,0 +1,138 @@
+// Tests the B-tree page: workloads, page sizes, the sweep, share links, the prediction and the
+// exercise.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { SOLUTION } from '../../../../src/chapters/tree/b-tree/choose.ts';
+import { INSERTED } from '../../../../src/chapters/tree/b-tree/facts.ts';
+import { shortBytes } from '../../../../src/kit/draw/level-tree.ts';
+import {
+  moment,
+  openElsewhere,
+  press,
+  startExercise,
+  startFigure,
+  startPrediction,
+  startSweep,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/b-tree/';
+
+async function open(page: Page): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  return startFigure(page, 'both-trees');
+}
+
+test('random keys rewrite more pages than sequential keys', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'both-trees');
+  const rewritten = async (name: string) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+    return figure.locator('g[data-fresh]').count();
+  };
+  expect(await rewritten('Add 8 random keys')).toBeGreaterThan(
+    await rewritten('Add 8 keys in order'),
+  );
+});
+
+test('a larger scale plays a batch that costs the B-tree far more', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'both-trees');
+  await figure.getByRole('radio', { name: '1,000 in 4 KiB pages' }).check();
+  await toTheEnd(figure);
+  await expect(figure.locator('.figure-caption')).toContainText(/wrote [5-9]\d times.*1,008 keys/);
+});
+
+test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  const figure = await open(page);
+  await expect(figure.locator('.figure-caption')).toContainText(
+    `the B-tree ${shortBytes(INSERTED.btreeWritten)}`,
+  );
+  await expect(figure.getByRole('img', { name: /^A tree of \d+ pages/ })).toBeVisible();
+  await press(page.getByRole('link', { name: 'point lookups' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('For these 96 operations');
+  expect(trouble).toEqual([]);
+});
+
+test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
+  const figure = await open(page);
+  await figure.getByRole('button', { name: 'Add 8 random keys' }).focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('End');
+  await expect(figure.locator('.figure-caption')).toContainText('For this batch');
+  await page.keyboard.press('ArrowLeft');
+  await expect(figure.locator('.figure-caption')).not.toContainText('For this batch');
+});
+
+test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const sweep = await startSweep(page, 'read-share');
+  const place = sweep.locator('a[data-place="7"]');
+  await press(place, hasTouch);
+  await press(place, hasTouch); // the first reads, the second opens
+  await expect(page).toHaveURL(/#f=both-trees\./);
+  const figure = page.locator('[data-figure="both-trees"]');
+  await expect(figure).toHaveAttribute('data-state', 'ready');
+  await toTheEnd(figure);
+  await expect(figure.locator('.figure-caption')).toContainText('For these 400 operations');
+});
+
+test('a shared run is the same in a fresh browser', async ({ page, browser }) => {
+  const figure = await open(page);
+  await figure.getByRole('button', { name: 'Add 8 keys in order' }).click();
+  await toTheEnd(figure);
+  const caption = await figure.locator('.figure-caption').textContent();
+  await figure.getByRole('button', { name: /share/i }).click();
+  await expect(page).toHaveURL(/#f=both-trees\./);
+  const other = await openElsewhere(browser, page.url());
+  const same = other.locator('[data-figure="both-trees"]');
+  await expect(same.locator('.figure-caption')).toHaveText(caption ?? '');
+  await other.context().close();
+});
+
+test('the prediction is answered by measurement in a figure that has not been started', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'b-tree/written-at-random');
+  // By keys: a mouse would come to be over the figure as it is scrolled to, and start it.
+  await prediction.getByRole('radio', { name: /^Several/ }).press('Space');
+  await prediction.getByRole('button', { name: 'See what happens' }).press('Enter');
+  await prediction.getByRole('button', { name: 'See it in the figure' }).press('Enter');
+  await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+  const figure = page.locator('[data-figure="both-trees"]');
+  await expect(figure).toHaveAttribute('data-state', 'ready');
+  await expect.poll(async () => (await moment(figure)).cursor).toBe(INSERTED.cursor);
+  await expect(figure.locator('.figure-caption')).toContainText(
+    `the B-tree ${shortBytes(INSERTED.btreeWritten)}`,
+  );
+});
+
+test('the exercise rejects one structure for every job and accepts the right choices', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'b-tree/choose-by-workload');
+  const verdict = exercise.locator('.verdict');
+  const runJobs = exercise.getByRole('button', { name: 'Run the workloads' });
+  for (const job of Object.keys(SOLUTION))
+    await exercise.locator(`[data-job="${job}"] select`).selectOption('lsm 16384');
+  await press(runJobs, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(verdict).toContainText('Catalog reads');
+  for (const [job, choice] of Object.entries(SOLUTION))
+    await exercise.locator(`[data-job="${job}"] select`).selectOption(choice ?? '');
+  await press(runJobs, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(exercise.locator('.solved')).toBeVisible();
+});

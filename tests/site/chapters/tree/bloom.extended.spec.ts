@@ -1,0 +1,141 @@
+// Tests the Bloom filter page (queries, rebuilt filters, sweep and exercises) and the SSTable
+// page's section on block compression.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  captionOf,
+  predict,
+  press,
+  startFigure,
+  startPrediction,
+  startSweep,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/bloom-and-compression/';
+const BLOCKS = 'tree/table/';
+
+const sum = (root: Locator, name: string) =>
+  root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
+
+test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const filter = await startFigure(page, 'bloom');
+  await press(filter.getByRole('button', { name: 'Find a false positive' }), hasTouch);
+  await toTheEnd(filter);
+  await expect(captionOf(filter)).toContainText('a false positive');
+  await filter.getByRole('tab', { name: 'Details' }).click();
+  await filter.getByLabel('Any key').fill('order 3');
+  await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
+  await toTheEnd(filter);
+  await expect(filter.locator('.request')).toHaveText('query order 3 → maybe');
+  await expect(captionOf(filter)).toContainText('finds the key');
+  await filter.getByLabel('Any key').fill('no such crab');
+  await page.keyboard.press('Enter');
+  await expect(filter.locator('.request')).toContainText('no such crab');
+  expect(trouble).toEqual([]);
+});
+
+test('a larger filter has fewer false positives for the same queries', async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const filter = await startFigure(page, 'bloom');
+  await toTheEnd(filter);
+  await filter.getByRole('tab', { name: 'Details' }).click();
+  await press(filter.getByRole('button', { name: 'Query 10,000 missing keys' }), hasTouch);
+  await filter.getByRole('slider').focus();
+  await page.keyboard.press('End');
+  await expect(filter.locator('[data-part="unfiltered"]')).toHaveText('10,001');
+  const wrong = async () =>
+    Number.parseFloat((await sum(filter, 'false positive rate').textContent()) ?? '');
+  const before = await wrong();
+  await filter.getByLabel('Bits per key').selectOption('16');
+  await toTheEnd(filter);
+  await expect.poll(wrong).toBeLessThan(before);
+});
+
+test('a sweep is measured in a worker, and a point of the plot opens its run', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const sweep = await startSweep(page, 'false-positives');
+  await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);
+  await expect(sweep).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
+  await expect(sweep.getByRole('status')).toContainText('all results match the published values');
+  const place = sweep.locator('a[data-place="7"]');
+  await press(place, hasTouch);
+  if (hasTouch) await place.tap(); // the first tap reads, the second opens
+  await expect(page).toHaveURL(/#f=bloom\./);
+  const filter = await startFigure(page, 'bloom');
+  await filter.getByRole('tab', { name: 'Details' }).click();
+  await expect(filter.getByRole('combobox', { name: 'Keys' })).toHaveValue('1024');
+  await expect(filter.getByLabel('Bits per key')).toHaveValue('8');
+  expect(trouble).toEqual([]);
+});
+
+test('the prediction is answered by counting', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const prediction = await startPrediction(page, 'bloom/twice-the-bits');
+  const verdict = await predict(prediction, 'About half as many', hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(prediction.locator('[data-verdict="right"]')).toContainText('About a tenth');
+});
+
+test('blocks of random bytes are stored as they are; text shrinks', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(BLOCKS);
+  const tables = await startFigure(page, 'compressed-blocks');
+  await tables.getByLabel('Values').selectOption('noise');
+  await toTheEnd(tables);
+  const raw = tables.locator('[data-part~="raw"]');
+  await expect(raw).toHaveCount(await tables.locator('[data-part="Uncompressed"] li').count());
+  await tables.getByLabel('Values').selectOption('orders');
+  await toTheEnd(tables);
+  await expect(raw).toHaveCount(0);
+  for (const key of ['order 0010', 'order 0040', 'order 0090', 'a missing key']) {
+    await press(tables.getByRole('button', { name: `Get ${key}` }), hasTouch);
+    await toTheEnd(tables);
+  }
+  await expect(captionOf(tables)).toContainText('nothing is read');
+});
+
+test('the exercise is solved at ten bits', async ({ page }) => {
+  await page.goto(PAGE);
+  const task = await startFigure(page, 'reach-one-percent');
+  const exercise = page.locator('[data-exercise="bloom/reach-one-percent"]');
+  const verdict = exercise.locator('.verdict');
+  await task.getByLabel('Bits per key').selectOption('8');
+  await toTheEnd(task);
+  await expect(verdict).toContainText('more than 1%');
+  await task.getByLabel('Bits per key').selectOption('16');
+  await toTheEnd(task);
+  await expect(verdict).toContainText('The size limit is 1300 bytes');
+  await task.getByLabel('Bits per key').selectOption('10');
+  await toTheEnd(task);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(exercise.locator('.solved')).toBeVisible();
+});
+
+test('the block size can be chosen, and a lookup reports its cost', async ({ page, hasTouch }) => {
+  await page.goto(BLOCKS);
+  const task = await startFigure(page, 'choose-blocks');
+  const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');
+  await task.getByLabel('Block size').selectOption('2048');
+  await toTheEnd(task);
+  await expect(verdict).toContainText('The read limit is 300');
+  await task.getByLabel('Block size').selectOption('1024');
+  await toTheEnd(task);
+  await press(task.getByRole('button', { name: 'Get order 0040' }), hasTouch);
+  await task.getByRole('slider').press('End');
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});

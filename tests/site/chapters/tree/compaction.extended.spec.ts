@@ -1,0 +1,204 @@
+// Tests the compaction page: both trees under one scrubber, settings, snapshots, a power cut, the
+// retention figure, the sweep, and manual compaction.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  captionOf,
+  predict,
+  press,
+  startFigure,
+  startPrediction,
+  startSweep,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/compaction/';
+
+/** What a tree has cost so far. */
+async function cost(root: Locator, name: string, policy: string): Promise<number> {
+  const text = await root
+    .locator(`[data-policy="${policy}"] [data-part="${name}"] dd`)
+    .textContent();
+  return Number(text);
+}
+
+test('the suggested presses read a key, merge the tables, and add new ones', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const merge = await startFigure(page, 'merge');
+  const pressSuggested = async (name: string) => {
+    await expect(merge.locator('[data-primary]')).toHaveText(name);
+    await press(merge.locator('[data-primary]'), hasTouch);
+    await toTheEnd(merge);
+  };
+  await pressSuggested('Read jam');
+  await expect(merge.locator('.miss')).toHaveCount(5);
+  await pressSuggested('Compact');
+  await expect(merge.locator('.entry')).toHaveCount(6);
+  await expect(merge.locator('.miss')).toHaveCount(0);
+  await expect(captionOf(merge)).toContainText('now checks 1 table instead of 6');
+  await pressSuggested('Write more');
+  await expect(merge.locator('[data-part~="table"]')).toHaveCount(6);
+});
+
+test('both stores share a scrubber, and changing the settings replays the history', async ({
+  page,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const trees = await startFigure(page, 'compaction');
+  const leveled = trees.locator('[data-policy="leveled"]');
+  await expect(leveled.locator('.box[data-role="input"]').first()).toBeVisible();
+  await expect(leveled.locator('.box[data-concept="volatile"]').first()).toBeVisible();
+  await toTheEnd(trees);
+  await expect(leveled.locator('.box[data-role="input"]')).toHaveCount(0);
+  const before = await cost(trees, 'write', 'tiered');
+  await trees.getByText('Settings:').click();
+  await trees.getByLabel('Runs allowed').selectOption('10');
+  await toTheEnd(trees);
+  await expect.poll(() => cost(trees, 'write', 'tiered')).toBeLessThan(before);
+  await trees.getByLabel('Writes').selectOption('sequential');
+  await toTheEnd(trees);
+  await expect.poll(() => cost(trees, 'write', 'leveled')).toBeLessThan(2.5);
+  expect(trouble).toEqual([]);
+});
+
+test('a snapshot is held and released', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const trees = await startFigure(page, 'compaction');
+  await toTheEnd(trees);
+  await press(trees.getByRole('button', { name: 'Take a snapshot' }), hasTouch);
+  await toTheEnd(trees);
+  await expect(trees.locator('[data-part~="snapshot"]')).toContainText('A snapshot is held at');
+  await press(trees.getByRole('button', { name: 'Release' }), hasTouch);
+  await toTheEnd(trees);
+  await expect(trees.locator('[data-part~="snapshot"]')).toContainText('No snapshot is held');
+});
+
+test('the inputs survive a power cut during a compaction', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const trees = await startFigure(page, 'compaction');
+  const inputs = trees.locator('[data-policy="leveled"] .box[data-role="input"]');
+  const numbers = await inputs.allInnerTexts();
+  expect(numbers.length).toBeGreaterThan(2);
+  await press(trees.getByRole('button', { name: 'Cut the power' }), hasTouch);
+  await toTheEnd(trees);
+  await expect(trees.locator('[data-policy="leveled"]')).toContainText('no power');
+  const boxes = await trees.locator('[data-policy="leveled"] .box').allInnerTexts();
+  expect(boxes).toEqual(expect.arrayContaining(numbers));
+  await press(trees.getByRole('button', { name: 'Power on' }), hasTouch);
+  await toTheEnd(trees);
+  await expect(trees.locator('.figure-caption')).toContainText('Nothing is lost');
+  expect(await inputs.count()).toBe(0);
+});
+
+test('the retention figure explains why each entry is kept', async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const keeper = await startFigure(page, 'keeper');
+  await expect(keeper.locator('tr[data-fate="dropped"]')).toHaveCount(1);
+  await press(keeper.getByRole('button', { name: 'Release' }), hasTouch);
+  await toTheEnd(keeper);
+  await press(keeper.getByRole('button', { name: 'Compact all' }), hasTouch);
+  await toTheEnd(keeper);
+  await expect(keeper.locator('tr[data-fate="kept"]')).toHaveCount(2);
+  await expect(keeper.getByText('nothing is left for it to hide')).toHaveCount(2);
+});
+
+test('two snapshots of the same moment are drawn as one line', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const keeper = await startFigure(page, 'keeper');
+  await toTheEnd(keeper);
+  for (let presses = 0; presses < 2; presses++)
+    await keeper.getByRole('button', { name: 'Snapshot' }).click();
+  await toTheEnd(keeper);
+  await expect(keeper.getByText(/2 snapshots at \d+/)).toBeVisible();
+  expect(trouble).toEqual([]);
+});
+
+test('predictions are answered by the engine', async ({ page, hasTouch }) => {
+  for (const [id, choice] of [
+    ['in-order', 'Tiered: it merges by size'],
+    ['tombstone', 'It is kept until a compaction after'],
+  ] as const) {
+    await page.goto(PAGE); // the previous prediction may still be scrolling to its figure
+    const prediction = await startPrediction(page, `compaction/${id}`);
+    await expect(await predict(prediction, choice, hasTouch)).toHaveAttribute(
+      'data-verdict',
+      'right',
+    );
+  }
+});
+
+test('a sweep is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const plot = await startSweep(page, 'against-runs');
+  await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
+  await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 90_000 });
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
+  await plot.locator('a[data-place="0"]').first().focus();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#f=compaction\./);
+  const trees = await startFigure(page, 'compaction');
+  await expect(trees.getByLabel(/^\s*Keys/)).toHaveValue('1024');
+  await expect(trees.getByLabel('Runs allowed')).toHaveValue('2');
+  expect(trouble).toEqual([]);
+});
+
+/** The same table of the tree, at each write of the exercise. */
+const box = (task: Locator, number: number) =>
+  task.getByRole('button', { name: new RegExp(`^table ${number}:`) });
+
+test('the exercise is solved by picking tables', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const task = await startFigure(page, 'beat-the-picker');
+  const exercise = page.locator('[data-exercise="compaction/beat-the-picker"]');
+  const next = async () => {
+    await press(task.getByRole('button', { name: 'Next write' }), hasTouch);
+    await toTheEnd(task);
+  };
+  const compact = async (numbers: readonly number[]) => {
+    for (const number of numbers) await press(box(task, number), hasTouch);
+    await press(task.getByRole('button', { name: 'Compact into level 1' }), hasTouch);
+    await toTheEnd(task);
+  };
+  await compact([4]);
+  await compact([8]);
+  await next();
+  await compact([10]);
+  await expect(task.locator('.figure-caption')).toContainText('overlaps the inputs');
+  await next();
+  await compact([12]);
+  await next();
+  await next();
+  await compact([16]);
+  await next();
+  await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'open');
+  await press(box(task, 18), hasTouch);
+  await press(task.getByRole('button', { name: 'Add overlapping tables' }), hasTouch);
+  await compact([]);
+  await next();
+  await compact([4, 21]);
+  await next();
+  await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+  await expect(exercise.locator('.solved')).toBeVisible();
+});
+
+test('tables are picked by the keyboard alone', async ({ page }) => {
+  await page.goto(PAGE);
+  const task = await startFigure(page, 'beat-the-picker');
+  await box(task, 4).focus();
+  await page.keyboard.press('Space');
+  await expect(box(task, 4)).toHaveAttribute('aria-pressed', 'true');
+  await task.getByRole('button', { name: 'Compact into level 1' }).focus();
+  await page.keyboard.press('Enter');
+  await toTheEnd(task);
+  await expect(box(task, 4)).toHaveAccessibleName(/^table 4: level 1,/);
+  await expect(task.locator('.figure-caption')).toContainText('without being rewritten');
+});

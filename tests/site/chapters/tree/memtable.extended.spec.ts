@@ -1,0 +1,138 @@
+// Tests the memtable page: put, delete and get by button and keyboard, a power cut during a flush,
+// share links, the prediction and the exercise.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { askedFor, SOUGHT } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
+import {
+  captionOf,
+  openElsewhere,
+  press,
+  startFigure,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { start, watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/memtable/';
+
+const button = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
+
+async function open(page: Page): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  await toTheEnd(figure);
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  return figure;
+}
+
+test('a flush moves the entries to a table, where a tombstone hides one', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  for (const name of ['Flush to a table', 'Delete eel', 'Get eel']) {
+    await press(button(figure, name), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
+  await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
+  await expect(figure.locator('.link[data-piece="head"]')).toBeVisible();
+  await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
+});
+
+test('a key is put, found and deleted, and a snapshot still sees it', async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  const figure = await open(page);
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('tuna');
+  for (const name of ['Put', 'Take a snapshot', 'Delete', 'Get']) {
+    await press(button(figure, name), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(captionOf(figure)).toContainText('tuna does not exist');
+  await press(figure.getByRole('button', { name: 'Get as of the snapshot' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText(/tuna is \d+\./);
+  expect(trouble).toEqual([]);
+});
+
+test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page);
+  const done = ['Put', 'Put', 'Put', 'Delete krill up to shrimp', 'Put', 'Flush a slice'];
+  for (const name of [...done, 'Cut the power', 'Restart: all unsynced lost']) {
+    await press(button(figure, name), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('.shelves')).toHaveAccessibleName(
+    /^Memtable \d+: [^.]*krill up to shrimp/,
+  );
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('lobster');
+  await press(button(figure, 'Get'), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('stops at the range delete');
+});
+
+test('the figure works by keyboard alone', async ({ page }) => {
+  const figure = await open(page);
+  await figure.getByRole('slider').focus();
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Shift+ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(figure.locator('.figure-caption')).toContainText('The store is open');
+  await button(figure, 'Get').focus();
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('eel does not exist');
+});
+
+test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
+  const figure = await open(page);
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('krill');
+  await button(figure, 'Put').click();
+  await toTheEnd(figure);
+  await figure.getByRole('button', { name: /share/i }).click();
+  await expect(page).toHaveURL(/#f=memtable\./);
+  const other = await openElsewhere(browser, page.url());
+  const shelves = other.locator('[data-figure="memtable"] .shelves');
+  await expect(shelves).toHaveAccessibleName(/^Memtable \d+: krill/);
+  await other.context().close();
+});
+
+test('the prediction is answered by the engine, and shown', async ({ page }) => {
+  const figure = await open(page);
+  const prediction = page.locator('[data-prediction="memtable/delete"]');
+  await prediction.getByText('Nothing.', { exact: true }).click();
+  await prediction.getByRole('button', { name: 'See what happens' }).click();
+  await prediction.getByRole('button', { name: 'See it in the figure' }).click();
+  await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+  await expect(figure.locator('.figure-caption')).toContainText('eel does not exist');
+});
+
+test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const exercise = page.locator('[data-exercise="memtable/probe-order"]');
+  await start(exercise.locator('[data-figure="probe-order"]'));
+  const verdict = exercise.locator('.verdict');
+  const place = (key: string, name: string) =>
+    exercise.getByRole('button', { name: new RegExp(`^${name} for ${key}`) });
+  for (const key of SOUGHT)
+    for (const { place: name } of askedFor(key)) await press(place(key, name), hasTouch);
+  const last = SOUGHT.at(-1) ?? '';
+  const end = askedFor(last).at(-1)?.place ?? '';
+  await press(place(last, end), hasTouch);
+  await press(exercise.getByRole('button', { name: 'Check the order' }), hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(verdict).toContainText(last);
+  await press(place(last, end), hasTouch);
+  await press(exercise.getByRole('button', { name: 'Check the order' }), hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});

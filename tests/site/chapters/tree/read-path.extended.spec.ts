@@ -1,0 +1,149 @@
+// Tests the read path and block cache pages: gets, the merge at any snapshot, the cache during a
+// scan, the sweep and the exercise.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { QUESTIONS, readsOf } from '../../../../src/chapters/tree/read-path/count-scenario.ts';
+import {
+  openElsewhere,
+  press,
+  startFigure,
+  startSweep,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { start, watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/read-path/';
+const CACHE = 'tree/block-cache/';
+
+const sum = (figure: Locator, name: string) =>
+  figure
+    .locator('.sums > div', { has: figure.page().getByText(name, { exact: true }) })
+    .locator('dd');
+
+async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(path);
+  const figure = await startFigure(page, name);
+  await toTheEnd(figure);
+  return figure;
+}
+
+test('a get descends only as far as its key', async ({ page }) => {
+  const figure = await open(page);
+  const statuses = figure.locator('.status');
+  await figure.getByRole('button', { name: 'a recent key' }).click();
+  await toTheEnd(figure);
+  await expect(statuses.first()).toHaveText('found');
+  await expect(statuses.last()).toHaveText('not needed');
+  await figure.getByRole('button', { name: 'an old key' }).click();
+  await toTheEnd(figure);
+  await expect(statuses.last()).toHaveText('found, cache hit');
+});
+
+test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(CACHE);
+  const figure = await startFigure(page, 'block-cache');
+  const cache = (name: string) => figure.getByRole('group', { name });
+  await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(cache('LRU cache')).toContainText('1 of 4 hot blocks');
+  await expect(cache('S3-FIFO cache')).toContainText('4 of 4 hot blocks');
+  await press(figure.getByRole('button', { name: 'Get the hot keys' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(cache('LRU cache').getByText('miss', { exact: true })).toHaveCount(3);
+  await expect(cache('S3-FIFO cache').getByText('miss', { exact: true })).toHaveCount(0);
+});
+
+test('links in the text show false positives and a seek', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  const figure = await open(page);
+  await press(page.getByRole('link', { name: 'one filter bit per key' }), hasTouch);
+  await expect(figure.locator('.status', { hasText: 'false positive' }).first()).toBeVisible();
+  await press(page.getByRole('link', { name: 'a scan of one key' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('The scan returned 1 key');
+  expect(trouble).toEqual([]);
+});
+
+test('the merge runs at an earlier snapshot, backward, and reversed by keyboard', async ({
+  page,
+}) => {
+  const figure = await open(page, 'race');
+  const crab = figure.locator('tbody tr', { hasText: 'crab' }).locator('td.out');
+  await expect(crab).toHaveText('9');
+  await figure.getByLabel(/^As of/).focus();
+  for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
+  await expect(crab).toHaveText('6');
+  await expect(figure.locator('.figure-caption')).toContainText('returned 7 keys');
+  for (const name of ['Seek lobster', 'Next entry']) {
+    await figure.getByRole('button', { name }).focus();
+    await page.keyboard.press('Enter');
+    await toTheEnd(figure);
+  }
+  await expect(sum(figure, 'seeks')).toHaveText('5');
+  await figure.getByRole('button', { name: 'Previous entry' }).press('Enter');
+  await toTheEnd(figure);
+  await expect(sum(figure, 'seeks')).toHaveText('9');
+});
+
+test('the prediction is answered by the engine, and shown in the cache', async ({ page }) => {
+  const figure = await open(page, 'block-cache', CACHE);
+  const prediction = page.locator('[data-prediction="read-path/scan"]');
+  await prediction.getByText('All of them.', { exact: true }).click();
+  await prediction.getByRole('button', { name: 'See what happens' }).click();
+  await prediction.getByRole('button', { name: 'See it in the figure' }).click();
+  await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+  await expect(figure.locator('.figure-caption')).toContainText('S3-FIFO kept 4');
+});
+
+test('a shared read is the same in a fresh browser', async ({ page, browser }) => {
+  const figure = await open(page);
+  await figure.getByRole('button', { name: 'Get a missing key' }).click();
+  await toTheEnd(figure);
+  await figure.getByRole('button', { name: /share/i }).click();
+  await expect(page).toHaveURL(/#f=read-path\./);
+  const other = await openElsewhere(browser, page.url());
+  await expect(other.locator('[data-figure="read-path"] .figure-caption')).toContainText(
+    'No source has the key',
+  );
+  await other.context().close();
+});
+
+test('a sweep is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(CACHE);
+  const plot = await startSweep(page, 'reads-by-cache');
+  await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
+  await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
+  const place = plot.locator('a[data-place="1"]').first();
+  await place.focus();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#f=block-cache\./);
+});
+
+test('the exercise points out a wrong number and accepts the right ones', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const exercise = page.locator('[data-exercise="read-path/count-reads"]');
+  await start(exercise.locator('[data-figure="count-reads"]'));
+  const verdict = exercise.locator('.verdict');
+  const count = exercise.getByRole('button', { name: 'Check the counts' });
+  const field = (index: number) => exercise.locator('form input').nth(index);
+  for (const [index, question] of QUESTIONS.entries())
+    await field(index).fill(String(readsOf(question)));
+  await field(2).fill('1');
+  await press(count, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(verdict).toContainText('is in the cache');
+  await field(2).fill('0');
+  await press(count, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+});

@@ -1,0 +1,112 @@
+// Tests the skip list page: coin flips, searching for any letter, manual insertion, and the correct
+// and broken two-thread variants.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  captionOf,
+  openElsewhere,
+  press,
+  startExercise,
+  startFigure,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/skip-list/';
+
+const count = (list: Locator) => list.locator('[data-part="skip-list"]');
+
+test('coin flips change the search path, and a letter is searched for and inserted', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const list = await startFigure(page, 'skip-list');
+  await press(list.getByRole('button', { name: 'Insert m' }), hasTouch);
+  await toTheEnd(list);
+  await expect(list.locator('[data-flip]')).toHaveText(['heads', 'heads', 'tails']);
+  await expect(list.locator('.cell[data-status="fresh"]')).toHaveCount(3);
+  await press(list.getByRole('button', { name: 'Search 100,000 keys' }), hasTouch);
+  await toTheEnd(list);
+  await expect(list.locator('[data-part="linked-list"]')).toHaveText('75,000 comparisons');
+  await list.getByRole('tab', { name: 'Heights' }).click();
+  await press(list.getByRole('radio', { name: 'All short' }), hasTouch);
+  await expect(count(list)).toHaveText('8');
+  await press(list.getByRole('button', { name: 'h: height 1, one higher' }), hasTouch);
+  await expect(list.getByRole('button', { name: 'h: height 2, one higher' })).toBeVisible();
+  await expect(count(list)).toHaveText('5');
+  await list.getByLabel('Letter').selectOption('a');
+  await press(list.getByRole('button', { name: 'Search', exact: true }), hasTouch);
+  await toTheEnd(list);
+  await expect(captionOf(list)).toContainText('a is shown to be missing');
+  await list.getByLabel('Letter').selectOption('m');
+  await press(list.getByRole('button', { name: 'Insert', exact: true }), hasTouch);
+  await list.getByRole('slider').focus();
+  await page.keyboard.press('End');
+  await expect(list.locator('.figure-caption')).toContainText('m is inserted');
+  await list.getByRole('tab', { name: 'Bytes' }).click();
+  await list.getByRole('combobox', { name: 'Node' }).selectOption('m');
+  await expect(list.getByRole('tabpanel')).toContainText('link 0');
+  expect(trouble).toEqual([]);
+});
+
+test('a link shows the same moment in another browser', async ({ page, browser }) => {
+  await page.goto(PAGE);
+  const list = await startFigure(page, 'skip-list');
+  await list.getByRole('tab', { name: 'Heights' }).click();
+  await list.getByRole('radio', { name: 'All tall' }).click();
+  await list
+    .getByRole('button', { name: /share|link/i })
+    .first()
+    .click();
+  await expect(page).toHaveURL(/#f=skip-list\./);
+  const other = await openElsewhere(browser, page.url());
+  await expect(count(other.locator('[data-figure="skip-list"]'))).toHaveText('11');
+  await other.context().close();
+});
+
+test('a manual insert is checked against the engine’s', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const exercise = await startExercise(page, 'skip-list/insert-by-hand');
+  const verdict = exercise.locator('.verdict');
+  const say = async (level: number, from: string, to?: string) => {
+    await exercise.getByLabel(`Level ${level}: predecessor`).selectOption(from);
+    const where = exercise.getByLabel(`Level ${level}: successor`);
+    if (to) await where.selectOption(to);
+  };
+  const insert = exercise.getByRole('button', { name: 'Insert m' });
+  await say(0, 'l', 'n');
+  await say(1, 'j', 'p');
+  await say(2, 'head', 'p');
+  await press(insert, hasTouch);
+  await expect(verdict).toContainText('every level');
+  await say(3, 'none');
+  await press(insert, hasTouch);
+  await expect(verdict).toContainText('level 2');
+  await say(2, 'f');
+  await press(insert, hasTouch);
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(exercise.locator('.solved')).toBeVisible();
+});
+
+test('the same interleaving loses a key when links are overwritten', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const two = await startFigure(page, 'threads');
+  await expect(two.locator('.figure-caption')).toContainText('Nothing is written');
+  await press(two.getByRole('radio', { name: 'Plain store' }), hasTouch);
+  await expect(two.locator('.outcome')).toContainText('not found: d');
+  await press(two.getByRole('radio', { name: 'Compare-and-swap' }), hasTouch);
+  await expect(two.locator('.outcome')).toContainText('Every key is found');
+  await press(two.getByRole('button', { name: 'Start over' }), hasTouch);
+  const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });
+  for (const thread of ['A', 'B', 'B', 'A']) await press(turn(thread), hasTouch);
+  await expect(two.locator('.threads')).toContainText('operations 2');
+});

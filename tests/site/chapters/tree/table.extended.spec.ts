@@ -1,0 +1,123 @@
+// Tests the tables page: lookups by button and by typing, the file's bytes, share links and the
+// exercise.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { puzzle } from '../../../../src/chapters/tree/table/exercises/decode.ts';
+import {
+  captionOf,
+  openElsewhere,
+  press,
+  startFigure,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../support/browser/pages.ts';
+
+const PAGE = 'tree/table/';
+
+async function open(page: Page, tab = 'Bytes'): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'table-lookup');
+  await figure.getByRole('tab', { name: tab }).click();
+  return figure;
+}
+
+test('selecting a key colors its block, and a missing key colors none', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'Blocks');
+  const read = figure.locator('.blocks [data-concept="durable"]');
+  await press(figure.getByRole('button', { name: 'Get shrimp:tiger' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toContainText('tiger');
+  await expect(figure.locator('[data-part="disk"]')).toContainText('read 81 bytes of');
+  await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toHaveCount(0);
+  await expect(figure.locator('.filter')).toContainText('here? No');
+  await press(figure.getByRole('radio', { name: '100,000' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toHaveCount(1);
+  await expect(captionOf(figure)).toContainText('1 of 245 blocks');
+});
+
+test('keys are looked up by button and by typing; a block is read, or nothing', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  const figure = await open(page);
+  await press(figure.getByRole('button', { name: 'Get lobster:spiny' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('lobster:spiny is 6.');
+  await expect(figure.getByRole('option')).toContainText('block 2');
+  await expect(figure.locator('.byte[data-event]').first()).toBeVisible();
+  await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('read nothing from disk');
+  await expect(figure.getByRole('option')).toContainText('filter');
+  await figure.getByRole('textbox').fill('ray:manta');
+  await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('ray:manta is 1.');
+  expect(trouble).toEqual([]);
+});
+
+test('a shared lookup is the same in a fresh browser', async ({ page, browser }) => {
+  const figure = await open(page);
+  await figure.getByRole('textbox').fill('shrimp:tiger');
+  await figure.getByRole('textbox').press('Enter');
+  await toTheEnd(figure);
+  await figure.getByRole('button', { name: 'Share a link' }).click();
+  await expect(page).toHaveURL(/#f=table-lookup\./);
+  const other = await openElsewhere(browser, page.url());
+  await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toContainText(
+    'shrimp:tiger is 90',
+  );
+  await other.context().close();
+});
+
+test('the prediction is answered by the engine, and shown', async ({ page }) => {
+  const figure = await open(page, 'Blocks');
+  const prediction = page.locator('[data-prediction="table/reads-of-one-key"]');
+  await prediction.getByText('One block.', { exact: true }).click();
+  await prediction.getByRole('button', { name: 'See what happens' }).click();
+  await prediction.getByRole('button', { name: 'See it in the figure' }).click();
+  await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+  await expect(figure.locator('.figure-caption')).toContainText('checksum');
+});
+
+test('the exercise points out a wrong field and accepts the right ones', { tag: '@phone' }, async ({
+  page,
+}) => {
+  const { answer: right } = puzzle();
+  await page.goto(PAGE);
+  const exercise = page.locator('[data-exercise="table/decode-restart"]');
+  await exercise.scrollIntoViewIfNeeded();
+  await exercise.getByLabel('full key').fill('hull');
+  await expect(page.locator('astro-island', { has: exercise })).not.toHaveAttribute('ssr');
+  const verdict = exercise.locator('.verdict');
+  await exercise.getByRole('button', { name: 'Check it' }).click();
+  await expect(verdict).toContainText('“entry offset” is empty');
+  const fields = {
+    'entry offset': '0',
+    'shared bytes': right.shared,
+    'stored bytes': right.unshared,
+  };
+  const more = {
+    'value bytes': right.valueBytes,
+    'full key': right.key,
+    'next key': right.next,
+  };
+  for (const [label, value] of Object.entries({ ...fields, ...more }))
+    await exercise.getByLabel(label).fill(String(value));
+  await exercise.getByRole('button', { name: 'Check it' }).click();
+  await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+  await expect(verdict).toContainText('starts at a different offset');
+  await exercise.getByLabel('entry offset').fill(right.at.toString(16));
+  await exercise.getByRole('button', { name: 'Check it' }).click();
+  await expect(verdict).toHaveAttribute('data-verdict', 'right');
+  await expect(verdict).toContainText(right.next);
+  await exercise.getByLabel('full key').fill('eel');
+  await expect(verdict).toHaveAttribute('data-verdict', 'open');
+});

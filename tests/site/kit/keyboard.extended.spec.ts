@@ -1,0 +1,136 @@
+// Operates a cluster figure with the keyboard alone, from tabbing to it through sharing a link. The
+// test runs no script that changes the page, and the focus is never lost.
+
+import { expect, type Locator, test } from '@playwright/test';
+import { moment, openElsewhere, startFigure, tabTo } from '../../support/browser/figure.ts';
+import { watchForTrouble } from '../../support/browser/pages.ts';
+
+const FIGURES = [
+  { path: 'distribution/election/', id: 'election', tabsToTheRing: 1 },
+  { path: 'distribution/replication/', id: 'replication', tabsToTheRing: 2 },
+] as const;
+
+const cursorOf = async (figure: Locator) => (await moment(figure)).cursor;
+
+/** From one control of the transport to another: together they are one stop of Tab. */
+async function downTo(control: Locator): Promise<void> {
+  for (let presses = 0; presses < 10; presses++) {
+    if (await control.evaluate((element) => element === document.activeElement)) return;
+    await control.page().keyboard.press('ArrowDown');
+  }
+  throw new Error('Down does not lead there');
+}
+
+for (const { path, id, tabsToTheRing } of FIGURES)
+  test(`${id}: reached, played, stepped, crashed, branched and shared by keys alone`, async ({
+    page,
+    browser,
+  }) => {
+    const trouble = watchForTrouble(page);
+    const { keyboard } = page;
+    await page.goto(path);
+    const figure = page.locator(`[data-figure="${id}"]`);
+    const button = (name: string | RegExp) => figure.getByRole('button', { name, exact: true });
+
+    await test.step('focusing the figure starts it', async () => {
+      await figure.focus();
+      await expect(figure).toHaveAttribute('data-state', 'ready');
+      await expect(figure).toBeFocused();
+    });
+
+    await test.step('steps and plays', async () => {
+      await tabTo(figure.getByRole('slider', { name: 'Event' }));
+      await keyboard.press('Home');
+      await keyboard.press('Shift+ArrowRight');
+      await keyboard.press('Shift+ArrowRight');
+      expect(await cursorOf(figure)).toBe(2);
+      await keyboard.press('Space');
+      await expect(button('Pause')).toBeVisible();
+      await expect.poll(() => cursorOf(figure)).toBeGreaterThan(10);
+      await keyboard.press('Space');
+      await expect(button('Play')).toBeVisible();
+      await keyboard.press('End');
+      await keyboard.press('Shift+ArrowLeft'); // before the end, so that an action makes a branch
+    });
+
+    await test.step('crashes a server, and keeps the focus', async () => {
+      await figure.focus();
+      await tabTo(figure.getByRole('tab', { selected: true }));
+      for (let tab = 0; tab < tabsToTheRing; tab++) await keyboard.press('ArrowRight');
+      await tabTo(figure.locator('.server[data-node="1"]'));
+      await keyboard.press('ArrowRight');
+      await keyboard.press('Enter');
+      await expect(figure.locator('.picked')).toContainText('B');
+      await tabTo(button('Crash'));
+      await keyboard.press('Enter');
+      await expect(button('Restart')).toBeFocused();
+      await expect(figure.locator('.server[data-node="2"]')).toHaveAttribute(
+        'data-machine',
+        'down',
+      );
+    });
+
+    await test.step('goes back to the first branch', async () => {
+      const branches = figure.getByRole('group', { name: 'Branches' });
+      await expect(branches).toBeHidden();
+      await tabTo(figure.getByRole('slider', { name: 'Event' }));
+      await keyboard.press('End');
+      await downTo(figure.locator('[data-control="more"]'));
+      await keyboard.press('Enter');
+      await expect(branches).toBeVisible();
+      await tabTo(branches.getByRole('button', { name: 'script' }));
+      await keyboard.press('Enter');
+      await expect(figure.locator('.server[data-node="2"]')).toHaveAttribute('data-machine', 'up');
+    });
+
+    await test.step('shares its moment', async () => {
+      for (let presses = 0; presses < 4; presses++) await keyboard.press('Shift+Tab');
+      await downTo(figure.locator('[data-control="share"]'));
+      await keyboard.press('Enter');
+      await expect(page).toHaveURL(new RegExp(`#f=${id}\\.`));
+      const other = await openElsewhere(browser, page.url());
+      const there = await startFigure(other, id);
+      await expect.poll(() => moment(there)).toEqual(await moment(figure));
+      await other.context().close();
+    });
+    expect(trouble).toEqual([]);
+  });
+
+test('a focused control is not hidden by the caption of a figure taller than the window', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  await page.goto('sql/migrations/');
+  const figure = await startFigure(page, 'index-build');
+  await figure.evaluate((root) => root.scrollIntoView());
+  await expect(figure).toHaveAttribute('data-tall', '');
+  const stops = figure.locator('.figure-stage :is(button, input, [tabindex="0"]):visible');
+  await stops.last().focus();
+  const isSeen = () =>
+    stops.last().evaluate((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect();
+      return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    });
+  await expect.poll(isSeen).toBe(true);
+});
+
+test.describe('before hydration', { tag: '@long' }, () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('Tab reaches both clients of a race', async ({ page }) => {
+    await page.goto('transactions/races/');
+    await page.getByRole('button', { name: 'Overlap' }).first().focus();
+    for (const name of ['Advance Bob', 'Advance Ann']) {
+      await page.keyboard.press('Shift+Tab');
+      await expect(page.locator(':focus')).toHaveText(name);
+    }
+  });
+
+  test('a cluster map is one tab stop, and names the arrow keys', async ({ page }) => {
+    await page.goto('challenges/majority/');
+    const map = page.getByRole('group', { name: 'Cluster map' }).first();
+    await expect(map.getByText('Use arrow keys')).toBeHidden();
+    await map.locator('button[tabindex="0"]').focus();
+    await expect(map.getByText('Use arrow keys')).toBeVisible();
+  });
+});

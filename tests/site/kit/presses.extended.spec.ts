@@ -1,0 +1,240 @@
+// Tests that a figure handles every press: buttons during playback, links that were already
+// followed, the Back button, and the very first press.
+
+import { expect, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  moment,
+  openTools,
+  press,
+  seek,
+  startFigure,
+  startSweep,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { ignoreIdlePointer, saveData, watchForTrouble } from '../../support/browser/pages.ts';
+
+const TABLE = 'memory/key-value-store/';
+
+/** The link in the text that leads into this figure, by its words. */
+const linkTo = (page: Page, figure: string, words: string) =>
+  page.locator(`a[href^="#f=${figure}."]`, { hasText: words });
+
+test('four keys put in quick succession are all in the table', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(TABLE);
+  const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  await toTheEnd(figure);
+  const put = figure.getByRole('button', { name: 'Put', exact: true });
+  for (const key of ['xa', 'xb', 'xc', 'xd']) {
+    await figure.getByLabel('key', { exact: true }).fill(key);
+    await press(put, hasTouch);
+  }
+  await toTheEnd(figure);
+  for (const key of ['xa', 'xb', 'xc', 'xd'])
+    await expect(figure.locator('.figure-stage')).toContainText(key);
+});
+
+test('four tables are written by four presses, without a new branch', async ({ page }) => {
+  await page.goto('tree/manifest/');
+  const figure = await startFigure(page, 'manifest');
+  await toTheEnd(figure);
+  const { length } = await moment(figure);
+  const write = figure.getByRole('button', { name: 'Add table' });
+  await write.click();
+  await toTheEnd(figure);
+  const one = (await moment(figure)).length - length;
+  for (let i = 0; i < 3; i++) {
+    await write.click();
+    await page.waitForTimeout(150);
+  }
+  await toTheEnd(figure);
+  expect((await moment(figure)).length - length).toBeGreaterThanOrEqual(4 * (one - 2));
+  await expect((await openTools(figure)).locator('.branch')).toHaveCount(1);
+});
+
+test('a link into a figure works repeatedly, and Back returns', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(TABLE);
+  const figure = await startFigure(page, 'hash-table');
+  const before = await moment(figure);
+  const link = linkTo(page, 'hash-table', 'The second value replaces the first');
+  await press(link, hasTouch);
+  await expect.poll(async () => (await moment(figure)).cursor).not.toBe(before.cursor);
+  const linked = await moment(figure);
+  await seek(figure, linked.cursor + 2);
+  await press(link, hasTouch);
+  await expect.poll(() => moment(figure)).toEqual(linked);
+  await expect(figure).toBeInViewport();
+  await page.goBack();
+  await expect.poll(() => moment(figure)).toEqual(before);
+  expect(trouble).toEqual([]);
+});
+
+test('a plot opens its run where its number can be read', async ({ page }) => {
+  await page.goto('tree/bloom-and-compression/');
+  const plot = await startSweep(page, 'false-positives');
+  await plot.getByRole('link', { name: 'Open this run in the figure' }).click();
+  const figure = await startFigure(page, 'bloom');
+  await expect
+    .poll(async () => {
+      const { cursor, length } = await moment(figure);
+      return length - cursor;
+    })
+    .toBe(0);
+});
+
+test('a linked figure is positioned directly below the page header', async ({ page }) => {
+  await page.goto(TABLE);
+  const figure = await startFigure(page, 'hash-table');
+  await linkTo(page, 'hash-table', 'The second value replaces the first').click();
+  const bar = await page.locator('header.header').boundingBox();
+  const top = async () => ((await figure.boundingBox())?.y ?? 0) - (bar?.height ?? 0);
+  await expect.poll(top).toBeLessThan(16);
+  expect(await top()).toBeGreaterThanOrEqual(0);
+});
+
+test('after a violation the figure explains why its buttons are disabled', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('distribution/real-log/');
+  const figure = await startFigure(page, 'real-log');
+  await figure.getByRole('tab', { name: 'Bytes' }).click();
+  for (const name of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
+    await figure.getByRole('button', { name }).click();
+    await toTheEnd(figure);
+  }
+  await expect(figure.getByText('The run ends here.')).toBeVisible();
+  await expect(figure.getByRole('button', { name: 'Run 400 ms' })).toBeDisabled();
+  await figure.getByRole('button', { name: 'Step back' }).click();
+  await expect(captionOf(figure)).not.toBeEmpty();
+  expect(trouble).toEqual([]);
+});
+
+test('the first tap on Start starts the load', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto('lab/workbench/');
+  const bench = page.locator('[data-workbench]');
+  await press(bench.getByRole('button', { name: 'Start', exact: true }), hasTouch);
+  await expect(bench).toHaveAttribute('data-load', 'running');
+});
+
+test('a press gives feedback before the scripts load, and pressing Play twice plays', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  let send = () => {};
+  const sent = new Promise<void>((resolve) => (send = resolve));
+  await page.route('**/ClusterFigure.*.js', async (route) => {
+    await sent;
+    await route.continue();
+  });
+  await page.goto('distribution/election/', { waitUntil: 'domcontentloaded' });
+  const play = page.locator('[data-figure="election"] [data-control="play"]');
+  await press(play, hasTouch);
+  await expect(play).toHaveAttribute('data-taken');
+  await press(play, hasTouch);
+  send();
+  await expect(play).toHaveAccessibleName('Pause');
+  await expect(play).not.toHaveAttribute('data-taken');
+});
+
+test('the opening figure starts by itself, and a later one after any interaction', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await ignoreIdlePointer(page);
+  await page.goto('distribution/election/');
+  await expect(page.locator('[data-figure="election"]')).toHaveAttribute('data-state', 'ready');
+  const later = page.locator('astro-island').nth(1);
+  await expect(later).not.toHaveAttribute('data-started');
+  await press(page.locator('h1'), hasTouch);
+  await later.locator('> *').first().scrollIntoViewIfNeeded();
+  await expect(later).not.toHaveAttribute('ssr');
+});
+
+test('with the data saver on, a figure loads only when it is pressed', { tag: '@long' }, async ({
+  page,
+}) => {
+  await saveData(page);
+  await page.goto('distribution/election/', { waitUntil: 'networkidle' });
+  await expect(page.locator('astro-island[data-started]')).toHaveCount(0);
+  const figure = page.locator('[data-figure="election"]');
+  await figure.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(figure.locator('[data-control="play"]')).toHaveAccessibleName('Pause');
+});
+
+test('the text being read does not shift while nearby figures start', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto('distribution/election/#persisting-the-vote');
+  const heading = page.locator('#persisting-the-vote');
+  const top = async () => (await heading.boundingBox())?.y ?? 0;
+  const before = await top();
+  expect(before).toBeLessThan(200);
+  await press(heading, hasTouch);
+  const near = page.locator('astro-island', { has: page.locator('[data-figure]') });
+  await expect(near.and(page.locator(':not([ssr])')).first()).toBeAttached();
+  expect(Math.abs((await top()) - before)).toBeLessThan(2);
+});
+
+test('no button appears disabled only because its scripts have not loaded', async ({ page }) => {
+  for (const path of [
+    'lab/workbench/',
+    'lab/benchmarks/',
+    'contribute/exercises/',
+    'memory/order/',
+  ]) {
+    const served = await page.request.get(path);
+    await page.goto(path);
+    for (const island of await page.locator('astro-island:not(astro-island astro-island)').all()) {
+      await island.locator('> *').first().scrollIntoViewIfNeeded();
+      await island.dispatchEvent('pointerover');
+      await expect(island).not.toHaveAttribute('ssr');
+    }
+    // The page as it was sent is only parsed, so no script of it runs.
+    const [before, now] = await page.evaluate(
+      (html) => {
+        const sent = new DOMParser().parseFromString(html, 'text/html');
+        return [sent, document].map((one) =>
+          [...one.querySelectorAll('astro-island button[disabled]')].map((button) =>
+            button.textContent?.trim(),
+          ),
+        );
+      },
+      await served.text(),
+    );
+    expect(now, path).toEqual(before);
+  }
+});
+
+test('the transport and caption stay visible while scrolling through a tall figure', {
+  tag: '@phone',
+}, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto('distribution/election/');
+  const figure = await startFigure(page, 'pre-vote');
+  await figure.evaluate((root) => root.scrollIntoView());
+  await expect(figure).toHaveAttribute('data-tall');
+  const forward = figure.getByRole('button', { name: 'Step forward' });
+  for (const byPx of [0, 150]) {
+    await page.evaluate((by) => scrollBy(0, by), byPx);
+    await expect(forward).toBeInViewport({ ratio: 1 });
+    await expect(captionOf(figure)).toBeInViewport({ ratio: 0.9 });
+  }
+});
+
+test('loading a tall figure puts no control under a resting pointer', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  await page.goto('distribution/election/');
+  const figure = page.locator('[data-figure="pre-vote"]');
+  await figure.evaluate((root) => root.scrollIntoView());
+  const isOverControls = () =>
+    page.evaluate(() => document.elementFromPoint(195, 580)?.closest('.figure-controls') != null);
+  expect(await isOverControls()).toBe(false);
+  await page.mouse.move(195, 580);
+  await expect(figure).toHaveAttribute('data-state', 'ready');
+  expect(await isOverControls()).toBe(false);
+});

@@ -1,0 +1,115 @@
+// Tests zooming into the live cluster: each level, the way back out, and that the run is unchanged.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
+import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
+import { overflowPx, start, violations, watchForTrouble } from '../../support/browser/pages.ts';
+
+type Live = HTMLElement & { ferrisFigure: LivePlayer<DatabaseSource> };
+
+async function openPaused(page: Page): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('lab/database/');
+  const figure = page.locator('[data-live]');
+  await start(figure);
+  await figure.evaluate((root: Live) => root.ferrisFigure.pause());
+  return figure;
+}
+
+const positionOf = (figure: Locator) =>
+  figure.evaluate(
+    ({
+      ferrisFigure: {
+        source: { run },
+      },
+    }: Live) => [run.nowTicks, run.entries.at(-1)?.index],
+  );
+
+function advance(figure: Locator, ms: number): Promise<void> {
+  return figure.evaluate(
+    (
+      {
+        ferrisFigure: {
+          source: { run },
+        },
+      }: Live,
+      ticks,
+    ) => {
+      run.advance(ticks);
+      run.publish();
+    },
+    ms * 1000,
+  );
+}
+
+test('a transfer leads to its bytes and back by keyboard, without moving the run', {
+  tag: '@phone',
+}, async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  const figure = await openPaused(page);
+  const before = await positionOf(figure);
+  const level = figure.locator('[aria-current="location"]');
+  const expectLevel = async (name: RegExp) => {
+    await expect(level).toHaveText(name);
+    await expect(level).toBeFocused();
+    expect(await overflowPx(page)).toBe(0);
+    expect(await violations(page, { include: '.zoom' })).toEqual([]);
+  };
+
+  const follow = figure.getByRole('button', { name: 'Follow a transfer' });
+  await follow.press('Enter');
+  await expectLevel(/^Gus pays Bob \$2$/);
+  await figure.getByRole('button', { name: 'Replicate' }).press('Enter');
+  await figure.getByRole('button', { name: 'Coordinator B, follower, on disk' }).press('Enter');
+  await expect(figure.locator('li[data-followed]')).toContainText('Gus = 82, Bob = 118');
+  await page.keyboard.press('Escape');
+  await figure.getByRole('button', { name: 'Store', exact: true }).press('Enter');
+  await figure.getByRole('button', { name: 'Look inside S1' }).press('Enter');
+  await expectLevel(/^S1$/);
+  await figure.getByRole('button', { name: 'Show its bytes' }).press('Enter');
+  await expectLevel(/\.wal$/);
+  await expect(figure).toContainText('Bob’s balance of $118, as this transfer wrote it');
+  const digits = figure.locator('.byte[data-event]');
+  await expect(digits).toHaveText(['31', '31', '38']);
+  await expect(digits.last()).toBeInViewport();
+  await expect(figure.locator('[data-machine="11"]')).toBeInViewport();
+  await expect(figure.locator('[data-node="11"] .marked')).toHaveText('Bob 118');
+  await expect(figure.getByText('Total balance')).toContainText('$800');
+
+  for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
+  await expect(follow).toBeFocused();
+  expect(await positionOf(figure)).toEqual(before);
+  expect(trouble).toEqual([]);
+});
+
+test('the zoomed views keep up with the run', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  const figure = await openPaused(page);
+  await figure.locator('.flight[data-cargo="committed"]').first().click();
+  const level = figure.locator('[aria-current="location"]');
+  await expect(level).toHaveText('Gus pays Bob $2');
+  await figure.locator('.flight[data-cargo="pending"]').first().click();
+  await expect(level).toHaveText('Ann pays Eve $3');
+  await expect(figure.locator('.flight.followed')).toHaveText(['$3', '$3']);
+  await figure.getByRole('button', { name: 'Play until it is stored' }).click();
+  await expect(figure.getByRole('button', { name: /, (memtable|SSTable)$/ })).toHaveCount(4);
+  await expect.poll(() => figure.evaluate((root: Live) => root.ferrisFigure.playing)).toBe(false);
+  await advance(figure, 2_000);
+  await expect(figure.getByRole('button', { name: /, SSTable$/ }).first()).toBeVisible();
+  await expect(level).toHaveText('Ann pays Eve $3');
+
+  await figure.getByRole('button', { name: 'Cluster' }).click();
+  await figure.locator('[data-machine="11"]').click();
+  await figure.getByRole('button', { name: 'Look inside' }).click();
+  await expect(level).toHaveText('S1');
+  await figure.locator('[data-machine="12"]').click();
+  await expect(level).toHaveText('S2');
+  await figure
+    .getByRole('button', { name: /^table \d+/ })
+    .first()
+    .click();
+  await expect(figure).toContainText(/Ann’s balance of \$\d+/);
+  await advance(figure, 5_000);
+  await expect(figure).toContainText('This SSTable does not exist at this instant');
+  expect(trouble).toEqual([]);
+});

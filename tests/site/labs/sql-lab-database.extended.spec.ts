@@ -1,0 +1,146 @@
+// The SQL lab on the reader's own SQLite file, from the drop to an index that fixes a logged query.
+
+import { readFileSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  moment,
+  openElsewhere,
+  share,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+
+const SLOW = { timeout: 60_000 };
+const LOG_LINE =
+  'prisma:query SELECT `main`.`orders`.`id`, `main`.`orders`.`note` FROM `main`.`orders` WHERE `main`.`orders`.`email` = ? LIMIT ? OFFSET ?';
+
+const scriptWith = (rows: number) => `
+  CREATE TABLE orders (id INTEGER PRIMARY KEY AUTOINCREMENT, email NVARCHAR(80), note TEXT);
+  WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${rows})
+    INSERT INTO orders SELECT i, i || '@example.com', 'confidential' FROM n;`;
+
+/** Returns the files of a running application: 50 tables, of which `orders` is only in the log. */
+function applicationFiles(): { name: string; mimeType: string; buffer: Buffer }[] {
+  const database = new DatabaseSync(test.info().outputPath('app.db'));
+  for (let i = 1; i < 50; i++) database.exec(`CREATE TABLE "<b>table ${i}" (column_${i} DATETIME)`);
+  database.exec(`PRAGMA journal_mode = WAL; ${scriptWith(500)}`);
+  const files = ['app.db', 'app.db-wal'].map((name) =>
+    fileOf(name, readFileSync(test.info().outputPath(name))),
+  );
+  database.close();
+  return files;
+}
+
+function fileOf(name: string, contents: string | Buffer) {
+  return { name, mimeType: 'application/octet-stream', buffer: Buffer.from(contents) };
+}
+
+const pickerOf = (lab: Locator) => lab.locator('input[type="file"]');
+const panelOf = (lab: Locator, title: string) => lab.locator(`[data-panel="${title}"]`);
+const buttonOf = (lab: Locator, name: string) => lab.getByRole('button', { name, exact: true });
+
+async function openLab(page: Page): Promise<Locator> {
+  await page.goto('lab/sql/');
+  return startFigure(page, 'sql-lab');
+}
+
+test('a logged query is fixed with an index, and a link replays it', { tag: '@long' }, async ({
+  page,
+  browser,
+}) => {
+  const trouble = watchForTrouble(page);
+  const files = applicationFiles();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lab = await openLab(page);
+  await pickerOf(lab).setInputFiles(files);
+  await expect(captionOf(lab)).toContainText('50 tables and 500 rows', SLOW);
+  await expect(buttonOf(lab, 'orders by email')).toBeVisible();
+  await lab.getByRole('searchbox').fill('column_17');
+  await expect(panelOf(lab, 'Tables').locator('summary')).toContainText('<b>table 17');
+
+  await lab.getByRole('textbox', { name: 'SQL statement' }).fill(LOG_LINE);
+  await buttonOf(lab, 'Run').click();
+  await expect(lab.getByRole('textbox', { name: 'email = ?' })).toBeFocused();
+  await page.keyboard.type('7@example.com\n');
+  const advice = panelOf(lab, 'Index advice');
+  await expect(advice.locator('mark')).toHaveText("`main`.`orders`.`email` = '7@example.com'");
+  await buttonOf(lab, 'Try this index').click();
+  await expect(advice).toContainText('reads 2 keys instead of 500');
+  await expect(panelOf(lab, 'Result')).toContainText('confidential');
+  expect(await overflowPx(page)).toBe(0);
+  expect(await violations(page)).toEqual([]);
+
+  await toTheEnd(lab);
+  const url = await share(lab);
+  expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').includes('confidential')).toBe(
+    false,
+  );
+  const other = await openElsewhere(browser, url);
+  const there = other.locator('[data-figure="sql-lab"]');
+  await expect(there.getByRole('alert')).toContainText('does not contain the file app.db', SLOW);
+  await pickerOf(there).setInputFiles(files);
+  await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
+  await other.context().close();
+
+  // The cluster loads the file without the index.
+  await lab.getByRole('tab', { name: 'Servers and crashes' }).click();
+  await buttonOf(lab, 'Load on three servers').click();
+  await expect(captionOf(lab)).toContainText('The cluster holds your 50 tables', SLOW);
+  await lab.getByRole('tab', { name: 'Query' }).click();
+  await buttonOf(lab, 'Run').click();
+  await expect(advice).toContainText('read 500 keys for 1 row', SLOW);
+  await buttonOf(lab, 'Back to the sample').click();
+  await expect(panelOf(lab, 'Tables')).toContainText('customers', SLOW);
+  expect(trouble).toEqual([]);
+});
+
+test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ page }) => {
+  const lab = await openLab(page);
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'dump.sql'));
+    return transfer;
+  }, scriptWith(30));
+  await lab.dispatchEvent('drop', { dataTransfer });
+  await expect(captionOf(lab)).toContainText('1 table and 30 rows', SLOW);
+
+  for (const [contents, message] of [
+    ['', 'empty'],
+    ['SQLite format 3\0cut off', 'truncated or damaged'],
+    ['--\n-- PostgreSQL database dump\n--\n', 'pg_dump'],
+  ] as const) {
+    await pickerOf(lab).setInputFiles(fileOf('other.db', contents));
+    await expect(lab.getByRole('alert')).toContainText(message);
+  }
+  await pickerOf(lab).setInputFiles(fileOf('large.sql', scriptWith(500_000)));
+  await expect(lab.getByRole('group', { name: 'Database' })).toContainText(
+    'of 500,000 rows…',
+    SLOW,
+  );
+  await buttonOf(lab, 'Stop').click();
+  await expect(lab.getByRole('alert')).toContainText('Stopped');
+
+  const editor = lab.getByRole('textbox', { name: 'SQL statement' });
+  const endless = `SELECT count(*) FROM ${Array(9)
+    .fill('orders')
+    .map((name, i) => `${name} t${i}`)}`;
+  await editor.fill(`DELETE FROM orders WHERE id > 25; ${endless}`);
+  let workerCount = 0;
+  page.on('worker', () => workerCount++);
+  await buttonOf(lab, 'Run').click();
+  // The DELETE takes milliseconds, and the page gets no sign of its end.
+  await page.waitForTimeout(2_000);
+  await buttonOf(lab, 'Stop').click();
+  await expect(captionOf(lab)).toContainText('The statement is stopped');
+
+  // A statement on a store follows the latest one, even after a rewind.
+  await lab.getByRole('button', { name: 'Step back' }).click();
+  await page.clock.setFixedTime('2031-05-06T12:00Z');
+  await editor.fill("SELECT count(*) || ' on ' || date('now') FROM orders");
+  await page.keyboard.press('Control+Enter');
+  await expect(panelOf(lab, 'Result')).toContainText('25 on 2031-05-06', SLOW);
+  expect(workerCount).toBe(0);
+});

@@ -1,0 +1,183 @@
+// The SQL lab: the guided fix of a slow query, typed statements, and the reader's own CSV file.
+
+import { expect, type Locator, test } from '@playwright/test';
+import {
+  captionOf,
+  moment,
+  openElsewhere,
+  press,
+  share,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { watchForTrouble } from '../../support/browser/pages.ts';
+
+/** The first action loads 10,000 rows. */
+const SLOW = { timeout: 60_000 };
+test.describe.configure({ timeout: 180_000 });
+
+/** Skips the playback of whatever the simulator has returned, until the caption has this text. */
+const endsWith = (lab: Locator, text: string) =>
+  expect(async () => {
+    await toTheEnd(lab);
+    await expect(captionOf(lab)).toContainText(text, { timeout: 200 });
+  }).toPass(SLOW);
+
+const editorOf = (lab: Locator) => lab.getByRole('textbox', { name: 'SQL statement' });
+const PETS_QUERY = /^SELECT \* FROM "?pets\b/;
+
+async function type(lab: Locator, who: string, text: string): Promise<void> {
+  await lab.getByRole('radio', { name: who, exact: true }).check();
+  await editorOf(lab).fill(text);
+  await lab.getByRole('button', { name: 'Run', exact: true }).click();
+}
+
+test('the first screen leads from a slow query to its index', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  await page.evaluate(() => scrollTo(0, 0));
+  const button = (name: string) => lab.getByRole('button', { name, exact: true });
+  for (const part of [
+    button('Open a file'),
+    ...(await lab.locator('.figure-stage [data-panel]').all()),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  // A click would scroll a button into view.
+  const pressInView = async (name: string) => {
+    await expect(button(name)).toBeInViewport({ ratio: 1 });
+    await button(name).press('Enter');
+  };
+  await pressInView('Run a slow query');
+  const advice = lab.locator('[data-panel="Index advice"]');
+  await expect(advice).toContainText('An index is missing', SLOW);
+  await pressInView('Try this index');
+  await expect(advice).toContainText('reads 12 keys instead of 10,000', SLOW);
+  await expect(advice).toContainText('The index helps');
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+
+  await page.setViewportSize({ width: 390, height: 700 });
+  for (const part of [editorOf(lab), button('Run'), button('Typo')])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await page.evaluate(() => scrollTo(0, 300));
+  await expect(lab).toHaveAttribute('data-tall');
+  await expect(lab.locator('.figure-controls')).not.toBeInViewport();
+});
+
+test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  await press(lab.getByRole('tab', { name: 'Servers and crashes' }), hasTouch);
+  const nextStep = lab.locator('button[aria-current="step"]');
+
+  await press(nextStep, hasTouch);
+  await endsWith(lab, 'reads 10,000 keys to return 6 rows');
+  await expect(lab.locator('[data-panel="Plan"]')).toContainText('Seq Scan');
+  await lab.evaluate((root) => root.scrollIntoView());
+  for (const part of [lab.locator('[data-part="strip-orders"]'), captionOf(lab)])
+    await expect(part).toBeInViewport({ ratio: 1 });
+
+  await press(nextStep, hasTouch);
+  await endsWith(lab, 'The index is complete');
+  await expect(lab.locator('[data-part="servers"]')).toContainText('crashed');
+
+  await press(nextStep, hasTouch);
+  await endsWith(lab, 'reads 12 keys to return 6 rows');
+  await expect(lab.locator('[data-panel="Plan"]')).toContainText('Index Scan');
+  expect(trouble).toEqual([]);
+});
+
+test('typed statements conflict, and errors show their position', async ({ page }) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  // The presses do not wait for the sample to load, and none of them may be lost.
+  await type(lab, 'A', "BEGIN; UPDATE customers SET city = 'Oslo' WHERE id = 1");
+  await type(lab, 'B', "UPDATE customers SET city = 'Rome' WHERE id = 1");
+  await type(lab, 'A', 'COMMIT');
+  await endsWith(lab, 'wrote customers/1');
+  await type(lab, 'B', 'SELECT nmae FROM customers');
+  await endsWith(lab, 'no such column');
+  await expect(lab.locator('[data-panel="Result"] mark')).toHaveText('nmae');
+
+  await type(lab, 'A', 'SELECT count(*) FROM orders a, orders b, orders c');
+  await lab.getByRole('button', { name: 'Stop' }).click();
+  await expect(lab.getByRole('alert')).toContainText('Stopped');
+});
+
+test('a share link omits the CSV file, and replays once it is opened', async ({
+  page,
+  browser,
+}) => {
+  const file = {
+    name: 'Pets.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from('name\nRexford\nZoë\n', 'latin1'),
+  };
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const picker = lab.locator('input[type="file"]');
+  await picker.setInputFiles({ ...file, buffer: Buffer.alloc(1_000_001, 'a') });
+  await expect(lab.getByRole('alert')).toContainText('larger than 1 MB');
+  await picker.setInputFiles(file);
+  await expect(lab.getByRole('alert')).toContainText('set Encoding to Windows-1252', SLOW);
+  await lab.getByLabel('Encoding').selectOption('Windows-1252');
+  await lab.getByRole('button', { name: 'Import again' }).click();
+  await endsWith(lab, 'The statement reads 2 keys to return 2 rows');
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Zoë');
+  await expect(editorOf(lab)).toHaveValue(PETS_QUERY);
+
+  const url = await share(lab);
+  expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');
+  const other = await openElsewhere(browser, url);
+  const there = other.locator('[data-figure="sql-lab"]');
+  await expect(there.getByRole('alert')).toContainText('does not contain the CSV file', SLOW);
+  await there.locator('input[type="file"]').setInputFiles(file);
+  await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
+  await expect(editorOf(there)).toHaveValue(PETS_QUERY);
+  await other.context().close();
+});
+
+test('after a CSV import, the editor holds the statement whose result is shown', async ({
+  page,
+}) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const picker = lab.locator('input[type="file"]');
+  const csv = (name: string) => ({
+    name,
+    mimeType: 'text/csv',
+    buffer: Buffer.from('name,age\nRex,3\n'),
+  });
+  await picker.setInputFiles(csv('pets.csv'));
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rex', SLOW);
+  await expect(editorOf(lab)).toHaveValue(PETS_QUERY);
+
+  // The file waits behind this statement, so the reader has time to type.
+  await type(lab, 'A', 'SELECT count(*) FROM orders a, orders b, orders c');
+  await picker.setInputFiles(csv('dogs.csv'));
+  await editorOf(lab).fill('SELECT 1');
+  await lab.getByRole('button', { name: 'Stop' }).click();
+  await endsWith(lab, 'to return 1 row');
+  await expect(lab.locator('[data-panel="Tables"]')).toContainText('dogs', SLOW);
+  await expect(editorOf(lab)).toHaveValue('SELECT 1');
+});
+
+test('a wrong estimate is marked, and one press corrects it', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const update = "UPDATE orders SET status = 'held' WHERE id <= 500";
+  await type(lab, 'A', `${update}; SELECT count(*) FROM orders WHERE status = 'held'`);
+  const plan = lab.locator('[data-panel="Plan"]');
+  await expect(plan).toContainText('expected 1 row from the Filter, which returned 500', SLOW);
+  await plan.getByRole('button', { name: 'Analyze and run again' }).click();
+  await expect(plan).toContainText('500 rows (estimated 500)', SLOW);
+  await expect(plan).not.toContainText('An estimate is wrong');
+});

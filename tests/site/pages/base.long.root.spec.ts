@@ -1,0 +1,20 @@
+// Tests that a second build of the site loads when served from `/`. One page per directory is
+// enough, because the base path affects only what pages share, and links are checked separately.
+
+import { existsSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { builtPages, readToTheEnd, watchForTrouble } from '../../support/browser/pages.ts';
+
+test.skip(!existsSync('dist-root'), 'dist-root is missing; npm run test:extended builds it');
+
+const folders = new Map(builtPages().map((page) => [page.path.split('/')[0], page]));
+
+for (const { path, name } of folders.values()) {
+  test(`${name}: loads cleanly when the site is served from /`, async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    await page.goto(path);
+    await readToTheEnd(page);
+    await expect(page.locator('h1')).toHaveCount(1);
+    expect(trouble).toEqual([]);
+  });
+}

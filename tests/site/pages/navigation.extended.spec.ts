@@ -1,0 +1,165 @@
+// The sidebar, the learning paths, search, and links to headings that have been renamed.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { base, outDir } from '../../../src/site/address.mjs';
+import { PATHS } from '../../../src/site/learning-paths.ts';
+import { searchTerms } from '../../../src/site/search-terms.ts';
+
+test('the sidebar expands only the section of the current page', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto('transactions/mvcc/');
+  if (hasTouch) await page.locator('nav.sidebar > .menu').tap();
+  const sidebar = page.locator('.sidebar-content .contents');
+  await expect(sidebar.locator('details[open] > summary')).toHaveText(['Book', 'D. Transactions']);
+  await expect(sidebar.locator('details details a[data-number]:visible')).toHaveCount(5);
+
+  await sidebar.getByText('Manual', { exact: true }).click();
+  await sidebar.getByText('Reference', { exact: true }).press('Enter');
+  await sidebar.getByRole('link', { name: 'API reference', exact: true }).click();
+  await expect(page.locator('h1')).toHaveText('API reference');
+  await expect(sidebar.locator('details[open] > summary')).toHaveText(['Manual', 'Reference']);
+});
+
+test('the home page offers five learning paths, each with its time', async ({ page }) => {
+  await page.goto('');
+  const paths = page.locator('.paths section');
+  await expect(paths.locator('h3')).toHaveText([
+    'Your database in an hour',
+    'Start from SQL',
+    'Understand your database',
+    'Build a database',
+    'Use FerrisDB',
+  ]);
+  await expect(paths.locator('summary')).toHaveText(Array(5).fill(/about [\d.]+ (minutes|hours)/));
+  await paths.last().locator('summary').click();
+  await paths.last().getByRole('link').first().click();
+  await expect(page).toHaveURL(/start\/getting-started\/$/);
+});
+
+test('a learning path can be followed from page to page', async ({ page }) => {
+  const { title, pages } = PATHS[0]!;
+  await page.goto('');
+  await page.locator('.paths a').first().click();
+  for (const [index, slug] of pages.entries()) {
+    await expect(page).toHaveURL(`${slug}/`);
+    const line = page.locator('.on-path p', { hasText: title });
+    await expect(line).toContainText(`page ${index + 1} of ${pages.length}`);
+    await line.getByRole('link').click();
+  }
+  await expect(page).toHaveURL('#learning-paths');
+});
+
+test('the API reference is ordered by task, links its errors and keeps its anchors', async ({
+  page,
+}) => {
+  await page.goto('reference/api/');
+  const content = page.locator('.sl-markdown-content');
+  for (const text of [
+    '(options: OpenOptions<D, K, V>): Promise<Database<',
+    'Default 32 MiB',
+    'await open({ files:',
+  ])
+    await expect(content).toContainText(text);
+  const methods = ['get', 'put', 'delete', 'scan', 'transact'].map((name) => `Database.${name}()`);
+  const headings = await content.locator('h3, h4').allTextContents();
+  expect(headings.slice(0, 7)).toEqual(['open()', 'Database', ...methods]);
+
+  const publishedAnchors = {
+    open: 'open()',
+    get: 'Database.get()',
+    verify: 'ClusterDatabase.verify()',
+    'verify-1': 'Database.verify()',
+    'get-3': 'Transaction.get()',
+    'pack-1': 'tuple.pack()',
+    'ref-put': 'Database.put()',
+    'ref-tuple-after': 'tuple.after()',
+    functions: 'Opening and using a database',
+  };
+  for (const [id, title] of Object.entries(publishedAnchors)) {
+    const next = `(//*[@id="${id}"]/self::h3 | //*[@id="${id}"]/following::*[self::h2 or self::h3 or self::h4])[1]`;
+    await expect(page.locator(`xpath=${next}`), id).toHaveText(title);
+  }
+
+  for (const slug of ['api', 'sql-api', 'level']) {
+    await page.goto(`reference/${slug}/`);
+    await expect(content).not.toContainText(/__namedParameters|\w\/[\w-]+\.ts\b|docs\/decisions/);
+    const prose = await content.evaluate((element) => {
+      for (const link of element.querySelectorAll<HTMLAnchorElement>('a[href*="/errors/#"]'))
+        if (link.hash === `#${link.textContent.toLowerCase()}`) link.remove();
+      for (const code of element.querySelectorAll('pre')) code.remove();
+      return element.textContent;
+    });
+    expect(prose.match(/FERRIS_\w+/g), `unlinked error codes in ${slug}`).toBeNull();
+  }
+  await expect(content).toContainText('new FerrisLevel');
+});
+
+const SEARCHES = {
+  '2PC': 'distribution/commit',
+  WAL: 'durability/log-bytes',
+  OCC: 'transactions/serializable',
+  CAS: 'tree/skip-list',
+  sharding: 'distribution/ranges',
+  'split brain': 'distribution/election',
+  deadlock: 'sql/locks',
+  'slow query': 'symptoms',
+  'N+1': 'sql/joins',
+  ACID: 'transactions/races',
+  upsert: 'transactions/races',
+  'CAP theorem': 'distribution/replica-lag',
+  'replication lag': 'distribution/replica-lag',
+  'read replica': 'distribution/replica-lag',
+  'SQL injection': 'sql/pagination',
+  'clustered index': 'sql/rows',
+  'two-phase locking': 'sql/locks',
+  'isolation levels': 'transactions/isolation',
+  'lost update': 'transactions/races',
+  'optimistic locking': 'transactions/races',
+  'idempotency key': 'transactions/retries',
+  'cursor pagination': 'sql/pagination',
+  'schema migration': 'sql/migrations',
+  'composite index': 'sql/indexes',
+  'leader election': 'distribution/election',
+  React: 'start/live-queries',
+  'What is a deadlock?': 'sql/locks',
+  'why is my query slow': 'symptoms',
+};
+
+test('a search has the page about its subject among the first three results', async ({ page }) => {
+  await page.goto('');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.locator('site-search dialog input').fill('N+1');
+  const first = page.locator('.pagefind-ui__result-link').first();
+  await expect(first).toHaveAttribute('href', `${base}sql/joins/`);
+
+  // The dialog has loaded and configured this module, and calling it directly skips the debounce.
+  for (const [query, path] of Object.entries(SEARCHES)) {
+    const found = await page.evaluate(
+      async ({ address, terms }) => {
+        const pagefind = await import(/* @vite-ignore */ address);
+        const results: { data(): Promise<{ url: string }> }[] = (await pagefind.search(terms))
+          .results;
+        return Promise.all(results.slice(0, 3).map(async (result) => (await result.data()).url));
+      },
+      { address: `${base}pagefind/pagefind.js`, terms: searchTerms(query) },
+    );
+    expect.soft(found, query).toContain(`${base}${path}/`);
+  }
+});
+
+test('every former anchor still exists on its page', () => {
+  const aliases: Record<string, object> = JSON.parse(
+    readFileSync('src/build/markdown/anchor-aliases.json', 'utf8'),
+  );
+  const missing = Object.entries(aliases).flatMap(([page, anchors]) => {
+    const html = readFileSync(join(outDir, page.replace(/(^|\/)index$/, ''), 'index.html'), 'utf8');
+    return Object.keys(anchors)
+      .filter((id) => !html.includes(` id="${id}"`))
+      .map((id) => `${page}#${id}`);
+  });
+  expect(missing).toEqual([]);
+});

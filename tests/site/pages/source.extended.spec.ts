@@ -1,0 +1,25 @@
+// Follows a chapter's listing to the source pages, and a name from there to its declaration.
+
+import { expect, test } from '@playwright/test';
+import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+
+test('a listing leads to its file, which links to other files and back to the chapter', {
+  tag: '@phone',
+}, async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('distribution/election/');
+  const listing = page.locator('[data-listing-symbol="decideVote"]');
+  await expect(listing).toContainText("return 'voted already'");
+  await listing.getByRole('link', { name: 'engine/raft/candidate.ts' }).click();
+  await expect(page.locator('.line', { hasText: 'function decideVote' })).toBeInViewport();
+  expect(await overflowPx(page)).toBe(0);
+  expect(await violations(page)).toEqual([]);
+
+  const main = page.getByRole('main');
+  await expect(main.getByRole('link', { name: 'Leader election' })).toBeVisible();
+  await main.getByRole('link', { name: 'becomeLeader' }).first().click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('raft/leader.ts');
+  await expect(page.locator('.line', { hasText: 'function becomeLeader' })).toBeInViewport();
+  await expect(page.locator('a[rel="next"]')).toHaveText('raft/replicate.ts');
+  expect(trouble).toEqual([]);
+});

@@ -1,0 +1,168 @@
+// The site in Safari's engine. Skipped, with a notice, on machines that have no WebKitGTK.
+
+import { expect, test } from '@playwright/test';
+import { inSlice } from '../../../scripts/slices.ts';
+import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
+import {
+  EDITABLE_PAGE,
+  errorOfEdit,
+  STORAGE_EDIT,
+  STORAGE_REFUSED,
+} from '../../support/browser/edit-report.ts';
+import { figureHashes } from '../../support/browser/figure-hashes.ts';
+import { builtPages } from '../../support/browser/pages.ts';
+import { hashedFigures, nodeHash } from '../../support/browser/scenario-hashes.ts';
+import { hasWebKit, noWebKit, WebKit } from '../../support/browser/webkit.ts';
+
+test.describe.configure({ mode: 'serial' });
+test.skip(!hasWebKit, noWebKit);
+
+let browser: WebKit;
+
+test.beforeAll(async () => {
+  browser = await WebKit.launch();
+});
+test.afterAll(() => browser?.close());
+
+for (const title of inSlice(['WebKit: the link of every challenge replays its loss']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    for (const { path, hash } of challengeLinks()) {
+      await browser.goto(`${baseURL}${path}`);
+      expect(await browser.evaluate(hashOfWin), path).toBe(hash);
+    }
+  });
+
+for (const title of inSlice(['WebKit: an edit runs, and cannot open the site’s databases']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
+    expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
+  });
+
+test.describe('every page', { tag: '@long' }, () => {
+  for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
+    test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
+      baseURL,
+    }) => {
+      await browser.goto(`${baseURL}${path}`);
+      const hashes = await browser.evaluate(figureHashes);
+      expect(hashes).not.toEqual([]);
+      for (const [id, hash] of hashes) {
+        expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
+        if (!hashedFigures.has(id)) continue;
+        expect(hash, id).toBe(nodeHash(id));
+      }
+    });
+  }
+});
+
+test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {
+  await browser.goto(`${baseURL}tree/skip-list/`);
+  await browser.evaluate(figureHashes); // all of them have started
+  await browser.click('[data-figure] [data-control="share"]');
+  const notice = () =>
+    browser.evaluate(() => document.body.textContent?.match(/Link copied|The link is/)?.[0]);
+  await expect.poll(notice).toBe('Link copied');
+});
+
+test('WebKit: dragging does not select labels, and meaningful lines are drawn', async ({
+  baseURL,
+}) => {
+  await browser.goto(`${baseURL}distribution/election/`);
+  const select = await browser.evaluate(() => {
+    const sheet = [...document.querySelectorAll('[data-figure] svg')].map((svg) => [
+      getComputedStyle(svg).webkitUserSelect,
+      getComputedStyle(svg.parentElement as Element).webkitUserSelect,
+    ]);
+    return sheet.flat();
+  });
+  expect(select).toContain('none');
+  await browser.goto(`${baseURL}distribution/real-log/`);
+  const styles = () =>
+    browser.evaluate(() =>
+      [...document.querySelectorAll('[data-figure] *')].map(
+        (element) => getComputedStyle(element).textDecorationStyle,
+      ),
+    );
+  await expect.poll(styles).toContain('dashed');
+});
+
+test('WebKit: pasted console lines print their results in order', async ({ baseURL }) => {
+  await browser.goto(`${baseURL}contribute/look/`);
+  const said = await browser.evaluate(async () => {
+    const said: unknown[] = [];
+    console.info = (line: unknown) => void said.push(line);
+    const { ferrisdb } = window as unknown as {
+      ferrisdb: Record<string, (...given: unknown[]) => Promise<unknown>>;
+    };
+    void ferrisdb['open']!({ simulate: { seed: 7 } });
+    void ferrisdb['put']!('crab', 'orange');
+    void ferrisdb['put']!('lobster', 'blue', { sync: 'none' });
+    void ferrisdb['crash']!();
+    void ferrisdb['get']!('crab');
+    await ferrisdb['close']!();
+    return said;
+  });
+  expect(said.filter((line) => !String(line).startsWith('FerrisDB'))).toEqual([
+    'durable',
+    'not durable yet',
+    'The power was cut. Writes: 2. Recovered: 1. Lost: 1, the newest.',
+    'orange',
+    'The database is closed. The next call reopens it.',
+  ]);
+});
+
+test('WebKit: a reader’s code runs, and errors report their line', async ({ baseURL }) => {
+  await browser.goto(`${baseURL}contribute/exercises/`);
+  const said = await browser.evaluate(async () => {
+    const exercise = document.querySelector('[data-exercise="exercises/encode-varint"]') as Element;
+    exercise.scrollIntoView();
+    const found = async (selector: string) => {
+      for (;;) {
+        const element = document.querySelector(selector);
+        if (element) return element;
+        await new Promise((resolve) => setTimeout(resolve, 50));
+      }
+    };
+    await found('astro-island:not([ssr]) [data-exercise="exercises/encode-varint"]');
+    const area = exercise.querySelector('textarea') as HTMLTextAreaElement;
+    area.value = `function encodeVarint(value) {
+      if (value < 128) null.length;
+      for (;;);
+    }`;
+    area.dispatchEvent(new Event('input', { bubbles: true }));
+    area.focus(); // the editor takes over what was typed
+    await found('.cm-content');
+    const run = [...exercise.querySelectorAll('button')].find((one) => one.textContent === 'Run');
+    run?.click();
+    await found('.cm-message');
+    return [...exercise.querySelectorAll('.cases p')].map(({ textContent }) => textContent);
+  });
+  expect(said[0]).toContain('line 2');
+  expect(said[1]).toContain('The loop on line 3 is still running after 5,000,000 iterations.');
+});
+
+test('WebKit without popovers, as on iOS 16: the menu does not cover a phone’s page', async ({
+  baseURL,
+}) => {
+  const old = await WebKit.launch(['PopoverAttribute']);
+  try {
+    await old.goto(`${baseURL}contribute/look/`);
+    const covering = await old.evaluate(async () => {
+      const frame = document.createElement('iframe');
+      frame.width = '390';
+      frame.height = '800';
+      frame.src = location.href;
+      document.body.replaceChildren(frame);
+      await new Promise((resolve) => frame.addEventListener('load', resolve));
+      const page = frame.contentDocument as Document;
+      const isThere = 'popover' in HTMLElement.prototype;
+      return [
+        isThere,
+        page.elementFromPoint(195, 400)?.closest('#starlight__sidebar, main')?.localName,
+      ];
+    });
+    expect(covering).toEqual([false, 'main']);
+  } finally {
+    await old.close();
+  }
+});
