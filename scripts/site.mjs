@@ -8,13 +8,13 @@
 // Address and folders come from the environment: see address.mjs. COI=1 adds the headers that
 // SharedArrayBuffer needs (see astro.config.mjs).
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { site } from '../src/site/address.mjs';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { outDir, site } from '../src/site/address.mjs';
+import { usageError } from './arguments.mjs';
+import { fail, runNode } from './toolchain.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
-
-const root = new URL('..', import.meta.url);
 
 // The commands in node_modules/.bin are batch files on Windows, which would need a shell and quoting.
 const ASTRO = 'node_modules/astro/bin/astro.mjs';
@@ -26,19 +26,21 @@ const HEAP = [
 ];
 const PREBUILD = 'src/build/prebuild.mjs';
 
-/** Runs a script with this Node, and exits if it fails. */
-async function run(...args) {
-  const child = spawn(process.execPath, [...HEAP, ...args], { cwd: root, stdio: 'inherit' });
-  const [status] = await once(child, 'exit');
-  if (status !== 0) process.exit(status ?? 1);
-}
+/** @param {string[]} args */
+const run = (...args) => runNode([...HEAP, ...args]);
 
-const [verb, ...options] = process.argv.slice(2);
+// `npm start -- -- --port 5000`, with a second separator, is also accepted.
+const [verb, ...options] = process.argv.slice(2).filter((argument) => argument !== '--');
+if (options.includes('--help') && verb !== 'library') {
+  await run(ASTRO, verb, '--help');
+  process.exit(0);
+}
 switch (verb) {
   case 'dev':
     await run(ASTRO, 'dev', ...options);
     break;
   case 'library':
+    if (options.length > 0) usageError('`library` takes no options');
     await run(PREBUILD, 'library', 'types');
     break;
   case 'build':
@@ -52,9 +54,13 @@ switch (verb) {
       );
     break;
   case 'preview':
+    if (
+      !existsSync(resolve(import.meta.dirname, '..', outDir, 'index.html')) &&
+      !options.some((option) => /^(--outDir|stop|status|logs)/.test(option))
+    )
+      fail(`There is no built site in ${outDir}. Run \`npm run build\` first.`);
     await run(ASTRO, 'preview', ...options);
     break;
   default:
-    console.error('Usage: node scripts/site.mjs dev|library|build|preview');
-    process.exit(2);
+    usageError(`Unknown command: ${verb}`);
 }

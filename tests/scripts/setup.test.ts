@@ -1,53 +1,76 @@
-// Installation on a machine where programs are missing.
+// Runs the launcher and the setup script in a small project, whose npm only simulates installation.
 
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { scratch } from '../cli/ferrisdb.ts';
 
-/** Runs a copy of the script. Its PATH has only a node and an npm that print a version. */
-function setUp(...options: string[]) {
-  const root = scratch();
-  for (const path of ['scripts', 'package-lock.json'])
-    cpSync(path, join(root, path), { recursive: true });
-  mkdirSync(join(root, 'node_modules'));
-  for (const name of ['node', 'npm']) {
-    writeFileSync(join(root, name), '#!/bin/sh\necho 26.0.0\n', { mode: 0o755 });
-    writeFileSync(join(root, `${name}.cmd`), '@echo 26.0.0\r\n');
+const FILES = {
+  'package.json': '{}',
+  'package-lock.json': '{}',
+  'src/package.json': '{ "dependencies": { "astro": "1" } }',
+  npm: `#!/bin/sh
+    echo installing
+    /bin/mkdir -p node_modules/.bin node_modules/astro
+    /bin/ln -sf "${process.execPath}" node_modules/.bin/node`,
+};
+
+function createProject() {
+  const root = join(scratch(), 'a clone');
+  cpSync('scripts', join(root, 'scripts'), { recursive: true });
+  for (const [path, contents] of Object.entries(FILES)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), contents, { mode: 0o755 });
   }
-  const args = [join(root, 'scripts/setup.mjs'), ...options];
-  return spawnSync(process.execPath, args, { env: { PATH: root }, encoding: 'utf8' });
+  const options = { cwd: root, env: { PATH: root }, encoding: 'utf8' } as const;
+  const node = (...args: string[]) => spawnSync(process.execPath, args, options);
+  return { root, options, node };
 }
 
-test.each([
-  [['--webkit'], 0],
-  [['--webkit', '--strict'], 1],
-])('a missing program is reported, and %j exits with %i', (options, expected) => {
-  const { status, stderr } = setUp(...options);
-  expect(stderr).toContain('WebKitGTK is missing, so its tests cannot run');
-  expect(status).toBe(expected);
+test('every npm script that needs the packages is one call of the launcher', () => {
+  const others = Object.entries(manifest.scripts).filter(
+    ([, command]) => !/^node scripts\/run\.mjs [^&|;]+$/.test(command),
+  );
+  expect(others.map(([name]) => name)).toEqual(['setup', 'prepare']);
 });
 
-const INSTALLING_SCRIPTS = Object.entries(manifest.scripts).filter(([, command]) =>
-  /setup.*&&/.test(command),
-);
+describe.skipIf(process.platform === 'win32')('in a fresh clone', () => {
+  test('the launcher passes on arguments and the exit code, and adds nothing to stdout', () => {
+    const args = ['two words', '"$HOME"', '', '--json'];
+    const program = 'process.exitCode = 7, JSON.stringify(process.argv.slice(1))';
+    const { status, stdout } = createProject().node('scripts/run.mjs', '-p', program, ...args);
+    expect([status, JSON.parse(stdout)]).toEqual([7, args]);
+  });
 
-// A POSIX shell remembers where it found a command, even if another appears earlier on the PATH.
-test.skipIf(process.platform === 'win32').each(INSTALLING_SCRIPTS)(
-  'npm run %s continues with the Node that it has just installed',
-  (_, command) => {
-    const [system, pinned] = [scratch(), scratch()];
-    const programs = {
-      npm: 'node',
-      node: `echo system; /bin/cp "${system}/download" "${pinned}/node"`,
-      download: 'echo pinned',
-    };
-    for (const [name, body] of Object.entries(programs))
-      writeFileSync(join(system, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
-    const env = { PATH: `${pinned}:${system}` };
-    const { stdout } = spawnSync(command, { shell: true, env, encoding: 'utf8' });
-    expect(stdout).toBe('system\npinned\n');
-  },
-);
+  test('the launcher installs only missing or outdated packages', { tags: 'extended' }, () => {
+    const { root, node } = createProject();
+    const launch = () => node('scripts/run.mjs', '--version').stderr;
+    expect(launch()).toContain('installing');
+    expect(launch()).toBe('');
+    rmSync(join(root, 'node_modules/astro'), { recursive: true });
+    expect(launch()).toContain('installing');
+    writeFileSync(join(root, 'package-lock.json'), '{ "version": "2" }');
+    expect(launch()).toContain('installing');
+  });
+
+  test.each(['SIGINT', 'SIGTERM'] as const)('the launcher forwards %s', async (signal) => {
+    const program = `process.on('${signal}', () => process.exit(5)); process.stdin.resume(); console.log()`;
+    const args = ['scripts/run.mjs', '-e', program];
+    const child = spawn(process.execPath, args, createProject().options);
+    await once(child.stdout, 'data');
+    child.kill(signal);
+    expect(await once(child, 'exit')).toEqual([5, null]);
+  });
+
+  test.each([
+    [['--webkit'], 0],
+    [['--webkit', '--strict'], 1],
+  ])('setup reports a missing program, and %j exits with %i', (options, expected) => {
+    const { status, stderr } = createProject().node('scripts/setup.mjs', ...options);
+    expect(stderr).toContain('WebKitGTK is missing, so its tests cannot run');
+    expect(status).toBe(expected);
+  });
+});

@@ -171,7 +171,7 @@ describe('the command', () => {
     }
     expect(run(join(folder, 'none')).stderr).toContain("can't be read");
     expect(readFileSync(new URL('package.json', root), 'utf8')).toContain(
-      '"dump": "node scripts/dump.ts"',
+      '"dump": "node scripts/run.mjs scripts/dump.ts"',
     );
     rmSync(folder, { recursive: true });
   });

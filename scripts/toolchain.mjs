@@ -1,0 +1,104 @@
+// Installs the packages, which include a pinned Node, and runs programs with them.
+//
+// This module runs before anything is installed, so it must work on Node 18 without dependencies.
+// It prints only to stderr, because a script's stdout may be JSON.
+
+import { spawn, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { isatty } from 'node:tty';
+import { fileURLToPath } from 'node:url';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const MODULES = join(ROOT, 'node_modules');
+/** Includes the site's workspace, which .npmrc excludes by default. */
+const ALL_WORKSPACES = '--workspaces --include-workspace-root';
+
+/** Prints the message and exits. @param {string} message @returns {never} */
+export function fail(message) {
+  console.error(message);
+  process.exit(1);
+}
+
+/**
+ * Runs a command in a shell, because npm is a batch file on Windows. Returns whether it succeeded.
+ * @param {string} command
+ * @param {import('node:child_process').SpawnSyncOptions} [options]
+ */
+export function runShell(command, options) {
+  console.error(`> ${command}`);
+  return spawnSync(command, { cwd: ROOT, stdio: [0, 2, 2], shell: true, ...options }).status === 0;
+}
+
+/**
+ * Runs Node and forwards signals to it. If it fails, this process ends in the same way.
+ * @param {string[]} args
+ * @param {string} [node] the executable
+ */
+export async function runNode(args, node = process.execPath) {
+  const child = spawn(node, args, { cwd: ROOT, stdio: 'inherit' });
+  const signals = ['SIGHUP', 'SIGINT', 'SIGTERM'];
+  const forward = (signal) => {
+    // A terminal sends Ctrl-C to the child too, and a second signal could interrupt its cleanup.
+    if (signal !== 'SIGINT' || !isatty(0)) child.kill(signal);
+  };
+  for (const signal of signals) process.on(signal, forward);
+  const [status, signal] = await once(child, 'exit');
+  for (const signal of signals) process.off(signal, forward);
+  if (signal === 'SIGINT') process.kill(process.pid, signal); // so that a shell leaves its loop
+  if (status !== 0) process.exit(status ?? 128 + constants.signals[signal]);
+}
+
+/** Returns whether the dependencies of a package.json are installed. @param {string} manifest */
+export function hasDependencies(manifest) {
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(ROOT, manifest), 'utf8'));
+  const directories = [MODULES, join(ROOT, manifest, '../node_modules')];
+  return Object.keys({ ...dependencies, ...devDependencies }).every((name) =>
+    directories.some((directory) => existsSync(join(directory, name))),
+  );
+}
+
+/** Installs packages without changing the lock file. @param {string} options */
+export function npmInstall(options) {
+  const common = '--include=dev --no-save --no-audit --no-fund --loglevel=error';
+  if (!runShell(`npm install ${options} ${common}`))
+    fail('Could not install the packages. Correct the error above, and run the command again.');
+}
+
+function installPackages() {
+  const lock = readFileSync(join(ROOT, 'package-lock.json'));
+  const wanted = `${createHash('sha256').update(lock).digest('hex')} ${process.platform}-${process.arch}`;
+  const stamp = join(MODULES, '.setup-stamp');
+  const isCurrent = existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted;
+  // npm can remove packages and leave the stamp.
+  if (isCurrent && ['package.json', 'src/package.json'].every(hasDependencies)) return;
+  rmSync(stamp, { force: true }); // in case the installation is interrupted
+  npmInstall(ALL_WORKSPACES);
+  writeFileSync(stamp, wanted);
+}
+
+/** Returns the pinned Node, or the system's Node where the pinned one does not run, as with musl. */
+function findNode() {
+  if (process.execPath.startsWith(MODULES)) return process.execPath;
+  const evaluate = (expression) =>
+    spawnSync(`node -p ${expression}`, { encoding: 'utf8', shell: true }).stdout.trim();
+  if (!['strip', 'transform'].includes(evaluate('process.features.typescript')))
+    fail(
+      `The pinned Node does not run on this system. Install Node 22.18 or newer; this is ${process.version}.`,
+    );
+  return evaluate('process.execPath');
+}
+
+/** Installs missing packages, puts their commands on the PATH, and returns the path of Node. */
+export function ensureToolchain() {
+  installPackages();
+  // Each platform's build of Node provides the command `node`. npm 10 deletes the commands of the
+  // builds that it skips, and thereby deletes the command of the build that it installs.
+  if (!existsSync(join(MODULES, '.bin/node')))
+    runShell(`npm rebuild --ignore-scripts ${ALL_WORKSPACES} --loglevel=error`);
+  process.env.PATH = join(MODULES, '.bin') + delimiter + process.env.PATH;
+  return findNode();
+}
