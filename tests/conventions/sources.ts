@@ -2,7 +2,7 @@
 //
 // Only parsing, no type checking. Of a Svelte or
 // Astro file the scripts are parsed, in place, so that line numbers stay right. Of an MDX page, only
-// the relative imports are parsed.
+// the imports of the project's files are parsed.
 
 import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -19,7 +19,7 @@ export interface Source {
 export interface Import {
   readonly line: number;
   readonly specifier: string;
-  /** Path from the root for a relative specifier (without its `?query`), else undefined. */
+  /** Path from the root for a file of the project (without its `?query`), else undefined. */
   readonly target: string | undefined;
   /** Names taken from the target; undefined when all of them are (`*`, or a dynamic import). */
   readonly names: readonly string[] | undefined;
@@ -51,7 +51,7 @@ export function sources(...patterns: string[]): Source[] {
 }
 
 function codeOf(path: string, text: string): string {
-  if (path.endsWith('.mdx')) return text.match(/^import [^;']*'\.[^']*'/gm)?.join('\n') ?? '';
+  if (path.endsWith('.mdx')) return text.match(/^import [^;']*'[.~][^']*'/gm)?.join('\n') ?? '';
   return /\.(svelte|astro)$/.test(path) ? onlyScripts(text) : text;
 }
 
@@ -91,8 +91,7 @@ export function walk(source: Source, visit: (node: ts.Node) => void): void {
 export function importsOf(source: Source): Import[] {
   const imports: Import[] = [];
   const add = (node: ts.Node, text: string, names: readonly string[] | undefined): void => {
-    const path = text.replace(/\?.*$/, '');
-    const target = path.startsWith('.') ? posix.join(posix.dirname(source.path), path) : undefined;
+    const target = targetOf(source, text.replace(/\?.*$/, ''));
     imports.push({ line: lineOf(source, node), specifier: text, target, names });
   };
   const visit = (node: ts.Node): void => {
@@ -116,6 +115,11 @@ export function importsOf(source: Source): Import[] {
   if (source.text.includes('import(')) walk(source, visit);
   else source.tree.statements.forEach(visit);
   return imports;
+}
+
+function targetOf(source: Source, path: string): string | undefined {
+  if (path.startsWith('~/')) return path.replace('~', 'src');
+  return path.startsWith('.') ? posix.join(posix.dirname(source.path), path) : undefined;
 }
 
 function importedNames(clause: ts.ImportClause | undefined): string[] | undefined {

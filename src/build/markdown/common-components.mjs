@@ -1,0 +1,34 @@
+// An MDX plugin that lets a page use the book's common components without importing them.
+//
+// It imports only the components that the page names. An index of all of them would add their
+// styles to every page.
+
+import { parse } from 'node:path';
+import { defineHastPlugin } from 'satteri';
+
+const COMPONENTS = [
+  '~/kit/exercise/Prediction.svelte',
+  '~/site/Elsewhere.astro',
+  '~/site/FormatTable.astro',
+  '~/site/Listing.astro',
+  '~/site/Moment.astro',
+  '~/site/Moved.astro',
+  '~/site/Replaces.astro',
+  '~/site/SourceLink.astro',
+];
+
+/** @type {import('satteri').HastPluginEntry} */
+export const commonComponents = ({ fileURL, source }) => {
+  if (!fileURL?.pathname.endsWith('.mdx')) return undefined;
+  return defineHastPlugin({
+    name: 'common-components',
+    before(root, context) {
+      for (const path of COMPONENTS) {
+        const { name } = parse(path);
+        const isUsed = new RegExp(`<${name}\\b`).test(source);
+        if (!isUsed || source.includes(`import ${name} from`)) continue;
+        context.prependChild(root, { type: 'mdxjsEsm', value: `import ${name} from '${path}';` });
+      }
+    },
+  });
+};
