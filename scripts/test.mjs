@@ -16,14 +16,14 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { EXTRA_SLICE, SLICES, sliceOfCommit } from './slices.ts';
+import { EXTRA_SLICE, SLICES, sliceOfCommit } from './test/slices.ts';
 import {
   count,
   playwrightOutcomes,
   stepOutcomes,
   summary,
   vitestOutcomes,
-} from './test-results.mjs';
+} from './test/results.mjs';
 
 /**
  * @typedef {object} Step
@@ -32,7 +32,7 @@ import {
  * @property {Record<string, string>} [env]
  * @property {RegExp} [forbids] output that fails the step
  * @property {{ file: string, parse: (report: object) => StepResult['outcomes'] }} [report]
- * @typedef {import('./test-results.mjs').StepResult} StepResult
+ * @typedef {import('./test/results.mjs').StepResult} StepResult
  */
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));

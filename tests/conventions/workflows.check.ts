@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXTRA_SLICE } from '../../scripts/slices.ts';
+import { EXTRA_SLICE } from '../../scripts/test/slices.ts';
 
 test.each(globSync('.github/workflows/*.yml'))('%s pins its runner images', (path) => {
   expect(readFileSync(path, 'utf8')).not.toMatch(/-latest\b/);

@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import { cli } from '../in-process.ts';
 import { DamagedCluster, type History, readTree, writeTree } from './damaged-files.ts';
 import { refusalOf, Servers } from './servers.ts';

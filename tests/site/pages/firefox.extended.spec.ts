@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 import { linkOf } from '../../../scripts/sim/story.ts';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import { type LiveMoment, openLiveLink, SWARM_ID } from '../../../src/labs/live/run/live-link.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../../src/labs/live/run/replays.ts';

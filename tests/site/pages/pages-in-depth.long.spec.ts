@@ -2,7 +2,7 @@
 // event, rendering, keyboard control and share link. The fast checks are in pages.spec.ts.
 
 import { type Browser, expect, type Locator, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import {
   type Hooked,
   moment,

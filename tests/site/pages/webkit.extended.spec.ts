@@ -1,7 +1,7 @@
 // The site in Safari's engine. Skipped, with a notice, on machines that have no WebKitGTK.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
 import {
   EDITABLE_PAGE,

@@ -5,7 +5,7 @@ import { OPERATIONS_NAMES } from '../../../../engine/sim/database/operations-sce
 import { SWARM_SCENARIOS } from '../../../../engine/sim/scenarios.ts';
 import { SCALED, SWARM_NAMES } from '../../../../engine/sim/swarms.ts';
 import { reportOf } from '../../../../scripts/sim/report.ts';
-import { inSlice } from '../../../../scripts/slices.ts';
+import { inSlice } from '../../../../scripts/test/slices.ts';
 import { expectPassed, seedsFrom } from './seeds.ts';
 
 /** Allows for a slow, busy machine. A seed normally takes less than a second. */

@@ -11,7 +11,7 @@ import {
   restoreArchive,
   writeArchive,
 } from '../../../package/node.ts';
-import { cli } from '../in-process.ts';
+import { cli } from '../../cli/in-process.ts';
 import { Workspace } from './workspace.ts';
 
 const SHOP = `

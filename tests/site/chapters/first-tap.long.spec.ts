@@ -2,7 +2,7 @@
 // The test supplies the frames, so the result does not depend on the speed of the machine.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
 import { builtPages, start } from '../../support/browser/pages.ts';
 

@@ -2,8 +2,8 @@
 
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { manualBlock } from '../cluster/operator.ts';
-import { startCluster } from '../servers.ts';
+import { manualBlock } from '../../cli/cluster/operator.ts';
+import { startCluster } from '../../cli/servers.ts';
 import { Workspace } from './workspace.ts';
 
 const COPY = 'data copy-rows before --table t';

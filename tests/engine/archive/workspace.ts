@@ -4,8 +4,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { TransactDriver } from '../../../engine/sql/drivers/transact.ts';
-import { type Ended, scratch } from '../ferrisdb.ts';
-import { cli } from '../in-process.ts';
+import { type Ended, scratch } from '../../cli/ferrisdb.ts';
+import { cli } from '../../cli/in-process.ts';
 
 export class Workspace {
   readonly root = scratch();

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { existsSync, globSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXTRA_SLICE, filesInSlice, inSlice, SLICES, sliceOfCommit } from '../../scripts/slices.ts';
-import seconds from '../support/long-seconds.json' with { type: 'json' };
+import { EXTRA_SLICE, filesInSlice, inSlice, SLICES, sliceOfCommit } from '../../../scripts/test/slices.ts';
+import seconds from '../../../scripts/test/long-seconds.json' with { type: 'json' };
 
 const upTo = (length: number) => Array.from({ length }, (_, index) => index + 1);
 

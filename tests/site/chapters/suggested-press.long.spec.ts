@@ -1,7 +1,7 @@
 // Makes the suggested press of every chapter's opening figure, and steps through what it plays.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/slices.ts';
+import { inSlice } from '../../../scripts/test/slices.ts';
 import { captionOf, type Hooked, press } from '../../support/browser/figure.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
 import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';

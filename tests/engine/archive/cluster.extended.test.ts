@@ -9,7 +9,7 @@ import {
   writeArchive,
 } from '../../../package/node.ts';
 import { switchToLogServers } from '../../support/commit-path.ts';
-import { startCluster } from '../servers.ts';
+import { startCluster } from '../../cli/servers.ts';
 import { Workspace } from './workspace.ts';
 
 test.each(['direct', 'log-servers'])(

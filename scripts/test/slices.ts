@@ -4,7 +4,7 @@
 // a share of its cases. The environment variable SLICE selects a slice; without it, everything runs.
 
 import { readFileSync } from 'node:fs';
-import seconds from '../tests/support/long-seconds.json' with { type: 'json' };
+import seconds from './long-seconds.json' with { type: 'json' };
 
 /** The number of slices that a commit can choose from. */
 export const SLICES = 12;
@@ -16,7 +16,7 @@ const EXTRA_FILES = [
   'tests/engine/lsm/model/mutants.long.test.ts',
   'tests/engine/sim/swarm/mutants.long.test.ts',
 ];
-/** The assumed duration of a file that tests/support/long-seconds.json does not list. */
+/** The assumed duration of a file that scripts/test/long-seconds.json does not list. */
 const USUAL_SECONDS = 6;
 
 const selected = (): number | undefined => Number(process.env['SLICE']) || undefined;

@@ -10,7 +10,7 @@ import {
   stepOutcomes,
   summary,
   vitestOutcomes,
-} from '../../scripts/test-results.mjs';
+} from '../../../scripts/test/results.mjs';
 
 /** Runs a test runner on one test file in a temporary project and returns its JSON report. */
 function reportOf(command: string[], source: string) {
