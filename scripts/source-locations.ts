@@ -5,9 +5,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import type { Locations } from '../src/build/source-redirects.ts';
 import { sourceSlug } from '../src/kit/code/source-url.ts';
 import { publishedFiles } from '../src/site/source/published.ts';
-import type { Locations } from '../src/site/source/redirects.ts';
 
 const FILE = 'src/site/source/locations.json';
 

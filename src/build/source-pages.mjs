@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { base, repositoryUrl } from '../site/address.mjs';
 import locations from '../site/source/locations.json' with { type: 'json' };
-import { writeRedirects } from '../site/source/redirects.ts';
+import { writeRedirects } from './source-redirects.ts';
 
 /** @returns {import('astro').AstroIntegration} */
 export function sourcePages() {

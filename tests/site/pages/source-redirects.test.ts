@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { writeRedirects } from '../../../src/build/source-redirects.ts';
 import locations from '../../../src/site/source/locations.json';
-import { writeRedirects } from '../../../src/site/source/redirects.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { readFixture, releasesWith } from '../../compatibility/fixtures.ts';
 

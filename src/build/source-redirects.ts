@@ -1,11 +1,11 @@
 // Redirects for the source pages that no longer exist, because a file moved or is no longer cited.
 //
-// locations.json maps the slug of every page that has been published to its file's current path, or
-// to null if the file was deleted. scripts/source-locations.ts updates it.
+// src/site/source/locations.json maps the slug of every page that has been published to its file's
+// current path, or to null if the file was deleted. scripts/source-locations.ts updates it.
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { sourceSlug } from '../../kit/code/source-url.ts';
+import { sourceSlug } from '../kit/code/source-url.ts';
 
 export type Locations = Record<string, string | null>;
 

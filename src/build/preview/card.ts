@@ -9,9 +9,9 @@
 
 import { readFileSync } from 'node:fs';
 import { type Node, Renderer } from '@takumi-rs/core';
-import { colorsOf } from '../look/tokens.ts';
-import { DRAWING_PX, type Drawing } from './drawings.ts';
-import { PREVIEW_SIZE } from './image.ts';
+import { colorsOf } from '../../site/look/tokens.ts';
+import { DRAWING_PX, type Drawing } from '../../site/preview/drawings.ts';
+import { PREVIEW_SIZE } from '../../site/preview/image.ts';
 import type { PageText } from './page-text.ts';
 
 type Style = NonNullable<Node['style']>;

@@ -5,9 +5,9 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { drawingOf } from '../site/preview/drawing-of.ts';
-import { PREVIEW_FILE } from '../site/preview/image.ts';
-import { textOf } from '../site/preview/page-text.ts';
+import { drawingOf } from '../../site/preview/drawing-of.ts';
+import { PREVIEW_FILE } from '../../site/preview/image.ts';
+import { textOf } from './page-text.ts';
 
 export function previews(): AstroIntegration {
   return {
@@ -25,7 +25,7 @@ export function previews(): AstroIntegration {
 /** Returns the number of images. */
 async function writePreviews(root: string): Promise<number> {
   // Imported here, so that the development server does not load the native renderer.
-  const { renderCard } = await import('../site/preview/card.ts');
+  const { renderCard } = await import('./card.ts');
   const pages = globSync('**/index.html', { cwd: root, exclude: ['source/*/**/index.html'] })
     .map((file) => ({ folder: dirname(file), html: readFileSync(join(root, file), 'utf8') }))
     .filter(({ html }) => html.includes('<meta property="og:image"'));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOf } from '../../../../src/site/preview/page-text.ts';
+import { textOf } from '../../../src/build/preview/page-text.ts';
 
 const figure = (question: string) => `<p class="figure-question svelte-1">${question}</p>`;
 
