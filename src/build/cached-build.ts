@@ -35,7 +35,7 @@ export function readInputs(root: string, paths: readonly string[]): Inputs {
 }
 
 /** Returns a hash of the inputs, and of the versions of Node and of the installed packages. */
-export function digestOf(inputs: Inputs): string {
+function digestOf(inputs: Inputs): string {
   const hash = createHash('sha256').update(process.version);
   const installedPackages = readInputs(ROOT, ['node_modules/.package-lock.json']);
   for (const [path, contents] of [...inputs, ...installedPackages])

@@ -9,19 +9,20 @@
 //   workers    the figures' workers, which src/build/workers.mjs reads from the cache
 //   code       the instrumented engine, which src/build/instrumented-engine.mjs reads likewise
 
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cachedBuild, ROOT, readInputs } from './cached-build.ts';
 import { INSTRUMENTED_LIST, instrumentedFiles } from './instrumented-files.mjs';
 
-const COMMON_INPUTS = ['engine', 'mutants/engine', 'src/build', 'package.json', 'tsconfig.json'];
+const COMMON_INPUTS = ['engine', 'src/build', 'package.json', 'tsconfig.json'];
+const FIGURE_INPUTS = ['mutants/engine', 'src/chapters', 'src/kit'];
 
 /**
  * @typedef {object} Part
  * @property {string[]} inputs
  * @property {() => [string, Uint8Array][]} [derived] further inputs, which are not files
- * @property {string[]} command the arguments of Node
+ * @property {string[]} command the arguments of Node; anything that it prints is a warning
  * @property {string} directory where the command writes
  * @type {Record<string, Part>}
  */
@@ -42,28 +43,44 @@ const PARTS = {
     directory: 'content/docs/reference',
   },
   workers: {
-    inputs: ['src/chapters', 'src/kit', 'src/labs', 'src/workshop'],
+    inputs: [...FIGURE_INPUTS, 'src/labs', 'src/workshop'],
     command: ['src/build/build-workers.mjs'],
     directory: 'dist',
   },
   code: {
-    inputs: ['src/chapters', 'src/kit', 'src/labs/challenges', 'content/recorded/vacuum'],
+    inputs: [...FIGURE_INPUTS, 'src/labs/challenges', 'content/recorded/vacuum'],
     derived: () => [[INSTRUMENTED_LIST, Buffer.from(JSON.stringify(instrumentedFiles(ROOT)))]],
     command: ['src/build/build-code.mjs'],
     directory: 'dist',
   },
 };
 
-/** Returns the paths and contents of a part's files. @param {keyof typeof PARTS} name */
-export function prebuilt(name) {
-  const { inputs, derived, command, directory } = PARTS[name];
+/**
+ * Returns the paths and contents of a part's files. It prints the warnings of the part's build, even
+ * if the build was cached.
+ * @param {string} name
+ * @param {Part} [part]
+ */
+export function prebuilt(name, { inputs, derived, command, directory } = PARTS[name]) {
   const sources = [...readInputs(ROOT, [...COMMON_INPUTS, ...inputs]), ...(derived?.() ?? [])];
   const cached = cachedBuild(name, sources, (cwd, output) => {
     mkdirSync(join(cwd, directory), { recursive: true });
-    execFileSync(process.execPath, command, { cwd, stdio: 'inherit' });
-    cpSync(join(cwd, directory), output, { recursive: true });
+    writeFileSync(join(output, 'warnings'), outputOf(command, cwd));
+    cpSync(join(cwd, directory), join(output, 'files'), { recursive: true });
   });
-  return readInputs(cached, ['.']);
+  const warnings = readFileSync(join(cached, 'warnings'), 'utf8');
+  if (warnings) console.warn(`[WARN] [${name}] ${warnings}`);
+  return readInputs(join(cached, 'files'), ['.']);
+}
+
+/** Runs Node, and returns what it printed. @param {string[]} command @param {string} cwd */
+function outputOf(command, cwd) {
+  // The output is cached, so it must not depend on the terminal or on an attached debugger.
+  const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, NODE_OPTIONS: undefined };
+  const { error, status, stdout, stderr } = spawnSync(process.execPath, command, { cwd, env });
+  const output = `${stdout}${stderr}`.trim();
+  if (status !== 0) throw error ?? new Error(`${command[0]} failed:\n${output}`);
+  return output;
 }
 
 /** Leaves an unchanged file alone, because writing it would make the development server reload. */

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { cachedBuild, readInputs } from '../../../src/build/cached-build.ts';
+import { prebuilt } from '../../../src/build/prebuild.mjs';
 import { scratch } from '../../cli/ferrisdb.ts';
 
 function removedAfterTest(path: string): string {
@@ -53,6 +54,19 @@ test('a build that failed or was killed is not used', () => {
   fs.renameSync(target, removedAfterTest(`${target}.${pid}`));
   expect(build()).toBe(target);
   expect(copy).toHaveBeenCalledTimes(3);
+});
+
+test('a cached part repeats the warnings of its build', { tags: 'extended' }, () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const program = `console.log('unknown tag'); console.error('unused import');
+    fs.writeFileSync('out/builder', String(process.pid));`;
+  const [name, part] = [randomUUID(), { inputs: [], command: ['-e', program], directory: 'out' }];
+  const files = prebuilt(name, part);
+  expect(files.map(([path]) => path)).toEqual(['./builder']);
+  expect(prebuilt(name, part)).toEqual(files);
+  const warning = `[WARN] [${name}] unknown tag\nunused import`;
+  expect(warn.mock.calls).toEqual([[warning], [warning]]);
 });
 
 test('concurrent processes get the same complete build', { tags: 'extended' }, async () => {
