@@ -1,6 +1,6 @@
 // The world of a figure that replays a recording of PostgreSQL. An action emits one
 // event for each of its statements, with the table as pageinspect showed it afterward.
-// `npm run record` writes the recordings, with tests/site/chapters/sql/recorder.ts.
+// `npm run record` writes the recordings, with tests/site/chapters/sql/vacuum/recorder.ts.
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';

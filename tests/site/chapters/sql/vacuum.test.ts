@@ -26,7 +26,7 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import site from '../../../../src/package.json' with { type: 'json' };
-import { completePaths, setupOf, startPostgres } from './recorder.ts';
+import { completePaths, setupOf, startPostgres } from './vacuum/recorder.ts';
 
 const actionsOf = (names: readonly string[]) => names.map((name) => ({ do: name }));
 const heapAfter = (scenario: AnyScenario, ...names: string[]): Heap =>

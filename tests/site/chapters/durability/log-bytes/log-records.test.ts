@@ -1,14 +1,14 @@
 // Tests that the record close-up agrees with recovery for every byte of the log.
 
 import { expect, test } from 'vitest';
-import { recoveryOf } from '../../../../src/chapters/durability/log-bytes/projection.ts';
+import { recoveryOf } from '../../../../../src/chapters/durability/log-bytes/projection.ts';
 import {
   characterOf,
   checksumsOf,
   fieldsOf,
-} from '../../../../src/chapters/durability/log-bytes/record-view.ts';
-import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+} from '../../../../../src/chapters/durability/log-bytes/record-view.ts';
+import { logBytes, SCRIPT } from '../../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 
 const log = resultOfRun(logBytes, SCRIPT).state.log;
 

@@ -6,8 +6,8 @@ import {
   OBJECTS,
   type UpgradeAction,
   upgrade,
-} from '../../../../src/chapters/sql/locks/upgrade-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+} from '../../../../../src/chapters/sql/locks/upgrade-scenario.ts';
+import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 
 function stepsOf(action: UpgradeAction) {
   const { entries, error } = run(lockUpgrade, { ...scriptOf(lockUpgrade), actions: [action] });

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import {
   type CrashState,
   confirmed,
-} from '../../../../src/chapters/durability/acknowledged-writes/shop/projection.ts';
-import { shop } from '../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
+} from '../../../../../src/chapters/durability/acknowledged-writes/shop/projection.ts';
+import { shop } from '../../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
 import {
   type CrashAction,
   ORDERS,
-} from '../../../../src/chapters/durability/acknowledged-writes/shop/world.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+} from '../../../../../src/chapters/durability/acknowledged-writes/shop/world.ts';
+import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 
 const script = scriptOf(shop);
 

@@ -10,8 +10,8 @@ import {
   tabTo,
   toTheEnd,
   verdictOf,
-} from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+} from '../../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../../support/browser/pages.ts';
 
 const PAGE = 'distribution/ranges/';
 /** Of 40 requests a second; a server's own second may be a little longer. */

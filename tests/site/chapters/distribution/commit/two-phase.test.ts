@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../../engine/index.ts';
 import {
   momentActions,
   PAYMENTS,
   parseTwoPhase,
   switchOf,
-} from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
-import { moneyOf } from '../../../../src/chapters/distribution/commit/two-phase/projection.ts';
+} from '../../../../../src/chapters/distribution/commit/two-phase/actions.ts';
+import { moneyOf } from '../../../../../src/chapters/distribution/commit/two-phase/projection.ts';
 import {
   BLOCKED,
   twoPhase,
-} from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+} from '../../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
 import {
   COORDINATORS,
   type TwoPhaseAction,
-} from '../../../../src/chapters/distribution/commit/two-phase/world.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+} from '../../../../../src/chapters/distribution/commit/two-phase/world.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../../src/kit/play/history.ts';
+import { nodeOf } from '../../../../../src/kit/worlds/projections/cluster.ts';
 
 const SUM = 400;
 const [coordinator = 0] = COORDINATORS;

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { hangingDisk } from '../../../../src/chapters/reference/bugs/hanging-disk.ts';
-import { mistypedMember } from '../../../../src/chapters/reference/bugs/mistyped-member.ts';
+import { hangingDisk } from '../../../../../src/chapters/reference/bugs/hanging-disk.ts';
+import { mistypedMember } from '../../../../../src/chapters/reference/bugs/mistyped-member.ts';
 import {
   editsThatOutlive,
   PREFIXES,
   SEALS,
-} from '../../../../src/chapters/reference/bugs/traces.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+} from '../../../../../src/chapters/reference/bugs/traces.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
 
 describe('bugs that were found', () => {
   test.each([hangingDisk, mistypedMember])(

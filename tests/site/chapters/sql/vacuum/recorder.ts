@@ -10,16 +10,16 @@ import {
   keyOf,
   LOGIN,
   USERS,
-} from '../../../../src/chapters/sql/vacuum/designs.ts';
+} from '../../../../../src/chapters/sql/vacuum/designs.ts';
 import {
   type Database,
   type Heap,
   PAGE_BYTES,
   readHeap,
   SETTINGS,
-} from '../../../../src/chapters/sql/vacuum/heap.ts';
-import type { Recording } from '../../../../src/chapters/sql/vacuum/replay.ts';
-import { pathOf, type Script } from '../../../../src/chapters/sql/vacuum/scripts.ts';
+} from '../../../../../src/chapters/sql/vacuum/heap.ts';
+import type { Recording } from '../../../../../src/chapters/sql/vacuum/replay.ts';
+import { pathOf, type Script } from '../../../../../src/chapters/sql/vacuum/scripts.ts';
 
 export async function startPostgres(): Promise<PGlite> {
   const db = await PGlite.create({ ...SETTINGS, extensions: { pageinspect } });

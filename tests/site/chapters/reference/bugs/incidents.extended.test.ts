@@ -6,14 +6,14 @@ import {
   type Frame,
   type Incident,
   incidentScenario,
-} from '../../../../src/chapters/reference/bugs/incident-scenario.ts';
+} from '../../../../../src/chapters/reference/bugs/incident-scenario.ts';
 import {
   deadReplicaReads,
   oneServerDown,
   READS,
   wipedCoordinator,
-} from '../../../../src/chapters/reference/bugs/record-incidents.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+} from '../../../../../src/chapters/reference/bugs/record-incidents.ts';
+import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
 
 const TIMEOUT_MS = 250;
 

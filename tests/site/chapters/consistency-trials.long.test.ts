@@ -1,14 +1,14 @@
 // Tests the trials of the Raft and transaction chapters with their experiments and other edits.
 
 import { describe, expect, test } from 'vitest';
-import { trial as election } from '../../../../src/chapters/distribution/election/trial.ts';
-import { trial as replication } from '../../../../src/chapters/distribution/replication/trial.ts';
-import { trial as mvcc } from '../../../../src/chapters/transactions/mvcc/trial.ts';
-import { trial as serializable } from '../../../../src/chapters/transactions/serializable/trial.ts';
-import type { AnyTrial } from '../../../../src/kit/code/trial.ts';
-import { Random } from '../../../../src/kit/engine.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { opened } from './replays.ts';
+import { trial as election } from '../../../src/chapters/distribution/election/trial.ts';
+import { trial as replication } from '../../../src/chapters/distribution/replication/trial.ts';
+import { trial as mvcc } from '../../../src/chapters/transactions/mvcc/trial.ts';
+import { trial as serializable } from '../../../src/chapters/transactions/serializable/trial.ts';
+import type { AnyTrial } from '../../../src/kit/code/trial.ts';
+import { Random } from '../../../src/kit/engine.ts';
+import { scriptOf } from '../../../src/kit/play/history.ts';
+import { opened } from '../kit/code/replays.ts';
 
 type Change = readonly [find: string | RegExp, replace: string];
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { CRASH_POINTS } from '../../../src/chapters/durability/recovery/facts.ts';
+import { CRASH_POINTS } from '../../../../../src/chapters/durability/recovery/facts.ts';
 
 test('the recovery chapter quotes the sample size of the extended crash test', () => {
   const crashTest = readFileSync('tests/engine/lsm/crash/store.test.ts', 'utf8');

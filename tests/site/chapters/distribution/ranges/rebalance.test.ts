@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { LIMIT } from '../../../../src/chapters/distribution/ranges/moving/check.ts';
-import { requestRates } from '../../../../src/chapters/distribution/ranges/moving/projection.ts';
+import { LIMIT } from '../../../../../src/chapters/distribution/ranges/moving/check.ts';
+import { requestRates } from '../../../../../src/chapters/distribution/ranges/moving/projection.ts';
 import {
   choicesIn,
   keyRates,
-} from '../../../../src/chapters/distribution/ranges/moving/rebalance.ts';
-import { moving } from '../../../../src/chapters/distribution/ranges/moving/scenario.ts';
-import type { MovingAction } from '../../../../src/chapters/distribution/ranges/moving/world.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+} from '../../../../../src/chapters/distribution/ranges/moving/rebalance.ts';
+import { moving } from '../../../../../src/chapters/distribution/ranges/moving/scenario.ts';
+import type { MovingAction } from '../../../../../src/chapters/distribution/ranges/moving/world.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 
 test('alternating between the two buttons evens out the load', { tags: 'extended' }, () => {
   const actions = [...moving.script];

@@ -3,10 +3,10 @@
 
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { DESIGNS, JOB, LOGIN } from '../../../../src/chapters/sql/vacuum/designs.ts';
-import { heapAfter } from '../../../../src/chapters/sql/vacuum/replay.ts';
-import { DELETES, UPDATES } from '../../../../src/chapters/sql/vacuum/scripts.ts';
-import site from '../../../../src/package.json' with { type: 'json' };
+import { DESIGNS, JOB, LOGIN } from '../../../../../src/chapters/sql/vacuum/designs.ts';
+import { heapAfter } from '../../../../../src/chapters/sql/vacuum/replay.ts';
+import { DELETES, UPDATES } from '../../../../../src/chapters/sql/vacuum/scripts.ts';
+import site from '../../../../../src/package.json' with { type: 'json' };
 import { measureDesigns, record, run, setupOf, startPostgres } from './recorder.ts';
 
 /** Writes one line for each member down to `depth`, so that a change to one path is one line. */

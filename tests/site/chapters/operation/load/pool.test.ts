@@ -1,9 +1,9 @@
 // The figure of leaked and closed connections.
 
 import { expect, test } from 'vitest';
-import { pool, runPool } from '../../../../src/chapters/operation/load/pool-scenario.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { sentencesAfter } from '../sentences.ts';
+import { pool, runPool } from '../../../../../src/chapters/operation/load/pool-scenario.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { sentencesAfter } from '../../sentences.ts';
 
 const THROWN = ['threw', 'threw', 'threw', 'threw'];
 

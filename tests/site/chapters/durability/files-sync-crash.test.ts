@@ -5,7 +5,7 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
 import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
-import { eventCaptions } from '../../chapters/sentences.ts';
+import { eventCaptions } from '../sentences.ts';
 
 describe('the figure of one file on one disk', () => {
   test('the script ends with two durable orders and two volatile ones', () => {

@@ -1,8 +1,8 @@
 // The figure of the lock queue. tests/advice runs the same sequence on PostgreSQL.
 
 import { expect, test } from 'vitest';
-import { lockQueue } from '../../../../src/chapters/sql/migrations/queue-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { lockQueue } from '../../../../../src/chapters/sql/migrations/queue-scenario.ts';
+import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 
 function stateAfter(...names: ('migrate' | 'commit' | 'timeout')[]) {
   const actions = names.map((name) => ({ do: name }));

@@ -7,8 +7,8 @@ import {
   type Hooked,
   moment,
   toTheEnd,
-} from '../../../support/browser/figure.ts';
-import { start } from '../../../support/browser/pages.ts';
+} from '../../../../support/browser/figure.ts';
+import { start } from '../../../../support/browser/pages.ts';
 
 /** The figure, still, at its poster: three orders confirmed, the fourth in the log. */
 async function openShop(page: Page, path = 'durability/acknowledged-writes/'): Promise<Locator> {

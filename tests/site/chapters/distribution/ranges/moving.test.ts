@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { BALANCED, LIMIT } from '../../../../src/chapters/distribution/ranges/moving/check.ts';
+import { BALANCED, LIMIT } from '../../../../../src/chapters/distribution/ranges/moving/check.ts';
 import {
   busiestWith,
   MOVE,
   SPLIT,
   SPLIT_AND_MOVE,
   switchedTo,
-} from '../../../../src/chapters/distribution/ranges/moving/facts.ts';
-import { PER_SECOND, VALUE } from '../../../../src/chapters/distribution/ranges/moving/load.ts';
-import { requestRates } from '../../../../src/chapters/distribution/ranges/moving/projection.ts';
-import { balance, moving } from '../../../../src/chapters/distribution/ranges/moving/scenario.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { eventCaptions } from '../sentences.ts';
+} from '../../../../../src/chapters/distribution/ranges/moving/facts.ts';
+import { PER_SECOND, VALUE } from '../../../../../src/chapters/distribution/ranges/moving/load.ts';
+import { requestRates } from '../../../../../src/chapters/distribution/ranges/moving/projection.ts';
+import { balance, moving } from '../../../../../src/chapters/distribution/ranges/moving/scenario.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../../src/kit/play/history.ts';
+import { eventCaptions } from '../../sentences.ts';
 
 test('rewinds', () => {
   checkRewind(moving, { ...scriptOf(moving), actions: SPLIT_AND_MOVE });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { countedIn, SUM, transferIn } from '../../../../src/chapters/distribution/commit/bank.ts';
-import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
-import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
-import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { countedIn, SUM, transferIn } from '../../../../../src/chapters/distribution/commit/bank.ts';
+import { crashTransfer } from '../../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import type { CrashAction } from '../../../../../src/chapters/distribution/commit/crash-world.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { checkRewind, checkSteps } from '../../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 
 const LEADER_CRASHES: readonly CrashAction[] = [{ do: 'interrupt' }];
 

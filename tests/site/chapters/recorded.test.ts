@@ -28,7 +28,7 @@ test('every call has its own name and is made when its module loads', () => {
 });
 
 test('every recorded result is used', () => {
-  // PostgreSQL's results are checked by tests/site/chapters/sql/recordings.long.test.ts.
+  // PostgreSQL's results are checked by tests/site/chapters/sql/vacuum/recordings.long.test.ts.
   const files = paths('content/recorded/**/*.json').filter((path) => !path.includes('/vacuum/'));
   expect(files.filter((path) => !computations.has(path))).toEqual([]);
 });
