@@ -1,4 +1,4 @@
-// node bench/run.mjs [options]     `npm run bench`; README.md explains the figures.
+// npm run bench -- [options]     bench/README.md explains the figures.
 //
 //   --only node,sim,...                parts to run              (node,browser,micro,bundle,sim)
 //                                      `browser` is short for `page,worker`
@@ -23,6 +23,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { parseArguments, usageError } from '../scripts/arguments.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -35,6 +36,16 @@ if (!process.features.typescript) {
 
 const args = process.argv.slice(2);
 const suite = ['cluster', 'sql'].find((name) => args.includes(`--${name}`));
+
+parseArguments({ strict: false }); // handles --help
+if (suite === undefined) {
+  const { parseOptions } = await import('./options.ts');
+  try {
+    parseOptions(args);
+  } catch (error) {
+    usageError(error.message);
+  }
+}
 
 // Check every dependency, because package.json may have changed since the last install.
 const { dependencies } = JSON.parse(readFileSync(`${here}package.json`, 'utf8'));

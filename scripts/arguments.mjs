@@ -37,12 +37,12 @@ export function parseArguments(config) {
 }
 
 /**
- * Returns the value of an option that must be a positive number.
+ * Returns the value of an option that must be a positive integer.
  * @param {string} option
  * @param {string} text
  */
-export function positiveNumber(option, text) {
+export function positiveInteger(option, text) {
   const value = Number(text);
-  if (Number.isFinite(value) && value > 0) return value;
-  return usageError(`--${option} must be a positive number, not "${text}"`);
+  if (Number.isInteger(value) && value > 0) return value;
+  return usageError(`--${option} must be a positive integer, not "${text}"`);
 }

@@ -8,37 +8,22 @@
 //
 // In an installed package, use `ferrisdb DIR dump FILE`.
 
-import { parseArgs } from 'node:util';
-import { type DumpOptions, dump } from '../cli/dump.ts';
+import { dump } from '../cli/dump.ts';
+import { parseArguments, usageError } from './arguments.mjs';
 
-const USAGE = 'Usage: npm run dump -- FILE [--blocks] [--json] [--max LINES]';
+const { positionals, values } = parseArguments({
+  allowPositionals: true,
+  options: {
+    blocks: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+    max: { type: 'string', default: 'Infinity' },
+  },
+});
+const [file] = positionals;
+if (file === undefined || positionals.length > 1) usageError('Specify one file or directory.');
+const max = Number(values.max);
+if (!(max > 0)) usageError(`--max must be a positive number, not "${values.max}"`);
 
-/** Prints the message and exits. */
-function refuse(message: string): never {
-  console.error(message);
-  process.exit(2);
-}
-
-function wanted(): { file: string; options: DumpOptions } {
-  try {
-    const { positionals, values } = parseArgs({
-      allowPositionals: true,
-      options: {
-        blocks: { type: 'boolean', default: false },
-        json: { type: 'boolean', default: false },
-        max: { type: 'string', default: 'Infinity' },
-      },
-    });
-    const [file] = positionals;
-    const max = Number(values.max);
-    if (file === undefined || positionals.length > 1 || !(max > 0)) return refuse(USAGE);
-    return { file, options: { ...values, max } };
-  } catch (error) {
-    return refuse(`${(error as Error).message}\n${USAGE}`);
-  }
-}
-
-const { file, options } = wanted();
 // A reader such as `head` closes the pipe early, which is not an error.
 process.stdout.on('error', () => process.exit(0));
-await dump(file, undefined, options).catch((error) => refuse(error.message));
+await dump(file, undefined, { ...values, max }).catch((error) => usageError(error.message));

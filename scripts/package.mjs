@@ -11,8 +11,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'rolldown';
 import { target } from '../src/build/target.mjs';
+import { hasDependencies, npmInstall } from './toolchain.mjs';
+
+// `npm pack` does not install dependencies, and the nested npm would inherit its --dry-run.
+if (!hasDependencies('package.json')) npmInstall('--ignore-scripts --no-dry-run --no-global');
+const { build } = await import('rolldown');
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
@@ -190,3 +194,10 @@ await bundle(
 );
 await bundle({ 'ferrisdb-worker': './engine/api/worker.js' });
 writeLicenses();
+
+const isInstalling = ['ci', 'install'].includes(process.env.npm_command);
+if (isInstalling && !hasDependencies('src/package.json'))
+  console.error(
+    'The first npm script that you run, such as `npm start` or `npm test`, installs the remaining\n' +
+      'development tools. To use `npx vitest` or `npx node` before that, run `npm run setup`.',
+  );

@@ -17,11 +17,12 @@
 // Exits with code 0 if all runs passed, 1 if any failed, and 2 for invalid arguments.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { parseArgs } from 'node:util';
 import { TICKS_PER_MS } from '../engine/env/program.ts';
 import { isFailure } from '../engine/sim/run-swarm.ts';
 import { SWARM_NAMES, swarmRun } from '../engine/sim/swarms.ts';
+import { parseArguments, positiveInteger, usageError } from './arguments.mjs';
 import { failureText, sweep } from './sim/pool.ts';
 import type { SeedReport } from './sim/report.ts';
 import { clientHistory, linkOf, type StoredRun, shrinkSwarm, store, tell } from './sim/story.ts';
@@ -45,23 +46,9 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const;
 
-/** Prints the message and exits. */
-function refuse(message: string): never {
-  console.error(message);
-  process.exit(2);
-}
-
-function wanted() {
-  try {
-    return parseArgs({ options: OPTIONS }).values;
-  } catch (error) {
-    return refuse(`${(error as Error).message}; the head of scripts/sim.ts lists what there is`);
-  }
-}
-
 function count(name: string, text: string): number {
   const value = Number(text);
-  if (!(value >= 0)) refuse(`--${name} is ${text}; give a number`);
+  if (!(value >= 0)) usageError(`--${name} must be a non-negative number, not "${text}"`);
   return value;
 }
 
@@ -74,21 +61,30 @@ function firstSeed(text: string): number {
 function scenariosOf(name: string): string[] {
   if (name === 'all') return [...SWARM_NAMES];
   if (SWARM_NAMES.includes(name)) return [name];
-  return refuse(`no scenario ${name}. There are: ${SWARM_NAMES.join(', ')}, all`);
+  return usageError(`Unknown scenario ${name}; choose from ${SWARM_NAMES.join(', ')}, all`);
 }
 
-const options = wanted();
-if (options.replay !== undefined) {
-  const stored = JSON.parse(readFileSync(options.replay, 'utf8')) as StoredRun;
-  process.exit(isFailure(tell(stored, STORY_LINES)) ? 1 : 0);
+function readRun(path: string): StoredRun {
+  try {
+    const stored = JSON.parse(readFileSync(path, 'utf8')) as StoredRun;
+    swarmRun(stored.scenario, stored.seed); // throws if the scenario is unknown
+    return stored;
+  } catch (error) {
+    return usageError(`Cannot replay ${path}: ${(error as Error).message}`);
+  }
 }
+
+const options = parseArguments({ options: OPTIONS }).values;
+if (options.replay !== undefined)
+  process.exit(isFailure(tell(readRun(options.replay), STORY_LINES)) ? 1 : 0);
 const say = (line: string) => (options.json ? undefined : console.log(line));
 const scenarios = scenariosOf(options.scenario);
 const seeds = count('seeds', options.seeds);
 const from = firstSeed(options.from);
 const minutes = count('minutes', options.minutes);
 if (options.history !== undefined) {
-  if (scenarios.length > 1) refuse('--history needs one --scenario');
+  if (scenarios.length > 1) usageError('--history needs one --scenario');
+  mkdirSync(dirname(options.history), { recursive: true });
   writeFileSync(options.history, clientHistory(scenarios[0] as string, from));
   say(`the client history of ${scenarios[0]}, seed ${from}, is in ${options.history}`);
   process.exit(0);
@@ -111,7 +107,7 @@ async function run(scenario: string): Promise<void> {
     return undefined;
   };
   const threads =
-    options.threads === undefined ? {} : { threads: count('threads', options.threads) };
+    options.threads === undefined ? {} : { threads: positiveInteger('threads', options.threads) };
   const reports = await sweep({ scenario, from, seeds, deadlineMs, onReport, ...threads });
   summarize(scenario, reports, performance.now() - startedMs);
 }

@@ -1,6 +1,6 @@
-// Runs sqllogictest files against the SQL layer, each on a new database in memory.
+// npm run sqllogictest -- [--analyze] PATH...
 //
-//   npm run sqllogictest -- [--analyze] PATH...
+// Runs sqllogictest files against the SQL layer, each on a new database in memory.
 //
 // A path is a file, or a directory that is searched for *.test and *.test.gz files. The suite is
 // not part of this repository; see https://sqlite.org/sqllogictest. The exit code is 1 if a result
@@ -12,19 +12,15 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { connect } from '../tests/engine/sql/query/connect.ts';
 import { type Report, runScript } from '../tests/engine/sql/sqllogictest/runner.ts';
+import { parseArguments, usageError } from './arguments.mjs';
 
 const FAILURES_SHOWN_PER_FILE = 5;
 
 function findFiles(path: string): string[] {
-  if (!existsSync(path)) fail(`${path} does not exist`);
+  if (!existsSync(path)) usageError(`${path} does not exist`);
   if (!statSync(path).isDirectory()) return [path];
   const names = readdirSync(path, { recursive: true, encoding: 'utf8' });
   return names.filter((name) => /\.test(\.gz)?$/.test(name)).map((name) => join(path, name));
-}
-
-function fail(message: string): never {
-  console.error(`${message}\nusage: npm run sqllogictest -- [--analyze] PATH...`);
-  process.exit(2);
 }
 
 function summarize({ queries, passed, failures }: Report): string {
@@ -33,20 +29,19 @@ function summarize({ queries, passed, failures }: Report): string {
   return `${passed} of ${queries} queries passed, ${wrong} wrong, ${unsupported} unsupported`;
 }
 
-const args = process.argv.slice(2);
-const analyzes = args.includes('--analyze');
-const files = args
-  .filter((arg) => arg !== '--analyze')
-  .flatMap(findFiles)
-  .sort();
-if (files.length === 0) fail('no test files were found');
+const { values, positionals } = parseArguments({
+  allowPositionals: true,
+  options: { analyze: { type: 'boolean', default: false } },
+});
+const files = positionals.flatMap(findFiles).sort();
+if (files.length === 0) usageError('no test files were found');
 
 const total: Report = { queries: 0, passed: 0, failures: [] };
 for (const file of files) {
   const bytes = readFileSync(file);
   const script = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
   const connection = connect('');
-  const report = runScript(script, (sql) => connection.run(sql).rows, analyzes);
+  const report = runScript(script, (sql) => connection.run(sql).rows, values.analyze);
   console.log(`${file}: ${summarize(report)}`);
   for (const { line, sql, message } of report.failures.slice(0, FAILURES_SHOWN_PER_FILE)) {
     console.log(`  line ${line}: ${sql}\n    ${message}`);

@@ -3,10 +3,13 @@
 // Compares the throughput and failover time of FerrisDB and etcd. The Benchmarks page describes the
 // method and shows recorded.json, which --record writes. Needs Linux, and `etcd` on the PATH.
 
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArguments, positiveInteger } from '../../scripts/arguments.mjs';
+import { fail } from '../../scripts/toolchain.mjs';
 import {
   type Client,
   type Cluster,
@@ -41,7 +44,11 @@ const WORKLOADS = [
 ];
 
 export async function main(args: readonly string[]): Promise<void> {
-  const kills = Number(args[args.indexOf('--kills') + 1]) || KILLS;
+  const flag = { type: 'boolean' } as const;
+  const options = { cluster: flag, record: flag, kills: { type: 'string' } } as const;
+  const { values } = parseArguments({ args, options });
+  const kills = values.kills === undefined ? KILLS : positiveInteger('kills', values.kills);
+  if (spawnSync('etcd', ['--version']).error) fail('Install etcd, and put it on the PATH.');
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-bench-'));
   const clusters: Cluster[] = [];
   try {
@@ -52,7 +59,7 @@ export async function main(args: readonly string[]): Promise<void> {
     const failover = await compareFailover(clusters, kills);
     console.table(throughput);
     console.table(failover, ['signal', 'system', 'medianMs', 'maxMs']);
-    if (!args.includes('--record')) return;
+    if (!values.record) return;
     const results = {
       date: new Date().toISOString().slice(0, 10),
       hardware: `${cpus()[0]?.model}, ${availableParallelism()} cores, Node ${process.versions.node}`,

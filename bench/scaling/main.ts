@@ -9,7 +9,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../scripts/arguments.mjs';
 import { measureRealServers } from './real.ts';
 import { comparePaths, compareSizes, METHOD } from './simulated.ts';
 
@@ -22,22 +22,11 @@ const OPTIONS = {
   baseline: { type: 'string' },
 } as const;
 
-function parseOptions() {
-  try {
-    return parseArgs({ options: OPTIONS }).values;
-  } catch (error) {
-    console.error(
-      `${(error as Error).message}; the options are --${Object.keys(OPTIONS).join(', --')}`,
-    );
-    return process.exit(2);
-  }
-}
-
 function save(name: string, results: object): void {
   writeFileSync(join(import.meta.dirname, name), `${JSON.stringify(results, null, 2)}\n`);
 }
 
-const { json, full, real, record, baseline } = parseOptions();
+const { json, full, real, record, baseline } = parseArguments({ options: OPTIONS }).values;
 if (real) {
   const results = await measureRealServers(baseline);
   if (json) console.log(JSON.stringify(results));

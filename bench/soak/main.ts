@@ -16,13 +16,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { type ClusterDatabase, connect } from '../../package/node.ts';
+import { parseArguments, usageError } from '../../scripts/arguments.mjs';
 import { type Measurements, resultRows, round, summarize } from './report.ts';
 import { createServers, type ServerProcess } from './servers.ts';
 import { LOAD, Workload } from './workload.ts';
 
-const { values: flags } = parseArgs({
+const { values: flags } = parseArguments({
   options: {
     megabytes: { type: 'string', default: '1000' },
     rate: { type: 'string', default: '4' },
@@ -42,8 +42,7 @@ const REPLICATION_TIMEOUT_MS = 600_000;
 function positive(flag: 'megabytes' | 'rate'): number {
   const value = Number(flags[flag]);
   if (Number.isFinite(value) && value > 0) return value;
-  console.error(`--${flag} must be a positive number, not "${flags[flag]}"`);
-  process.exit(2);
+  return usageError(`--${flag} must be a positive number, not "${flags[flag]}"`);
 }
 
 async function soak(db: ClusterDatabase, servers: readonly ServerProcess[]): Promise<Measurements> {

@@ -9,7 +9,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../scripts/arguments.mjs';
 import { machineFacts, peerVersions } from '../facts.ts';
 import { compare, METHOD, type Timings, WORKLOADS } from './compare.ts';
 import type { EngineName } from './engines.ts';
@@ -19,7 +19,7 @@ import { printTpch } from './tpch/run.ts';
 const SIZES = [100_000, 1_000_000];
 
 export async function main(args: string[]): Promise<number> {
-  const { only, record, tpch } = parseArgs({
+  const { only, record, tpch } = parseArguments({
     args,
     options: {
       sql: { type: 'boolean' },

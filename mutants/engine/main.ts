@@ -5,11 +5,11 @@
 // commit proxies and log servers.
 
 import { availableParallelism } from 'node:os';
-import { parseArgs } from 'node:util';
+import { parseArguments, positiveInteger, usageError } from '../../scripts/arguments.mjs';
 import { MUTANTS } from './mutants.ts';
 import { hunt, scaledMutants } from './run.ts';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     scaled: { type: 'boolean', default: false },
@@ -20,13 +20,16 @@ const { values, positionals } = parseArgs({
 const chosen = (values.scaled ? scaledMutants(MUTANTS) : MUTANTS).filter(
   ({ name }) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
 );
-let away = 0;
+if (chosen.length === 0) usageError(`No mutant matches "${positionals.join('" or "')}"`);
+const seedsMax = positiveInteger('seeds', values.seeds);
+const threads = positiveInteger('threads', values.threads);
+let survivors = 0;
 for (const mutant of chosen) {
-  const { how, seeds } = await hunt(mutant, Number(values.seeds), Number(values.threads));
-  if (how === undefined) away++;
+  const { how, seeds } = await hunt(mutant, seedsMax, threads);
+  if (how === undefined) survivors++;
   console.log(
     `${how === undefined ? 'NOT CAUGHT' : 'caught    '} ${mutant.name.padEnd(58)} ${String(seeds).padStart(5)} seeds of ${mutant.scenario}${how === undefined ? '' : `: ${how}`}`,
   );
 }
-console.log(`${chosen.length - away} of ${chosen.length} mutants caught`);
-process.exitCode = away > 0 ? 1 : 0;
+console.log(`${chosen.length - survivors} of ${chosen.length} mutants caught`);
+process.exitCode = survivors > 0 ? 1 : 0;

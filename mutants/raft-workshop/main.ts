@@ -16,8 +16,8 @@
 // Filters match any part of a name. Exits with code 1 if a mutant survives, or if a correct
 // implementation fails.
 
-import { readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { existsSync, readFileSync } from 'node:fs';
+import { parseArguments, positiveInteger, usageError } from '../../scripts/arguments.mjs';
 import type { Harness } from '../../src/kit/runner/harness.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { describeReplay } from '../../src/workshop/raft/figure/describe.ts';
@@ -27,7 +27,7 @@ import { type FailedCase, firstFailure, messageCountOf, quickJudgeOf } from './v
 
 const LAST_STEP = 11;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     in: { type: 'string', default: '' },
@@ -40,6 +40,8 @@ const { values, positionals } = parseArgs({
     seeds: { type: 'string', default: '10000' },
   },
 });
+const seedCount = positiveInteger('seeds', values.seeds);
+if (values.file && !existsSync(values.file)) usageError(`${values.file} does not exist`);
 
 const isChosen = (name: string): boolean =>
   positionals.length === 0 || positionals.some((part) => name.includes(part));
@@ -50,7 +52,7 @@ async function judge(
   code: string,
 ): Promise<{ failed: FailedCase | undefined; seconds: string }> {
   const cases = harness.cases.filter(({ title }) => title.includes(values.case));
-  if (cases.length === 0) throw new Error(`no case matches "${values.case}"`);
+  if (cases.length === 0) usageError(`No case matches "${values.case}"`);
   const began = process.cpuUsage();
   const failed = await firstFailure({ ...harness, cases }, code);
   const { user, system } = process.cpuUsage(began);
@@ -80,7 +82,7 @@ async function judgeMutants(implementation: Implementation): Promise<void> {
 
 async function judgeCorrect({ name, code }: Implementation): Promise<void> {
   const { cases } = raftHarnessOf(LAST_STEP);
-  const seeds = Math.ceil(Number(values.seeds) / cases.length);
+  const seeds = Math.ceil(seedCount / cases.length);
   const { failed, seconds } = await judge(raftHarnessOf(LAST_STEP, { seeds }), code);
   const outcome = failed
     ? `FALSE ALARM ${describeFailure(failed, code)}\n${failed.message}`
@@ -117,8 +119,7 @@ async function judgeGenerated({ name, code }: Implementation): Promise<void> {
 const chosen = values.file
   ? [{ name: values.file, code: readFileSync(values.file, 'utf8'), bugs: {} }]
   : IMPLEMENTATIONS.filter(({ name }) => name.includes(values.in));
-if (chosen.length === 0) throw new Error(`no implementation matches "${values.in}"`);
-if (!(Number(values.seeds) >= 1)) throw new Error('--seeds must be a positive number');
+if (chosen.length === 0) usageError(`No implementation matches "${values.in}"`);
 if (values.steps) for (let step = 1; step <= LAST_STEP; step++) await judgeStep(step);
 else if (values.generated) for (const one of chosen) await judgeGenerated(one);
 else for (const one of chosen) await (values.correct ? judgeCorrect : judgeMutants)(one);

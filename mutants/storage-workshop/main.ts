@@ -2,10 +2,10 @@
 //
 // Measures the storage workshop's judge with generated mutants: all those of the last solution, and
 // those of the lines that each earlier solution adds. A mutant stops at its first failing case.
-// Exits with code 1 unless the survivors are exactly those in workshop-mutants/survivors.txt.
+// Exits with code 1 unless the survivors are exactly those in survivors.txt.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { parseArguments, usageError } from '../../scripts/arguments.mjs';
 import type { Case } from '../../src/kit/runner/harness.ts';
 import { programOf } from '../../src/kit/runner/program-in-node.ts';
 import { harnessOf, STEPS } from '../../src/workshop/checks/harness.ts';
@@ -43,12 +43,13 @@ async function isRejected(code: string, cases: Case[]): Promise<boolean> {
   return false;
 }
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: { match: { type: 'string', multiple: true, default: [''] } },
 });
 const isChosen = (name: string) => values.match.some((text) => name.includes(text));
 const steps = positionals.length > 0 ? positionals.map(Number) : sources.map((_, at) => at + 1);
+if (!steps.every((step) => sources[step - 1])) usageError(`STEP must be from 1 to ${STEPS}`);
 
 const total = { mutants: 0, survivors: 0 };
 for (const step of steps) {

@@ -9,20 +9,29 @@ export { ROOT };
 
 /** The files from which the package is built. */
 const SOURCES = [
-  ...['cli', 'engine', 'package', 'scripts/package.mjs', 'src/build/target.mjs'],
+  ...['cli', 'engine', 'package'],
+  ...['scripts/package.mjs', 'scripts/toolchain.mjs', 'src/build/target.mjs'],
   ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
 
 /** cmd.exe would split a path at its spaces. */
 const quoted = (word: string): string => (word.includes(' ') ? `"${word}"` : word);
 
-/** Runs a command and returns its output. */
-export function run(command: string, args: readonly string[], cwd: string): string {
-  // The npm variables of this process describe the repository, not `cwd`.
+/** Returns the environment without the variables of npm and Vitest, which describe this repository. */
+export function environment(PATH = process.env.PATH): NodeJS.ProcessEnv {
   const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(npm_|INIT_CWD|NODE_ENV|VITEST)/i.test(name),
+    ([name]) => !/^(npm_|INIT_CWD|NODE_ENV|VITEST|BASE_|PATH$)/i.test(name),
   );
-  const env = { ...Object.fromEntries(inherited), NEXT_TELEMETRY_DISABLED: '1' };
+  return { ...Object.fromEntries(inherited), PATH, NEXT_TELEMETRY_DISABLED: '1' };
+}
+
+/** Runs a command and returns its output. */
+export function run(
+  command: string,
+  args: readonly string[],
+  cwd: string,
+  env = environment(),
+): string {
   const shell = process.platform === 'win32';
   const timeout = 600_000; // a synchronous call is not subject to the test's timeout
   const words = shell ? [command, ...args].map(quoted) : [command, ...args];
