@@ -1,4 +1,4 @@
-// The browsers and servers that only the extended suite needs. Its tests use the same functions to
+// The browsers and servers that only the slower tiers need. Their tests use the same functions to
 // find a program, and are skipped if it is missing.
 
 import { existsSync, readdirSync } from 'node:fs';

@@ -38,7 +38,7 @@ jobs:
         run: npm test -- unit-tagged
       - name: Test npm start and the installed package
         if: ${{ !cancelled() }}
-        run: npx vitest run tests/package/runtimes
+        run: npx vitest run tests/scripts/start tests/package/runtimes
       - name: Upload the results of failed tests
         if: failure()
         uses: actions/upload-artifact@v7
@@ -60,4 +60,4 @@ jobs:
       - name: Build the package without the pinned Node
         run: npm install --no-save
       - run: npm run setup -- --browser
-      - run: npx vitest run tests/package/runtimes tests/package/install
+      - run: npx vitest run tests/scripts/start tests/package/runtimes tests/package/install

@@ -44,7 +44,7 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - PROPERTY_SEED=${{ github.run_number }} npm test -- node unit-tagged
+          - PROPERTY_SEED=${{ github.run_number }} npm test -- unit-tagged
           - npm run sim:mutants
           - npm run workshop:mutants
           - npm run raft-workshop:mutants

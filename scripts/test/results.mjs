@@ -5,7 +5,7 @@
 
 import { relative, sep } from 'node:path';
 
-const SLOWEST_FILES = 10;
+const SLOWEST_FILES = 5;
 
 /**
  * @typedef {'passed' | 'failed' | 'flaky' | 'skipped'} Status
@@ -20,14 +20,15 @@ const SLOWEST_FILES = 10;
 
 /**
  * @param {{ testResults: { name: string, status: string, assertionResults: VitestTest[] }[] }} report
- * @param {string} [tagFilter] the run's filter, `TAG` or `!TAG`. Vitest reports the tests that it
- *   excludes as skipped, although they belong to another step.
+ * @param {{ tier?: string, title?: string }} [run] Vitest reports the tests that the tier or the
+ *   title excludes as skipped, although they are not part of the run.
  * @returns {Outcome[]}
  */
-export function vitestOutcomes(report, tagFilter) {
+export function vitestOutcomes(report, { tier, title = '' } = {}) {
   /** @param {VitestTest} test */
-  const isSelected = ({ tags }) =>
-    !tagFilter || tags.includes(tagFilter.replace('!', '')) !== tagFilter.startsWith('!');
+  const isSelected = ({ tags, fullName, status }) =>
+    status !== 'skipped' ||
+    (!(tier === 'default' && tags.includes('extended')) && new RegExp(title).test(fullName));
   return report.testResults.flatMap((file) => {
     const path = relative('.', file.name).replaceAll(sep, '/');
     const outcomes = file.assertionResults.filter(isSelected).map((test) => ({
@@ -132,20 +133,21 @@ function repeatCommands(results) {
   return lines.length === 0 ? [] : ['', 'To repeat:', ...new Set(lines)];
 }
 
+/** @param {StepResult} result */
+export function stepLine({ name, seconds, outcomes }) {
+  const verdict = count(outcomes, 'failed') > 0 ? 'FAIL' : 'ok  ';
+  return `${verdict} ${name.padEnd(20)}${seconds.toFixed(1).padStart(7)} s  ${totals(outcomes)}`;
+}
+
 /**
- * Lists every step, the slowest files, and every test that did not pass. The last line is
+ * Lists the slowest files, and every test that did not pass. The last line is
  * `N passed, N failed`, followed by `, N skipped` if any test was skipped.
  * @param {StepResult[]} results
  * @param {number} elapsedSeconds
  */
 export function summary(results, elapsedSeconds) {
   const all = results.flatMap(({ outcomes }) => outcomes);
-  const steps = results.map(({ name, seconds, outcomes }) => {
-    const verdict = count(outcomes, 'failed') > 0 ? 'FAIL' : 'ok  ';
-    return `${verdict} ${name.padEnd(26)}${seconds.toFixed(1).padStart(7)} s  ${totals(outcomes)}`;
-  });
   return [
-    ...steps,
     ...slowestFiles(all),
     ...listOf(all, 'skipped', 'Skipped'),
     ...listOf(all, 'flaky', 'Flaky, not counted as passed'),

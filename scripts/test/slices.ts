@@ -1,52 +1,69 @@
-// Divides the long stages into slices of about equal duration. `.ci/run` runs one of them.
-//
-// A test file belongs to one slice, unless it calls `inSlice`. Such a file runs in every slice, with
-// a share of its cases. The environment variable SLICE selects a slice; without it, everything runs.
+// Divides the tests into slices of about equal duration, through which `.ci/run` rotates.
 
-import { readFileSync } from 'node:fs';
 import seconds from './long-seconds.json' with { type: 'json' };
+import { type Tier, tierOf } from './tiers.ts';
 
-/** The number of slices that a commit can choose from. */
-export const SLICES = 12;
-/** One more slice has the longest files, which repeat or measure other tests. `.ci/run` omits it. */
-export const EXTRA_SLICE = SLICES + 1;
-const EXTRA_FILES = [
-  'tests/cli/cluster/procedures-on-log-servers.long.test.ts',
-  'tests/engine/conformance/level.long.browser.test.ts',
+export const SLICES = 13;
+/** The number of slices whose extended tests a rotation runs, including its own. */
+const EXTENDED_SLICES = 3;
+
+/** The extended tests under these paths never rotate: released data, and every page and figure. */
+export const NEVER_ROTATED = [
+  'tests/cli/round-trip.test.ts',
+  'tests/cli/server-directory.test.ts',
+  'tests/compatibility/',
+  'tests/engine/api/tabs/process.test.ts',
+  'tests/site/pages/pages.spec.ts',
+  'tests/site/workshop/workshop.extended.spec.ts',
+];
+
+/** These files belong to every slice, and divide their cases with `inSlice`. */
+export const DIVIDED = [
+  'tests/cli/cluster/damaged-files-on-log-servers.long.test.ts',
+  'tests/cli/cluster/damaged-files.long.test.ts',
   'tests/engine/lsm/model/mutants.long.test.ts',
   'tests/engine/sim/swarm/mutants.long.test.ts',
+  'tests/engine/sim/swarm/swarm.long.test.ts',
 ];
-/** The assumed duration of a file that scripts/test/long-seconds.json does not list. */
-const USUAL_SECONDS = 6;
 
-const selected = (): number | undefined => Number(process.env['SLICE']) || undefined;
+/** How much a run covers. */
+export interface Coverage {
+  readonly tier: Tier;
+  /** Limits `tier` to one slice. */
+  readonly slice?: number | undefined;
+  /** What runs in the other slices. By default, nothing does. */
+  readonly others?: 'rotation' | 'extended' | undefined;
+}
 
 /** Returns a number from 1 to `SLICES`. */
 export function sliceOfCommit(hash: string): number {
   return (Number.parseInt(hash.slice(0, 8), 16) % SLICES) + 1;
 }
 
-/** Returns the cases that belong to the slice. */
-export function inSlice<T>(cases: readonly T[], slice = selected()): T[] {
-  if (slice === undefined || slice === EXTRA_SLICE) return [...cases];
-  return cases.filter((_, index) => (index % SLICES) + 1 === slice);
+/** Returns the last tier that runs for the tests of `path` that belong to `slice`, if any does. */
+export function limitOf(coverage: Coverage, path: string, slice: number): Tier | undefined {
+  if (coverage.slice === undefined || coverage.slice === slice || DIVIDED.includes(path))
+    return coverage.tier;
+  if (coverage.others !== 'rotation') return coverage.others;
+  const isNear = (slice - coverage.slice + SLICES) % SLICES < EXTENDED_SLICES;
+  return isNear || NEVER_ROTATED.some((prefix) => path.startsWith(prefix)) ? 'extended' : 'default';
 }
 
-/** Assigns each file, longest first, to the slice that is shortest so far, and returns one slice. */
-export function filesInSlice(paths: readonly string[], slice = selected()): string[] {
+/** Assigns each file, longest first, to the slice that is shortest so far. */
+export function assignSlices(paths: readonly string[]): Map<string, number> {
   const secondsOf = (path: string): number =>
-    (seconds as Record<string, number>)[path] ?? USUAL_SECONDS;
+    (seconds as Record<string, number>)[path] ?? (tierOf(path) === 'default' ? 2 : 10);
   const totals = new Array<number>(SLICES).fill(0);
-  const longestFirst = paths
-    .map((path) => path.replaceAll('\\', '/'))
-    .sort()
-    .sort((a, b) => secondsOf(b) - secondsOf(a));
-  return longestFirst.filter((path) => {
-    if (slice === undefined) return true;
-    if (EXTRA_FILES.includes(path)) return slice === EXTRA_SLICE;
-    if (readFileSync(path, 'utf8').includes('inSlice(')) return slice !== EXTRA_SLICE;
+  const slices = new Map<string, number>();
+  for (const path of paths.toSorted().sort((a, b) => secondsOf(b) - secondsOf(a))) {
     const shortest = totals.indexOf(Math.min(...totals));
     totals[shortest]! += secondsOf(path);
-    return shortest + 1 === slice;
-  });
+    slices.set(path, shortest + 1);
+  }
+  return slices;
+}
+
+/** Returns the cases that belong to the slice, or all of them if the run has no slice. */
+export function inSlice<T>(cases: readonly T[], slice = Number(process.env['SLICE'])): T[] {
+  return cases.filter((_, index) => !slice || (index % SLICES) + 1 === slice);
 }

@@ -1,15 +1,14 @@
-// Sample sizes for the two test suites: `npm test` and `npm run test:extended`.
+// Sample sizes for the tiers of tests (docs/testing.md).
 
-const isLong = process.env['TEST_SUITE'] === 'long';
+const isLong = process.env['TEST_TIER'] === 'long';
 
 /**
- * Returns the number of seeds, runs or crash points for the current suite. The long stage of
- * the extended suite reruns every test file that calls this function. If `variable` names an
- * environment variable that is set, its value overrides both counts.
+ * Returns the number of seeds, runs or crash points, which is larger in the long tier. If `variable`
+ * names an environment variable that is set, its value overrides both counts.
  */
-export function sampleSize(defaultCount: number, extendedCount: number, variable?: string): number {
+export function sampleSize(defaultCount: number, longCount: number, variable?: string): number {
   const override = variable && process.env[variable];
-  if (!override) return isLong ? extendedCount : defaultCount;
+  if (!override) return isLong ? longCount : defaultCount;
   if (!(Number(override) > 0))
     throw new Error(`${variable} must be a positive number, not ${JSON.stringify(override)}`);
   return Number(override);
@@ -17,7 +16,7 @@ export function sampleSize(defaultCount: number, extendedCount: number, variable
 
 /**
  * Pairs each case of a large table with the options of its test. One case in `stride` runs in
- * `npm test`, and the others run in the extended suite.
+ * `npm test`, and the others run in the extended tier.
  */
 export function oneIn<T>(stride: number, cases: readonly T[]): [T, { tags: string[] }][] {
   return cases.map((item, index) => [item, { tags: index % stride === 0 ? [] : ['extended'] }]);

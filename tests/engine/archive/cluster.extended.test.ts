@@ -8,8 +8,8 @@ import {
   withVersionstamp,
   writeArchive,
 } from '../../../package/node.ts';
-import { switchToLogServers } from '../../support/commit-path.ts';
 import { startCluster } from '../../cli/servers.ts';
+import { switchToLogServers } from '../../support/commit-path.ts';
 import { Workspace } from './workspace.ts';
 
 test.each(['direct', 'log-servers'])(

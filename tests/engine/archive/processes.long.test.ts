@@ -17,11 +17,11 @@ import {
   open,
   restoreArchive,
 } from '../../../package/node.ts';
-import { freePorts } from '../conformance/drivers/free-ports.ts';
-import { compiled } from '../../support/compiled.ts';
 import { manualBlock } from '../../cli/cluster/operator.ts';
 import { Processes } from '../../cli/cluster/processes.ts';
 import { startCluster } from '../../cli/servers.ts';
+import { compiled } from '../../support/compiled.ts';
+import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Workspace } from './workspace.ts';
 
 const POLL = { timeout: 90_000, interval: 50 };

@@ -4,8 +4,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { serve } from '../../../engine/drivers/tcp/serve.ts';
 import { sqlDatabase } from '../../../engine/sql/index.ts';
 import { connect, type FerrisError, writeArchive } from '../../../package/node.ts';
-import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { startCluster } from '../../cli/servers.ts';
+import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Workspace } from './workspace.ts';
 
 const POLL = { timeout: 60_000 };

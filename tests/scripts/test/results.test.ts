@@ -80,10 +80,13 @@ const fileReport = (name: string, status: string, duration: number) => ({
   ],
 });
 
-test('a test counts as skipped only in the step that selects its tag', () => {
+test('a test counts as skipped only if the run selects its tier and title', () => {
   const report = { testResults: [fileReport('tests/a.ts', 'passed', 1)] };
-  expect(summaryOf(vitestOutcomes(report, '!extended'))).toMatch(/\n1 passed, 0 failed$/);
-  expect(summaryOf(vitestOutcomes(report, 'extended'))).toMatch(/\n0 passed, 0 failed, 1 skipped$/);
+  expect(summaryOf(vitestOutcomes(report, { tier: 'default' }))).toMatch(/\n1 passed, 0 failed$/);
+  expect(summaryOf(vitestOutcomes(report, { tier: 'long', title: 'quick' }))).toMatch(/ 0 failed$/);
+  expect(summaryOf(vitestOutcomes(report, { tier: 'long' }))).toMatch(
+    /\n1 passed, 0 failed, 1 skipped$/,
+  );
 });
 
 test('the summary lists the slowest files, and the command that repeats a failure', () => {

@@ -2,7 +2,6 @@
 // The test supplies the frames, so the result does not depend on the speed of the machine.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
 import { builtPages, start } from '../../support/browser/pages.ts';
 
@@ -41,8 +40,8 @@ async function isUncoveredAtTheEdge(figure: HTMLElement): Promise<boolean> {
 
 const pages = builtPages().filter(({ path }) => CHAPTERS.has(path) || /^challenges\/.+/.test(path));
 
-for (const { path, name } of inSlice(pages))
-  test(`${name}: the suggested press has an effect at once`, { tag: '@long' }, async ({ page }) => {
+for (const { path, name } of pages)
+  test(`${name}: the suggested press has an effect at once`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 700 });
     await page.goto(path);
     const figure = page.locator('.opening-figure .figure').first();

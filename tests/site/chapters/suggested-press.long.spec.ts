@@ -1,15 +1,15 @@
 // Makes the suggested press of every chapter's opening figure, and steps through what it plays.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import { captionOf, type Hooked, press } from '../../support/browser/figure.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
 import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
 
-for (const path of inSlice([...CHAPTERS]))
-  test(`${path}: the suggested press plays one to five steps, and nothing shifts`, {
-    tag: '@long',
-  }, async ({ page, hasTouch }) => {
+for (const path of CHAPTERS)
+  test(`${path}: the suggested press plays one to five steps, and nothing shifts`, async ({
+    page,
+    hasTouch,
+  }) => {
     const trouble = watchForTrouble(page);
     await useTheme(page, 'light');
     for (const width of [1280, 390]) {

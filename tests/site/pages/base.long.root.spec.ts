@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { builtPages, readToTheEnd, watchForTrouble } from '../../support/browser/pages.ts';
 
-test.skip(!existsSync('dist-root'), 'dist-root is missing; npm run test:extended builds it');
+test.skip(!existsSync('dist-root'), 'dist-root is missing; npm test -- --tier=long builds it');
 
 const folders = new Map(builtPages().map((page) => [page.path.split('/')[0], page]));
 

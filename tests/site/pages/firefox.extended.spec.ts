@@ -3,7 +3,6 @@
 import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 import { linkOf } from '../../../scripts/sim/story.ts';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import { type LiveMoment, openLiveLink, SWARM_ID } from '../../../src/labs/live/run/live-link.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../../src/labs/live/run/replays.ts';
@@ -43,22 +42,24 @@ test('Firefox: the home page loads without an error', async ({ baseURL }) => {
   expect(errors).toEqual([]);
 });
 
-for (const title of inSlice(['Firefox: the link of every challenge replays its loss']))
-  test(title, { tag: '@long' }, async ({ baseURL }) => {
-    for (const { path, hash } of challengeLinks()) {
-      await page.goto(`${baseURL}${path}`);
-      expect(await page.evaluate(hashOfWin), path).toBe(hash);
-    }
-  });
+test('Firefox: the link of every challenge replays its loss', { tag: '@long' }, async ({
+  baseURL,
+}) => {
+  for (const { path, hash } of challengeLinks()) {
+    await page.goto(`${baseURL}${path}`);
+    expect(await page.evaluate(hashOfWin), path).toBe(hash);
+  }
+});
 
-for (const title of inSlice(['Firefox: an edit runs, and cannot open the site’s databases']))
-  test(title, { tag: '@long' }, async ({ baseURL }) => {
-    await page.goto(`${baseURL}${EDITABLE_PAGE}`);
-    expect(await page.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
-  });
+test('Firefox: an edit runs, and cannot open the site’s databases', { tag: '@long' }, async ({
+  baseURL,
+}) => {
+  await page.goto(`${baseURL}${EDITABLE_PAGE}`);
+  expect(await page.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
+});
 
 test.describe('every page', { tag: '@long' }, () => {
-  for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
+  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
     test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
       baseURL,
     }) => {

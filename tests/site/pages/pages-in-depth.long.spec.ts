@@ -2,7 +2,6 @@
 // event, rendering, keyboard control and share link. The fast checks are in pages.spec.ts.
 
 import { type Browser, expect, type Locator, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import {
   type Hooked,
   moment,
@@ -29,7 +28,7 @@ const TABS_MAX = 16;
 /** The SQL lab also has an editor, examples, and panels that the keyboard must be able to scroll. */
 const SQL_LAB_TABS_MAX = 24;
 
-for (const { path, name } of inSlice(builtPages())) {
+for (const { path, name } of builtPages()) {
   test(`${name}: passes axe, and its figures rewind, take keys and share links`, async ({
     page,
     browser,

@@ -1,14 +1,14 @@
 // Every built page loads without errors, fits the screen and meets its weight limit, and its figures
 // run. A desktop uses the dark theme. A phone uses the light theme and also runs axe; the slower
-// desktop checks are in pages-in-depth.spec.ts.
+// desktop checks are in pages-in-depth.long.spec.ts.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import { base, outDir, site } from '../../../src/site/address.mjs';
 import { readFixture, releasesWith } from '../../compatibility/fixtures.ts';
 import { pageUrls } from '../../compatibility/write-urls.ts';
+import { PHONE } from '../../support/browser/devices.ts';
 import { captionOf, moment, press, seek, startWithEvents } from '../../support/browser/figure.ts';
 import { checkOpeningFigure } from '../../support/browser/opening-figures.ts';
 import {
@@ -87,12 +87,16 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }
 
-for (const { path, name, hasFigures } of inSlice(builtPages())) {
+function testPage(
+  { path, name, hasFigures }: ReturnType<typeof builtPages>[number],
+  tag: string[],
+) {
   const limitBytes = hasFigures ? LIMIT_FIGURES_BYTES : LIMIT_PLAIN_BYTES;
 
-  test(`${name}: loads cleanly, meets its weight limit and runs its figures`, {
-    tag: isInSample(path) ? '@phone' : ['@phone', '@extended'],
-  }, async ({ page, hasTouch }) => {
+  test(`${name}: loads cleanly, meets its weight limit and runs its figures`, { tag }, async ({
+    page,
+    hasTouch,
+  }) => {
     const theme = hasTouch ? 'light' : 'dark';
     const trouble = watchForTrouble(page);
     const weigh = watchWeight(page, path);
@@ -124,6 +128,13 @@ for (const { path, name, hasFigures } of inSlice(builtPages())) {
     expect(trouble).toEqual([]);
   });
 }
+
+for (const page of builtPages()) testPage(page, isInSample(page.path) ? [] : ['@extended']);
+
+test.describe('on a phone', () => {
+  test.use(PHONE);
+  for (const page of builtPages()) testPage(page, [isInSample(page.path) ? '@extended' : '@long']);
+});
 
 test('the site has every page of the sample, and every figure with a known trace hash', () => {
   const paths = builtPages().map(({ path }) => path);

@@ -1,7 +1,6 @@
 // The site in Safari's engine. Skipped, with a notice, on machines that have no WebKitGTK.
 
 import { expect, test } from '@playwright/test';
-import { inSlice } from '../../../scripts/test/slices.ts';
 import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
 import {
   EDITABLE_PAGE,
@@ -24,22 +23,24 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => browser?.close());
 
-for (const title of inSlice(['WebKit: the link of every challenge replays its loss']))
-  test(title, { tag: '@long' }, async ({ baseURL }) => {
-    for (const { path, hash } of challengeLinks()) {
-      await browser.goto(`${baseURL}${path}`);
-      expect(await browser.evaluate(hashOfWin), path).toBe(hash);
-    }
-  });
+test('WebKit: the link of every challenge replays its loss', { tag: '@long' }, async ({
+  baseURL,
+}) => {
+  for (const { path, hash } of challengeLinks()) {
+    await browser.goto(`${baseURL}${path}`);
+    expect(await browser.evaluate(hashOfWin), path).toBe(hash);
+  }
+});
 
-for (const title of inSlice(['WebKit: an edit runs, and cannot open the site’s databases']))
-  test(title, { tag: '@long' }, async ({ baseURL }) => {
-    await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
-    expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
-  });
+test('WebKit: an edit runs, and cannot open the site’s databases', { tag: '@long' }, async ({
+  baseURL,
+}) => {
+  await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
+  expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
+});
 
 test.describe('every page', { tag: '@long' }, () => {
-  for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
+  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
     test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
       baseURL,
     }) => {

@@ -10,7 +10,7 @@ const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 export const POSITIONS = entries.length + 1;
 export const WRITES = entries.filter(({ event }) => event.type === 'client.write').length;
 
-/** The number of crash points that the extended suite tries. A unit test keeps it current. */
+/** The number of crash points that the long tier tries. A unit test keeps it current. */
 export const CRASH_POINTS = '10,000';
 
 /** Returns the cursor just after the first matching event. */

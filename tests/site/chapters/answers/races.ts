@@ -135,7 +135,7 @@ export const sellTickets = answers({
   },
 });
 
-/** Adds the answers that only the long stages run. */
+/** Adds the answers that only the long tier runs. */
 export const allAnswers = () =>
   answers({
     ...sellTickets,

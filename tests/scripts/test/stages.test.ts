@@ -1,0 +1,108 @@
+// Which tests each command line of `npm test` runs.
+
+import { expect, test } from 'vitest';
+import { parseArguments } from '../../../scripts/test/arguments.ts';
+import { TEST_FILES } from '../../../scripts/test/select.ts';
+import { DIVIDED, SLICES } from '../../../scripts/test/slices.ts';
+import SpecFilter from '../../../scripts/test/spec-filter.ts';
+import { STAGES } from '../../../scripts/test/stages.ts';
+
+const UNIT_FILES = TEST_FILES.filter((path) => path.endsWith('.test.ts'));
+const DEFAULT_FILES = UNIT_FILES.filter((path) => !/\.(extended|long)\./.test(path));
+const ROTATIONS = Array.from({ length: SLICES }, (_, index) => `--ci --slice=${index + 1}`);
+
+const parse = (line: string) => parseArguments(line.split(' ').filter(Boolean));
+
+function stepsOf(line: string) {
+  const { run, stages } = parse(line);
+  const names = stages.length > 0 ? stages : ['node', 'browser', 'build', 'e2e'];
+  return names.flatMap((name) => STAGES[name]!(run));
+}
+
+const filesOf = (line: string, tier = /./) =>
+  stepsOf(line)
+    .filter(({ command, tests }) => command.startsWith('vitest') && tier.test(tests!.run.tier))
+    .flatMap(({ tests }) => tests!.run.own)
+    .sort();
+
+/** Returns the numbers of the tests that run, in a spec that has two tests for each slice. */
+async function specTestsOf(line: string, file: string, tags: string[], project = 'desktop') {
+  const tests = Array.from({ length: 2 * SLICES }, (_, number) => ({
+    number,
+    tags,
+    titlePath: () => ['', project, file, `${number}`],
+  }));
+  const kept = new Set(tests);
+  const testRun = { exclude: (one: never) => kept.delete(one) };
+  await new SpecFilter(parse(line).run).preprocess({
+    suite: { allTests: () => tests },
+    testRun,
+  } as never);
+  return [...kept].map(({ number }) => number);
+}
+
+test('a tier runs its own files and those of the tiers before it', () => {
+  expect(filesOf('')).toEqual(DEFAULT_FILES);
+  expect(filesOf('--tier=extended')).toEqual(UNIT_FILES.filter((path) => !path.includes('.long.')));
+  expect(filesOf('--tier=long')).toEqual(UNIT_FILES);
+});
+
+test.each(ROTATIONS)('%s runs the default tier, released data and every page', async (line) => {
+  expect(filesOf(line).filter((path) => DEFAULT_FILES.includes(path))).toEqual(DEFAULT_FILES);
+  const released = UNIT_FILES.filter((path) => /^tests\/compatibility\/(?!.*\.long\.)/.test(path));
+  expect(filesOf(line, /extended|long/)).toEqual(expect.arrayContaining([...released, ...DIVIDED]));
+  const pages = await specTestsOf(line, 'site/pages/pages.spec.ts', ['@extended']);
+  expect(pages).toHaveLength(2 * SLICES);
+});
+
+test('the rotations together run everything in the long tier once', async () => {
+  const isWhole = (path: string) => !DIVIDED.includes(path);
+  const files = ROTATIONS.flatMap((line) => filesOf(line, /long/));
+  expect(files.filter(isWhole).sort()).toEqual(UNIT_FILES.filter(isWhole));
+  const runs = await Promise.all(
+    ROTATIONS.map((line) => specTestsOf(line, 'a.spec.ts', ['@long'])),
+  );
+  expect(runs.flat().sort((a, b) => a - b)).toEqual([...Array(2 * SLICES).keys()]);
+  expect(ROTATIONS.flatMap(stepsOf).filter(({ name }) => name === 'build under /')).toHaveLength(1);
+});
+
+test('a touch test is repeated with a mouse only in the long tier', async () => {
+  expect(await specTestsOf('', 'a.spec.ts', ['@phone'], 'phone')).not.toEqual([]);
+  expect(await specTestsOf('--tier=extended', 'a.spec.ts', ['@phone'])).toEqual([]);
+  expect(await specTestsOf('--tier=long', 'a.spec.ts', ['@phone'])).not.toEqual([]);
+});
+
+test.each([
+  ['engine/base/crc32.ts', 'tests/engine/base/crc32.test.ts'],
+  ['./src/kit/play/link.ts', 'tests/site/kit/play/link.test.ts'],
+  ['engine/wire/', 'tests/engine/wire/fields.test.ts'],
+  ['tests/engine/base/crc', 'tests/engine/base/crc32.test.ts'],
+  ['tests/package/jest.long.test.ts', 'tests/package/jest.long.test.ts'],
+])('%s selects %s, and builds nothing', (path, file) => {
+  expect(stepsOf(path).map(({ tests }) => tests?.run.own)).toEqual([[file]]);
+});
+
+test('a chapter runs in the long tier, on a new build', () => {
+  const names = stepsOf('tree/compaction').map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(['node long', 'node long shared', 'build', 'e2e']));
+});
+
+test('released stages and flags still run tests', () => {
+  const stages = `sync types example-types lint quick node browser build e2e setup-extended
+    unit-tagged unit-extended e2e-extended setup-long unit-long build-root e2e-long e2e-mouse e2e-root`;
+  for (const stage of stages.split(/\s+/)) expect(stepsOf(stage), stage).not.toEqual([]);
+  for (const flag of ['--extended', '--extended-only', '--long-only --strict'])
+    expect(filesOf(flag), flag).toEqual(UNIT_FILES);
+});
+
+test.each([
+  '--tier=all',
+  '--slice=0',
+  '--slice=14',
+  '--watch',
+  'engine/none.ts',
+  'tests/none',
+  '..',
+])('%s is rejected', (line) =>
+  expect(() => parse(line)).toThrow(/There is no|Unknown option|is not a stage/),
+);
