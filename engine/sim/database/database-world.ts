@@ -44,7 +44,7 @@ export interface DatabaseSetup {
   };
   readonly server?: Partial<StorageOptions>;
   readonly client?: Partial<DatabaseClientOptions>;
-  /** Lets the clients run SQL. `sqlWorld` sets it. */
+  /** Lets the clients run SQL. `sqlWorld` sets it, so pages without SQL do not load the layer. */
   readonly sql?: SqlLayer;
   readonly network?: NetworkOptions;
   readonly disk?: WorldOptions['disk'] | undefined;

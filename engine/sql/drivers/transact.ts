@@ -97,7 +97,10 @@ export class TransactDriver {
     return foreignKeys && !defersForeignKeys;
   }
 
-  /** Returns a driver with its own session. It shares descriptors, plans and reserved IDs. */
+  /**
+   * Returns a driver with its own session, so that its settings do not affect the unrelated callers
+   * of the `sql` object. It shares descriptors, plans and reserved IDs.
+   */
   newSession({ limits, transaction }: SqlConnectOptions = {}): TransactDriver {
     const options: TransactOptions = { ...this.#options, ...transaction };
     checkIsolation(options.isolation);
