@@ -21,3 +21,13 @@ export const terms: readonly Term[] = [
   ...operation,
   ...sql,
 ].sort((a, b) => (a.word.toLowerCase() < b.word.toLowerCase() ? -1 : 1));
+
+/** A short everyday word such as "log" would distort the ranking; an abbreviation does not. */
+const isDistinctive = (synonym: string) => synonym.length >= 8 || /[A-Z]{2}/.test(synonym);
+
+/** Returns the terms that a page explains, with their synonyms, for the search index. */
+export function keywordsOf(slug: string): string[] {
+  return terms
+    .filter(({ page }) => page === slug)
+    .flatMap(({ word, also = [] }) => [word, ...also.filter(isDistinctive)]);
+}

@@ -37,3 +37,21 @@ test('the title of an exercise or a prediction is not a section of the index', a
   await expect(page.getByRole('region', { name: 'Beat the picker' })).toHaveCount(1);
   await expect(page.locator(':is(.exercise, .predict) h3[id]')).toHaveCount(0);
 });
+
+test('the dialog opens from the keyboard, and keeps its query when it closes', async ({ page }) => {
+  await page.goto('preface/');
+  const input = page.getByPlaceholder('Search');
+  await page.keyboard.press('Control+k');
+  await input.fill('deadlock');
+  for (const close of [
+    () => page.getByRole('button', { name: 'Close' }).click(),
+    () => page.keyboard.press('Control+k'),
+    () => page.keyboard.press('Escape'),
+  ]) {
+    await expect(input).toBeFocused();
+    await expect(input).toHaveValue('deadlock');
+    await close();
+    await expect(input).toBeHidden();
+    await page.keyboard.press('Control+k');
+  }
+});

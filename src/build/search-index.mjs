@@ -1,0 +1,106 @@
+// An Astro integration that serves a search index in the development server. It indexes the pages'
+// source text on the first search, and again after a page changes. Rendering the pages would take
+// minutes, so this index omits the text that components generate.
+
+import { globSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
+import { parseFrontmatter } from 'astro/markdown';
+import { createIndex } from 'pagefind';
+import { markdownToHtml, mdxToJs } from 'satteri';
+import { keywordsOf } from '../site/glossary/terms.ts';
+import { searchSections } from './markdown/search-sections.mjs';
+
+const PAGES = resolve('content/docs');
+const INDEX_FILE = /\/pagefind\/([^?]+)/;
+
+/** @returns {import('astro').AstroIntegration} */
+export function searchIndex() {
+  return {
+    name: 'search-index',
+    hooks: {
+      'astro:server:setup': ({ server, logger }) => {
+        /** @type {ReturnType<typeof buildIndex> | undefined} */
+        let index;
+        server.watcher.on('all', (_event, path) => {
+          if (resolve(path).startsWith(PAGES)) index = undefined;
+        });
+        server.middlewares.use(({ url }, response, next) => {
+          const name = INDEX_FILE.exec(url)?.[1];
+          if (!name) return next();
+          index ??= buildIndex(logger);
+          index.then((files) => {
+            if (name.endsWith('.js')) response.setHeader('Content-Type', 'text/javascript');
+            response.writeHead(files.has(name) ? 200 : 404).end(files.get(name));
+          }, next);
+        });
+      },
+    },
+  };
+}
+
+/**
+ * @param {import('astro').AstroIntegrationLogger} logger
+ * @returns {Promise<Map<string, Uint8Array>>} the files of the index, by path
+ */
+async function buildIndex(logger) {
+  const { index } = await createIndex();
+  for (const file of globSync('**/[^_]*.{md,mdx}', { cwd: PAGES })) {
+    try {
+      const page = await searchablePage(file);
+      if (page) await index.addHTMLFile(page);
+    } catch (error) {
+      logger.warn(`Search omits ${file}: ${error.message}`);
+    }
+  }
+  const { files } = await index.getFiles();
+  await index.deleteIndex();
+  return new Map(files.map(({ path, content }) => [path.replaceAll('\\', '/'), content]));
+}
+
+/**
+ * Converts a page to HTML, with the weights that PageTitle.astro assigns in the built site.
+ * @param {string} file relative to content/docs
+ * @returns {Promise<import('pagefind').HTMLFile | undefined>}
+ */
+async function searchablePage(file) {
+  const fileURL = pathToFileURL(resolve(PAGES, file));
+  const { frontmatter, content } = parseFrontmatter(readFileSync(fileURL, 'utf8'));
+  if (frontmatter.pagefind === false) return undefined;
+  let body = '';
+  const serialize = { name: 'serialize', before: (root) => void (body = htmlOf(root)) };
+  await (file.endsWith('.mdx') ? mdxToJs : markdownToHtml)(content, {
+    fileURL,
+    features: { smartPunctuation: true }, // as in Astro, because it affects the IDs of headings
+    hastPlugins: [searchSections, satteriHeadingIdsPlugin(), serialize],
+  });
+  const slug = file.replaceAll('\\', '/').replace(/((^|\/)index)?\.mdx?$/, '');
+  const keywords = keywordsOf(slug).join(', ');
+  return {
+    url: slug ? `/${slug}/` : '/',
+    content: `<html lang="en"><body><h1>${escapeText(frontmatter.title)}</h1>
+      <p data-pagefind-weight="4">${escapeText(frontmatter.description ?? '')}</p>
+      <p data-pagefind-weight="8">${keywords && `Explains ${keywords}.`}</p>${body}</body></html>`,
+  };
+}
+
+/**
+ * Omits imports and expressions, and replaces a component with its children.
+ * @param {import('satteri').HastNode} node
+ */
+function htmlOf(node) {
+  if (node.type === 'text') return escapeText(node.value);
+  const children = node.children?.map(htmlOf).join('') ?? '';
+  const tag = node.tagName ?? node.name;
+  if (!tag || /^[A-Z]/.test(tag)) return children;
+  const attributes = (
+    node.attributes?.map(({ name, value }) => [name, value]) ?? Object.entries(node.properties)
+  )
+    .filter(([name]) => /^(id$|data-pagefind-)/.test(name))
+    .map(([name, value]) => ` ${name}="${value ?? ''}"`);
+  return `<${tag}${attributes.join('')}>${children}</${tag}>`;
+}
+
+/** @param {string} text */
+const escapeText = (text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');

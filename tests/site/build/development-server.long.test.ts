@@ -1,0 +1,111 @@
+// Search, listings and the Code panel follow edits in the development server. The server runs in a
+// copy of the working tree.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { chromium, type Page } from 'playwright';
+import { expect, onTestFinished, test } from 'vitest';
+import { testLaunchOptions } from '../../../scripts/browsers.mjs';
+import { freePorts } from '../../engine/conformance/drivers/free-ports.ts';
+
+const TIMEOUT_MS = 900_000;
+const STEP_TIMEOUT_MS = TIMEOUT_MS / 5;
+const BASE = '/some/book/';
+
+function copyProject(): string {
+  const copy = fs.realpathSync.native(fs.mkdtempSync(join(tmpdir(), 'ferrisdb copy ')));
+  onTestFinished(() => fs.rmSync(copy, { recursive: true, maxRetries: 10 }), TIMEOUT_MS);
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', ':!tests'];
+  for (const path of execFileSync('git', list, { encoding: 'utf8' }).split('\0'))
+    if (fs.existsSync(path)) fs.cpSync(path, join(copy, path));
+  // A link to node_modules would share the caches, and Vite would refuse to serve its files.
+  for (const path of fs.globSync('node_modules/*'))
+    if (basename(path) !== 'ferrisdb-site') fs.cpSync(path, join(copy, path), { recursive: true });
+  return copy;
+}
+
+/** Starts the server, and returns the address of its home page. */
+async function startServer(cwd: string): Promise<string> {
+  const [port] = await freePorts(1);
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^(VITEST.*|NODE_ENV|BASE_URL)$/.test(name),
+  );
+  const env = { ...Object.fromEntries(inherited), BASE_PATH: BASE, ASTRO_TELEMETRY_DISABLED: '1' };
+  // Without --ignore-lock, Astro may move itself to the background.
+  const args = ['node_modules/astro/bin/astro.mjs', 'dev', '--ignore-lock', '--port', `${port}`];
+  const server = spawn(process.execPath, args, { cwd, env });
+  let output = '';
+  for (const stream of [server.stdout, server.stderr])
+    stream.on('data', (text) => (output += text));
+  const exited = once(server, 'exit');
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === 'fail') console.error(output);
+    server.kill('SIGKILL');
+    await exited;
+  });
+  await expect.poll(() => output, { timeout: STEP_TIMEOUT_MS }).toContain('localhost:');
+  return `http://localhost:${port}${BASE}`;
+}
+
+function edit(path: string, before: string, after: string): void {
+  const text = fs.readFileSync(path, 'utf8');
+  expect(text).toContain(before);
+  fs.writeFileSync(path, text.replace(before, after));
+}
+
+async function followResult(page: Page, query: string, target: string): Promise<void> {
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByPlaceholder('Search').fill(query);
+  await page.locator(`dialog a[href="${BASE}${target}"]`).click();
+  await page.waitForURL(target);
+  await page.locator('h2:target').waitFor();
+}
+
+async function expectSearchToFollowEdit(page: Page, copy: string): Promise<void> {
+  await page.goto('preface/');
+  await followResult(page, 'deadlock', 'sql/locks/#the-wait-for-graph');
+  await page.goto('about:blank'); // the edit would reload an open page during the search
+  fs.appendFileSync(join(copy, 'content/docs/preface.mdx'), "\n## A quokka's `log`\n\nText.\n");
+  const preface = async () => (await page.request.get('preface/')).text();
+  await expect.poll(preface, { timeout: STEP_TIMEOUT_MS }).toContain('quokka');
+  await page.goto('sql/locks/');
+  await followResult(page, 'quokka', 'preface/#a-quokkas-log');
+}
+
+async function expectCodeToFollowEdit(page: Page, copy: string): Promise<void> {
+  const sourcePage = await page.context().newPage();
+  await sourcePage.goto('source/engine/raft/candidate/');
+  await page.goto('distribution/election/');
+  const figure = page.locator('.opening-figure');
+  const panel = figure.getByRole('region', { name: 'Code' });
+  await figure.getByRole('button', { name: 'Code', exact: true }).click();
+  await panel.getByText('One vote per term').waitFor();
+
+  // The edit changes the run's events, so a replay on the previous engine would differ.
+  const edited = "return core.id === 1 ? 'old term' : 'granted';";
+  edit(join(copy, 'engine/raft/candidate.ts'), "return 'granted';", edited);
+  for (const view of [page.locator('.listing'), sourcePage, panel])
+    await view.getByText(edited).first().waitFor();
+  await figure.locator('.action[data-primary]').click();
+  const problem = panel.getByText('replay of this run differs');
+  await panel.locator('[data-ran]').or(problem).first().waitFor();
+  expect(await problem.count()).toBe(0);
+}
+
+test.skipIf(!fs.existsSync('.git'))(
+  'search, listings, source pages and an open Code panel follow edits',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const copy = copyProject();
+    const baseURL = await startServer(copy);
+    const browser = await chromium.launch(await testLaunchOptions());
+    onTestFinished(() => browser.close());
+    const context = await browser.newContext({ baseURL });
+    context.setDefaultTimeout(STEP_TIMEOUT_MS);
+    await expectSearchToFollowEdit(await context.newPage(), copy);
+    await expectCodeToFollowEdit(await context.newPage(), copy);
+  },
+);
