@@ -8,11 +8,11 @@ import { Scan } from '../query/scan.ts';
 import { Filter, Result } from '../query/streaming.ts';
 import type { Steps } from '../requests.ts';
 import { adviseIndex } from './explain/advice.ts';
-import { type Condition, testsOf } from './optimize/conditions.ts';
 import { Guards } from './optimize/guards.ts';
 import { cacheKeys, joinKeys, varies } from './optimize/hash-keys.ts';
 import { JoinSearch, type JoinStep, ownConditions } from './optimize/join-order.ts';
 import { type FromRequest, type Source, Sources } from './optimize/sources.ts';
+import { type Condition, testsOf } from './optimize/terms.ts';
 import type { QueryScope } from './resolve/scope.ts';
 
 export type { FromRequest };

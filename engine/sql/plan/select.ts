@@ -35,9 +35,9 @@ import type { Row, SqlValue } from '../values/value.ts';
 import { type ResolvedLimit, resolveCompound, resolveLimit, sorted } from './compound.ts';
 import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
 import type { OrderRequest } from './optimize/access-path.ts';
-import { Condition } from './optimize/conditions.ts';
 import { heldRowsCost, rowsCost } from './optimize/cost.ts';
 import { factsOf } from './optimize/facts.ts';
+import { Condition } from './optimize/terms.ts';
 import { addRelations, planConditions } from './resolve/from.ts';
 import type {
   OfferedOrder,

@@ -6,9 +6,9 @@ import { WINDOW_FUNCTIONS } from '../expression/window-functions.ts';
 import type { PlannedExpression } from '../query/operator.ts';
 import type { PlannedWindow } from '../query/window.ts';
 import type { Call, Expression, Frame, FrameBound, Name, Select, Window } from '../syntax/ast.ts';
+import { formatExpression } from '../syntax/format-expression.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { findNode, windowOperands } from '../syntax/walk.ts';
-import { formatExpression } from './explain/format-expression.ts';
 import { type QueryScope, sortKey } from './resolve/scope.ts';
 
 /** Everything up to the last peer of the current row. Without ORDER BY, all rows are peers. */

@@ -10,10 +10,10 @@
 // the remaining runs use the original plan.
 
 import { SqlError } from '../errors.ts';
-import { formatConjunction } from '../plan/explain/format-expression.ts';
 import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { probeRows } from '../plan/optimize/probe.ts';
 import type { Steps } from '../requests.ts';
+import { formatConjunction } from '../syntax/format-expression.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
 import { HashTable } from './hash-table.ts';

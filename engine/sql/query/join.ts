@@ -9,10 +9,10 @@
 // A hash join changes to lookups if the statement is running out of memory and there is an index.
 
 import { isValueError } from '../errors.ts';
-import { formatConjunction } from '../plan/explain/format-expression.ts';
 import type { OperatorName, PlanNode } from '../plan/explain/plan-node.ts';
 import type { Relation } from '../plan/resolve/relation.ts';
 import { PAUSE, type Steps } from '../requests.ts';
+import { formatConjunction } from '../syntax/format-expression.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount } from './execution.ts';
 import { type Hashing, HashTable } from './hash-table.ts';

@@ -10,7 +10,7 @@ import { compareBytes } from '../../base/bytes.ts';
 import { isValueError } from '../errors.ts';
 import { evaluateSteps } from '../expression/compile.ts';
 import type { AccessPath, KeyCondition } from '../plan/optimize/access-path.ts';
-import type { Term } from '../plan/optimize/conditions.ts';
+import type { Term } from '../plan/optimize/terms.ts';
 import type { KeyRange, Steps } from '../requests.ts';
 import { keyRange, matchingKey } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';

@@ -2,9 +2,9 @@
 // can return the first row, even under a LIMIT. The exception is input that an index has already
 // ordered by the first key, which can end once that key changes after the last wanted row.
 
-import { formatOrderTerm } from '../plan/explain/format-expression.ts';
 import type { PlanNode } from '../plan/explain/plan-node.ts';
 import type { Steps } from '../requests.ts';
+import { formatOrderTerm } from '../syntax/format-expression.ts';
 import { type ColumnOrder, compareRows } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';

@@ -2,11 +2,11 @@
 // Project, Distinct and Limit.
 
 import { invalid, type Position } from '../errors.ts';
-import { formatConjunction } from '../plan/explain/format-expression.ts';
 import type { PlanNode } from '../plan/explain/plan-node.ts';
 import type { Guards } from '../plan/optimize/guards.ts';
 import type { Relation } from '../plan/resolve/relation.ts';
 import type { Steps } from '../requests.ts';
+import { formatConjunction } from '../syntax/format-expression.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { formatLiteral } from '../values/format.ts';
 import { type Collations, collatedHashKey } from '../values/order.ts';

@@ -5,7 +5,7 @@ import type { SqlContext } from '../context.ts';
 import { StatementIds } from '../modify/ids.ts';
 import { PendingWrites } from '../modify/pending-writes.ts';
 import { convertRow } from '../modify/row-rules.ts';
-import { TYPE_NAMES } from '../plan/resolve/named-queries.ts';
+import { TYPE_NAMES } from '../plan/named-queries.ts';
 import { withKeys } from '../plan/resolve/relation.ts';
 import { Execution, forEachBatch, planSelect, type Query } from '../query/index.ts';
 import type { Steps } from '../requests.ts';

@@ -7,6 +7,7 @@
 import type { PlannedExpression } from '../../query/operator.ts';
 import { findIndex, type Index, type KeyPart, type Table } from '../../storage/schema.ts';
 import type { Expression, Span } from '../../syntax/ast.ts';
+import { formatExpression } from '../../syntax/format-expression.ts';
 import { quoteIfNeeded } from '../../syntax/parser.ts';
 import { findNode, withoutCollate } from '../../syntax/walk.ts';
 import {
@@ -20,17 +21,10 @@ import {
   type UsableTerms,
   usableTerms,
 } from '../optimize/access-path.ts';
-import {
-  COMMUTED,
-  type Condition,
-  isEquality,
-  type Term,
-  TermFinder,
-} from '../optimize/conditions.ts';
 import { rowsCost, shareBeforeLimit } from '../optimize/cost.ts';
 import type { Estimator } from '../optimize/estimate.ts';
 import { partId, positionOf } from '../optimize/index-keys.ts';
-import { formatExpression } from './format-expression.ts';
+import { COMMUTED, type Condition, isEquality, type Term, TermFinder } from '../optimize/terms.ts';
 import type { IndexAdvice } from './plan-node.ts';
 
 /** A scan, and the use that its query makes of it. */

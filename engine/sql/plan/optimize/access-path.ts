@@ -14,17 +14,11 @@ import type { Index, KeyPart, Table } from '../../storage/schema.ts';
 import type { Collation } from '../../values/collation.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
-import {
-  type Alternative,
-  type Condition,
-  isEquality,
-  sameTerms,
-  type Term,
-} from './conditions.ts';
 import { keysLookedUp, scanCost } from './cost.ts';
 import { type Estimator, valueCount } from './estimate.ts';
 import { expressionId, type KeyId, partId } from './index-keys.ts';
 import { containsAllMatches } from './partial-indexes.ts';
+import { type Alternative, type Condition, isEquality, sameTerms, type Term } from './terms.ts';
 
 /** Equalities on the first columns of an index, in order, and bounds on the next column. */
 export interface KeyCondition {

@@ -15,7 +15,7 @@ import {
   termsIn,
   termsOf,
 } from './access-path.ts';
-import { type Condition, includesTerms, splitConditions } from './conditions.ts';
+import { type Condition, includesTerms, splitConditions } from './terms.ts';
 
 /** An OR that has paths for each of its sides (query/index-union.ts). */
 export interface UnionCandidate {

@@ -20,6 +20,9 @@ import { compareValues } from '../../values/compare.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
+import { factsOf } from './facts.ts';
+import { type KeyId, partId } from './index-keys.ts';
+import { positionBetween } from './interpolate.ts';
 import {
   type Condition,
   fixedValuesOf,
@@ -27,10 +30,7 @@ import {
   isBound,
   sameTerms,
   type Term,
-} from './conditions.ts';
-import { factsOf } from './facts.ts';
-import { type KeyId, partId } from './index-keys.ts';
-import { positionBetween } from './interpolate.ts';
+} from './terms.ts';
 
 /** The statistics of a table, or what probes have found in their place. */
 export interface TableFacts extends Omit<TableStatistics, 'probedRows'> {

@@ -22,10 +22,10 @@ import type { Estimate } from '../../query/operator.ts';
 import type { Steps } from '../../requests.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
-import type { Condition } from './conditions.ts';
 import { heldRowsCost, rowsCost, shareBeforeLimit } from './cost.ts';
 import { cacheKeys, joinKeys } from './hash-keys.ts';
 import type { FromRequest, Source, Sources } from './sources.ts';
+import type { Condition } from './terms.ts';
 
 /** The last step of a plan. Its estimate is that of the whole plan so far. */
 export interface JoinStep extends Estimate {

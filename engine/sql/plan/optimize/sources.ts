@@ -40,13 +40,13 @@ import {
   preferringIndexes,
   type UnionCandidate,
 } from './candidates.ts';
-import { type Condition, isBound, isComputable, type Term } from './conditions.ts';
 import { rowsCost } from './cost.ts';
 import { Estimator, type TableFacts } from './estimate.ts';
 import { factsOf } from './facts.ts';
 import type { Guards } from './guards.ts';
 import { varies } from './hash-keys.ts';
 import { probeTable } from './probe.ts';
+import { type Condition, isBound, isComputable, type Term } from './terms.ts';
 
 export interface FromRequest {
   readonly conditions: readonly Condition[];

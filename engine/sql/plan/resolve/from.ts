@@ -13,10 +13,10 @@ import type {
 } from '../../syntax/ast.ts';
 import { binary } from '../../syntax/build.ts';
 import { isConstant, operandsOf, splitAt } from '../../syntax/walk.ts';
-import { COMMUTED, Condition, splitConditions } from '../optimize/conditions.ts';
+import { resolveCommonTable, resolveView, viewColumns } from '../named-queries.ts';
 import { positionOf } from '../optimize/index-keys.ts';
+import { COMMUTED, Condition, splitConditions } from '../optimize/terms.ts';
 import { type ColumnMatch, referenceTo } from './columns.ts';
-import { resolveCommonTable, resolveView, viewColumns } from './named-queries.ts';
 import type { Relation, RelationSource } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
 import { findTableFunction } from './tables.ts';

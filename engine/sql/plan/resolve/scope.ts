@@ -25,10 +25,10 @@ import type {
   Select,
   WindowCall,
 } from '../../syntax/ast.ts';
+import { type FormatContext, formatExpression } from '../../syntax/format-expression.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../../syntax/parser.ts';
 import { findNode, fingerprint } from '../../syntax/walk.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
-import { type FormatContext, formatExpression } from '../explain/format-expression.ts';
 import {
   boundValues,
   type ColumnMatch,

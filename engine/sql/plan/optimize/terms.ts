@@ -9,6 +9,7 @@ import { type Conversion, conversionFor } from '../../expression/comparisons.ts'
 import { computed, type PlannedExpression } from '../../query/operator.ts';
 import type { Steps } from '../../requests.ts';
 import type { Expression, InList, InSelect, Literal, Parameter, Span } from '../../syntax/ast.ts';
+import { formatExpression } from '../../syntax/format-expression.ts';
 import { expandRows } from '../../syntax/rows.ts';
 import { isConstant, splitAt, withoutCollate } from '../../syntax/walk.ts';
 import {
@@ -18,7 +19,6 @@ import {
 } from '../../values/affinity.ts';
 import { type Collation, collationKey } from '../../values/collation.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
-import { formatExpression } from '../explain/format-expression.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { Clause, QueryScope } from '../resolve/scope.ts';
 import { expressionId, type KeyId, positionOf } from './index-keys.ts';

@@ -1,5 +1,7 @@
 // Formats expressions as SQL text for EXPLAIN, with the values of parameters filled in.
 
+import { formatLiteral } from '../values/format.ts';
+import type { SqlValue } from '../values/value.ts';
 import type {
   AggregateCall,
   Binary,
@@ -10,9 +12,7 @@ import type {
   OrderTerm,
   Select,
   Window,
-} from '../../syntax/ast.ts';
-import { formatLiteral } from '../../values/format.ts';
-import type { SqlValue } from '../../values/value.ts';
+} from './ast.ts';
 
 export interface FormatContext {
   readonly parameters: readonly SqlValue[];

@@ -4,20 +4,20 @@
 // computed once and stored if it is declared MATERIALIZED, has several references, or is read by a
 // subquery in an expression, which may run for every row.
 
-import { invalid, problemOf, SqlError } from '../../errors.ts';
+import { invalid, problemOf, SqlError } from '../errors.ts';
 import {
   CommonTableScan,
   RecursiveUnion,
   type StoredResult,
   WorkTableScan,
-} from '../../query/common-tables.ts';
-import { Execution, MemoryAccount } from '../../query/execution.ts';
-import { BATCH_ROWS_MAX, type Operator } from '../../query/operator.ts';
-import { finished, type Steps } from '../../requests.ts';
-import { foldName, type View } from '../../storage/schema.ts';
-import type { CommonTable, Name, Select, TableReference } from '../../syntax/ast.ts';
-import { checkLimit, SYNTAX_LIMITS } from '../../syntax/parser.ts';
-import type { ViewPlanner } from '../../table-function.ts';
+} from '../query/common-tables.ts';
+import { Execution, MemoryAccount } from '../query/execution.ts';
+import { BATCH_ROWS_MAX, type Operator } from '../query/operator.ts';
+import { finished, type Steps } from '../requests.ts';
+import { foldName, type View } from '../storage/schema.ts';
+import type { CommonTable, Name, Select, TableReference } from '../syntax/ast.ts';
+import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
+import type { ViewPlanner } from '../table-function.ts';
 import {
   combineColumns,
   firstCollations,
@@ -25,11 +25,11 @@ import {
   planCompoundOrder,
   resolveLimit,
   totalEstimate,
-} from '../compound.ts';
-import { rowsCost } from '../optimize/cost.ts';
-import type { ResolvedQuery } from './relation.ts';
-import { QueryScope } from './scope.ts';
-import { readTables } from './tables.ts';
+} from './compound.ts';
+import { rowsCost } from './optimize/cost.ts';
+import type { ResolvedQuery } from './resolve/relation.ts';
+import { QueryScope } from './resolve/scope.ts';
+import { readTables } from './resolve/tables.ts';
 
 /** A reference needs about as much stack as this many levels of an expression. */
 const REFERENCE_HEIGHT = 5;
