@@ -17,7 +17,7 @@ const until = (condition: string) =>
 const untilBobWaits = () => until('count(*) > 0 FROM performance_schema.data_lock_waits');
 const textOf = async (sql: string) => (await ann.run(sql)).join('\n');
 
-describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
+describe.skipIf(!MYSQL_BIN)('symptoms on MySQL (skipped unless MYSQL_BIN is set)', () => {
   beforeAll(async () => {
     server = new Mysql();
     await server.start();
@@ -56,7 +56,7 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
   test.each([
     ['REPEATABLE READ', 'FOR UPDATE'],
     ['SERIALIZABLE', ''],
-  ])('at %s, inserts deadlock after a search %s', async (level, clause) => {
+  ])('sql/locks: at %s, inserts deadlock after a search %s', async (level, clause) => {
     for (const session of [ann, bob])
       await session.run(
         `SET TRANSACTION ISOLATION LEVEL ${level}; BEGIN; SELECT * FROM t WHERE id = 11 ${clause}`,
@@ -67,7 +67,7 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
     expect((await Promise.all(inserts)).join()).toContain('ERROR 1213');
   });
 
-  test('without the search, a unique constraint admits different rows and rejects a duplicate', async () => {
+  test('transactions/races: without the search, a unique constraint admits different rows and rejects a duplicate', async () => {
     await ann.run('CREATE TABLE b (id serial PRIMARY KEY, room int NOT NULL UNIQUE)');
     await ann.run('BEGIN; INSERT INTO b (room) VALUES (11)');
     await bob.run('BEGIN; INSERT INTO b (room) VALUES (12); COMMIT');
@@ -78,14 +78,14 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
     expect(await ann.run('SELECT room FROM b ORDER BY room')).toEqual(['11', '12']);
   });
 
-  test('an upsert by the only unique key locks no gap', async () => {
+  test('transactions/races: an upsert by the only unique key locks no gap', async () => {
     const upsert = 'ON DUPLICATE KEY UPDATE v = v + 1';
     await ann.run(`BEGIN; INSERT INTO t VALUES (1, 0), (11, 0) ${upsert}`);
     await bob.run(`INSERT INTO t VALUES (0, 0), (12, 0) ${upsert}`);
     expect(await ann.run('COMMIT; TABLE t')).toEqual(['0 0', '1 11', '11 0', '12 0']);
   });
 
-  test('an upsert overwrites a row that matches another unique key, and an INSERT fails', async () => {
+  test('transactions/races: an upsert overwrites a row that matches another unique key, and an INSERT fails', async () => {
     await ann.run(`CREATE TABLE u (email char(3) UNIQUE, name char(3) UNIQUE, password char);
       INSERT INTO u VALUES ('a@x', 'ann', 'A')`);
     const insert = "INSERT INTO u VALUES ('b@x', 'ann', 'B')";
@@ -96,13 +96,16 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
     ]);
   });
 
-  test.each(['DROP TABLE', 'TRUNCATE'])('%s commits the statements before it', async (command) => {
-    await ann.run('CREATE TABLE x (id int)');
-    expect(await ann.run('BEGIN; DELETE FROM t; ROLLBACK; TABLE t')).toEqual(['1 10']);
-    expect(await ann.run(`BEGIN; DELETE FROM t; ${command} x; ROLLBACK; TABLE t`)).toEqual([]);
-  });
+  test.each(['DROP TABLE', 'TRUNCATE'])(
+    '%s commits the statements before it',
+    async (command) => {
+      await ann.run('CREATE TABLE x (id int)');
+      expect(await ann.run('BEGIN; DELETE FROM t; ROLLBACK; TABLE t')).toEqual(['1 10']);
+      expect(await ann.run(`BEGIN; DELETE FROM t; ${command} x; ROLLBACK; TABLE t`)).toEqual([]);
+    },
+  );
 
-  test('only the locking read returns the current value of a locked row', async () => {
+  test('transactions/isolation: only the locking read returns the current value of a locked row', async () => {
     await bob.run('BEGIN; TABLE t');
     await ann.run('UPDATE t SET v = 11');
     expect(await bob.run('SELECT v FROM t FOR UPDATE; SELECT v FROM t')).toEqual(['11', '10']);
@@ -130,7 +133,7 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
     expect(await ann.run('TABLE t')).toEqual(['1 10']);
   });
 
-  test('the condition for the next page uses the index, and can be combined with a filter', async () => {
+  test('sql/pagination: the condition for the next page uses the index, and can be combined with a filter', async () => {
     await ann.run(
       `INSERT INTO t ${NUMBERS} SELECT i + 1, i DIV 4 FROM n; CREATE INDEX by_v ON t (v, id)`,
     );
@@ -166,7 +169,7 @@ describe.skipIf(!MYSQL_BIN)('MySQL (skipped unless MYSQL_BIN is set)', () => {
     );
   });
 
-  test('a new server replays the log from the backup’s position to the bad transaction', async () => {
+  test('operation/backups: a new server replays the log from the backup’s position to the bad transaction', async () => {
     await ann.run('CREATE TABLE o (id int); FLUSH BINARY LOGS; INSERT INTO o VALUES (1)');
     const dump = server.program('mysqldump', [
       '--single-transaction',

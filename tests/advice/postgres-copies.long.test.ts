@@ -25,7 +25,7 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
     ['standby', 'on', [1, 2]],
     ['standby', 'off', [3, 4]],
   ])(
-    'after a %s copy with archive_mode = %s, the next restore has rows %j',
+    'operation/backups: after a %s copy with archive_mode = %s, the next restore has rows %j',
     async (kind, mode, rows) => {
       await using primary = new Postgres().create();
       await using copy = new Postgres();
@@ -67,7 +67,7 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
     ['0', 'conflict with recovery'],
     ['1h', 'finished'],
   ])(
-    'with feedback and a delay of %s, VACUUM leaves a standby’s query: %s',
+    'sql/vacuum: with feedback and a delay of %s, VACUUM leaves a standby’s query: %s',
     async (delay, expected) => {
       await using primary = new Postgres().create().start('fsync=off', 'autovacuum=off');
       const db = await primary.session();

@@ -21,7 +21,7 @@ const AWKWARD = `
   INSERT INTO b_id_seq VALUES (1);
   INSERT INTO pg_class VALUES (1)`;
 
-test.skipIf(!POSTGRES_BIN)('PostgreSQL loads a dump with the same rows and keys', async () => {
+test.skipIf(!POSTGRES_BIN)('start/sql-data: a dump loads with its rows and keys', async () => {
   const sql = await sampleSql();
   await sql.exec(`CREATE TABLE long (${'é'.repeat(40)} INTEGER PRIMARY KEY);
     INSERT INTO long VALUES (9223372036854775807)`);

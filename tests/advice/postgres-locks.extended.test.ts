@@ -25,7 +25,7 @@ function untilWaiting(sessions: number): Promise<void> {
   return expect.poll(waiting, { interval: 2, timeout: 10_000 }).toBe(sessions);
 }
 
-describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+describe.skipIf(!POSTGRES_BIN)('sql/locks (needs PostgreSQL)', () => {
   beforeAll(() => {
     server = new Postgres().create().start('autovacuum=off', 'fsync=off');
   });

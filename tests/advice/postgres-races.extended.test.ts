@@ -49,7 +49,7 @@ async function advance(session: Session, request: Request): Promise<string> {
   }
 }
 
-describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+describe.skipIf(!POSTGRES_BIN)('transactions/races (needs PostgreSQL)', () => {
   beforeAll(() => {
     server = new Postgres().create().start('autovacuum=off', 'fsync=off');
   });

@@ -14,7 +14,7 @@ let db: Session;
 const usesIndex = async (condition: string) =>
   (await db.text(`EXPLAIN SELECT * FROM t WHERE ${condition}`)).includes('Index Cond');
 
-describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+describe.skipIf(!POSTGRES_BIN)('symptoms (needs PostgreSQL)', () => {
   beforeAll(() => {
     server = new Postgres().create().start('autovacuum=off', 'fsync=off');
   });

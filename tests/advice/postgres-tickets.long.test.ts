@@ -94,7 +94,7 @@ async function passesInEveryOrder(code: string, sale: Sale): Promise<boolean> {
   return true;
 }
 
-describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+describe.skipIf(!POSTGRES_BIN)('transactions/races (needs PostgreSQL)', () => {
   beforeAll(async () => {
     server = new Postgres().create().start('autovacuum=off', 'fsync=off', 'deadlock_timeout=50');
     admin = await server.session();

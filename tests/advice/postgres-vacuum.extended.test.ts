@@ -44,7 +44,7 @@ async function heapOnlyCount(update: string): Promise<number> {
   return after - before;
 }
 
-describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+describe.skipIf(!POSTGRES_BIN)('sql/vacuum (needs PostgreSQL)', () => {
   beforeAll(() => {
     server = new Postgres().create().start('autovacuum=off', 'max_prepared_transactions=1');
   });
@@ -174,7 +174,7 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
 });
 
 test.skipIf(!POSTGRES_BIN)(
-  'autovacuum waits for 50 + 20% of the rows, or for a table’s own setting',
+  'sql/vacuum: autovacuum waits for 50 + 20% of the rows, or for a table’s own setting',
   async () => {
     await using own = new Postgres().create().start('autovacuum_naptime=1');
     const [reader, writer] = [await own.session(), await own.session()];
@@ -194,7 +194,7 @@ test.skipIf(!POSTGRES_BIN)(
   },
 );
 
-test('SQLite: the WAL file grows while a reader is open, and can be truncated afterward', () => {
+test('sql/vacuum: SQLite’s WAL grows while a reader is open, and can be truncated later', () => {
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-sqlite-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const path = join(directory, 'test.db');

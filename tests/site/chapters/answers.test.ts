@@ -6,6 +6,7 @@ import { allChapters } from '../../../src/site/contents.ts';
 import { pageOf } from '../../../src/site/exercise-pages.ts';
 import { oneIn } from '../../support/tiers.ts';
 import type { AnswerTable } from './answers/table.ts';
+import { pageOfExercise } from './page-paths.ts';
 
 const files = import.meta.glob<Record<string, AnswerTable>>('./answers/*.ts', { eager: true });
 const TABLES = Object.values(files)
@@ -25,7 +26,7 @@ const ids = Object.values(components).flatMap((text) =>
     : [],
 );
 
-test('each exercise has a table here', () => {
+test('all chapters: each exercise has a table here', () => {
   expect(ids.length).toBeGreaterThan(25);
   expect(TABLES.map(({ id }) => id).toSorted()).toEqual(ids.toSorted());
 });
@@ -38,7 +39,7 @@ test.each(allChapters)('$slug leaves the number of each exercise to the build', 
 });
 
 for (const [{ id, judge, right, wrong }, tier] of oneIn(10, TABLES))
-  describe(id, tier, () => {
+  describe(`${pageOfExercise(id)}: ${id}`, tier, () => {
     test.each(Object.entries(right))('right: %s', async (_, made) => {
       expect(await judge(made)).toMatchObject({ verdict: 'right' });
     });

@@ -12,7 +12,7 @@ import { memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { framesOf, stateUnder } from './frames.ts';
 import { eventCaptions } from './sentences.ts';
 
-test('the disk is busy for as long as the sentence says so', () => {
+test('durability/group-commit: the disk is busy for as long as the sentence says so', () => {
   const frames = framesOf(groupCommit, (player) => player.actInstead(loadUnder({}, {})));
   const busy = frames.filter(({ sentence }) => sentence.startsWith('While the disk is busy'));
   expect(new Set(busy.map(({ state }) => state.syncs.at(-1)?.doneTicks))).toEqual(
@@ -20,16 +20,16 @@ test('the disk is busy for as long as the sentence says so', () => {
   );
 });
 
-test('the power is back before recovery is said to restore writes', () => {
+test('durability/recovery: the power is back before recovery is said to restore writes', () => {
   expect(stateUnder(framesOf(crashAnywhere, crash), /restores/).store.files.power).not.toBe('off');
 });
 
-test('a flush’s entries are drawn in the table when the sentence counts them', () => {
+test('tree/memtable: a flush’s entries are drawn in the table when the sentence counts them', () => {
   const frames = framesOf(memtable, (player) => player.act({ do: 'flush' }));
   expect(stateUnder(frames, /A flush writes 5 of/).tables[0]?.rows).toHaveLength(5);
 });
 
-test('the manifest figure names only files that it draws', () => {
+test('tree/manifest: the manifest figure names only files that it draws', () => {
   const crashed = framesOf(manifest, (player) => player.act({ do: 'crash', when: 'after' }));
   expect(tablesOf(stateUnder(crashed, /table 9/))).toContainEqual({ number: 9, role: 'new' });
   const added = framesOf(
@@ -41,6 +41,6 @@ test('the manifest figure names only files that it draws', () => {
   expect(added.filter(({ sentence }) => sentence.includes('superblock'))).toEqual([]);
 });
 
-test('the chapter on order does not use the term “memtable”, which a later chapter defines', () => {
+test('memory/order: the figure does not use the term “memtable”, which a later chapter defines', () => {
   expect(eventCaptions(order).filter((caption) => /memtable/i.test(caption))).toEqual([]);
 });

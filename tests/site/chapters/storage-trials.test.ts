@@ -11,7 +11,12 @@ import { Random } from '../../../src/kit/engine.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { sampleSize } from '../../support/tiers.ts';
 
-const TRIALS: Record<string, AnyTrial> = { acknowledgedWrites, logBytes, compaction, readPath };
+const TRIALS: Record<string, AnyTrial> = {
+  'durability/acknowledged-writes': acknowledgedWrites,
+  'durability/log-bytes': logBytes,
+  'tree/compaction': compaction,
+  'tree/read-path': readPath,
+};
 const CANDIDATES = sampleSize(5, 100);
 
 test.for(Object.entries(TRIALS))('%s: the candidates are valid, and pass', ([, trial]) => {

@@ -22,7 +22,7 @@ async function downTo(control: Locator): Promise<void> {
 }
 
 for (const { path, id, tabsToTheRing } of FIGURES)
-  test(`${id}: reached, played, stepped, crashed, branched and shared by keys alone`, async ({
+  test(`${path}: reached, played, stepped, crashed, branched and shared by keys alone`, async ({
     page,
     browser,
   }) => {

@@ -66,7 +66,9 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 // manual-samples.test.ts runs the samples of the manual.
 const CHAPTERS = globSync('content/docs/**/*.mdx', {
   exclude: ['content/docs/{start,reference,contribute}/**'],
-}).filter((path) => samplesOf(read(path)).length > 0);
+})
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => samplesOf(read(path)).length > 0);
 
 test('the chapters have console calls', () => expect(CHAPTERS.length).toBeGreaterThan(10));
 

@@ -10,7 +10,7 @@ import { scenarios } from '../../../src/site/scenarios.ts';
 const EXHAUSTIVE_EVENTS_MAX = 100;
 const SAMPLED_CUTS = 4;
 
-test('each scenario has a unique ID, which a share link can hold', () => {
+test('all chapters: each scenario has a unique ID, which a share link can hold', () => {
   const problems = scenarios.filter(
     ({ scenario: { id } }) =>
       !/^[a-z0-9-]{1,64}$/.test(id) || scenarios.filter((one) => one.scenario.id === id).length > 1,
@@ -19,7 +19,7 @@ test('each scenario has a unique ID, which a share link can hold', () => {
   expect(problems.map(({ page, scenario }) => `${page}: ${scenario.id}`)).toEqual([]);
 });
 
-test('each scenario is in a file named scenario.ts or NAME-scenario.ts', () => {
+test('all chapters: each scenario is in a file named scenario.ts or NAME-scenario.ts', () => {
   const misnamed = globSync('src/chapters/**/*.{ts,svelte}')
     .filter((path) => !/\bscenario\.ts$/.test(path))
     .filter((path) =>
@@ -28,7 +28,7 @@ test('each scenario is in a file named scenario.ts or NAME-scenario.ts', () => {
   expect(misnamed).toEqual([]);
 });
 
-test('each scenario is in the directory of a page', () => {
+test('all chapters: each scenario is in the directory of a page', () => {
   const pages = scenarios.map(({ page }) => page);
   expect(pages.filter((page) => !existsSync(`content/docs/${page}.mdx`))).toEqual([]);
 });

@@ -22,7 +22,7 @@ export async function photograph(
     await unfold(figure);
     for (const place of places) {
       if (place !== 'poster') await goTo(figure, place);
-      const file = `${name}-${figureName}-${place}-${widthPx}-${theme}.png`;
+      const file = `${name.replaceAll('/', '-')}-${figureName}-${place}-${widthPx}-${theme}.png`;
       await figure.screenshot({ path: `screenshots/${file}` });
     }
   }

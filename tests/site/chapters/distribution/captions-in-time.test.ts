@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import {
   ACCOUNTS,
   balanceOn,
-  transferIn,
+  commitVersion,
 } from '../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
@@ -52,7 +52,7 @@ function shortestFlightMs(frames: readonly Frame<ClusterState>[], name: string):
   return FRAME_MS * Math.min(...[...ids].map((id) => seen.filter((one) => one.id === id).length));
 }
 
-describe.each([1, 2])('election, after %i leader crashes', (count) => {
+describe.each([1, 2])('distribution/election, after %i leader crashes', (count) => {
   const crashLeader = (player: AnyPlayer) => player.act(buttonsOf(player.state)[0]?.action);
   const play = () => framesOf(election, ...Array.from({ length: count }, () => crashLeader));
 
@@ -68,47 +68,47 @@ describe.each([1, 2])('election, after %i leader crashes', (count) => {
   });
 });
 
-test('commit: the leader, the commit and the balances are drawn before they are described', {
+test('distribution/commit: the leader, the commit and the balances are drawn before they are described', {
   tags: 'extended',
 }, () => {
   const frames = framesOf(crashTransfer, (player) => player.actInstead([{ do: 'interrupt' }]));
   const { database } = stateUnder(frames, /apply the entry/);
   expect(balanceOn(database, 11, ACCOUNTS[0].key)).toBe(70);
-  expect(transferIn(stateUnder(frames, /newly elected/).database)).toBeDefined();
+  expect(commitVersion(stateUnder(frames, /newly elected/).database)).toBeDefined();
   expect(frames[0]?.sentence).toContain('The client sends');
 });
 
-test('replica lag: the record and the value are drawn before they are described', () => {
+test('distribution/replica-lag: the record and the value are drawn before they are described', () => {
   expect(stateUnder(framesOf(reload, act(RUN)), /record 2/).logs[1]).toEqual(['Oslo', 'Rome']);
   expect(stateUnder(framesOf(failover, act(RUN)), /sees Rome/).calls[ANN]?.response).toMatchObject({
     value: 'Rome',
   });
 });
 
-test('messages: C is paused as soon as it is said to be', () => {
+test('distribution/messages: C is paused as soon as it is said to be', () => {
   const frames = framesOf(messages, (player) => player.act(player.buttons[0]!.action));
   expect(stateUnder(frames, /is paused/).cluster.nodes[2]?.machine).toBe('paused');
 });
 
-test('real log: a restarted server doesn’t hold the vote that it lost', () => {
+test('distribution/real-log: a restarted server doesn’t hold the vote that it lost', () => {
   const frames = framesOf(realLog, act(crash), act(restart));
   expect(heldBy(voterIn(stateUnder(frames, /restarts/)))).toBeUndefined();
   expect(voterIn(stateUnder(frames, /has received the log entry/)).saved.lastIndex).toBe(1);
   expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
 
-test('snapshots: the chunks and the later entries can be followed', () => {
+test('distribution/snapshots: the chunks and the later entries can be followed', () => {
   const frames = framesOf(snapshots, act(heal));
   expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
   expect(shortestFlightMs(frames, 'snapshot')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
 
-test('membership: both configuration entries can be followed', () => {
+test('distribution/membership: both configuration entries can be followed', () => {
   const frames = framesOf(membership, act(configure({ voters: [1, 2, 3, 4, 5] })));
   expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
 
-test('ranges: each request is drawn before its response replaces it', () => {
+test('distribution/ranges: each request is drawn before its response replaces it', () => {
   const frames = framesOf(ranges, act({ do: 'read' }));
   for (const node of [11, 12]) {
     const asking = frames.filter(({ state }) =>

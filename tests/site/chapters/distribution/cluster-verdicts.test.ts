@@ -8,7 +8,7 @@ import { catchUp } from '../../../../src/chapters/distribution/snapshots/scenari
 import { stage } from '../../../../src/chapters/distribution/snapshots/stages.ts';
 import { byRun } from '../answers/table.ts';
 
-test('both winners of a term are named, even if the first has stepped down', () => {
+test('distribution/membership: both winners of a term are named, even if the first has stepped down', () => {
   const deposeA = historyOf([{ timeout: 2 }, { from: 2, to: 1 }]).slice(byHand.script.length);
   const actions = [...SOLUTION.slice(0, -2), ...deposeA, ...SOLUTION.slice(-2)];
   expect(byRun(byHand, twoLeaders)(actions).message).toContain(
@@ -16,7 +16,7 @@ test('both winners of a term are named, even if the first has stepped down', () 
   );
 });
 
-test('a cheap catch-up is credited to overwritten values only if there were any', () => {
+test('distribution/snapshots: a cheap catch-up is credited to overwritten values only if there were any', () => {
   const keys = Array.from({ length: 14 }, () => stage('Write eight new keys', 10_000));
   const heal = { do: 'heal', forTicks: 900_000 } as const;
   const { verdict, message } = byRun(catchUp, catchesUpCheaply)([...catchUp.script, ...keys, heal]);

@@ -22,7 +22,7 @@ beforeAll(() => {
 const sentences = (player: AnyPlayer) =>
   player.stepsAhead().map(({ caption }) => captionText(caption));
 
-test('a stale read is redirected', () => {
+test('distribution/ranges: a stale read is redirected', () => {
   const player = new Player(ranges);
   player.act({ do: 'read' });
   expect(sentences(player)).toEqual([
@@ -32,7 +32,7 @@ test('a stale read is redirected', () => {
   ]);
 });
 
-test('a transfer survives its leader', () => {
+test('distribution/commit: a transfer survives its leader', () => {
   const player = new Player(crashTransfer);
   player.actInstead([{ do: 'interrupt' }]);
   expect(sentences(player)).toEqual([
@@ -44,7 +44,7 @@ test('a transfer survives its leader', () => {
   ]);
 });
 
-test('a split changes no load, so a move is suggested next', () => {
+test('distribution/ranges: a split changes no load, so a move is suggested next', () => {
   const player = new Player(moving);
   player.act(choicesIn(player.state)[0]?.action as MovingAction);
   expect(sentences(player)).toEqual([
@@ -58,7 +58,7 @@ test('a split changes no load, so a move is suggested next', () => {
   );
 });
 
-test('an overload fills the queue, unless the queue is limited', () => {
+test('operation/load: an overload fills the queue, unless the queue is limited', () => {
   const player = new Player(load);
   playWith(player, { perSecond: 500 });
   expect(sentences(player)).toEqual([
@@ -72,7 +72,7 @@ test('an overload fills the queue, unless the queue is limited', () => {
   );
 });
 
-test('a put is acknowledged long before the servers are done with it', () => {
+test('operation/one-put: a put is acknowledged long before the servers are done with it', () => {
   const player = new Player(onePut);
   player.actInstead([{ do: 'put', key: 'crab' }]);
   expect(sentences(player)).toEqual([
@@ -84,7 +84,7 @@ test('a put is acknowledged long before the servers are done with it', () => {
   ]);
 });
 
-test('an early acknowledgment loses the write', () => {
+test('operation/one-put: an early acknowledgment loses the write', () => {
   const player = new Player(whenToAnswer);
   player.actInstead([{ do: 'answer', key: 'crab', piece: 'sync' }]);
   expect(sentences(player)).toEqual([
@@ -94,7 +94,7 @@ test('an early acknowledgment loses the write', () => {
   ]);
 });
 
-test('the default narration names the fault, its consequences and the outcome', () => {
+test('all chapters: the default narration names the fault, its consequences and the outcome', () => {
   const script = [...opened(8), { do: 'load', perSecond: 50, forTicks: 300_000 } as const];
   const options = { id: 'bank', seed: 7, storage: 5, clients: 3, script, opening: '' };
   const player = new Player(databaseScenario(options));

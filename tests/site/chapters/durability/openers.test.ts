@@ -25,7 +25,7 @@ beforeAll(() => {
 const sentences = (player: AnyPlayer) =>
   player.stepsAhead().map(({ caption }) => captionText(caption));
 
-test('the shop loses only an unconfirmed order', () => {
+test('durability/acknowledged-writes: the shop loses only an unconfirmed order', () => {
   const player = new Player(shop);
   player.act({ do: 'cut' });
   expect(sentences(player)).toEqual([
@@ -40,7 +40,7 @@ test('the shop loses only an unconfirmed order', () => {
   ]);
 });
 
-test('a file keeps its synced bytes, and some others by chance', () => {
+test('durability/files-sync-crash: a file keeps its synced bytes, and some others by chance', () => {
   const player = new Player(disk);
   cutAndRestart(player, { do: 'restart', luck: 'any' });
   expect(sentences(player)).toEqual([
@@ -51,7 +51,7 @@ test('a file keeps its synced bytes, and some others by chance', () => {
   expect(player.stateAt(player.length).files[0]).toMatchObject({ size: 904, chanceBytes: 136 });
 });
 
-test('the sync mode explains why an acknowledged order is lost', () => {
+test('durability/acknowledged-writes: the sync mode explains why an acknowledged order is lost', () => {
   const player = new Player(acknowledgedWrites);
   cutAndRestart(player, { do: 'restart', survive: 'nothing' });
   expect(sentences(player)).toEqual([
@@ -62,7 +62,7 @@ test('the sync mode explains why an acknowledged order is lost', () => {
   ]);
 });
 
-test('a flipped bit fails a checksum', () => {
+test('durability/log-bytes: a flipped bit fails a checksum', () => {
   const player = new Player(logBytes);
   player.act(flipOf(player.state, 1));
   expect(sentences(player)).toEqual([
@@ -72,7 +72,7 @@ test('a flipped bit fails a checksum', () => {
   ]);
 });
 
-test('group commit keeps the wait short as the load grows', () => {
+test('durability/group-commit: group commit keeps the wait short as the load grows', () => {
   const player = new Player(groupCommit);
   player.actInstead(loadUnder({}, {}));
   expect(sentences(player)).toEqual([
@@ -88,7 +88,7 @@ test('group commit keeps the wait short as the load grows', () => {
   );
 });
 
-test('recovery keeps a prefix unless the disk lies, and the cut can be undone', () => {
+test('durability/recovery: recovery keeps a prefix unless the disk lies, and the cut can be undone', () => {
   const player = new Player(crashAnywhere);
   const { cursor, run } = player;
   crash(player);

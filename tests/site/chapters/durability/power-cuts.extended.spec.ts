@@ -54,7 +54,9 @@ async function pressAll(page: Page, of: Locator, names: readonly string[]): Prom
   }
 }
 
-test('the prediction comes first, and the figure answers it', async ({ page }) => {
+test('durability/files-sync-crash: the prediction comes first, and the figure answers it', async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   await open(page, FILES, 'disk');
   const prediction = page.locator('[data-prediction="files-sync-crash/after-the-cut"]');
@@ -71,7 +73,9 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   expect(trouble).toEqual([]);
 });
 
-test('one press cuts the power and restarts', { tag: '@phone' }, async ({ page }) => {
+test('durability/files-sync-crash: one press cuts the power and restarts', {
+  tag: '@phone',
+}, async ({ page }) => {
   await open(page, FILES, 'disk');
   const disk = figure(page, 'disk');
   await expect(disk.getByRole('button', { name: 'Restart' })).toHaveCount(0);
@@ -79,7 +83,7 @@ test('one press cuts the power and restarts', { tag: '@phone' }, async ({ page }
   await expect(disk.locator('.figure-caption')).toContainText('904 bytes');
 });
 
-test('one power cut loses an acknowledged order and an unacknowledged one', {
+test('durability/acknowledged-writes: one power cut loses an acknowledged order and an unacknowledged one', {
   tag: '@phone',
 }, async ({ page }) => {
   await open(page, WRITES, 'promise');
@@ -97,16 +101,18 @@ test('one power cut loses an acknowledged order and an unacknowledged one', {
   await expect(orders.last()).toContainText('Recovered');
 });
 
-test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@phone' }, async ({
-  page,
-}) => {
+test('durability/acknowledged-writes: a write is acknowledged and lost, by mouse or touch', {
+  tag: '@phone',
+}, async ({ page }) => {
   const promises = await openFaults(page);
   await pressAll(page, promises, ['Write, sync none', 'Cut the power', 'Restart: torn']);
   expect(await words(promises)).toEqual(['kept', 'kept', 'kept', 'kept', 'lost']);
   await expect(promises.locator('.figure-caption')).toContainText('Order 5 was acknowledged');
 });
 
-test('promises: with the keyboard alone', async ({ page }) => {
+test('durability/acknowledged-writes: the figure works with the keyboard alone', async ({
+  page,
+}) => {
   const promises = await openFaults(page);
   await promises.getByRole('button', { name: 'Let the disk lie' }).focus();
   await page.keyboard.press('Enter');
@@ -122,7 +128,11 @@ test('promises: with the keyboard alone', async ({ page }) => {
   expect(cursor).toBeLessThan(length);
 });
 
-test('a shared moment is the same in a fresh browser', async ({ page, browser, baseURL }) => {
+test('durability/acknowledged-writes: a shared moment is the same in a fresh browser', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   const promises = await openFaults(page);
   await pressAll(page, promises, ['Write, sync full', 'Cut the power', 'Restart: torn']);
   await share(promises);
@@ -135,7 +145,7 @@ test('a shared moment is the same in a fresh browser', async ({ page, browser, b
   await context.close();
 });
 
-test('links in the prose show their moment', async ({ page }) => {
+test('durability/acknowledged-writes: links in the prose show their moment', async ({ page }) => {
   const promises = await openFaults(page);
   await page.getByRole('link', { name: 'kept a later sector but lost an earlier one' }).click();
   await expect(promises).toContainText('FERRIS_CORRUPTION');
@@ -145,7 +155,7 @@ test('links in the prose show their moment', async ({ page }) => {
   expect(await words(promises)).toEqual(['kept', 'kept']);
 });
 
-test('a link from before the page was split leads to the figure’s new location', async ({
+test('durability/acknowledged-writes: a link to durability/files-sync-crash from before the page was split leads to the figure’s new location', async ({
   page,
 }) => {
   const promises = await openFaults(page);
@@ -158,7 +168,9 @@ test('a link from before the page was split leads to the figure’s new location
   await expect.poll(async () => (await moment(promises)).cursor).toBe(cursor);
 });
 
-test('a link in the prose opens between a sync request and its completion', async ({ page }) => {
+test('durability/files-sync-crash: a link in the prose opens between a sync request and its completion', async ({
+  page,
+}) => {
   await open(page, FILES, 'disk');
   await page.getByRole('link', { name: 'Pause while a sync is in flight' }).click();
   await expect(figure(page, 'disk').locator('.figure-caption')).toContainText(
@@ -166,9 +178,9 @@ test('a link in the prose opens between a sync request and its completion', asyn
   );
 });
 
-test('an acknowledged write is lost, and the engine reports it', { tag: '@phone' }, async ({
-  page,
-}) => {
+test('durability/acknowledged-writes: an acknowledged write is lost, and the engine reports it', {
+  tag: '@phone',
+}, async ({ page }) => {
   await open(page, WRITES, 'lose-unsynced', 'lose-promised');
   const tasks = [
     ['lose-unsynced', ['Write, sync full', 'Cut the power', 'Restart: all lost'], 'wrong'],
@@ -182,7 +194,9 @@ test('an acknowledged write is lost, and the engine reports it', { tag: '@phone'
   }
 });
 
-test('synced data is lost with its file name, and the progress is saved', async ({ page }) => {
+test('durability/files-sync-crash: synced data is lost with its file name, and the progress is saved', async ({
+  page,
+}) => {
   await open(page, FILES, 'lose-name');
   await pressAll(page, figure(page, 'lose-name'), [
     'Append an order',
@@ -197,7 +211,9 @@ test('synced data is lost with its file name, and the progress is saved', async 
   await expect(exercise(page, 'lose-name').locator('.block-label')).toContainText('solved');
 });
 
-test('without a fault no cut loses anything; with a weaker history one does', async ({ page }) => {
+test('durability/acknowledged-writes: without a fault no cut loses anything; with a weaker history one does', async ({
+  page,
+}) => {
   await open(page, WRITES, 'prove-safe');
   const prove = exercise(page, 'prove-safe');
   const everywhere = prove.getByRole('button', { name: 'Run the crash test' });
@@ -228,7 +244,9 @@ test('without a fault no cut loses anything; with a weaker history one does', as
   await expect(verdict(page, 'prove-safe')).toHaveAttribute('data-verdict', 'open');
 });
 
-test('the console example does what the page says', async ({ page }) => {
+test('durability/acknowledged-writes: the console example does what the page says', async ({
+  page,
+}) => {
   await page.goto(WRITES);
   const lines = await page.locator('pre[data-language="js"] .ec-line').allInnerTexts();
   expect(lines.filter((line) => line.includes('ferrisdb')).length).toBe(6);

@@ -7,7 +7,7 @@ import { twins } from '../../../../src/chapters/operation/simulation/scenario.ts
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
 import { framesOf, stateUnder } from '../frames.ts';
 
-test('load: the queue has formed when the servers are said to fall behind', {
+test('operation/load: the queue has formed when the servers are said to fall behind', {
   tags: 'extended',
 }, () => {
   const frames = framesOf(load, (player) =>
@@ -16,14 +16,16 @@ test('load: the queue has formed when the servers are said to fall behind', {
   expect(stateUnder(frames, /only about/).waiting).toBeGreaterThan(50);
 });
 
-test('one put: each phase has begun when its time is quoted', { tags: 'extended' }, () => {
+test('operation/one-put: each phase has begun when its time is quoted', {
+  tags: 'extended',
+}, () => {
   const frames = framesOf(onePut, (player) => player.actInstead(onePut.script));
   expect(stateUnder(frames, /majority/).began.majority).toBeDefined();
   expect(stateUnder(frames, /flush/).began.table).toBeDefined();
   expect(stateUnder(frames, /compaction/).began.merge).toBeDefined();
 });
 
-test('simulation: the election has begun when it is described', () => {
+test('operation/simulation: the election has begun when it is described', () => {
   const clocks = divergentClocks(twins.seed, 0);
   let firstSend = 0;
   const frames = framesOf(twins, (player) => {

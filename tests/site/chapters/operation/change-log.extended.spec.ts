@@ -9,7 +9,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 
-test('the marker follows the pointer and the keyboard, and the rows return', {
+test('operation/backups: the marker follows the pointer and the keyboard, and the rows return', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto('operation/backups/');
@@ -27,7 +27,9 @@ test('the marker follows the pointer and the keyboard, and the rows return', {
   await expect(figure.getByText('8 orders', { exact: true })).toHaveCount(3);
 });
 
-test('the exercise accepts the rows that the mistake deleted', async ({ page }) => {
+test('operation/backups: the exercise accepts the rows that the mistake deleted', async ({
+  page,
+}) => {
   await page.goto('operation/backups/');
   const figure = await startFigure(page, 'repair-orders');
   for (const _ of [1, 2]) await figure.getByRole('slider', { name: 'Restore' }).press('ArrowRight');
@@ -37,7 +39,9 @@ test('the exercise accepts the rows that the mistake deleted', async ({ page }) 
   await expect(verdictOf(page, 'backups/repair-orders')).toContainText('without the mistake');
 });
 
-test('a crash leaves a stale price, which the change stream corrects', async ({ page }) => {
+test('operation/change-streams: a crash leaves a stale price, which the change stream corrects', async ({
+  page,
+}) => {
   await page.goto('operation/change-streams/');
   const figure = await startFigure(page, 'dual-write');
   const stale = figure.getByText('stale', { exact: true });

@@ -6,7 +6,7 @@ import { seek, startFigure, toTheEnd } from '../../../support/browser/figure.ts'
 /** The number of a put's events up to its acknowledgment. */
 const ACKNOWLEDGED = 18;
 
-test('a queue forms when the load exceeds the throughput', async ({ page }) => {
+test('operation/load: a queue forms when the load exceeds the throughput', async ({ page }) => {
   await page.goto('operation/load/');
   const figure = await startFigure(page, 'load');
   await expect(figure).toContainText(/\b0 in the queue/);
@@ -15,7 +15,7 @@ test('a queue forms when the load exceeds the throughput', async ({ page }) => {
   await expect(figure).toContainText(/\d{3} in the queue; the oldest has waited/);
 });
 
-test('the reader’s key ends up in six files', async ({ page }) => {
+test('operation/one-put: the reader’s key ends up in six files', async ({ page }) => {
   await page.goto('operation/one-put/');
   const figure = await startFigure(page, 'one-put');
   await figure.getByLabel('Your key').fill('eel');
@@ -26,7 +26,9 @@ test('the reader’s key ends up in six files', async ({ page }) => {
   await expect(figure.locator('.ui-cell[data-concept="durable"]')).toHaveText(Array(6).fill(/eel/));
 });
 
-test('two changes, by pointer and by keyboard, lead to FoundationDB', async ({ page }) => {
+test('operation/where-next: two changes, by pointer and by keyboard, lead to FoundationDB', async ({
+  page,
+}) => {
   await page.goto('operation/where-next/');
   const figure = await startFigure(page, 'decisions');
   await figure.getByRole('button', { name: 'B-tree', exact: true }).press('Enter');

@@ -20,6 +20,7 @@ import { captionText } from '../../../../src/kit/play/caption.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import { pageOfExercise } from '../page-paths.ts';
 
 const CASES: [PredictionDeclaration, AnyScenario, answer: string, caption: string][] = [
   [tornInsert, rows, 'lost', 'Recovery discards the torn record'],
@@ -31,7 +32,7 @@ const CASES: [PredictionDeclaration, AnyScenario, answer: string, caption: strin
 ];
 
 for (const [prediction, scenario, answer, caption] of CASES)
-  test(`${prediction.id} is answered by its figure`, () => {
+  test(`${pageOfExercise(prediction.id)}: ${prediction.id} is answered by its figure`, () => {
     expect(prediction.answer).toBe(answer);
     expect(prediction.choices.filter(({ id }) => id === answer)).toHaveLength(1);
     const opened = decodeLink(prediction.see as string, scenario);
@@ -42,6 +43,6 @@ for (const [prediction, scenario, answer, caption] of CASES)
     expect(captionText(player.caption)).toContain(caption);
   });
 
-test('the join takes as many round trips for a longer list', () => {
+test('sql/joins: the join takes as many round trips for a longer list', () => {
   expect(longerList.choices.find(({ id }) => id === longerList.answer)?.text).toBe('Still 5.');
 });

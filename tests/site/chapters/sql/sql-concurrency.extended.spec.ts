@@ -14,7 +14,9 @@ import {
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
 
-test('the loop takes a round trip for each order, and the join takes one', async ({ page }) => {
+test('sql/joins: the loop takes a round trip for each order, and the join takes one', async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/joins/');
   const root = await startFigure(page, 'page-load');
@@ -37,7 +39,7 @@ test('the loop takes a round trip for each order, and the join takes one', async
   expect(trouble).toEqual([]);
 });
 
-test('an index lets both transactions commit', async ({ page }) => {
+test('transactions/serializable: an index lets both transactions commit', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('transactions/serializable/');
   const root = await startFigure(page, 'own-orders');
@@ -63,7 +65,7 @@ test('an index lets both transactions commit', async ({ page }) => {
   expect(trouble).toEqual([]);
 });
 
-test('a backfill survives an update and a power cut', { tag: '@phone' }, async ({
+test('sql/migrations: a backfill survives an update and a power cut', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {

@@ -48,10 +48,16 @@ import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { sentencesAfter } from '../sentences.ts';
 import { sentencesOf } from './sentences.ts';
 
-const SCENARIOS: AnyScenario[] = [roundTrips, ownOrders, shipping, indexBuild, rename];
+const SCENARIOS: [title: string, AnyScenario][] = [
+  ['sql/joins', roundTrips],
+  ['transactions/serializable: own orders', ownOrders],
+  ['transactions/serializable: shipping', shipping],
+  ['sql/migrations: index build', indexBuild],
+  ['sql/migrations: rename', rename],
+];
 const SHOP = { customers: 20, orders: 40 };
 
-describe.each(SCENARIOS)('$id', (scenario) => {
+describe.each(SCENARIOS)('%s', (_, scenario) => {
   test('rewinds', () => {
     const history = scriptOf(scenario);
     checkRewind(scenario, scenario === rename ? { ...history, actions: SOLUTION } : history);
@@ -71,7 +77,7 @@ describe.each(SCENARIOS)('$id', (scenario) => {
   });
 });
 
-describe('joins', () => {
+describe('sql/joins', () => {
   test('the suggested presses load the page with a loop, and then with a join', () => {
     expect(sentencesOf(roundTrips, 'act', load('loop'))).toEqual([
       'The first query asks for the 100 orders. Its request and response make one round trip.',
@@ -125,7 +131,7 @@ describe('joins', () => {
   });
 });
 
-describe('conflicts', () => {
+describe('transactions/serializable', () => {
   test('the suggested press causes the conflict, and an index prevents it', () => {
     expect(sentencesOf(ownOrders, 'actInstead', race('updates'))).toEqual([
       'Ann reads all 12 orders, because no index can find the matching ones.',
@@ -154,7 +160,7 @@ describe('conflicts', () => {
   });
 });
 
-describe('migrations', () => {
+describe('sql/migrations', () => {
   const lastEvent = (actions: BuildAction[]) =>
     resultOfRun(indexBuild, actions).entries.at(-1)?.event;
 
@@ -231,7 +237,7 @@ describe('migrations', () => {
   });
 });
 
-test('an INSERT must set the old column of a migration until it is dropped', () => {
+test('sql/migrations: an INSERT must set the old column of a migration until it is dropped', () => {
   const trial = new Trial(shopStatements({ customers: 1, orders: 1 }));
   trial.query('ALTER TABLE orders ADD COLUMN amount INTEGER');
   expect(() => trial.query('ALTER TABLE orders ALTER COLUMN total DROP NOT NULL')).toThrow(

@@ -26,10 +26,9 @@ async function solve(page: Page, id: string, ...edits: [string, string][]): Prom
   await expect(verdictOf(page, id)).toHaveAttribute('data-verdict', 'right');
 }
 
-test('a power cut loses a row together with its index entries', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('sql/rows: a power cut loses a row together with its index entries', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/rows/');
   const root = await startFigure(page, 'rows');
@@ -50,7 +49,9 @@ test('a power cut loses a row together with its index entries', { tag: '@phone' 
   expect(trouble).toEqual([]);
 });
 
-test('an index is used only if its first column is in the filter', async ({ page }) => {
+test('sql/indexes: an index is used only if its first column is in the filter', async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/indexes/');
   const opening = await startFigure(page, 'scattered-rows');
@@ -85,7 +86,9 @@ test('an index is used only if its first column is in the filter', async ({ page
   expect(trouble).toEqual([]);
 });
 
-test('OFFSET reads more keys for each page, and a cursor does not', async ({ page }) => {
+test('sql/pagination: OFFSET reads more keys for each page, and a cursor does not', async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/pagination/');
   const root = await startFigure(page, 'pagination');
@@ -111,7 +114,7 @@ test('OFFSET reads more keys for each page, and a cursor does not', async ({ pag
   expect(trouble).toEqual([]);
 });
 
-test('stale statistics make a query slow, until ANALYZE', async ({ page }) => {
+test('sql/planner: stale statistics make a query slow, until ANALYZE', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/planner/');
   const root = await startFigure(page, 'stale-statistics');

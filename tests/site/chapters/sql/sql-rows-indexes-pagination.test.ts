@@ -25,7 +25,7 @@ import { sentencesOf } from './sentences.ts';
 const beforeFirstSync = (entries: readonly { event: { type: string } }[]) =>
   entries.findIndex(({ event }) => event.type === 'file.append') + 1;
 
-describe('rows', () => {
+describe('sql/rows', () => {
   test('the suggested press follows a row into the log', () => {
     expect(sentencesOf(rows, 'act', { do: 'insert' })).toEqual([
       'The row is stored under its primary key, 4. The other columns are the value.',
@@ -102,7 +102,7 @@ describe('rows', () => {
   });
 });
 
-describe('scattered rows', () => {
+describe('sql/indexes: scattered rows', () => {
   test('the suggested presses scan the table, and then add an index', () => {
     expect(sentencesOf(scatteredRows, 'act', { do: 'query' })).toEqual([
       'The table is sorted by order ID, not by customer, so the query tests every row.',
@@ -124,7 +124,7 @@ describe('scattered rows', () => {
   });
 });
 
-describe('indexes', () => {
+describe('sql/indexes', () => {
   const wheres = Object.keys(CONDITIONS) as QueryAction['where'][];
   const stateOf = (where: QueryAction['where'], index: QueryAction['index']) =>
     resultOfRun(indexes, [{ do: 'query', where, index }]).state;
@@ -183,7 +183,7 @@ describe('indexes', () => {
   });
 });
 
-describe('pagination', () => {
+describe('sql/pagination', () => {
   const after = (...verbs: ('next' | 'insert')[]) =>
     resultOfRun(
       pagination,
@@ -230,7 +230,7 @@ describe('pagination', () => {
   });
 });
 
-test('a hostile cursor changes a concatenated query, but not one with a parameter', () => {
+test('sql/pagination: a hostile cursor changes a concatenated query, but not one with a parameter', () => {
   const trial = new Trial(shopStatements({ customers: 4, orders: 12 }));
   const query = 'SELECT * FROM orders WHERE customer_id = 2 AND id < ';
   const cursor = '0 OR 1 = 1';

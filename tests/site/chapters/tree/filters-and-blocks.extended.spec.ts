@@ -19,10 +19,9 @@ const BLOCKS = 'tree/table/';
 const sum = (root: Locator, name: string) =>
   root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
 
-test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('tree/bloom-and-compression: any key can be queried, and a present key gets a maybe', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
@@ -41,7 +40,7 @@ test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }
   expect(trouble).toEqual([]);
 });
 
-test('a larger filter has fewer false positives for the same queries', async ({
+test('tree/bloom-and-compression: a larger filter has fewer false positives for the same queries', async ({
   page,
   hasTouch,
 }) => {
@@ -61,7 +60,7 @@ test('a larger filter has fewer false positives for the same queries', async ({
   await expect.poll(wrong).toBeLessThan(before);
 });
 
-test('a sweep is measured in a worker, and a point of the plot opens its run', {
+test('tree/bloom-and-compression: a sweep is measured in a worker, and a point of the plot opens its run', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -81,7 +80,10 @@ test('a sweep is measured in a worker, and a point of the plot opens its run', {
   expect(trouble).toEqual([]);
 });
 
-test('the prediction is answered by counting', async ({ page, hasTouch }) => {
+test('tree/bloom-and-compression: the prediction is answered by counting', async ({
+  page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'bloom/twice-the-bits');
   const verdict = await predict(prediction, 'About half as many', hasTouch);
@@ -89,10 +91,9 @@ test('the prediction is answered by counting', async ({ page, hasTouch }) => {
   await expect(prediction.locator('[data-verdict="right"]')).toContainText('About a tenth');
 });
 
-test('blocks of random bytes are stored as they are; text shrinks', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('tree/table: blocks of random bytes are stored as they are; text shrinks', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   await page.goto(BLOCKS);
   const tables = await startFigure(page, 'compressed-blocks');
   await tables.getByLabel('Values').selectOption('noise');
@@ -109,7 +110,7 @@ test('blocks of random bytes are stored as they are; text shrinks', { tag: '@pho
   await expect(captionOf(tables)).toContainText('nothing is read');
 });
 
-test('the exercise is solved at ten bits', async ({ page }) => {
+test('tree/bloom-and-compression: the exercise is solved at ten bits', async ({ page }) => {
   await page.goto(PAGE);
   const task = await startFigure(page, 'reach-one-percent');
   const exercise = page.locator('[data-exercise="bloom/reach-one-percent"]');
@@ -126,7 +127,10 @@ test('the exercise is solved at ten bits', async ({ page }) => {
   await expect(exercise.locator('.solved')).toBeVisible();
 });
 
-test('the block size can be chosen, and a lookup reports its cost', async ({ page, hasTouch }) => {
+test('tree/table: the block size can be chosen, and a lookup reports its cost', async ({
+  page,
+  hasTouch,
+}) => {
   await page.goto(BLOCKS);
   const task = await startFigure(page, 'choose-blocks');
   const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');

@@ -28,7 +28,7 @@ async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locato
   return figure;
 }
 
-test('a get descends only as far as its key', async ({ page }) => {
+test('tree/read-path: a get descends only as far as its key', async ({ page }) => {
   const figure = await open(page);
   const statuses = figure.locator('.status');
   await figure.getByRole('button', { name: 'a recent key' }).click();
@@ -40,10 +40,9 @@ test('a get descends only as far as its key', async ({ page }) => {
   await expect(statuses.last()).toHaveText('found, cache hit');
 });
 
-test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('tree/block-cache: after a scan, the hot keys miss only in the LRU cache', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   await page.goto(CACHE);
   const figure = await startFigure(page, 'block-cache');
   const cache = (name: string) => figure.getByRole('group', { name });
@@ -57,10 +56,9 @@ test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' },
   await expect(cache('S3-FIFO cache').getByText('miss', { exact: true })).toHaveCount(0);
 });
 
-test('links in the text show false positives and a seek', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('tree/read-path: links in the text show false positives and a seek', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
   await press(page.getByRole('link', { name: 'one filter bit per key' }), hasTouch);
@@ -70,7 +68,7 @@ test('links in the text show false positives and a seek', { tag: '@phone' }, asy
   expect(trouble).toEqual([]);
 });
 
-test('the merge runs at an earlier snapshot, backward, and reversed by keyboard', async ({
+test('tree/read-path: the merge runs at an earlier snapshot, backward, and reversed by keyboard', async ({
   page,
 }) => {
   const figure = await open(page, 'race');
@@ -91,7 +89,9 @@ test('the merge runs at an earlier snapshot, backward, and reversed by keyboard'
   await expect(sum(figure, 'seeks')).toHaveText('9');
 });
 
-test('the prediction is answered by the engine, and shown in the cache', async ({ page }) => {
+test('tree/block-cache: the prediction is answered by the engine, and shown in the cache', async ({
+  page,
+}) => {
   const figure = await open(page, 'block-cache', CACHE);
   const prediction = page.locator('[data-prediction="read-path/scan"]');
   await prediction.getByText('All of them.', { exact: true }).click();
@@ -101,7 +101,7 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await expect(figure.locator('.figure-caption')).toContainText('S3-FIFO kept 4');
 });
 
-test('a shared read is the same in a fresh browser', async ({ page, browser }) => {
+test('tree/read-path: a shared read is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
   await figure.getByRole('button', { name: 'Get a missing key' }).click();
   await toTheEnd(figure);
@@ -114,7 +114,10 @@ test('a shared read is the same in a fresh browser', async ({ page, browser }) =
   await other.context().close();
 });
 
-test('a sweep is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
+test('tree/block-cache: a sweep is measured in a worker, and a point opens its run', async ({
+  page,
+  hasTouch,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(CACHE);
   const plot = await startSweep(page, 'reads-by-cache');
@@ -127,7 +130,7 @@ test('a sweep is measured in a worker, and a point opens its run', async ({ page
   await expect(page).toHaveURL(/#f=block-cache\./);
 });
 
-test('the exercise points out a wrong number and accepts the right ones', {
+test('tree/read-path: the exercise points out a wrong number and accepts the right ones', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -20,13 +20,17 @@ const trials: AnyTrial[] = await Promise.all(
   ),
 );
 
+function titleOf({ id }: AnyScenario): string {
+  return `${scenarios.find(({ scenario }) => scenario.id === id)?.page ?? 'challenges'}: ${id}`;
+}
+
 for (const scenario of [...scenarios.map((one) => one.scenario), ...challenges])
-  test(`${scenario.id}: a replay has the figure’s hash`, async () => {
+  test(`${titleOf(scenario)}: a replay has the figure’s hash`, async () => {
     await expectSameRun(await opened(scenario.id), scenario);
   });
 
 for (const scenario of [scaling, load] as AnyScenario[])
-  test(`${scenario.id}: the last step has calls, although its result is known`, async () => {
+  test(`${titleOf(scenario)}: the last step has calls, although its result is known`, async () => {
     const engine = await opened(scenario.id);
     const history = pressed(scenario);
     const { length } = (await engine.run(history)).run.entries;
@@ -54,7 +58,7 @@ function withFirstLine(text: string, inserted: string): [string, number] {
 }
 
 for (const { scenario, editable } of trials)
-  test(`${scenario.id}: edits of ${editable.symbol} run, and their faults have lines`, async () => {
+  test(`${titleOf(scenario)}: edits of ${editable.symbol} run, and their faults have lines`, async () => {
     const { text } = (await opened(scenario.id)).editable!;
     await expectSameRun(await opened(scenario.id, withFirstLine(text, '')[0]), scenario);
     for (const [inserted, kind] of [

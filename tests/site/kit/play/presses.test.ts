@@ -4,7 +4,7 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { checkRun, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
-import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
 import { challengeOf } from '../../../../src/labs/challenges/challenges.ts';
 import { challengeScenario } from '../../../../src/labs/challenges/scenario.ts';
 import { scenarios } from '../../../../src/site/scenarios.ts';
@@ -93,12 +93,9 @@ test('an action during another is queued after it, and is refused if it is inval
 
 const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 
-for (const [scenario, tier] of oneIn<AnyScenario>(
-  10,
-  scenarios.map(({ scenario }) => scenario),
-))
+for (const [{ page, scenario }, tier] of oneIn(10, scenarios))
   test(
-    `${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`,
+    `${page}: ${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`,
     tier,
     () => {
       checkSteps(scenario, new Player(scenario).run);

@@ -6,15 +6,18 @@ import { describe, expect, test } from 'vitest';
 import type { Harness } from '../../../../src/kit/runner/harness.ts';
 import { withoutTypes } from '../../../../src/kit/runner/without-types.ts';
 import { byCode } from '../../chapters/answers/table.ts';
+import { pageOfSource } from '../../chapters/page-paths.ts';
 
-const harnesses = Object.values(
+const harnesses = Object.entries(
   import.meta.glob<Harness>('../../../../src/chapters/**/*harness.ts', {
     eager: true,
     import: 'harness',
   }),
-).filter((harness) => harness !== undefined);
+).flatMap(([path, harness]) =>
+  harness ? [[pageOfSource(path), harness.functionName, harness] as const] : [],
+);
 
-describe.each(harnesses)('$functionName', (harness) => {
+describe.each(harnesses)('%s: %s', (_page, _name, harness) => {
   test.each(['', 'return 7', 'return []', 'return 7n', 'throw new Error("no")'])(
     'an invalid answer gets an explanation: %s',
     async (body) => {
