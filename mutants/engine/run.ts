@@ -1,7 +1,15 @@
 // Applies a mutant to a copy of the engine, and runs the swarm on it in a child process.
 
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -22,8 +30,9 @@ export interface Caught {
 
 /** Returns the reason that an edit does not apply, or undefined if it does. */
 export function problemOf({ file, find }: Edit): string | undefined {
+  if (!existsSync(join(ROOT, file))) return `${file} does not exist`;
   const times = readFileSync(join(ROOT, file), 'utf8').split(find).length - 1;
-  return times === 1 ? undefined : `${file} has it ${times} times: ${find}`;
+  return times === 1 ? undefined : `${file} has ${times} matches for: ${find}`;
 }
 
 /** Returns the mutants of the database, each in its scenario with commit proxies and log servers. */
