@@ -30,15 +30,11 @@ import {
   World,
 } from '../../engine/node.ts';
 import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progress.ts';
-import { decodeLink } from '../../src/kit/play/link.ts';
 import type { Harness } from '../../src/kit/runner/harness.ts';
-import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
 import { byCode } from '../site/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
-import { readFixture, releasesWith } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
-import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const RELEASED = join(ROOT, 'tests/fixtures/released');
@@ -146,31 +142,6 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
     }
   });
 
-  test('share links: every figure takes what they say, or its page names a replacement', {
-    tags: 'extended',
-  }, async () => {
-    const scenarios = await scenariosIn(ROOT);
-    const replacements = globSync('content/docs/**/*.mdx', { cwd: ROOT })
-      .flatMap((page) => readFileSync(join(ROOT, page), 'utf8').match(/<Replaces [^>]*>/g) ?? [])
-      .join();
-    for (const [figure, link] of Object.entries(readJson('links.json') as Record<string, string>)) {
-      if (replacements.includes(`'${figure}'`)) continue;
-      const scenario = scenarios.get(figure);
-      expect(scenario, `the figure ${figure}`).toBeDefined();
-      const json = Buffer.from(link.slice(link.indexOf('.') + 1), 'base64url').toString();
-      const [, made, seed, actions, cursor] = JSON.parse(json);
-      const opened = decodeLink(link, scenario!);
-      if (!opened.ok && scenario?.keeps) {
-        // It would show something else today, and says so.
-        expect(opened.refusal.kind, figure).toBe('other version');
-        expect(scenario.keeps(made, seed, actions), figure).toBe(false);
-        continue;
-      }
-      expect(opened, figure).toMatchObject({ ok: true, shared: { history: { seed }, cursor } });
-      expect(opened.ok && opened.shared.history.actions, figure).toEqual(actions);
-    }
-  });
-
   test("a reader's progress, and the code they had typed", async () => {
     const parsed = parseProgress(read('progress.txt').toString());
     if (parsed.kind !== 'progress') throw new Error(parsed.kind);
@@ -194,14 +165,6 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
       ...parsed.progress.keys(),
     ]);
   });
-});
-
-test.each(releasesWith('live-links.json'))('live cluster links of release %s', async (release) => {
-  const setups = await liveSetupsIn(ROOT);
-  for (const { moment, link } of readFixture(release, 'live-links.json')) {
-    const setup = setups.find(({ id }) => id === moment.history.setup);
-    expect(setup && openLiveLink(link, setup), moment.history.setup).toEqual(moment);
-  }
 });
 
 /** What judges the code of an exercise. */

@@ -1,5 +1,4 @@
-// Verdicts and diagrams for histories with known results. To regenerate the diagrams, run
-// `UPDATE_GOLDEN=1 npx vitest run --project node tests/engine/check`.
+// Verdicts and diagrams for histories with known results.
 
 import { describe, expect, test } from 'vitest';
 import { drawHistory } from '../../../engine/check/draw.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import frozen from './hashes.json';
+import recorded from '../../fixtures/golden/hashes/database.json';
 import { databaseHash, SEEDS } from './hashes.ts';
 
-test('the same seed gives the frozen trace hash, in the browser', () => {
-  expect(SEEDS.map(databaseHash)).toEqual(frozen);
+test('the same seed gives the recorded trace hash, in the browser', () => {
+  expect(SEEDS.map(databaseHash), 'if Node differs too, use npm run record').toEqual(recorded);
 });

@@ -1,14 +1,7 @@
-// Checks the trace hashes that the browser test must reproduce. Run with `UPDATE_HASHES=1` after a
-// change in server behavior.
-
-import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
+import { expectGolden } from '../../support/golden.ts';
 import { databaseHash, SEEDS } from './hashes.ts';
 
-const FILE = new URL('hashes.json', import.meta.url);
-
-test('the same seed gives the frozen trace hash, in Node', () => {
-  const hashes = SEEDS.map(databaseHash);
-  if (process.env['UPDATE_HASHES']) writeFileSync(FILE, `${JSON.stringify(hashes, null, 2)}\n`);
-  expect(hashes).toEqual(JSON.parse(readFileSync(FILE, 'utf8')));
+test('the same seed gives the recorded trace hash, in Node', () => {
+  expectGolden('hashes/database.json', SEEDS.map(databaseHash));
 });

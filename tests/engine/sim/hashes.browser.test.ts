@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { FROZEN_HASHES, worldHash } from './hashes.ts';
+import recorded from '../../fixtures/golden/hashes/world.json';
+import { SEEDS, worldHash } from './hashes.ts';
 
-test('the same seed gives the frozen trace hash, in the browser', () => {
-  const seeds = Object.keys(FROZEN_HASHES).map(Number);
-  expect(seeds.length).toBeGreaterThan(0);
-  for (const seed of seeds) expect(worldHash(seed)).toBe(FROZEN_HASHES[seed]);
+test('the same seed gives the recorded trace hash, in the browser', () => {
+  expect(SEEDS.map(worldHash), 'if Node differs too, use npm run record').toEqual(recorded);
 });

@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
-import { FROZEN_HASHES, worldHash } from './hashes.ts';
+import { test } from 'vitest';
+import { expectGolden } from '../../support/golden.ts';
+import { SEEDS, worldHash } from './hashes.ts';
 
-test('the same seed gives the frozen trace hash, in Node', () => {
-  const hashes = Object.fromEntries([1, 2, 3, 4, 5].map((seed) => [seed, worldHash(seed)]));
-  expect(hashes).toEqual(FROZEN_HASHES);
+test('the same seed gives the recorded trace hash, in Node', () => {
+  expectGolden('hashes/world.json', SEEDS.map(worldHash));
 });

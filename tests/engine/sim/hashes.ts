@@ -1,17 +1,10 @@
 // Cases that check that a seed gives the same trace hash in Node and in every browser. Gossip and
-// counter programs run under every kind of fault, including disk faults. When the hashes change,
-// `npx vitest run tests/engine/sim/hashes` prints the new ones.
+// counter programs run under every kind of fault, including disk faults.
 
 import { Random, Timeline, World, type WorldAction } from '../../../engine/index.ts';
 import { durableCounter, gossip, listener } from './programs.ts';
 
-export const FROZEN_HASHES: Readonly<Record<number, string>> = {
-  1: 'a1d04142 of 687 events',
-  2: 'c430d1b1 of 528 events',
-  3: 'e169f00d of 789 events',
-  4: '26bf6e13 of 712 events',
-  5: 'b8edac37 of 508 events',
-};
+export const SEEDS = [1, 2, 3, 4, 5];
 
 const PEERS = [1, 2, 3, 4];
 

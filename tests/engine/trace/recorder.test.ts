@@ -38,7 +38,7 @@ test('the hash of a known run never changes: shared links are checked by it', ()
   const recorder = new Recorder();
   recorder.trace({ type: 'file.append', file: 'é.wal', offset: 64, bytes: Uint8Array.of(0, 255) });
   recorder.trace(sync(66));
-  expect(recorder.hash).toMatchInlineSnapshot(`"9e12501b"`);
+  expect(recorder.hash).toBe('9e12501b');
 });
 
 test('bytes are hexadecimal in the canonical text', () => {

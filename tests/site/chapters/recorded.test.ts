@@ -2,33 +2,37 @@
 // long they take, because the site is published as soon as it passes.
 
 import { globSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { computations } from '../../../src/kit/recorded.ts';
+import { expectRecorded } from '../../support/golden.ts';
+import { pageOfSource } from './page-paths.ts';
 
 const paths = (pattern: string) => globSync(pattern).map((path) => path.replaceAll('\\', '/'));
 
-let calls = 0;
+/** The page and the result's file for each call of `recorded`. */
+const calls: [page: string, file: string][] = [];
 for (const path of paths('src/*/*/**/*.ts')) {
   const text = readFileSync(path, 'utf8');
   if (!text.includes("/kit/recorded.ts'")) continue;
-  calls += text.split(/\brecorded\(/).length - 1;
+  for (const [, name] of text.matchAll(/\brecorded\(\s*'?([^',]*)/g))
+    calls.push([pageOfSource(path) ?? 'all chapters', `content/recorded/${name}.json`]);
   await import(/* @vite-ignore */ `/${path}`);
 }
 
-test.for([...computations])('%s is current', async ([path, compute]) => {
-  const result = compute();
+test.for(calls.filter(([, file]) => computations.has(file)))('%s: %s is current', ([, file]) => {
+  const result = computations.get(file)!();
   const json = `${JSON.stringify(result, null, 1)}\n`;
   expect(JSON.parse(json), 'the result must be JSON data').toEqual(result);
-  await expect(json).toMatchFileSnapshot(resolve(path), 'to update it, use npm run record');
+  expectRecorded(file, json);
 });
 
-test('every call has its own name and is made when its module loads', () => {
-  expect(computations.size).toBe(calls);
+test('all chapters: every call has its own literal name and is made when its module loads', () => {
+  expect([...computations.keys()].sort()).toEqual(calls.map(([, file]) => file).sort());
 });
 
-test('every recorded result is used', () => {
+test('all chapters: every recorded result is used', () => {
   // PostgreSQL's results are checked by tests/site/chapters/sql/vacuum/recordings.long.test.ts.
   const files = paths('content/recorded/**/*.json').filter((path) => !path.includes('/vacuum/'));
-  expect(files.filter((path) => !computations.has(path))).toEqual([]);
+  const unused = files.filter((path) => !computations.has(path));
+  expect(unused, `delete ${unused.join(', ')}`).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { readFixture, releasesWith } from '../../compatibility/fixtures.ts';
 
 test('every location is a file', () => {
   const missing = Object.values(locations).filter((path) => path !== null && !existsSync(path));
-  expect(missing, 'run npx node scripts/source-locations.ts').toEqual([]);
+  expect(missing, 'stage the move, and use npm run record').toEqual([]);
 });
 
 test.each(releasesWith('urls.json'))('every source page of %s has a location', (release) => {

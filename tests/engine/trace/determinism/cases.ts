@@ -1,7 +1,6 @@
 // Cases that check that a seed gives the same trace hash in Node and in every browser. A store on a
 // simulated disk runs, loses power, recovers and continues, and all its events are hashed, bytes
-// included. The expected hashes are frozen here. After a change in engine behavior, `npx vitest run
-// tests/engine/trace/determinism` prints the new ones.
+// included.
 
 import { Random } from '../../../../engine/base/random.ts';
 import { tracedFiles } from '../../../../engine/env/files-traced.ts';
@@ -11,13 +10,7 @@ import { Batch } from '../../../../engine/lsm/batch.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
 import { Recorder } from '../../../../engine/trace/recorder.ts';
 
-export const FROZEN_HASHES: Readonly<Record<number, string>> = {
-  1: 'fcce367f of 1251 events',
-  2: 'ec43ea32 of 1291 events',
-  3: 'a367957b of 1005 events',
-  4: '9d184d50 of 1090 events',
-  5: '3c7e64b1 of 1124 events',
-};
+export const SEEDS = [1, 2, 3, 4, 5];
 
 /** Lives through three power cuts; returns the hash of everything that was said. */
 export function traceHash(seed: number): string {

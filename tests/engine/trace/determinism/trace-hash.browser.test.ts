@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { FROZEN_HASHES, traceHash } from './cases.ts';
+import recorded from '../../../fixtures/golden/hashes/store.json';
+import { SEEDS, traceHash } from './cases.ts';
 
-test('the same seed gives the frozen trace hash, in the browser', () => {
-  const seeds = Object.keys(FROZEN_HASHES).map(Number);
-  expect(seeds.length).toBeGreaterThan(0);
-  for (const seed of seeds) expect(traceHash(seed)).toBe(FROZEN_HASHES[seed]);
+test('the same seed gives the recorded trace hash, in the browser', () => {
+  expect(SEEDS.map(traceHash), 'if Node differs too, use npm run record').toEqual(recorded);
 });

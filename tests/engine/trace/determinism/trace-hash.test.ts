@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { FROZEN_HASHES, traceHash } from './cases.ts';
+import { expectGolden } from '../../../support/golden.ts';
+import { SEEDS, traceHash } from './cases.ts';
 
-test('the same seed gives the frozen trace hash, in Node', () => {
-  const hashes = Object.fromEntries([1, 2, 3, 4, 5].map((seed) => [seed, traceHash(seed)]));
-  expect(hashes).toEqual(FROZEN_HASHES);
+test('the same seed gives the recorded trace hash, in Node', () => {
+  expectGolden('hashes/store.json', SEEDS.map(traceHash));
 });
 
 test('another seed gives another hash, and the same one the same twice', () => {

@@ -1,12 +1,12 @@
 // The recordings in content/recorded/vacuum/ are what PGlite produces today. `npm run record`
 // rewrites them, and vacuum.test.ts has the checks that need no PostgreSQL.
 
-import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { DESIGNS, JOB, LOGIN } from '../../../../../src/chapters/sql/vacuum/designs.ts';
 import { heapAfter } from '../../../../../src/chapters/sql/vacuum/replay.ts';
 import { DELETES, UPDATES } from '../../../../../src/chapters/sql/vacuum/scripts.ts';
 import site from '../../../../../src/package.json' with { type: 'json' };
+import { expectRecorded } from '../../../../support/golden.ts';
 import { measureDesigns, record, run, setupOf, startPostgres } from './recorder.ts';
 
 /** Writes one line for each member down to `depth`, so that a change to one path is one line. */
@@ -19,18 +19,14 @@ function jsonOf(value: unknown, depth: number): string {
   return `{\n${members.join(',\n')}\n}`;
 }
 
-async function expectRecorded(name: string, result: object): Promise<void> {
+function expectCurrent(name: string, result: object): void {
   const pglite = site.dependencies['@electric-sql/pglite'];
-  const path = resolve(`content/recorded/vacuum/${name}.json`);
-  await expect(`${jsonOf({ pglite, ...result }, 2)}\n`).toMatchFileSnapshot(
-    path,
-    'to update it, use npm run record',
-  );
+  expectRecorded(`content/recorded/vacuum/${name}.json`, `${jsonOf({ pglite, ...result }, 2)}\n`);
 }
 
 test('the updates are current, and a new instance reaches the same transaction IDs', async () => {
   const recording = await record(UPDATES);
-  await expectRecorded('updates', recording);
+  expectCurrent('updates', recording);
 
   const path = ['begin', 'update', 'vacuum', 'update-many'] as const;
   const db = await startPostgres();
@@ -43,10 +39,10 @@ test('the updates are current, and a new instance reaches the same transaction I
 });
 
 test('the deletes are current', async () => {
-  await expectRecorded('deletes', await record(DELETES));
+  expectCurrent('deletes', await record(DELETES));
 });
 
 test('the costs of the designs are current', async () => {
   const statements = [setupOf(DESIGNS.at(-1)!), LOGIN, JOB];
-  await expectRecorded('designs', { statements, costs: await measureDesigns() });
+  expectCurrent('designs', { statements, costs: await measureDesigns() });
 });

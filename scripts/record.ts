@@ -1,0 +1,109 @@
+// npm run record -- [FILTER ...] [VITEST OPTIONS]
+//
+// Updates the recorded files by running every test file that imports tests/support/golden.ts, and
+// lists the changes. The released share links are checked first, because new recordings would
+// otherwise make a change that breaks them look harmless.
+
+import { spawnSync } from 'node:child_process';
+import { globSync, readFileSync, statSync } from 'node:fs';
+import { type CliOptions, parseCLI, startVitest } from 'vitest/node';
+
+const USAGE = `Usage: npm run record -- [FILTER ...] [VITEST OPTIONS]
+
+Updates content/recorded/, tests/fixtures/golden/ and the locations of the source pages.
+A filter, such as tests/engine/raft or -t tree/compaction, limits the tests that record.`;
+
+const NOT_RECORDED = `These are recorded separately:
+  benchmarks                         npm run bench -- --record (see bench/README.md)
+  Rust, Go, Python and Java samples  npx node scripts/record-ports.ts`;
+
+const RECORDED = [
+  'content/recorded/**',
+  'tests/fixtures/golden/**',
+  'src/site/source/locations.json',
+];
+const LINK_TESTS = [
+  'tests/compatibility/links.extended.test.ts',
+  'tests/compatibility/challenges.test.ts',
+  'tests/site/kit/worlds/cluster-links.test.ts',
+];
+const MUTANT_TESTS = ['tests/scripts/mutant-edits.test.ts'];
+const LISTED_MAX = 20;
+
+function readRecorded(): Map<string, string> {
+  const files = globSync(RECORDED).filter((path) => statSync(path).isFile());
+  return new Map(files.sort().map((path) => [path, readFileSync(path, 'utf8')]));
+}
+
+function printList(items: readonly string[]): void {
+  for (const item of items.slice(0, LISTED_MAX)) console.log(`  ${item}`);
+  if (items.length > LISTED_MAX) console.log(`  and ${items.length - LISTED_MAX} more`);
+}
+
+/** Runs tests, and reports whether they passed. Failures with one message are printed together. */
+async function runTests(filters: string[], options: CliOptions = {}): Promise<boolean> {
+  const fixed = { run: true, project: 'node', reporters: [{}], env: { UPDATE_GOLDEN: '1' } };
+  const vitest = await startVitest(filters, { ...options, ...fixed });
+  const failures = new Map<string, string[]>();
+  const add = (name: string, errors: readonly { message: string }[] = []): void => {
+    for (const { message } of errors)
+      failures.set(message, [...(failures.get(message) ?? []), name]);
+  };
+  let passed = 0;
+  for (const file of vitest.state.getTestModules()) {
+    for (const suite of [file, ...file.children.allSuites()])
+      add(file.relativeModuleId, suite.errors());
+    for (const test of file.children.allTests('failed'))
+      add(`${file.relativeModuleId} > ${test.fullName}`, test.result().errors);
+    passed += [...file.children.allTests('passed')].length;
+  }
+  add('an error outside the tests', vitest.state.getUnhandledErrors() as Error[]);
+  for (const [message, names] of failures) {
+    console.log('\nFailed:');
+    printList(names);
+    console.log(`${message}\n`);
+  }
+  if (passed === 0 && failures.size === 0) console.log(`No test matches.\n\n${USAGE}\n`);
+  return passed > 0 && failures.size === 0;
+}
+
+/** Reports whether everything was recorded and every check passed. */
+async function record(filters: string[], options: CliOptions): Promise<boolean> {
+  console.log('Checking that the mutants apply');
+  const mutantsApply = await runTests(MUTANT_TESTS);
+  console.log('Replaying the released share links');
+  if (!(await runTests(LINK_TESTS))) {
+    console.log('Recording stopped, because the released share links must replay first.');
+    return false;
+  }
+  console.log('Recording, which can take a few minutes');
+  const selection = { related: ['tests/support/golden.ts'], exclude: LINK_TESTS };
+  const testsPass = await runTests(filters, { ...options, ...selection });
+  const locations = spawnSync(process.execPath, ['scripts/source-locations.ts'], {
+    stdio: 'inherit',
+  });
+  return mutantsApply && testsPass && locations.status === 0;
+}
+
+async function main(args: string[]): Promise<boolean> {
+  if (args.includes('--help') || args.includes('-h')) {
+    console.log(`${USAGE}\n\n${NOT_RECORDED}`);
+    return true;
+  }
+  const { filter, options } = parseCLI(['vitest', 'run', ...args]);
+  const before = readRecorded();
+  const succeeded = await record(filter, options);
+  const changed = [...readRecorded()].filter(([path, text]) => text !== before.get(path));
+  if (changed.length === 0) console.log('No recorded file changed.');
+  else console.log('These files changed. Review them, and the text around each changed number:');
+  printList(changed.map(([path]) => path));
+  console.log(succeeded ? NOT_RECORDED : 'Fix the failures above, and use npm run record again.');
+  return succeeded;
+}
+
+try {
+  process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
+} catch (error) {
+  console.error(`${(error as Error).message}\n\n${USAGE}`);
+  process.exitCode = 1;
+}

@@ -1,0 +1,90 @@
+// A share link from a release replays the same events, or is rejected as another version's link.
+//
+// golden/hashes/links.json has the trace hash of each link. `npm run record` adds the hashes of new
+// links but never replaces one, because that would hide a link that now shows a different run.
+
+import { globSync, readFileSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
+import { assert, expect, test } from 'vitest';
+import { canonical } from '../../engine/trace/recorder.ts';
+import { run } from '../../src/kit/play/history.ts';
+import { decodeLink } from '../../src/kit/play/link.ts';
+import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
+import { LiveRun } from '../../src/labs/live/run/live-run.ts';
+import { scenarios as chapterScenarios } from '../../src/site/scenarios.ts';
+import recorded from '../fixtures/golden/hashes/links.json';
+import { expectGolden } from '../support/golden.ts';
+import { readFixture, releasesWith } from './fixtures.ts';
+import { liveSetupsIn, scenariosIn } from './scenarios.ts';
+
+const DIFFERENT_RUN = `A released link to this figure now replays different events. Do one of the following:
+- Restore the old behavior.
+- Reject the old links: increment the scenario's \`version\` and define \`keeps\`. The versions of clusters are in engine/sim/behavior.ts.
+- If the reader sees the same run at the same position, as when an event only gains a field, delete the figure's lines from tests/fixtures/golden/hashes/links.json.
+Then use npm run record.`;
+const REJECTED =
+  'A released link to this figure no longer opens. Accept its actions again, or define `keeps` if the scenario has a new `version`.';
+const REMOVED = 'This released figure is missing. Restore it, or name it in a page’s <Replaces>.';
+
+const scenarios = await scenariosIn(process.cwd());
+const replacements = globSync('content/docs/**/*.mdx')
+  .flatMap((page) => readFileSync(page, 'utf8').match(/<Replaces [^>]*>/g) ?? [])
+  .join();
+const hashes: Record<string, string> = { ...recorded };
+
+const checksum = (text: string): string => crc32(text).toString(16).padStart(8, '0');
+
+function expectSameReplay(figure: string, link: string, hash: string): void {
+  const key = `${figure}, link ${checksum(link)}`;
+  hashes[key] ??= hash;
+  assert(hash === hashes[key], DIFFERENT_RUN);
+}
+
+function checkLink(figure: string, link: string): void {
+  const scenario = scenarios.get(figure);
+  assert(scenario, REMOVED);
+  const json = Buffer.from(link.slice(link.indexOf('.') + 1), 'base64url').toString();
+  const [, version, seed, actions, cursor] = JSON.parse(json);
+  const opened = decodeLink(link, scenario);
+  if (!opened.ok) {
+    assert(opened.refusal.kind === 'other version', REJECTED);
+    assert(scenario.keeps?.(version, seed, actions) === false, REJECTED);
+    return;
+  }
+  expect(opened.shared).toMatchObject({ history: { seed }, cursor });
+  expect(opened.shared.history.actions).toEqual(actions);
+  const { hash, error } = run(scenario, opened.shared.history);
+  expect(error).toBeUndefined();
+  expectSameReplay(figure, link, hash);
+}
+
+const links = releasesWith('links.json')
+  .flatMap((release) => Object.entries<string>(readFixture(release, 'links.json')))
+  .filter(([figure]) => !replacements.includes(`'${figure}'`));
+
+for (const figure of new Set(links.map(([id]) => id))) {
+  const page = chapterScenarios.find(({ scenario }) => scenario.id === figure)?.page;
+  test(`${page ? `${page}: ` : ''}the links to the figure ${figure}`, () => {
+    const own = links.filter(([id]) => id === figure).map(([, link]) => link);
+    for (const link of new Set(own)) checkLink(figure, link);
+  });
+}
+
+const setups = await liveSetupsIn(process.cwd());
+const liveLinks = releasesWith('live-links.json').flatMap((release) =>
+  readFixture(release, 'live-links.json'),
+);
+
+for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.moment])))
+  test(`the link to the live cluster ${moment.history.setup}`, () => {
+    const setup = setups.find(({ id }) => id === moment.history.setup);
+    assert(setup, REMOVED);
+    expect(openLiveLink(link, setup)).toEqual(moment);
+    const live = new LiveRun(setup, moment.history);
+    live.advanceTo(moment.atTicks);
+    expectSameReplay(setup.id, link, checksum(canonical(live.entries)));
+  });
+
+test('every link that was replayed has a recorded hash', () => {
+  expectGolden('hashes/links.json', Object.fromEntries(Object.entries(hashes).sort()));
+});
