@@ -52,8 +52,14 @@ const IMPORT_RULE: Record<string, readonly string[]> = {
   'engine/': [],
 };
 
-/** Why a file at `path` may not import `target`; undefined: it may. */
+/** The SQL planner's phases in order, followed by the rest of the planner, which runs them. */
+const PLANNER_PHASES = folders('sql/plan/resolve sql/plan/rewrite sql/plan/optimize sql/plan');
+const phaseOf = (path: string) => PLANNER_PHASES.findIndex((prefix) => path.startsWith(prefix));
+
+/** Returns the rule that forbids the file at `path` to import `target`, if there is one. */
 export function forbiddenImport(path: string, target: string): string | undefined {
+  if (phaseOf(path) >= 0 && phaseOf(target) > phaseOf(path))
+    return 'a phase of the planner may import only earlier phases (engine/sql/README.md)';
   const folder = Object.keys(IMPORT_RULE)
     .sort((a, b) => b.length - a.length)
     .find((prefix) => path.startsWith(prefix))!;

@@ -10,9 +10,10 @@ import type { Steps } from '../requests.ts';
 import { adviseIndex } from './explain/advice.ts';
 import { Guards } from './optimize/guards.ts';
 import { cacheKeys, joinKeys, varies } from './optimize/hash-keys.ts';
-import { JoinSearch, type JoinStep, ownConditions } from './optimize/join-order.ts';
+import { chooseJoinOrder, chooseRival, reliesOnLimit } from './optimize/join-order.ts';
+import { type JoinStep, ownConditions } from './optimize/join-steps.ts';
 import { type FromRequest, type Source, Sources } from './optimize/sources.ts';
-import { type Condition, testsOf } from './optimize/terms.ts';
+import { type Condition, testsOf } from './resolve/conditions.ts';
 import type { QueryScope } from './resolve/scope.ts';
 
 export type { FromRequest };
@@ -45,24 +46,17 @@ export function* planFrom(scope: QueryScope, request: FromRequest): Steps<Planne
     return { ...unordered, isOrdered: false, isPresorted: false };
   }
   const sources = new Sources(scope, request);
-  const search = new JoinSearch(scope, request, sources);
-  const last = yield* search.run();
-  const planned = new JoinBuilder(scope, request, sources).plan(last);
-  if (!search.reliesOnLimit(last)) return planned;
-  return { ...planned, planRival: () => planRival(scope, request, sources, last) };
+  const chosen = yield* chooseJoinOrder(sources);
+  const planned = new JoinBuilder(sources).plan(chosen.plan);
+  if (!reliesOnLimit(sources, chosen)) return planned;
+  return { ...planned, planRival: () => planRival(sources, chosen.plan) };
 }
 
 /** A rival matters only if the estimates are misleading, so it uses every index that it can. */
-function* planRival(
-  scope: QueryScope,
-  original: FromRequest,
-  known: Sources,
-  favorite: JoinStep,
-): Steps<PlannedFrom | undefined> {
-  const request = { ...original, prefersIndexes: true };
-  const sources = known.withRequest(request);
-  const last = yield* new JoinSearch(scope, request, sources).rivalOf(favorite);
-  return last && new JoinBuilder(scope, request, sources).plan(last);
+function* planRival(known: Sources, favorite: JoinStep): Steps<PlannedFrom | undefined> {
+  const sources = known.withRequest({ ...known.request, prefersIndexes: true });
+  const rival = yield* chooseRival(sources, favorite);
+  return rival && new JoinBuilder(sources).plan(rival);
 }
 
 class JoinBuilder {
@@ -70,9 +64,9 @@ class JoinBuilder {
   readonly #request: FromRequest;
   readonly #sources: Sources;
 
-  constructor(scope: QueryScope, request: FromRequest, sources: Sources) {
-    this.#scope = scope;
-    this.#request = request;
+  constructor(sources: Sources) {
+    this.#scope = sources.scope;
+    this.#request = sources.request;
     this.#sources = sources;
   }
 

@@ -4,7 +4,7 @@
 // computed once and stored if it is declared MATERIALIZED, has several references, or is read by a
 // subquery in an expression, which may run for every row.
 
-import { invalid, problemOf, SqlError } from '../errors.ts';
+import { invalid, problemOf, SqlError, unsupported } from '../errors.ts';
 import {
   CommonTableScan,
   RecursiveUnion,
@@ -14,6 +14,7 @@ import {
 import { Execution, MemoryAccount } from '../query/execution.ts';
 import { BATCH_ROWS_MAX, type Operator } from '../query/operator.ts';
 import { finished, type Steps } from '../requests.ts';
+import { isView } from '../storage/catalog.ts';
 import { foldName, type View } from '../storage/schema.ts';
 import type { CommonTable, Name, Select, TableReference } from '../syntax/ast.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
@@ -27,9 +28,10 @@ import {
   totalEstimate,
 } from './compound.ts';
 import { rowsCost } from './optimize/cost.ts';
+import type { RelationContent } from './resolve/from.ts';
 import type { ResolvedQuery } from './resolve/relation.ts';
 import { QueryScope } from './resolve/scope.ts';
-import { readTables } from './resolve/tables.ts';
+import { findTableFunction, readTables } from './resolve/tables.ts';
 
 /** A reference needs about as much stack as this many levels of an expression. */
 const REFERENCE_HEIGHT = 5;
@@ -54,7 +56,27 @@ function knownIn(execution: Execution): Map<CommonTable | TableReference, Resolv
   return knownQueries.get(execution)!;
 }
 
-export function resolveView(
+/** Resolves a name in FROM to a common table, a view, a stored table or a table-valued function. */
+export function resolveName(reference: TableReference, scope: QueryScope): RelationContent {
+  const { name, args, common } = reference;
+  if (common) return { query: resolveCommonTable(reference, scope) };
+  const stored = args ? undefined : scope.execution.tables.get(name.key);
+  if (stored)
+    return isView(stored) ? { query: resolveView(stored, name, scope) } : { table: stored };
+
+  const definition = findTableFunction(name.key);
+  if (definition === undefined) {
+    if (args) throw unsupported(`the table-valued function ${name.text}()`, name.span);
+    if (/^(sqlite|pragma)_/.test(name.key)) throw unsupported(`the table ${name.text}`, name.span);
+    throw invalid(`no such table: ${name.text}`, name.span);
+  }
+  const count = args?.length ?? 0;
+  if (count < definition.argumentsMin || count > definition.argumentsMax)
+    throw invalid(`wrong number of arguments to ${name.text}()`, name.span);
+  return { call: { name, definition, planView: (view) => viewColumns(view, name, scope) } };
+}
+
+function resolveView(
   view: View,
   name: Name,
   { execution, resolveQuery }: QueryScope,
@@ -89,7 +111,7 @@ export function* viewColumns(
   }));
 }
 
-export function resolveCommonTable(reference: TableReference, scope: QueryScope): ResolvedQuery {
+function resolveCommonTable(reference: TableReference, scope: QueryScope): ResolvedQuery {
   const { execution, outer } = scope;
   const table = reference.common!;
   const known = knownIn(execution).get(reference) ?? knownIn(execution).get(table);

@@ -34,13 +34,14 @@ import { withoutCollate } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { type ResolvedLimit, resolveCompound, resolveLimit, sorted } from './compound.ts';
 import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
-import type { OrderRequest } from './optimize/access-path.ts';
+import { resolveName } from './named-queries.ts';
 import { heldRowsCost, rowsCost } from './optimize/cost.ts';
 import { factsOf } from './optimize/facts.ts';
-import { Condition } from './optimize/terms.ts';
+import { Condition } from './resolve/conditions.ts';
 import { addRelations, planConditions } from './resolve/from.ts';
 import type {
   OfferedOrder,
+  OrderRequest,
   PlanRequest,
   RelationColumn,
   ResolvedQuery,
@@ -53,6 +54,7 @@ import {
   ordinalPosition,
   planSelectList,
 } from './resolve/select-list.ts';
+import { impliedConditions } from './rewrite/implied-conditions.ts';
 import { simplifyLeftJoins } from './rewrite/outer-joins.ts';
 import { hasAggregateInWindow, planWindows } from './windows.ts';
 
@@ -137,7 +139,7 @@ class SimpleSelect implements ResolvedQuery {
   constructor(select: Select, scope: QueryScope) {
     this.#select = select;
     this.#scope = scope;
-    addRelations(select.from, scope);
+    addRelations(select.from, scope, resolveName);
     this.#outputs = planSelectList(select.columns, scope);
     this.#values = this.#outputs.map(({ value }) => value);
     this.#isGrouped =
@@ -149,7 +151,8 @@ class SimpleSelect implements ResolvedQuery {
         'HAVING requires GROUP BY or an aggregate in the select list',
         select.having.span,
       );
-    this.#conditions = planConditions(select, scope);
+    const written = planConditions(select, scope);
+    this.#conditions = written.concat(written.flatMap(impliedConditions));
     this.#sortKeys = select.orderBy.map((term) => this.#planSortKey(term));
     this.#groupKeys = select.groupBy.map((expression) => this.#planGroupKey(expression));
     this.#having = select.having && scope.plan(select.having, HAVING);

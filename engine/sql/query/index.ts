@@ -8,7 +8,7 @@
 import type { PlanNode } from '../plan/explain/plan-node.ts';
 import { planFrom } from '../plan/joins.ts';
 import { viewColumns } from '../plan/named-queries.ts';
-import { splitConditions } from '../plan/optimize/terms.ts';
+import { splitConditions } from '../plan/resolve/conditions.ts';
 import type { PlanRequest, RelationColumn } from '../plan/resolve/relation.ts';
 import { type Clause, QueryScope } from '../plan/resolve/scope.ts';
 import { readTables } from '../plan/resolve/tables.ts';

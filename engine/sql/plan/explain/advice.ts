@@ -14,7 +14,6 @@ import {
   type AccessPath,
   chooseAccessPath,
   enforces,
-  type OrderRequest,
   type PathRequest,
   pathThrough,
   termsOf,
@@ -23,8 +22,11 @@ import {
 } from '../optimize/access-path.ts';
 import { rowsCost, shareBeforeLimit } from '../optimize/cost.ts';
 import type { Estimator } from '../optimize/estimate.ts';
-import { partId, positionOf } from '../optimize/index-keys.ts';
-import { COMMUTED, type Condition, isEquality, type Term, TermFinder } from '../optimize/terms.ts';
+import { partId } from '../optimize/index-keys.ts';
+import { isEquality, type Term, TermFinder } from '../optimize/terms.ts';
+import { positionOf } from '../resolve/columns.ts';
+import { COMMUTED, type Condition } from '../resolve/conditions.ts';
+import type { OrderRequest } from '../resolve/relation.ts';
 import type { IndexAdvice } from './plan-node.ts';
 
 /** A scan, and the use that its query makes of it. */

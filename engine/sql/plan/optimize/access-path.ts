@@ -8,17 +8,17 @@
 // An OR becomes several ranges of one index. In keyset pagination, the ranges of
 // `created > 5 OR (created = 5 AND id > 70)` are adjacent, so they are read as one.
 
-import type { Estimate, PlannedExpression } from '../../query/operator.ts';
+import type { Estimate } from '../../query/operator.ts';
 import { coveredColumns } from '../../storage/rows.ts';
 import type { Index, KeyPart, Table } from '../../storage/schema.ts';
-import type { Collation } from '../../values/collation.ts';
-import type { Relation } from '../resolve/relation.ts';
+import type { Condition } from '../resolve/conditions.ts';
+import { isSubset, type OrderRequest, type Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 import { keysLookedUp, scanCost } from './cost.ts';
 import { type Estimator, valueCount } from './estimate.ts';
 import { expressionId, type KeyId, partId } from './index-keys.ts';
 import { containsAllMatches } from './partial-indexes.ts';
-import { type Alternative, type Condition, isEquality, sameTerms, type Term } from './terms.ts';
+import { type Alternative, alternativesOf, isEquality, sameTerms, type Term } from './terms.ts';
 
 /** Equalities on the first columns of an index, in order, and bounds on the next column. */
 export interface KeyCondition {
@@ -57,15 +57,6 @@ export interface CostedPath extends Estimate {
   readonly path: AccessPath;
 }
 
-/** One term of the order in which the query wants its rows. */
-export interface OrderRequest {
-  readonly expression: PlannedExpression;
-  readonly collation: Collation | undefined;
-  readonly descending: boolean;
-  /** Undefined if the position of NULLs does not matter. */
-  readonly nullsFirst: boolean | undefined;
-}
-
 export interface PathRequest {
   readonly relation: Relation;
   readonly conditions: readonly Condition[];
@@ -91,7 +82,7 @@ export function usableTerms(
   available: number,
 ): UsableTerms {
   const usable = ({ terms }: Alternative): Term[] =>
-    terms.filter((term) => (term.needs & ~available) === 0);
+    terms.filter((term) => isSubset(term.needs, available));
   const terms: Term[] = [];
   const disjunctions: Term[][][] = [];
   for (const alternatives of conditions) {
@@ -105,7 +96,7 @@ export function usableTerms(
 export function accessPaths(request: PathRequest): AccessPath[] {
   const { relation, conditions, available, order, scope } = request;
   const table = relation.table!;
-  const alternatives = conditions.map((condition) => condition.alternatives(relation));
+  const alternatives = conditions.map((condition) => alternativesOf(condition, relation));
   const usable = usableTerms(alternatives, available);
   const paths = pathsThrough(table.primaryKey, usable, request);
   for (const index of table.indexes) {
@@ -322,7 +313,7 @@ function scanDirection(
 
 /** Reports whether every row in the path's ranges passes `condition`, which then needs no filter. */
 export function enforces(path: AccessPath, relation: Relation, condition: Condition): boolean {
-  const alternatives = condition.alternatives(relation);
+  const alternatives = alternativesOf(condition, relation);
   return path.alternatives.every((match) =>
     alternatives.some(({ terms, isExact }) => isExact && terms.every((term) => uses(match, term))),
   );

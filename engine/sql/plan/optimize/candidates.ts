@@ -5,6 +5,7 @@ import { hasSingleKey } from '../../query/key-ranges.ts';
 import type { PlannedExpression } from '../../query/operator.ts';
 import type { Expression } from '../../syntax/ast.ts';
 import { splitAt } from '../../syntax/walk.ts';
+import { type Condition, splitConditions } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
 import {
   type AccessPath,
@@ -15,7 +16,7 @@ import {
   termsIn,
   termsOf,
 } from './access-path.ts';
-import { type Condition, includesTerms, splitConditions } from './terms.ts';
+import { alternativesOf, includesTerms } from './terms.ts';
 
 /** An OR that has paths for each of its sides (query/index-union.ts). */
 export interface UnionCandidate {
@@ -78,7 +79,7 @@ function unionFor(
   const { relation, conditions, available, scope } = request;
   const { relations, compiled } = condition.test;
   const sides = splitAt('OR', condition.expression);
-  if (sides.length < 2 || condition.alternatives(relation).length < 2) return undefined;
+  if (sides.length < 2 || alternativesOf(condition, relation).length < 2) return undefined;
   if (compiled.isVolatile || relations & ~(available | relation.bit)) return undefined;
   if (paths.some((path) => enforces(path, relation, condition))) return undefined;
   if (!scope.execution.planMemory.hasRoom) return undefined;
@@ -88,7 +89,7 @@ function unionFor(
     // The other parts could fail on a row that an earlier condition is meant to exclude.
     const own = splitConditions(side, scope).filter((part) => isOnlyTerms(part, relation));
     const ownTerms = own.flatMap((part) =>
-      part.alternatives(relation).flatMap(({ terms }) => terms),
+      alternativesOf(part, relation).flatMap(({ terms }) => terms),
     );
     const found = accessPaths({ ...request, conditions: [...own, ...others], order: [] });
     const paths = found.filter((path) => termsOf(path).some((term) => ownTerms.includes(term)));
@@ -99,11 +100,9 @@ function unionFor(
 
 function isOnlyTerms(condition: Condition, relation: Relation): boolean {
   const isPattern = ({ kind }: Expression): boolean => kind === 'like' || kind === 'call';
-  return condition
-    .alternatives(relation)
-    .every(
-      ({ terms, isExact }) => isExact || (terms.length > 0 && isPattern(condition.expression)),
-    );
+  return alternativesOf(condition, relation).every(
+    ({ terms, isExact }) => isExact || (terms.length > 0 && isPattern(condition.expression)),
+  );
 }
 
 /** Returns every path of some candidates, including those of the sides of an OR. */

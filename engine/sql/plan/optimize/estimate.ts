@@ -18,13 +18,14 @@ import type { Distribution, TableStatistics } from '../../statistics/stored.ts';
 import type { Index, Table } from '../../storage/schema.ts';
 import { compareValues } from '../../values/compare.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
+import type { Condition } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 import { factsOf } from './facts.ts';
 import { type KeyId, partId } from './index-keys.ts';
 import { positionBetween } from './interpolate.ts';
 import {
-  type Condition,
+  alternativesOf,
   fixedValuesOf,
   includesTerms,
   isBound,
@@ -89,7 +90,7 @@ export class Estimator {
     const terms: Term[] = [];
     let share = 1;
     for (const condition of conditions) {
-      const [only, other] = relation.table ? condition.alternatives(relation) : [];
+      const [only, other] = relation.table ? alternativesOf(condition, relation) : [];
       const sampled = this.tables.get(relation)?.sampled?.get(condition);
       if (sampled !== undefined) share *= sampled;
       // Terms are estimated together, because two bounds on one column are not independent.
@@ -114,7 +115,7 @@ export class Estimator {
   #shareOfCondition(relation: Relation, condition: Condition): number {
     const { negation, sides, expression } = condition;
     if (negation) return Math.max(GUESS.equality, 1 - this.selectivity(relation, [negation]));
-    const alternatives = relation.table ? condition.alternatives(relation) : [];
+    const alternatives = relation.table ? alternativesOf(condition, relation) : [];
     if (alternatives.length > 1) {
       const shares = alternatives.map(({ terms }) => this.#shareOfTerms(relation, terms));
       return 1 - shares.reduce((failing, share) => failing * (1 - share), 1);

@@ -13,8 +13,8 @@ import type { Steps } from '../../requests.ts';
 import type { Expression } from '../../syntax/ast.ts';
 import { findNode, splitAt } from '../../syntax/walk.ts';
 import type { Row } from '../../values/value.ts';
+import { CONDITION, type Condition, testsOf } from '../resolve/conditions.ts';
 import type { QueryScope } from '../resolve/scope.ts';
-import { CONDITION, type Condition, testsOf } from './terms.ts';
 
 /** The conditions of one step of a join, as guards of the keys that they contain. */
 export class Guards {

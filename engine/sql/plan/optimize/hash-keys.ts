@@ -3,8 +3,8 @@
 import { conversionFor } from '../../expression/comparisons.ts';
 import type { HashKey } from '../../query/hash-table.ts';
 import type { PlannedExpression } from '../../query/operator.ts';
+import type { Condition } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
-import type { Condition } from './terms.ts';
 
 /** Returns the equalities with `relation` on one side and the earlier tables on the other. */
 export function joinKeys(conditions: readonly Condition[], relation: Relation): HashKey[] {

@@ -9,7 +9,7 @@ import { parseExpression } from '../../syntax/parse.ts';
 import { fingerprint, withoutCollate } from '../../syntax/walk.ts';
 import type { Collation } from '../../values/collation.ts';
 import { formatLiteral } from '../../values/format.ts';
-import { findColumns } from '../resolve/columns.ts';
+import { positionOf } from '../resolve/columns.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 
@@ -70,14 +70,4 @@ export function queryFingerprint(
       return positionOf(node, relation, scope);
     return positionOf(node.unless, relation, scope) ?? 'another column';
   });
-}
-
-/** If `node` is a column of `relation`, returns its position. */
-export function positionOf(
-  node: Expression,
-  relation: Relation,
-  scope: QueryScope,
-): number | undefined {
-  const [match, other] = node.kind === 'column' ? findColumns(scope.relations, node) : [];
-  return match?.relation === relation && other === undefined ? match.position : undefined;
 }

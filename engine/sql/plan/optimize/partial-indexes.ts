@@ -11,10 +11,10 @@ import type { Expression } from '../../syntax/ast.ts';
 import { binary } from '../../syntax/build.ts';
 import { parseExpression } from '../../syntax/parse.ts';
 import { isConstant, splitAt } from '../../syntax/walk.ts';
+import { COMMUTED, type Condition } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 import { queryFingerprint, storedFingerprint } from './index-keys.ts';
-import { COMMUTED, type Condition } from './terms.ts';
 
 /** For each part of an index's condition, the fingerprints of the conditions that imply it. */
 const requirementsByIndex = new WeakMap<Index, string[][]>();

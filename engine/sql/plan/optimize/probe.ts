@@ -22,12 +22,13 @@ import type { Index, Table } from '../../storage/schema.ts';
 import { compareValues, rowHashKey } from '../../values/compare.ts';
 import { isTrue } from '../../values/convert.ts';
 import type { Row } from '../../values/value.ts';
+import type { Condition } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
 import { type AccessPath, type KeyCondition, readsEveryRow, termsIn } from './access-path.ts';
 import type { TableFacts } from './estimate.ts';
 import type { Facts, Probe } from './facts.ts';
 import { positionBetween } from './interpolate.ts';
-import { type Condition, fixedValuesOf, isComputable, sameTerms, unlessFailing } from './terms.ts';
+import { fixedValuesOf, isComputable, sameTerms, unlessFailing } from './terms.ts';
 
 const PAGE_ENTRIES = 16;
 const PAGE_BYTES_MAX = 256 << 10;

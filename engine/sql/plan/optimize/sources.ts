@@ -17,7 +17,8 @@ import type { Estimate, Operator } from '../../query/operator.ts';
 import { Scan } from '../../query/scan.ts';
 import { type OuterRow, SubqueryScan } from '../../query/streaming.ts';
 import type { Steps } from '../../requests.ts';
-import type { OfferedOrder, Relation } from '../resolve/relation.ts';
+import type { Condition } from '../resolve/conditions.ts';
+import type { OfferedOrder, OrderRequest, Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 import { orderFor, restrictionFor } from '../rewrite/pushdown.ts';
 import {
@@ -25,7 +26,6 @@ import {
   type CostedPath,
   chooseAccessPath,
   enforces,
-  type OrderRequest,
   type PathRequest,
   readsEveryRow,
   termsOf,
@@ -46,7 +46,7 @@ import { factsOf } from './facts.ts';
 import type { Guards } from './guards.ts';
 import { varies } from './hash-keys.ts';
 import { probeTable } from './probe.ts';
-import { type Condition, isBound, isComputable, type Term } from './terms.ts';
+import { alternativesOf, isBound, isComputable, type Term } from './terms.ts';
 
 export interface FromRequest {
   readonly conditions: readonly Condition[];
@@ -90,8 +90,8 @@ const FUNCTION_ROWS = 10;
 
 export class Sources {
   readonly estimator: Estimator;
-  readonly #scope: QueryScope;
-  readonly #request: FromRequest;
+  readonly scope: QueryScope;
+  readonly request: FromRequest;
   readonly #candidates = new Map<number, Candidates>();
   readonly #conditionsByOffset: Condition[][] = [];
   readonly #viewPlans = new Map<string, Source>();
@@ -103,14 +103,14 @@ export class Sources {
     request: FromRequest,
     estimator = new Estimator(scope, request.conditions),
   ) {
-    this.#scope = scope;
-    this.#request = request;
+    this.scope = scope;
+    this.request = request;
     this.estimator = estimator;
   }
 
   /** Returns the sources for another plan of the same query, based on the facts gathered so far. */
   withRequest(request: FromRequest): Sources {
-    const sources = new Sources(this.#scope, request, this.estimator);
+    const sources = new Sources(this.scope, request, this.estimator);
     sources.#isCompared = this.#isCompared;
     return sources;
   }
@@ -119,7 +119,7 @@ export class Sources {
   conditionsFor(relation: Relation): readonly Condition[] {
     const { bit, isPreserved, isOuterJoin, offset } = relation;
     if (isPreserved) return [];
-    this.#conditionsByOffset[offset] ??= this.#request.conditions.filter(
+    this.#conditionsByOffset[offset] ??= this.request.conditions.filter(
       ({ outerJoin, after, test }) =>
         test.relations & bit && outerJoin === (isOuterJoin ? relation : undefined) && after < bit,
     );
@@ -138,8 +138,8 @@ export class Sources {
    * @param starters the relations with which a join can start
    */
   *gatherFacts(starters: readonly Relation[]): Steps<void> {
-    const { relations, execution, outer } = this.#scope;
-    const { isCompared, prefersIndexes } = this.#request;
+    const { relations, execution, outer } = this.scope;
+    const { isCompared, prefersIndexes } = this.request;
     const tables = relations.filter(({ table }) => table !== undefined);
     // A joined view can run once or for each row, and only the sizes of the tables can decide that.
     const hasJoinedView =
@@ -168,7 +168,7 @@ export class Sources {
   #hasContest(relation: Relation): boolean {
     if (this.isPoint(relation)) return false;
     const own = this.#narrowed(relation, 0, true);
-    if (compete(own) || this.#scope.relations.length === 1) return compete(own);
+    if (compete(own) || this.scope.relations.length === 1) return compete(own);
     // An index on a join column competes with any index on the table's own conditions.
     const linked = this.#narrowed(relation, ~relation.bit, false);
     const isNarrow = !allPaths(own).every(readsEveryRow);
@@ -176,23 +176,20 @@ export class Sources {
   }
 
   #probe(relation: Relation): Steps<TableFacts | undefined> {
-    const others = this.#scope.relations.filter((other) => other !== relation);
+    const others = this.scope.relations.filter((other) => other !== relation);
     const masks = [0, ~relation.bit, ...others.map(({ bit }) => bit)];
     const all = new Set(masks.map((available) => this.#candidatesFor(relation, available)));
     const indexed = allPaths(this.#candidatesFor(relation, 0)).flatMap(termsOf);
     const isIndexed = (condition: Condition): boolean =>
-      condition.alternatives(relation).some(({ terms }) => terms.some((t) => indexed.includes(t)));
+      alternativesOf(condition, relation).some(({ terms }) =>
+        terms.some((t) => indexed.includes(t)),
+      );
     // A filter affects the choice only through the rows that it leaves for a join or a limit.
-    const matters = others.length > 0 || this.#isLimited || this.#request.isCompared;
+    const matters = others.length > 0 || this.#isLimited || this.request.isCompared;
     const filters = this.conditionsFor(relation).filter(
       (condition) => matters && isComputable(condition.test, relation.bit) && !isIndexed(condition),
     );
-    return probeTable(
-      relation,
-      [...all].flatMap(allPaths),
-      filters,
-      factsOf(this.#scope.execution),
-    );
+    return probeTable(relation, [...all].flatMap(allPaths), filters, factsOf(this.scope.execution));
   }
 
   /**
@@ -202,11 +199,11 @@ export class Sources {
    */
   *independent(relation: Relation, isFirst: boolean, share = 1): Steps<Source[]> {
     if (relation.call) return [this.#functionSource(relation, 1)];
-    const { order = [], limit = Infinity } = this.#request;
+    const { order = [], limit = Infinity } = this.request;
     if (relation.query) {
       const isWanted = isFirst && (order.length > 0 || limit < Infinity);
       // In a join, the plan with an order is one more alternative.
-      const { relations, execution } = this.#scope;
+      const { relations, execution } = this.scope;
       const mayOffer =
         relations.length === 1 || factsOf(execution).viewPlans.count <= VIEW_PLANS_MAX;
       const offered = isWanted && mayOffer ? orderFor(relation, order, limit) : undefined;
@@ -252,14 +249,14 @@ export class Sources {
   }
 
   pathRequest(relation: Relation, available: number, isFirst: boolean): PathRequest {
-    const order = (isFirst && this.#request.order) || [];
+    const order = (isFirst && this.request.order) || [];
     const conditions = this.conditionsFor(relation);
-    return { relation, conditions, available, order, scope: this.#scope };
+    return { relation, conditions, available, order, scope: this.scope };
   }
 
   #candidatesFor(relation: Relation, available: number, isFirst = false): Candidates {
     const links = available & linksOf(this.conditionsFor(relation)) & ~relation.bit;
-    const isOrdered = isFirst && Boolean(this.#request.order?.length);
+    const isOrdered = isFirst && Boolean(this.request.order?.length);
     // One number identifies the request, because a set of relations has at most 30 bits.
     const key = (links * 2 + Number(isOrdered)) * 32 + Math.clz32(relation.bit);
     let candidates = this.#candidates.get(key);
@@ -278,13 +275,13 @@ export class Sources {
   #usable(relation: Relation, available: number, isFirst: boolean): Candidates {
     const facts = this.estimator.tables.get(relation);
     const hasStatistics = facts !== undefined && facts.probed === undefined;
-    return hasStatistics && !this.#request.prefersIndexes
+    return hasStatistics && !this.request.prefersIndexes
       ? this.#candidatesFor(relation, available, isFirst)
       : this.#narrowed(relation, available, isFirst);
   }
 
   get #isLimited(): boolean {
-    return (this.#request.limit ?? Infinity) < Infinity;
+    return (this.request.limit ?? Infinity) < Infinity;
   }
 
   #cheapest(relation: Relation, { paths, unions }: Candidates, runs: number): Source | undefined {
@@ -301,12 +298,12 @@ export class Sources {
       path,
       isOrdered: path.isOrdered,
       enforces: (condition) => enforces(path, relation, condition),
-      build: (guards) => new Scan(relation, path, this.#scope.width, guards).expect(rows, cost),
+      build: (guards) => new Scan(relation, path, this.scope.width, guards).expect(rows, cost),
       forAllRuns: () => {
         const varying = termsOf(path).filter(hasVaryingValue);
         if (varying.length === 0) return this.#scanSource(relation, { path, rows, cost });
         // A write keeps to the index that matches its rows, because a wider range has more conflicts.
-        if (path.isLookup || (this.#scope.execution.isChange && !varying.every(isBound)))
+        if (path.isLookup || (this.scope.execution.isChange && !varying.every(isBound)))
           return undefined;
         const wider = withoutTerms(path, hasVaryingValue);
         return this.#scanSource(relation, {
@@ -329,10 +326,10 @@ export class Sources {
         tests,
         scan: scans[at]!.build(guards) as Scan,
       }));
-      return new IndexUnion(condition.test, inputs, this.#scope.width, guards).expect(rows, cost);
+      return new IndexUnion(condition.test, inputs, this.scope.width, guards).expect(rows, cost);
     };
-    const isOrdered = !this.#request.order?.length;
-    const isExact = condition.alternatives(relation).every((alternative) => alternative.isExact);
+    const isOrdered = !this.request.order?.length;
+    const isExact = alternativesOf(condition, relation).every((alternative) => alternative.isExact);
     const isFixed =
       !varies(condition.test) && !scans.some(({ path }) => termsOf(path!).some(hasVaryingValue));
     const source: Source = {
@@ -347,12 +344,12 @@ export class Sources {
   }
 
   #functionSource(relation: Relation, runs: number): Source {
-    const { width, execution } = this.#scope;
+    const { width, execution } = this.scope;
     const rows = runs * FUNCTION_ROWS;
     return {
       rows,
       cost: rows,
-      isOrdered: !this.#request.order?.length,
+      isOrdered: !this.request.order?.length,
       enforces: () => false,
       build: () => new FunctionScan(relation, width, execution).expect(rows, rows),
     };
@@ -361,10 +358,10 @@ export class Sources {
   *#dependentView(relation: Relation, joined: number, runs: number): Steps<Source | undefined> {
     const links = joined & linksOf(this.conditionsFor(relation));
     const { recursion, volatile } = relation.contains;
-    if (links === 0 || recursion || volatile || !this.#scope.execution.planMemory.hasRoom)
+    if (links === 0 || recursion || volatile || !this.scope.execution.planMemory.hasRoom)
       return undefined;
     const whole = yield* this.#viewSource(relation, 0, undefined);
-    const { viewPlans } = factsOf(this.#scope.execution);
+    const { viewPlans } = factsOf(this.scope.execution);
     const isNested = viewPlans.open > 0 && !this.#viewPlans.has(`${relation.bit} ${links} false`);
     if (isNested && viewPlans.count > VIEW_PLANS_MAX) return undefined;
     viewPlans.open++;
@@ -381,7 +378,7 @@ export class Sources {
     const key = `${relation.bit} ${links} ${order?.limit ?? false}`;
     const known = this.#viewPlans.get(key);
     if (known !== undefined) return known;
-    const scope = this.#scope;
+    const scope = this.scope;
     const outer: OuterRow = { row: [] };
     const offered = this.conditionsFor(relation)
       .filter(({ test }) => (test.relations & ~(links | relation.bit)) === 0)
@@ -425,11 +422,11 @@ export class Sources {
     const source: Source = {
       rows,
       cost,
-      isOrdered: !this.#request.order?.length,
+      isOrdered: !this.request.order?.length,
       enforces: () => false,
       applied,
       build: (guards) => {
-        const scan = new SubqueryScan(input, relation, this.#scope.width, outer);
+        const scan = new SubqueryScan(input, relation, this.scope.width, outer);
         if (applied.some(({ test }) => test.compiled.hasCall)) scan.guards = guards;
         return scan.expect(rows, cost);
       },

@@ -6,7 +6,7 @@
 import { invalid, type SqlError, unsupported } from '../../errors.ts';
 import type { CompiledExpression } from '../../expression/compile.ts';
 import type { PlannedExpression } from '../../query/operator.ts';
-import type { ColumnReference, Name, Span } from '../../syntax/ast.ts';
+import type { ColumnReference, Expression, Name, Span } from '../../syntax/ast.ts';
 import type { Row } from '../../values/value.ts';
 import { isRowidName, type Relation } from './relation.ts';
 
@@ -42,6 +42,16 @@ export function findColumns(
     }
   }
   return matches.length === 0 && isRowidName(column) ? findRowid(relations, reference) : matches;
+}
+
+/** If `node` is a column of `relation`, returns its position. */
+export function positionOf(
+  node: Expression,
+  relation: Relation,
+  scope: { readonly relations: readonly Relation[] },
+): number | undefined {
+  const [match, other] = node.kind === 'column' ? findColumns(scope.relations, node) : [];
+  return match?.relation === relation && other === undefined ? match.position : undefined;
 }
 
 function columnAt(relations: readonly Relation[], slot: number): ColumnMatch {

@@ -52,14 +52,18 @@ export interface PlanRequest {
   readonly reportsJson?: boolean;
 }
 
+/** One term of the order in which the query wants its rows. */
+export interface OrderRequest {
+  readonly expression: PlannedExpression;
+  readonly collation: Comparand['collation'];
+  readonly descending: boolean;
+  /** Undefined if the position of NULLs does not matter. */
+  readonly nullsFirst: boolean | undefined;
+}
+
 /** The order in which the enclosing query wants the rows. */
 export interface OfferedOrder {
-  readonly keys: readonly {
-    readonly position: number;
-    readonly collation: Comparand['collation'];
-    readonly descending: boolean;
-    readonly nullsFirst: boolean | undefined;
-  }[];
+  readonly keys: readonly (Omit<OrderRequest, 'expression'> & { readonly position: number })[];
   /** The number of rows that it needs, or Infinity. */
   readonly limit: number;
   /** The query sets this if it returns its rows in that order. */
@@ -107,6 +111,14 @@ export function isRowidName({ key }: Name): boolean {
   return ROWID_NAMES.includes(key);
 }
 
+/** A set of the relations of one FROM clause, as a bit mask: 0b101 holds the first and the third. */
+export type RelationSet = number;
+
+export const NO_RELATIONS: RelationSet = 0;
+export const union = (a: RelationSet, b: RelationSet): RelationSet => a | b;
+export const intersects = (a: RelationSet, b: RelationSet): boolean => (a & b) !== 0;
+export const isSubset = (part: RelationSet, whole: RelationSet): boolean => (part & ~whole) === 0;
+
 export class Relation {
   readonly name: string;
   readonly key: string;
@@ -119,8 +131,8 @@ export class Relation {
   readonly columns: readonly RelationColumn[];
   /** The slot of the first column. */
   readonly offset: number;
-  /** A power of two that represents the relation in a set of relations. */
-  readonly bit: number;
+  /** The set that contains only this relation. */
+  readonly bit: RelationSet;
   /** The positions of the columns that the query refers to. A scan decodes only these. */
   readonly usedColumns = new Set<number>();
   /** The arguments of `call`. */
@@ -160,8 +172,13 @@ export class Relation {
   }
 
   /** The relations that `args` refer to. */
-  get needs(): number {
-    return this.args.reduce((union, { relations }) => union | relations, 0);
+  get needs(): RelationSet {
+    return this.args.reduce((all, { relations }) => union(all, relations), NO_RELATIONS);
+  }
+
+  /** The relations that are written before this one, which have the lower bits. */
+  get earlier(): RelationSet {
+    return this.bit - 1;
   }
 
   /** Returns the position of the column with this folded name, or -1. */

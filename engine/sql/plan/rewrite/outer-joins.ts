@@ -5,8 +5,8 @@
 // The planner can then start with `users`. ORMs generate such queries to filter by a relation.
 
 import type { Expression } from '../../syntax/ast.ts';
-import { positionOf } from '../optimize/index-keys.ts';
-import { COMMUTED, type Condition } from '../optimize/terms.ts';
+import { positionOf } from '../resolve/columns.ts';
+import { COMMUTED, type Condition } from '../resolve/conditions.ts';
 import type { Relation } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 

@@ -11,11 +11,9 @@ import type { PlannedExpression } from '../../query/operator.ts';
 import type { OuterRow } from '../../query/streaming.ts';
 import type { Binary, Expression } from '../../syntax/ast.ts';
 import { isConstant, operandsOf } from '../../syntax/walk.ts';
-import type { OrderRequest } from '../optimize/access-path.ts';
-import { positionOf } from '../optimize/index-keys.ts';
-import { COMMUTED, type Condition, WHERE } from '../optimize/terms.ts';
-import { bindReference } from '../resolve/columns.ts';
-import type { OfferedOrder, Relation, Restriction } from '../resolve/relation.ts';
+import { bindReference, positionOf } from '../resolve/columns.ts';
+import { COMMUTED, type Condition, WHERE } from '../resolve/conditions.ts';
+import type { OfferedOrder, OrderRequest, Relation, Restriction } from '../resolve/relation.ts';
 import type { QueryScope } from '../resolve/scope.ts';
 
 /** A condition in terms of a relation's columns, which the subquery replaces with its own. */
