@@ -13,7 +13,7 @@ import { writeVersionstamps } from '../txn/versionstamp.ts';
 import { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
 import { list, shortBytes, struct, varint } from '../wire/fields.ts';
 import { commitsToLog, entriesOf } from './change-log/entries.ts';
-import { avoidingLog } from './change-log/protection.ts';
+import { withoutLogKeys } from './change-log/protection.ts';
 import type { StoredWrites, TailWrites } from './coordinator/tail.ts';
 import type { BatchId, Commit, Version } from './records.ts';
 
@@ -111,7 +111,7 @@ export function writesOfVersion(
 ): TailWrites {
   if (!isLogged) return concatWrites(committed);
   const entries = entriesOf(commitsToLog(committed, skipped), version, timeMs);
-  return concatWrites([...committed.map(avoidingLog), entries]);
+  return concatWrites([...committed.map(withoutLogKeys), entries]);
 }
 
 /** Joins the writes of several commits, in order. */

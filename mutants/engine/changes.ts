@@ -49,7 +49,7 @@ const CLUSTER_AND_ARCHIVE: readonly Bug[] = [
     'a range delete reaches the log',
     'an application erases the retained commits',
     'distributed/commit-batch.ts',
-    'committed.map(avoidingLog)',
+    'committed.map(withoutLogKeys)',
     'committed',
   ],
   [

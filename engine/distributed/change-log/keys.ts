@@ -17,7 +17,7 @@ import type { Version } from '../records.ts';
 const PREFIX = concatBytes(Uint8Array.of(0xff, 0xff), utf8('ferrisdb.changes\0'));
 const COMMITS_PREFIX = concatBytes(PREFIX, utf8('v'));
 
-/** The reserved keys, which applications can neither read nor write. */
+/** The log keys. They are reserved, so applications can neither read nor write them. */
 export const LOG_SPAN = { start: PREFIX, end: prefixEnd(PREFIX) as Uint8Array };
 export const HEADER_KEY = concatBytes(PREFIX, utf8('h'));
 export const HEAD_PART = 0xffff;
@@ -41,7 +41,7 @@ export function parsePartKey(key: Uint8Array): { version: Version; part: number 
   return { version: Number(view.getBigUint64(0)), part: view.getUint16(8) };
 }
 
-/** Reports whether the key between two offsets is reserved. */
+/** Reports whether the key between two offsets is a log key. */
 export function isLogKey(bytes: Uint8Array, at = 0, end = bytes.length): boolean {
   if (end - at < PREFIX.length) return false;
   for (let i = 0; i < PREFIX.length; i++) if (bytes[at + i] !== PREFIX[i]) return false;
@@ -50,13 +50,13 @@ export function isLogKey(bytes: Uint8Array, at = 0, end = bytes.length): boolean
 
 /**
  * Reports whether a span is that of a reader of the log. An application's span can start at the
- * first reserved key, if a range starts there, but never after it.
+ * first log key, if a range starts there, but never after it.
  */
 export function startsInsideLog({ start }: Pick<KeySpan, 'start'>): boolean {
   return start.length > PREFIX.length && isLogKey(start);
 }
 
-/** Returns the parts of a span that are not reserved, in key order. */
+/** Returns the parts of a span that contain no log keys, in key order. */
 export function outsideLog({ start, end }: KeySpan): KeySpan[] {
   const below = { start, end: isBefore(LOG_SPAN.start, end) ? LOG_SPAN.start : end };
   const above = { start: isBefore(start, LOG_SPAN.end) ? LOG_SPAN.end : start, end };

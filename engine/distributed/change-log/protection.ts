@@ -1,9 +1,10 @@
-// Keeps the writes of applications away from the change log while changes are retained.
+// While changes are retained, keeps the writes of applications away from the log keys, which store
+// the change log (keys.ts). A write to a log key is dropped, and a range delete is split:
 //
-//     requested    delete a ──────────────────────────────────> the end
-//     applied      delete a ────────>│ reserved keys │────────> the end
+//     requested    delete a ─────────────────────────────> open-ended
+//     applied      delete a ────────>│ log keys │────────> open-ended
 //
-// The log itself records each transaction as it was requested.
+// The change log itself records each transaction as it was requested.
 
 import { utf8 } from '../../base/bytes.ts';
 import { putU32 } from '../../base/little-endian.ts';
@@ -24,30 +25,32 @@ export const TOO_LARGE_TO_SPLIT = utf8(
 );
 
 export function isTooLargeToSplit({ writes: batch, openEnded }: Commit): boolean {
-  return entryCountOf(batch) > SPLITS_MAX && countWritesToLog({ batch, openEnded }) > SPLITS_MAX;
+  return entryCountOf(batch) > SPLITS_MAX && countLogKeyWrites({ batch, openEnded }) > SPLITS_MAX;
 }
 
-function countWritesToLog({ batch, openEnded }: TailWrites): number {
-  const unbounded = openEnded.length === 0 ? undefined : new Set(openEnded);
+/** Counts the writes that affect log keys. */
+function countLogKeyWrites(writes: TailWrites): number {
+  const { batch } = writes;
+  const openEnded = writes.openEnded.length === 0 ? undefined : new Set(writes.openEnded);
   let [index, count] = [0, 0];
   walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
-    const isOpen = unbounded?.has(index++);
+    const isOpenEnded = openEnded?.has(index++);
     if (kind === KIND_DELETE_RANGE) {
-      const end = isOpen ? undefined : batch.subarray(valueAt, valueEnd);
+      const end = isOpenEnded ? undefined : batch.subarray(valueAt, valueEnd);
       if (spansMeet({ start: batch.subarray(keyAt, keyEnd), end }, LOG_SPAN)) count++;
     } else if (isLogKey(batch, keyAt, keyEnd)) count++;
   });
   return count;
 }
 
-/** Splits a transaction's range deletes around the reserved keys, and drops its writes to them. */
-export function avoidingLog(writes: TailWrites): TailWrites {
-  if (countWritesToLog(writes) === 0) return writes;
+/** Returns a transaction's writes without their effects on log keys. */
+export function withoutLogKeys(writes: TailWrites): TailWrites {
+  if (countLogKeyWrites(writes) === 0) return writes;
   const { batch } = writes;
-  const unbounded = new Set(writes.openEnded);
+  const openEnded = new Set(writes.openEnded);
   const kept = new ByteWriter(batch.length);
   kept.raw(batch.subarray(0, BatchHeader.size));
-  const openEnded: number[] = [];
+  const keptOpenEnded: number[] = [];
   let [index, keptCount, entryAt] = [0, 0, BatchHeader.size];
   const keep = (entry: Uint8Array): void => {
     kept.raw(entry);
@@ -55,18 +58,19 @@ export function avoidingLog(writes: TailWrites): TailWrites {
   };
   walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
     const [key, value] = [batch.subarray(keyAt, keyEnd), batch.subarray(valueAt, valueEnd)];
-    const isOpen = unbounded.has(index++);
+    // A range delete stores its start as the key, and its end as the value.
+    const span = { start: key, end: openEnded.has(index++) ? undefined : value };
     if (kind === KIND_DELETE_RANGE)
-      for (const { start, end } of outsideLog({ start: key, end: isOpen ? undefined : value })) {
-        if (end === undefined) openEnded.push(keptCount);
-        // An unbounded delete still needs some end after its start.
-        const stated = end ?? (start === key ? value : successor(start));
-        keep(new Batch(64).deleteRange(start, stated).bytes.subarray(BatchHeader.size));
+      for (const { start, end } of outsideLog(span)) {
+        if (end === undefined) keptOpenEnded.push(keptCount);
+        // The batch format requires an end after the start, even for an open-ended delete.
+        const encodedEnd = end ?? (start === key ? value : successor(start));
+        keep(new Batch(64).deleteRange(start, encodedEnd).bytes.subarray(BatchHeader.size));
       }
     else if (!isLogKey(key)) keep(batch.subarray(entryAt, valueEnd));
     entryAt = valueEnd;
   });
   const result = kept.take();
   putU32(result, BatchHeader.at.count, keptCount);
-  return { batch: result, openEnded };
+  return { batch: result, openEnded: keptOpenEnded };
 }

@@ -13,7 +13,7 @@ import { restoreUntil, runSteps, type Until } from '../../archive/restore.ts';
 import { concatBytes, EMPTY_BYTES, equalBytes, text } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
 import { isLogKey } from '../../distributed/change-log/keys.ts';
-import { avoidingLog } from '../../distributed/change-log/protection.ts';
+import { withoutLogKeys } from '../../distributed/change-log/protection.ts';
 import { NO_LIMIT } from '../../distributed/client/range-read.ts';
 import type { TailWrites } from '../../distributed/coordinator/tail.ts';
 import type { ReadPoint } from '../../distributed/messages.ts';
@@ -78,7 +78,7 @@ export class ChangeChecker {
     let { timeMs } = after;
     for (const { position, writes: batch, openEnded } of commits) {
       const name = formatPosition(position);
-      for (const write of writesIn(avoidingLog({ batch, openEnded }), position.version))
+      for (const write of writesIn(withoutLogKeys({ batch, openEnded }), position.version))
         if (!isSameWrite(write, this.#history[offset++]))
           this.fail(`commit ${name} differs from write ${offset} of the history`);
       if (position.timeMs < timeMs) this.fail(`commit ${name} is older than the one before it`);

@@ -12,11 +12,11 @@ import {
   ACCOUNTS,
   AMOUNT,
   balanceOn,
-  EACH,
+  commitVersion,
+  OPENING_BALANCE,
   PAYER,
   replicasOf,
   shownTransfers,
-  transferIn,
 } from './bank.ts';
 import { hasEntry } from './recorder.ts';
 
@@ -30,7 +30,7 @@ type Props = ComponentProps<typeof ClusterMap> & {
 let { state: database, entry = 0, attempts = 1, isClientDown = false, ...map }: Props = $props();
 
 const transfers = $derived(shownTransfers(database, attempts));
-const isCommitted = $derived(transferIn(database) !== undefined);
+const isCommitted = $derived(commitVersion(database) !== undefined);
 </script>
 
 <div class="cluster ui-narrow">
@@ -53,7 +53,7 @@ const isCommitted = $derived(transferIn(database) !== undefined);
           crashed
         {:else if hasEntry(database, node, entry)}
           <span class="entry" class:committed={isCommitted} data-part="entry">
-            Ann ${EACH - AMOUNT}<br />Bob ${EACH + AMOUNT}
+            Ann ${OPENING_BALANCE - AMOUNT}<br />Bob ${OPENING_BALANCE + AMOUNT}
             <span class="sr-only">{isCommitted ? 'committed' : 'not committed'}</span>
           </span>
         {:else}
@@ -65,7 +65,9 @@ const isCommitted = $derived(transferIn(database) !== undefined);
       <div class="accounts" data-part="accounts">
         {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
           {@const balance = balanceOn(database, node, key)}
-          <p data-account={name} class:changed={balance !== EACH}>{name} <b>${balance}</b></p>
+          <p data-account={name} class:changed={balance !== OPENING_BALANCE}>
+            {name} <b>${balance}</b>
+          </p>
         {/each}
       </div>
     {/snippet}

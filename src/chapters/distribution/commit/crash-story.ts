@@ -13,7 +13,7 @@ import {
 import { listText } from '../../../kit/ui/format.ts';
 import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { blockedBy, countedIn, PAYER, transferIn } from './bank.ts';
+import { auditedTotal, commitVersion, outageCause, PAYER } from './bank.ts';
 import type { CrashState } from './crash-projection.ts';
 import { hasEntry, type TransferStep } from './recorder.ts';
 
@@ -109,13 +109,13 @@ export const TRANSFER_EVENTS: Descriptions<TransferStep, CrashState> = {
   'transfer.elected': ({ node }) =>
     sentence`${letterOf(node)} wins an election and takes over as ${{ concept: 'leader' }}.`,
   'transfer.blocked': (_, { state }) =>
-    `Clients have to wait, because ${blockedBy(state.database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
+    `Clients have to wait, because ${outageCause(state.database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
 };
 
 function requestText({ requests, database }: CrashState, leader: string): string {
   if (requests === 1)
     return `The client sends both new balances to the leader, ${leader}, in a single request.`;
-  return transferIn(database) === undefined
+  return commitVersion(database) === undefined
     ? `The client got no response, so it sends the same request again, to ${leader}.`
     : `The client got no response, so it retries. ${leader} will recognize the request, so Ann won’t pay twice.`;
 }
@@ -131,8 +131,8 @@ function storedText({ database, entry }: CrashState): string {
 
 function countedText(database: DatabaseState): string {
   const reason =
-    transferIn(database) === undefined
+    commitVersion(database) === undefined
       ? 'neither account has changed'
       : 'one log entry holds both new balances';
-  return `No money was lost, because ${reason}. Another client reads a total of $${countedIn(database)}.`;
+  return `No money was lost, because ${reason}. Another client reads a total of $${auditedTotal(database)}.`;
 }

@@ -4,7 +4,7 @@
 import type { Context } from '../../../kit/play/scenario.ts';
 import { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { CLUSTER, COUNT, PAY, PAYER, SETUP } from './bank.ts';
+import { AUDIT, CLUSTER, PAYER, SETUP, TRANSFER } from './bank.ts';
 import { StepRecorder, type TransferStep } from './recorder.ts';
 
 export type CrashAction = (
@@ -58,7 +58,7 @@ export class CrashWorld {
       yield;
     }
     this.#recorder.emit('ready');
-    this.#world.apply({ ...PAY, forTicks: 0 });
+    this.#world.apply({ ...TRANSFER, forTicks: 0 });
   }
 
   *apply({ steps = Number.POSITIVE_INFINITY, ...action }: CrashAction): Generator<void> {
@@ -80,7 +80,7 @@ export class CrashWorld {
 
   /** Sums the balances from a second client, and reports whether that succeeded. */
   *#count(): Generator<void, boolean> {
-    this.#world.apply({ ...COUNT, forTicks: 0 });
+    this.#world.apply({ ...AUDIT, forTicks: 0 });
     const latest = () => this.#recorder.state.transactions.findLast(({ call }) => call === 'sum');
     return yield* this.#runUntil(() => latest()?.outcome === 'committed');
   }

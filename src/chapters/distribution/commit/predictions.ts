@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { transferIn } from './bank.ts';
+import { commitVersion } from './bank.ts';
 import { crashTransfer } from './crash-scenario.ts';
 
 const { history, state } = resultOfRun(crashTransfer, [{ do: 'abandon' }]);
@@ -29,6 +29,6 @@ export const clientGone: PredictionDeclaration = {
       why: 'Both new balances are in the same log entry, which commits atomically.',
     },
   ],
-  answer: transferIn(state.database) === undefined ? 'nothing' : 'committed',
+  answer: commitVersion(state.database) === undefined ? 'nothing' : 'committed',
   see: linkToRun(crashTransfer.id, history),
 };

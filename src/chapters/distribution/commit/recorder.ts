@@ -14,10 +14,10 @@ import {
   AMOUNT,
   ANN,
   bankProjection,
+  commitVersion,
   PAYER,
   replicasOf,
-  transferIn,
-  transfersIn,
+  transferAttempts,
 } from './bank.ts';
 
 export type StepName =
@@ -86,12 +86,12 @@ export class StepRecorder {
 
   record(event: DatabaseWorldEvent, node: number, timeTicks: number): void {
     const entry = { index: this.#eventCount++, node, timeTicks, event };
-    const wasCommitted = transferIn(this.state) !== undefined;
+    const wasCommitted = commitVersion(this.state) !== undefined;
     this.#events.push(entry);
     this.state = bankProjection.project(this.state, entry);
     if (!this.#isWatching) return;
     if (event.type === 'node.crash' && node === PAYER) this.#isClientDown = true;
-    const version = transferIn(this.state);
+    const version = commitVersion(this.state);
     if (event.type === 'net.send') this.#onSend(event);
     else if (event.type === 'raft.role' && event.role === 'leader') this.emit('elected', node);
     else if (wasCommitted) return;
@@ -122,14 +122,14 @@ export class StepRecorder {
   /** Reports whether the transfer is over, on the client and on every server that is up. */
   get isSettled(): boolean {
     const isOver = this.#isClientDown
-      ? transferIn(this.state) !== undefined
-      : transfersIn(this.state).at(-1)?.outcome !== 'open';
+      ? commitVersion(this.state) !== undefined
+      : transferAttempts(this.state).at(-1)?.outcome !== 'open';
     const isReported = this.#coins.size === 0 && this.#awaited !== 'applied';
     return isOver && isReported && serversBehind(this.state).length === 0;
   }
 
   #onSend({ message, from, to, name, note }: Sent): void {
-    const version = transferIn(this.state);
+    const version = commitVersion(this.state);
     const add = (hop: Hop, label: string) => this.#coins.set(to, { message, label, hop, from });
     if (name === 'propose' && from === PAYER) {
       this.#request = message;
@@ -163,7 +163,7 @@ export class StepRecorder {
     const up = state.coordinators.filter(({ node }) => !isDown(state, node));
     const isEverywhere =
       up.length > 0 && up.every(({ node }) => hasEntry(state, node, this.#entry));
-    return isEverywhere && transferIn(state) === undefined;
+    return isEverywhere && commitVersion(state) === undefined;
   }
 }
 
@@ -178,7 +178,7 @@ export function hasEntry(state: DatabaseState, node: number, index: number): boo
 
 /** Returns the servers that are up and have yet to apply the committed transfer to an account. */
 function serversBehind(state: DatabaseState): number[] {
-  const version = transferIn(state) ?? 0;
+  const version = commitVersion(state) ?? 0;
   const holders = ACCOUNTS.flatMap(({ key }) => replicasOf(state, key));
   return state.storage
     .filter(

@@ -13,14 +13,24 @@ import type { DatabaseState, TransactionView } from '../../../kit/worlds/databas
 import { type DatabasePassage, narrateDatabase } from '../../../kit/worlds/database/story.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { AMOUNT, ANN, blockedBy, CLUSTER, PAY, SEED, SERVERS, SETUP, transfersIn } from './bank.ts';
+import {
+  AMOUNT,
+  ANN,
+  CLUSTER,
+  outageCause,
+  SEED,
+  SERVERS,
+  SETUP,
+  TRANSFER,
+  transferAttempts,
+} from './bank.ts';
 import { areDown } from './two-phase/check.ts';
 
 /** Enough time to elect a new leader and for the other nodes to find it. */
 const FAILOVER_TICKS = ms(2_500);
 /** Two of the three coordinators, or both replicas of an account. */
 const CRASHES_MIN = 2;
-const TRY: DatabaseAction = { ...PAY, forTicks: FAILOVER_TICKS };
+const TRY: DatabaseAction = { ...TRANSFER, forTicks: FAILOVER_TICKS };
 const crash = (node: number): DatabaseAction => ({ do: 'crash', node, forTicks: ms(20) });
 
 /** Returns the button that crashes a server, or restarts it if it is down. */
@@ -55,16 +65,17 @@ function narrate(passage: DatabasePassage): StepDrafts {
   if (setup >= 0) return [];
   const steps = narrateDatabase(passage).slice(0, -1);
   const status = { caption: statusOf(after), focus: 'total' };
-  if (whole !== JSON.stringify({ ...PAY, forTicks: action.forTicks })) return [...steps, status];
+  if (whole !== JSON.stringify({ ...TRANSFER, forTicks: action.forTicks }))
+    return [...steps, status];
   const caption = `The client starts to transfer $${AMOUNT} from Ann to Bob.`;
   return [{ caption, at: passage.first + 1, focus: 'client' }, ...steps.slice(1), status];
 }
 
 /** Describes the latest transfer. */
 function statusOf(state: DatabaseState): string {
-  const latest = transfersIn(state).at(-1);
+  const latest = transferAttempts(state).at(-1);
   const entry = state.log.find(({ transaction }) => latest && transaction?.id === latest.id);
-  const cause = blockedBy(state);
+  const cause = outageCause(state);
   if (cause) return `Transfers have to wait, because ${cause}.`;
   if (entry)
     return `The latest transfer has committed: both new balances are in log entry ${entry.version}.`;
@@ -85,12 +96,12 @@ export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, Databa
   const latest = entries.findLast(({ event }) =>
     ['node.crash', 'node.start', 'transaction.begin'].includes(event.type),
   );
-  const last = transfersIn(state).at(-1);
+  const last = transferAttempts(state).at(-1);
   if (last === undefined || latest?.event.type !== 'transaction.begin')
     return undecided(`${areDown(down)}. Now try a transfer.`);
   if (last.outcome === 'committed')
     return incorrect(`${areDown(down)}, but ${resultOf(state, last)}.`);
-  const cause = blockedBy(state);
+  const cause = outageCause(state);
   if (cause === undefined)
     return undecided(
       `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,

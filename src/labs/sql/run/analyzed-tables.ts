@@ -20,10 +20,10 @@ export class AnalyzedTables {
   }
 
   /**
-   * Takes note of a statement that has succeeded. If it is a query, returns the statements that
+   * Records a statement that has succeeded. If it is a query, returns the statements that
    * analyze those of its tables that have changed. Otherwise, returns an empty string.
    */
-  consider(text: string, tablesRead: Iterable<string>): string {
+  recordStatement(text: string, tablesRead: Iterable<string>): string {
     const statement = parse(text);
     const run = statement.kind === 'explain' && statement.analyze ? statement.statement : statement;
     if (run.kind === 'analyze') this.add(run.name?.text);

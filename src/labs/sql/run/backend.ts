@@ -42,7 +42,7 @@ export interface Backend {
   /** Runs one statement to its end, without reporting what it does. */
   call(connection: string, call: Call): Result;
   /** Runs one statement, and emits its reads to `log`. */
-  watch(who: Connection, text: string, options: WatchOptions): Work<Watched>;
+  watch(connection: Connection, text: string, options: WatchOptions): Work<Watched>;
 }
 
 /** Files load on their own connection, so they stay out of the reader's transactions. */

@@ -1,6 +1,10 @@
 // Applies the reader's actions to one database, which is either the sample or a file.
 //
-// The sample's opening loads only the customers. The orders load before the first action.
+// Each action returns the events that the page plays back. A statement runs on connection A or B,
+// which actions and events call `who`, and emits `lab.statement`, `lab.plan`, its reads and
+// `lab.result`. The index tuner keeps the costliest statement of a script, to try indexes on it.
+//
+// The sample opens with only its customers. The orders load before the first action.
 
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
@@ -37,12 +41,12 @@ import type { PagePool } from './paged-files.ts';
 import { previewOf } from './schema.ts';
 import { LabServers } from './servers.ts';
 import { LabStore } from './store.ts';
-import { EXPLAIN, type LabStatement, type Measurement, Tuner } from './tuner.ts';
+import { EXPLAIN, IndexTuner, type LabStatement, type Measurement } from './tuner.ts';
 
 /** The default of five seconds is too short to scan the largest file over the lab's network. */
 const FILE_TRANSACTION_MS_MAX = 60_000;
-const PROGRESS_KEYS = 2_000;
-const PLANNED: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
+const PROGRESS_INTERVAL_KEYS = 2_000;
+const KINDS_WITH_PLAN: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
 
 /** Returns the events with which the lab opens. The site's build calls it. */
 export function openSample(): LabEvent[] {
@@ -52,25 +56,27 @@ export function openSample(): LabEvent[] {
 export class LabDatabase {
   readonly #files: ReadonlyMap<number, FileContents>;
   readonly #onProgress: OnProgress;
-  readonly #file: OpenAction | undefined;
+  readonly #openAction: OpenAction | undefined;
   readonly #backend: Backend;
-  /** Undefined on a store. */
+  /** The backend, if it is a simulated cluster instead of one store. */
   readonly #servers: LabServers | undefined;
   readonly #log: EventLog;
   readonly #analyzed: AnalyzedTables;
   readonly #inTransaction = new Set<Connection>();
-  readonly #tuner = new Tuner({
-    run: (statement) => this.#runStatement(statement),
-    runAndRollBack: (statement) => this.#runStatement(statement, { rollsBack: true }),
-    isInTransaction: (who) => this.#inTransaction.has(who),
+  readonly #tuner = new IndexTuner({
+    run: (statement, options) => this.#runStatement(statement, options),
+    isInTransaction: (connection) => this.#inTransaction.has(connection),
     hasIndex: (name) => this.#log.keys.hasIndex(name),
   });
   #hasOrders = false;
   /** Set if a share link names a database file that the reader has not opened. */
-  #missing: OpenAction | undefined;
+  #missingFile: OpenAction | undefined;
 
-  /** @param file the database to load instead of the sample
- @param pool the memory for a store's files */
+  /**
+   * @param files the contents of the reader's files, by checksum
+   * @param file the database to load instead of the sample
+   * @param pool the memory for a store's files
+   */
   constructor(
     files: ReadonlyMap<number, FileContents>,
     onProgress: OnProgress,
@@ -79,7 +85,7 @@ export class LabDatabase {
   ) {
     this.#files = files;
     this.#onProgress = onProgress;
-    this.#file = file;
+    this.#openAction = file;
     this.#servers = file?.isOnStore ? undefined : new LabServers(file && FILE_TRANSACTION_MS_MAX);
     this.#backend = this.#servers ?? new LabStore(pool);
     this.#log = this.#backend.log;
@@ -92,31 +98,34 @@ export class LabDatabase {
    */
   *open(source?: OpenFile): Work<LabEvent[]> {
     this.#backend.start();
-    if (this.#file) yield* this.#openFile(this.#file, source);
+    if (this.#openAction) yield* this.#openFile(this.#openAction, source);
     else {
       const inserts = insertStatements('customers', customerRows(SHOP.customers));
-      this.#load('customers', [CREATE_CUSTOMERS, CREATE_ORDERS, ...inserts].map(toCall));
-      yield* this.#runStatement({ who: 'A', text: OPENING_QUERY, kind: 'select' });
+      this.#loadTable('customers', [CREATE_CUSTOMERS, CREATE_ORDERS, ...inserts]);
+      yield* this.#runStatement({ connection: 'A', text: OPENING_QUERY, kind: 'select' });
     }
     return this.#log.take();
   }
 
   /** Returns the action's events, of which there is at least one. */
   *apply(action: LabAction): Work<LabEvent[]> {
-    if (!this.#file && !this.#hasOrders)
-      this.#load('orders', insertStatements('orders', orderRows(SHOP)).map(toCall));
+    if (!this.#openAction && !this.#hasOrders)
+      this.#loadTable('orders', insertStatements('orders', orderRows(SHOP)));
     this.#hasOrders = true;
     this.#onProgress({ text: 'Running…' });
-    if (this.#missing) this.#askFor(`the file ${this.#missing.name}`, this.#missing.checksum);
-    else if (action.do === 'run' && action.isThrottled) yield* this.#throttled(this.#run(action));
-    else if (action.do === 'run') yield* this.#run(action);
+    if (this.#missingFile)
+      this.#reportMissing(`the file ${this.#missingFile.name}`, this.#missingFile.checksum);
+    else if (action.do === 'run' && action.isThrottled)
+      yield* this.#throttled(this.#runScript(action));
+    else if (action.do === 'run') yield* this.#runScript(action);
     else if (action.do === 'try') yield* this.#throttled(this.#tryIndex(action.text));
-    else if (action.do === 'import') this.#import(action);
+    else if (action.do === 'import') this.#importCsv(action);
     else if (this.#servers === undefined) this.#log.reject('One store has no servers to crash.');
     else if ('server' in action) this.#servers.switchServer(action.do, action.server);
     return this.#log.take();
   }
 
+  /** Runs `work` while the network's bandwidth is limited. */
   *#throttled(work: Work<void>): Work<void> {
     this.#servers?.setThrottled(true);
     yield* work;
@@ -131,26 +140,26 @@ export class LabDatabase {
     this.#analyzed.add();
     this.#log.emit({ type: 'lab.open', file, warnings, lookups });
     if (source) return;
-    this.#missing = file;
-    this.#askFor(`the file ${file.name}`, file.checksum);
+    this.#missingFile = file;
+    this.#reportMissing(`the file ${file.name}`, file.checksum);
   }
 
-  *#run({ who, text, crashes, timeMs }: RunAction): Work<void> {
+  *#runScript({ who: connection, text, crashes, timeMs }: RunAction): Work<void> {
     this.#backend.timeMs = timeMs ?? this.#backend.timeMs;
-    this.#tuner.tuning = undefined;
-    this.#log.tuning = undefined;
-    const statements = this.#parse(who, text);
+    this.#tuner.report = undefined;
+    this.#log.tuningReport = undefined;
+    const statements = this.#parse(connection, text);
     for (const { kind, span } of statements) {
-      const statement = { who, text: text.slice(span.offset, span.end), kind };
-      const measurement = yield* this.#runStatement(statement, { crashes });
-      this.#tuner.consider(statement, measurement, statements.length > 1);
+      const statement = { connection, text: text.slice(span.offset, span.end), kind };
+      const measurement = yield* this.#runStatement(statement, { crashes: crashes === true });
+      this.#tuner.keepIfCostliest(statement, measurement, statements.length > 1);
       if (measurement.error !== undefined) break;
     }
-    this.#log.attach(this.#tuner.tuning);
+    this.#log.attachToLastEvent(this.#tuner.report);
   }
 
   /** Reports a text that is malformed or empty, and then returns no statements. */
-  #parse(who: Connection, text: string): Statement[] {
+  #parse(connection: Connection, text: string): Statement[] {
     try {
       const statements = parseScript(text);
       if (statements.length === 0) this.#log.reject('There is no statement to run.');
@@ -159,49 +168,47 @@ export class LabDatabase {
       if (!(thrown instanceof FerrisError)) throw thrown;
       const position = thrown instanceof SqlError ? thrown.position : undefined;
       const error = { code: thrown.code, message: thrown.message, position, key: undefined };
-      const inTransaction = this.#inTransaction.has(who);
+      const inTransaction = this.#inTransaction.has(connection);
       const result = { columns: [], rows: [], changes: 0, plan: undefined, inTransaction, error };
-      this.#log.emit({ type: 'lab.statement', who, text });
+      this.#log.emit({ type: 'lab.statement', who: connection, text });
       this.#log.emit({ type: 'lab.result', outcome: outcomeOf(result, this.#log.keys) });
       return [];
     }
   }
 
+  /** Runs a statement, emits its events, and returns its plan and cost. */
   *#runStatement(
-    { who, text, kind }: LabStatement,
-    {
-      crashes = false,
-      rollsBack = false,
-    }: { crashes?: boolean | undefined; rollsBack?: boolean } = {},
+    { connection, text, kind }: LabStatement,
+    { crashes = false, rollsBack = false } = {},
   ): Work<Measurement> {
     const backend = this.#backend;
     const log = this.#log;
     // Only EXPLAIN returns a plan. It runs first, so that it does not count toward the statement.
-    const plan = PLANNED.includes(kind)
-      ? backend.call(who, toCall(EXPLAIN + text)).plan
+    const plan = KINDS_WITH_PLAN.includes(kind)
+      ? backend.call(connection, { text: EXPLAIN + text }).plan
       : undefined;
-    if (rollsBack) backend.call(who, toCall('BEGIN'));
-    log.emit({ type: 'lab.statement', who, text });
+    if (rollsBack) backend.call(connection, { text: 'BEGIN' });
+    log.emit({ type: 'lab.statement', who: connection, text });
     if (plan) log.emit({ type: 'lab.plan', plan });
 
     let keysReported = 0;
     const onRead = (keysRead: number): void => {
-      if (keysRead < keysReported + PROGRESS_KEYS) return;
+      if (keysRead < keysReported + PROGRESS_INTERVAL_KEYS) return;
       keysReported = keysRead;
       const task = kind === 'create-index' ? 'Building the index' : 'Running';
       this.#onProgress({ text: `${task}: ${grouped(keysRead)} keys read…` });
     };
-    const watched = yield* backend.watch(who, text, { crashes, onRead });
+    const watched = yield* backend.watch(connection, text, { crashes, onRead });
     const { result, keysRead, indexesRead, keysByTable, network } = watched;
 
     if (result.plan && kind === 'explain') log.emit({ type: 'lab.plan', plan: result.plan });
-    const { inTransaction } = rollsBack ? backend.call(who, toCall('ROLLBACK')) : result;
-    if (inTransaction) this.#inTransaction.add(who);
-    else this.#inTransaction.delete(who);
+    const { inTransaction } = rollsBack ? backend.call(connection, { text: 'ROLLBACK' }) : result;
+    if (inTransaction) this.#inTransaction.add(connection);
+    else this.#inTransaction.delete(connection);
     const outcome = outcomeOf({ ...result, inTransaction }, log.keys);
     const { failure } = outcome;
     const analyzeSql =
-      failure || rollsBack ? '' : this.#analyzed.consider(text, keysByTable.keys());
+      failure || rollsBack ? '' : this.#analyzed.recordStatement(text, keysByTable.keys());
     log.emit({
       type: 'lab.result',
       outcome: rollsBack ? { ...outcome, isRolledBack: true } : outcome,
@@ -220,20 +227,20 @@ export class LabDatabase {
   }
 
   *#tryIndex(text: string): Work<void> {
-    if (this.#tuner.tuning === undefined) {
+    if (this.#tuner.report === undefined) {
       this.#log.reject('Run a query before you try an index.');
       return;
     }
     yield* this.#tuner.tryIndex(text);
-    this.#log.tuning = this.#tuner.tuning;
+    this.#log.tuningReport = this.#tuner.report;
     this.#log.emit({ type: 'lab.trial' });
   }
 
-  #import(action: ImportAction): void {
+  #importCsv(action: ImportAction): void {
     const { table, checksum, replaces = action.decimal !== undefined } = action;
     const bytes = this.#files.get(checksum);
     if (!(bytes instanceof Uint8Array)) {
-      this.#askFor(`the CSV file of the table ${table}`, checksum);
+      this.#reportMissing(`the CSV file of the table ${table}`, checksum);
       return;
     }
     const warnings: string[] = [];
@@ -243,7 +250,7 @@ export class LabDatabase {
       if (replaces) load(this.#backend, { text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
       load(this.#backend, { text: create });
       isCreated = true;
-      this.#load(table, inserts, { action: { ...action, replaces: true }, warnings });
+      this.#loadTable(table, inserts, { action: { ...action, replaces: true }, warnings });
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       if (isCreated) load(this.#backend, { text: `DROP TABLE ${quoteName(table)}` });
@@ -253,14 +260,14 @@ export class LabDatabase {
       return;
     }
     // An open transaction would not see the new table.
-    const who = CONNECTIONS.find((name) => !this.#inTransaction.has(name));
-    if (who) finish(this.#run({ do: 'run', who, text: previewOf(table) }));
+    const connection = CONNECTIONS.find((name) => !this.#inTransaction.has(name));
+    if (connection) finish(this.#runScript({ do: 'run', who: connection, text: previewOf(table) }));
   }
 
-  #load(table: string, calls: readonly Call[], csv?: CsvImport): void {
+  #loadTable(table: string, calls: readonly (Call | string)[], csv?: CsvImport): void {
     let rowCount = 0;
     for (const call of calls) {
-      rowCount += load(this.#backend, call).changes;
+      rowCount += load(this.#backend, typeof call === 'string' ? { text: call } : call).changes;
       this.#onProgress({ text: `Loading ${table}: ${grouped(rowCount)} rows…` });
     }
     load(this.#backend, { text: analyzeStatement(table) });
@@ -268,12 +275,8 @@ export class LabDatabase {
     this.#log.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
 
-  #askFor(file: string, checksum: number): void {
+  #reportMissing(file: string, checksum: number): void {
     const message = `The link does not contain ${file}. Open the same file to replay the run.`;
     this.#log.emit({ type: 'lab.rejected', message, missing: checksum });
   }
-}
-
-function toCall(text: string): Call {
-  return { text };
 }

@@ -5,8 +5,8 @@ import type { KeySpace } from './key-space.ts';
 
 export class EventLog {
   readonly keys: KeySpace;
-  /** Accompanies every event. */
-  tuning: Tuning | undefined;
+  /** The index tuner's report, which accompanies every event. */
+  tuningReport: Tuning | undefined;
   #events: LabEvent[] = [];
 
   constructor(keys: KeySpace) {
@@ -15,7 +15,7 @@ export class EventLog {
 
   emit(step: LabStep): void {
     const { strips, schema } = this.keys;
-    const { tuning } = this;
+    const tuning = this.tuningReport;
     this.#events.push({ ...step, ...this.network(), strips, schema, ...(tuning && { tuning }) });
   }
 
@@ -24,9 +24,9 @@ export class EventLog {
     this.emit({ type: 'lab.rejected', message });
   }
 
-  /** Sets `tuning` as of the latest event. Another event would shift the cursors of share links. */
-  attach(tuning: Tuning | undefined): void {
-    this.tuning = tuning;
+  /** Sets the report as of the latest event. Another event would shift the cursors of share links. */
+  attachToLastEvent(tuning: Tuning | undefined): void {
+    this.tuningReport = tuning;
     if (tuning) this.#events.push({ ...(this.#events.pop() as LabEvent), tuning });
   }
 

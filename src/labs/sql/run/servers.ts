@@ -80,11 +80,11 @@ export class LabServers implements Backend {
   }
 
   /** Never yields, because the simulator's client cannot abandon a statement. */
-  *watch(who: Connection, text: string, { crashes, onRead }: WatchOptions): Work<Watched> {
+  *watch(connection: Connection, text: string, { crashes, onRead }: WatchOptions): Work<Watched> {
     const { tally } = this.log;
     const startMs = this.nowMs;
     this.log.isWatching = true;
-    const result = this.call(who, { text }, () => {
+    const result = this.call(connection, { text }, () => {
       const isDue = crashes && tally.requestCount >= CRASH_AFTER_READS;
       if (isDue && this.#down === undefined) this.#crash(this.#leader as number);
       onRead(tally.keysRead);

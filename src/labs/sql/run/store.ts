@@ -73,9 +73,9 @@ export class LabStore implements Backend {
     return finish(this.#run(connection, call));
   }
 
-  *watch(who: Connection, text: string, { onRead }: WatchOptions): Work<Watched> {
+  *watch(connection: Connection, text: string, { onRead }: WatchOptions): Work<Watched> {
     const tally = new ReadTally(this.#keys);
-    const result = yield* this.#run(who, { text }, tally, onRead);
+    const result = yield* this.#run(connection, { text }, tally, onRead);
     for (const read of tally.take()) this.log.emit({ type: 'lab.read', read });
     const { keysRead, indexesRead, keysByTable } = tally;
     return { result, keysRead, indexesRead, keysByTable };

@@ -21,7 +21,7 @@ const TABLE_KEYS_MIN = 50;
 const TABLE_SHARE_MIN = 0.1;
 
 export interface LabStatement {
-  readonly who: Connection;
+  readonly connection: Connection;
   readonly text: string;
   readonly kind: Statement['kind'];
 }
@@ -36,14 +36,14 @@ export interface Measurement {
 }
 
 export interface Runner {
-  run(statement: LabStatement): Work<Measurement>;
-  runAndRollBack(statement: LabStatement): Work<Measurement>;
-  isInTransaction(who: Connection): boolean;
+  run(statement: LabStatement, options?: { rollsBack: boolean }): Work<Measurement>;
+  isInTransaction(connection: Connection): boolean;
   hasIndex(name: string): boolean;
 }
 
-export class Tuner {
-  tuning: Tuning | undefined;
+export class IndexTuner {
+  /** The cost of the subject, its index advice and the latest trial, as the page shows them. */
+  report: Tuning | undefined;
   readonly #runner: Runner;
   #subject: LabStatement | undefined;
   /** Whether rows may have changed since the subject was measured. */
@@ -53,11 +53,15 @@ export class Tuner {
     this.#runner = runner;
   }
 
-  /** Takes note of a statement of the reader's text. */
-  consider(statement: LabStatement, measurement: Measurement, isOneOfSeveral: boolean): void {
+  /** Makes a statement the subject of later trials, unless an earlier one read more keys. */
+  keepIfCostliest(
+    statement: LabStatement,
+    measurement: Measurement,
+    isOneOfSeveral: boolean,
+  ): void {
     const { plan, cost } = measurement;
-    if (plan !== undefined && cost.keysRead >= (this.tuning?.cost.keysRead ?? 0)) {
-      this.tuning = {
+    if (plan !== undefined && cost.keysRead >= (this.report?.cost.keysRead ?? 0)) {
+      this.report = {
         text: statement.text,
         isOneOfSeveral,
         cost,
@@ -69,30 +73,32 @@ export class Tuner {
     if (statement.kind !== 'select') this.#isStale = true;
   }
 
-  /** Runs CREATE INDEX or DROP INDEX, and updates `tuning`, which must be defined. */
+  /** Runs CREATE INDEX or DROP INDEX, and updates `report`, which must be defined. */
   *tryIndex(text: string): Work<void> {
-    const tuning = this.tuning as Tuning;
+    const report = this.report as Tuning;
     try {
-      this.tuning = yield* this.#compare(text, this.#subject as LabStatement, tuning);
+      this.report = yield* this.#compare(text, this.#subject as LabStatement, report);
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
-      this.tuning = { ...tuning, problem: `The index was not tried: ${withoutCode(error)}.` };
+      this.report = { ...report, problem: `The index was not tried: ${withoutCode(error)}.` };
     }
   }
 
-  *#compare(text: string, subject: LabStatement, tuning: Tuning): Work<Tuning> {
-    const { who } = subject;
+  *#compare(text: string, subject: LabStatement, report: Tuning): Work<Tuning> {
+    const { connection } = subject;
     const [change, ...others] = parseScript(text);
     if ((change?.kind !== 'create-index' && change?.kind !== 'drop-index') || others.length > 0)
       throw invalid('enter one statement of the form CREATE INDEX name ON table (column)');
-    if (this.#runner.isInTransaction(who))
-      throw invalid(`connection ${who} has an open transaction; run COMMIT or ROLLBACK first`);
+    if (this.#runner.isInTransaction(connection))
+      throw invalid(
+        `connection ${connection} has an open transaction; run COMMIT or ROLLBACK first`,
+      );
     const name = change.name.text;
     if (change.kind === 'create-index' && this.#runner.hasIndex(name))
       throw invalid(`an index named ${name} already exists; choose another name`);
 
-    const before = this.#isStale ? (yield* this.#measure(subject)).cost : tuning.cost;
-    const { error, cost: build } = yield* this.#runner.run({ who, text, kind: change.kind });
+    const before = this.#isStale ? (yield* this.#measure(subject)).cost : report.cost;
+    const { error, cost: build } = yield* this.#runner.run({ connection, text, kind: change.kind });
     if (build.isStopped) throw invalid('its build was stopped');
     if (error !== undefined) throw invalid(error);
     const after = yield* this.#measure(subject);
@@ -105,12 +111,11 @@ export class Tuner {
         ? { text, before, index: 'dropped' }
         : { text, before, index: indexesRead.has(name) ? 'used' : 'unused', undo };
     const advice = usefulAdvice(after);
-    return { text: subject.text, isOneOfSeveral: tuning.isOneOfSeveral, cost, advice, trial };
+    return { text: subject.text, isOneOfSeveral: report.isOneOfSeveral, cost, advice, trial };
   }
 
   #measure(subject: LabStatement): Work<Measurement> {
-    const runner = this.#runner;
-    return subject.kind === 'select' ? runner.run(subject) : runner.runAndRollBack(subject);
+    return this.#runner.run(subject, { rollsBack: subject.kind !== 'select' });
   }
 }
 

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import {
   ACCOUNTS,
+  AUDIT,
+  auditedTotal,
   balanceOn,
-  COUNT,
-  countedIn,
-  PAY,
+  commitVersion,
   PAYER,
   replicasOf,
   SERVERS,
   SETUP,
-  SUM,
-  transferIn,
+  TOTAL_BALANCE,
+  TRANSFER,
 } from '../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import { committed } from '../../../../src/chapters/distribution/commit/facts.ts';
@@ -24,7 +24,7 @@ const balancesIn = (state: DatabaseState) =>
 
 /** Returns the transfer's simulation steps that send messages, and the events up to each. */
 function sendingSteps(): { node: number; events: number }[] {
-  const { entries } = resultOfRun(stopTheLog, [...SETUP, PAY]);
+  const { entries } = resultOfRun(stopTheLog, [...SETUP, TRANSFER]);
   const first = resultOfRun(stopTheLog, SETUP).entries.length;
   const last = entries.findLastIndex(({ event }) => event.type === 'storage.apply');
   const steps = new Map<string, { node: number; events: number }>();
@@ -46,15 +46,15 @@ test.each([PAYER, ...SERVERS])(
     for (const [index, { events }] of steps.entries()) {
       const { state, error } = resultOfRun(stopTheLog, [
         ...SETUP,
-        { ...PAY, events },
+        { ...TRANSFER, events },
         crash,
-        COUNT,
+        AUDIT,
       ]);
       const where = `after message ${index + 1}`;
       expect(error, where).toBeUndefined();
-      expect(countedIn(state), where).toBe(`${SUM}`);
+      expect(auditedTotal(state), where).toBe(`${TOTAL_BALANCE}`);
       // The transfer is dropped only if the client crashes before it sends its commit request.
-      expect(transferIn(state) !== undefined, where).toBe(node !== PAYER || index >= request);
+      expect(commitVersion(state) !== undefined, where).toBe(node !== PAYER || index >= request);
     }
   },
 );
@@ -63,13 +63,13 @@ test('a transaction commits before any storage server learns of it', () => {
   const { database } = resultOfRun(crashTransfer, committed.actions)
     .entries.slice(0, committed.cursor)
     .reduce(crashTransfer.project, crashTransfer.initial);
-  expect(transferIn(database)).toBeDefined();
+  expect(commitVersion(database)).toBeDefined();
   expect(balancesIn(database)).toEqual([100, 100, 100, 100]);
 });
 
 test('one storage server applies the transfer before the others', () => {
   let state = stopTheLog.initial;
-  const changed = resultOfRun(stopTheLog, [...SETUP, PAY]).entries.map((entry) => {
+  const changed = resultOfRun(stopTheLog, [...SETUP, TRANSFER]).entries.map((entry) => {
     state = stopTheLog.project(state, entry);
     return balancesIn(state).filter((balance) => balance === 70 || balance === 130).length;
   });

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { countedIn, SUM, transferIn } from '../../../../../src/chapters/distribution/commit/bank.ts';
+import {
+  auditedTotal,
+  commitVersion,
+  TOTAL_BALANCE,
+} from '../../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { CrashAction } from '../../../../../src/chapters/distribution/commit/crash-world.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
@@ -43,8 +47,8 @@ test.each([
     expect(played.error).toBeUndefined();
     checkSteps(crashTransfer, played);
     expect(state.step).toBe('transfer.counted');
-    expect(countedIn(state.database)).toBe(`${SUM}`);
-    expect(state.entry).toBe(transferIn(state.database));
+    expect(auditedTotal(state.database)).toBe(`${TOTAL_BALANCE}`);
+    expect(state.entry).toBe(commitVersion(state.database));
   }
 });
 
