@@ -75,6 +75,8 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/sql-data',
           'start/sql-apps',
           'start/storage',
+          'start/browser-storage',
+          'start/sharing',
           'start/level',
           'start/command-line',
           'start/upgrading',

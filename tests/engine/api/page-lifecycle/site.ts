@@ -12,7 +12,7 @@ import { firefoxPath, launchFirefox } from '../../../support/browser/firefox.ts'
 import type {} from './page.ts';
 
 export const MANUAL = readFileSync(
-  join(import.meta.dirname, '../../../../content/docs/start/storage.mdx'),
+  join(import.meta.dirname, '../../../../content/docs/start/browser-storage.mdx'),
   'utf8',
 );
 
