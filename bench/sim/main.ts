@@ -3,7 +3,7 @@
 // Measures the simulator's speed: the event heap with 1,000 pending events; five Raft servers from
 // idle to busy, with and without a listener; the write rate at which it still runs at 1,000 times
 // real time; and its upper bound (sim/floor.ts). With `database`, it measures only the distributed
-// database (sim/bench-database.ts).
+// database (database.ts).
 //
 // Everything runs in one process, so the results are approximate. `npm run bench -- --only sim`
 // checks the targets.

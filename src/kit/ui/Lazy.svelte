@@ -2,7 +2,7 @@
 // Loads a component on first render, so the content of a tab costs nothing until the tab is opened.
 // The stage keeps its height while loading.
 //
-//     <Lazy load={() => import('../../marks/HexGrid.svelte')} props={{ bytes, label }} />
+//     <Lazy load={() => import('../draw/HexGrid.svelte')} props={{ bytes, label }} />
 import { type Component, onMount } from 'svelte';
 
 interface Props {

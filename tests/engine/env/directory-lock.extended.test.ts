@@ -1,7 +1,7 @@
 // Tests that two processes never hold a directory at once, while several processes, some in
 // separate containers, repeatedly open and close it.
 //
-//     STRESS_SECONDS=60 npx vitest run --project node tests/engine/lsm/memtable/stress/directory-lock
+//     STRESS_SECONDS=60 npx vitest run directory-lock.extended
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// Search results point to the section that contains the match. navigation.spec.ts tests the ranking
+// Search results point to the section that contains the match. navigation.extended.spec.ts tests the ranking
 // of the chapters.
 
 import { expect, type Page, test } from '@playwright/test';

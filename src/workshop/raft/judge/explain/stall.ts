@@ -1,9 +1,9 @@
 // Finds the cause of a stall. Progress needs a chain of steps, and the end of the run shows which
 // step is missing:
 //
-//     a timeout  ->  votes  ->  a leader that lasts         explain-stall-election.ts
-//     replication  ->  commitment  ->  applying             explain-stall-log.ts
-//     a response                                            explain-stall-call.ts
+//     a timeout  ->  votes  ->  a leader that lasts         stall-election.ts
+//     replication  ->  commitment  ->  applying             stall-log.ts
+//     a response                                            stall-call.ts
 //
 // The explanation then points at the handler after which that step could no longer happen, or else
 // at the exchange of messages that repeats in its place.

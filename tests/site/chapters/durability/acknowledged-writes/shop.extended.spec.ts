@@ -1,5 +1,5 @@
 // Tests the shop figure of "Acknowledged writes" by mouse, touch and keyboard. The checks that apply
-// to every figure are in pages-in-depth.spec.ts.
+// to every figure are in pages-in-depth.long.spec.ts.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import {
