@@ -259,13 +259,12 @@ test('transactions/serializable: writers of different rows conflict, even with a
   expect(() => open().exec('UPDATE orders SET total = 0 WHERE customer_id = 2')).toThrow(BUSY);
 });
 
-test('sql/locks: there is no FOR UPDATE, and a lock upgrade fails without waiting', () => {
+test('sql/locks: there is no FOR UPDATE, and a lock upgrade fails without waiting', ({ task }) => {
   expect(() => db.exec('SELECT * FROM t FOR UPDATE')).toThrow('syntax error');
-  db.exec(`PRAGMA busy_timeout = 10000; BEGIN; ${COUNT}`);
+  // If SQLite waited for the lock, the test would time out first.
+  db.exec(`PRAGMA busy_timeout = ${2 * task.timeout}; BEGIN; ${COUNT}`);
   open().exec('BEGIN IMMEDIATE');
-  const startMs = performance.now();
   expect(() => db.exec(FILL)).toThrow(BUSY);
-  expect(performance.now() - startMs).toBeLessThan(5000);
 });
 
 test('sql/migrations: CREATE INDEX blocks the writers of every table', () => {

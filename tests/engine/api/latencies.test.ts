@@ -1,6 +1,6 @@
 // The latency statistics that a database reports.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
 import { Latencies } from '../../../engine/api/local/latencies.ts';
 import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
@@ -9,8 +9,6 @@ import { Random } from '../../../engine/base/random.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Store } from '../../../engine/lsm/store.ts';
-
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 test('a report summarizes the recorded samples in microseconds', () => {
   const latencies = new Latencies();
@@ -48,7 +46,7 @@ test('each kind of database operation is counted', async () => {
   await db.getMany(['a', 'b']);
   await db.scan({ limit: 100 }).all();
   await db.scan({ limit: 1 }).all();
-  for (let i = 0; i < 2000 && (await db.stats()).compactions === 0; i++) await pause(1);
+  await expect.poll(async () => (await db.stats()).compactions).toBeGreaterThan(0);
   const { latencies, flushes } = await db.properties();
   expect(latencies.write.count).toBe(103);
   expect(latencies.get.count).toBe(3); // of 35, the first, the 17th and the 33rd
@@ -65,15 +63,17 @@ test('write latency includes the time until the write is durable', async () => {
   const upkeep = async () => {};
   const volume = { kind: 'faulty', name: 'slow', files, upkeepDue: false, upkeep, close } as const;
   const db = new Database(new LocalBackend(volume, Store.open({ files })), 'utf8');
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(1);
+  onTestFinished(() => clock.mockRestore());
   const full = db.put('a', '1');
   await db.put('b', '2', { sync: 'none' });
-  await pause(40);
+  clock.mockReturnValue(41);
   expect((await db.properties()).latencies.write.count).toBe(1);
   files.completeSync();
   await full;
   const { write } = (await db.properties()).latencies;
   expect(write.count).toBe(2);
-  expect(write.maxUs).toBeGreaterThanOrEqual(39_000);
+  expect(write.maxUs).toBe(40_000);
   await db.close();
 });
 
@@ -82,9 +82,8 @@ test('a flush in many slices counts once', async () => {
   const puts = Array.from({ length: 5000 }, (_, i) => `key ${i}`);
   await db.batch(puts.map((key) => ({ type: 'put' as const, key, value: 'x'.repeat(20) })));
   await db.put('one more', 'finds the memtable full');
-  for (let i = 0; i < 2000 && (await db.stats()).flushes === 0; i++) await pause(1);
-  await pause(5);
-  const { flushes, latencies } = await db.properties();
-  expect([flushes, latencies.flush.count]).toEqual([1, 1]);
+  await expect
+    .poll(() => db.properties())
+    .toMatchObject({ flushes: 1, latencies: { flush: { count: 1 } } });
   await db.close();
 });

@@ -169,13 +169,6 @@ test('a page of large values is released, and the next page is correct', async (
   await db.close();
 });
 
-/** `'ok'`, the error's code, or that there was no answer. */
-const answerOf = (promise: Promise<unknown>) =>
-  Promise.race([
-    codeOf(promise).then((code) => code ?? 'ok'),
-    pause(2000).then(() => 'no answer in 2 s'),
-  ]);
-
 test('an empty synced write resolves after an unsynced write', async () => {
   for (const durability of ['at-once', 'manual'] as const) {
     const { files, db } = onDisk({ durability });
@@ -188,7 +181,7 @@ test('an empty synced write resolves after an unsynced write', async () => {
     for (const sync of ['none', 'normal'] as const)
       for (const [name, write] of Object.entries(empty)) {
         await db.put('a', '1', { sync });
-        expect(await answerOf(write()), name).toBe('ok');
+        expect(await codeOf(write()), name).toBeUndefined();
         const { durableSequence, lastSequence } = await db.stats();
         expect(durableSequence, 'it has synced what was before it').toBe(lastSequence);
       }
@@ -203,12 +196,12 @@ test('a compaction is rejected when the file system fails', async () => {
   await db.put('a', '1');
   await db.flush();
   clearInterval(disk);
-  const compact = answerOf(db.compact());
+  const compact = codeOf(db.compact());
   await pause();
   failForGood(files);
   expect(await compact).toBe('FERRIS_NO_SPACE');
-  expect(await answerOf(db.compact())).toBe('FERRIS_NO_SPACE');
-  expect(await answerOf(db.close())).toBe('FERRIS_NO_SPACE');
+  expect(await codeOf(db.compact())).toBe('FERRIS_NO_SPACE');
+  expect(await codeOf(db.close())).toBe('FERRIS_NO_SPACE');
 });
 
 test('an import is rejected when the file system fails at its start or end', async () => {
@@ -216,7 +209,7 @@ test('an import is rejected when the file system fails at its start or end', asy
   await source.put('a', '1');
   for (const syncs of [0, 1, 2]) {
     const { files, db } = onDisk({ durability: 'manual' });
-    const imported = answerOf(db.import(source.export()));
+    const imported = codeOf(db.import(source.export()));
     for (let i = 0; i < syncs; i++) {
       await pause(5);
       files.completeSync();
@@ -224,7 +217,7 @@ test('an import is rejected when the file system fails at its start or end', asy
     await pause(5);
     failForGood(files);
     expect(await imported, `after ${syncs} syncs`).toBe('FERRIS_NO_SPACE');
-    expect(await answerOf(db.close())).toBe('FERRIS_NO_SPACE');
+    expect(await codeOf(db.close())).toBe('FERRIS_NO_SPACE');
   }
   await source.close();
 });
@@ -248,8 +241,7 @@ test('close abandons a compaction, and the next open restarts it', async () => {
   const { options, tables } = await closedInDebt();
   const again = await open(options);
   expect((await again.stats()).tables).toBe(tables);
-  for (let i = 0; i < 50 && (await again.stats()).tables === tables; i++) await pause();
-  expect((await again.stats()).tables).toBeLessThan(tables);
+  await expect.poll(async () => (await again.stats()).tables).toBeLessThan(tables);
   expect(await again.scan().all()).toHaveLength(41);
   await again.close();
 });

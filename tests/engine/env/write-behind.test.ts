@@ -1,10 +1,13 @@
 import { runInNewContext } from 'node:vm';
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FerrisError } from '../../../engine/base/errors.ts';
 import { type Job, type QueuedFile, WriteBehind } from '../../../engine/env/idb/write-behind.ts';
 
 const toError = (error: unknown) => new FerrisError('FERRIS_IO', String(error), {}, error);
-const settled = () => new Promise((resolve) => setTimeout(resolve, 30));
+const settled = () => vi.advanceTimersByTimeAsync(30);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
 
 function fileOf(id: number, size: number) {
   return {

@@ -124,15 +124,14 @@ test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ pag
   await expect(lab.getByRole('alert')).toContainText('Stopped');
 
   const editor = lab.getByRole('textbox', { name: 'SQL statement' });
-  const endless = `SELECT count(*) FROM ${Array(9)
-    .fill('orders')
-    .map((name, i) => `${name} t${i}`)}`;
-  await editor.fill(`DELETE FROM orders WHERE id > 25; ${endless}`);
+  // The second statement reads enough keys to report progress, which shows that the DELETE is done.
+  await editor.fill(`DELETE FROM orders WHERE id > 25;
+    SELECT (SELECT sum(id * a.id * b.id) FROM orders) FROM orders a, orders b LIMIT 100;
+    SELECT count(*) FROM ${Array.from({ length: 9 }, (_, i) => `orders t${i}`)}`);
   let workerCount = 0;
   page.on('worker', () => workerCount++);
   await buttonOf(lab, 'Run').click();
-  // The DELETE takes milliseconds, and the page gets no sign of its end.
-  await page.waitForTimeout(2_000);
+  await expect(lab).toContainText('keys read…', SLOW);
   await buttonOf(lab, 'Stop').click();
   await expect(captionOf(lab)).toContainText('The statement is stopped');
 

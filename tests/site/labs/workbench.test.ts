@@ -1,10 +1,8 @@
 // Tests the workbench: its controls match the engine's options, its load generator follows its
 // settings, and its worker carries out the button commands, here on in-memory storage.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
-  type Files,
-  type FilesSource,
   Histogram,
   isFerrisError,
   memoryFiles,
@@ -35,7 +33,7 @@ import {
 } from '../../../src/labs/workbench/options.ts';
 import { Pace } from '../../../src/labs/workbench/pace.ts';
 import { pointOf, withPoint } from '../../../src/labs/workbench/points.ts';
-import type { Message, Reading } from '../../../src/labs/workbench/protocol.ts';
+import type { Reading } from '../../../src/labs/workbench/protocol.ts';
 import {
   isValueOf,
   keyOf,
@@ -54,23 +52,13 @@ import {
 
 useDeflate();
 
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-
-async function until(done: () => boolean): Promise<void> {
-  for (let i = 0; i < 4000 && !done(); i++) await pause(5);
-  expect(done()).toBe(true);
-}
-
-async function emptyStore(): Promise<{ store: Store; files: Files }> {
-  const { files } = await memoryFiles().mount();
-  return { store: Store.open({ files }), files };
-}
+const emptyStore = async () => Store.open({ files: (await memoryFiles().mount()).files });
 
 const controls = GROUPS.flatMap((group) => group.controls);
 
 /** What the engine says of one option set alone, and of those it must keep company with. */
 async function codeOf(options: TuningOptions): Promise<string | undefined> {
-  const { store } = await emptyStore();
+  const store = await emptyStore();
   try {
     store.setOptions(options);
     return undefined;
@@ -81,7 +69,7 @@ async function codeOf(options: TuningOptions): Promise<string | undefined> {
 }
 
 test('every option that can be changed has a control, with the default of the engine', async () => {
-  const { store } = await emptyStore();
+  const store = await emptyStore();
   expect(controls.map(({ name }) => name).toSorted()).toEqual(
     Object.keys(store.options).toSorted(),
   );
@@ -222,39 +210,38 @@ test('histogram bars cover all latencies, starting at the clock resolution', () 
   expect(coarse[0]).toMatchObject({ label: 'under 0.13 ms', share: 5 / 6 });
 });
 
-interface Bench {
-  readonly host: Host;
-  readonly readings: Reading[];
-  readonly ended: string[];
-  readonly source: FilesSource;
-}
-
 const LOAD: LoadSettings = {
   ...LOAD_DEFAULT,
   mix: { put: 40, get: 40, scan: 10, delete: 10 },
   keys: 2000,
 };
+const PUTS: LoadSettings = { ...LOAD, mix: { put: 1, get: 0, scan: 0, delete: 0 } };
 const SMALL = { memtableBytes: 16 << 10, levelBytes: 64 << 10, tableBytes: 16 << 10 };
 
-async function bench(tuning: TuningOptions = { ...START_TUNING, ...SMALL }): Promise<Bench> {
-  const source = memoryFiles('workbench');
+/** Opens a host that takes a reading only when the test advances its interval timer. */
+async function bench(files = memoryFiles(), tuning: TuningOptions = { ...START_TUNING, ...SMALL }) {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
   const readings: Reading[] = [];
   const ended: string[] = [];
   const host = new Host(
-    () => source,
-    (message: Message) => {
+    () => files,
+    (message) => {
       if ('reading' in message) readings.push(message.reading);
       else if ('loadEnded' in message) ended.push(message.loadEnded);
     },
   );
-  const opened = await host.calls.open({
-    name: 'workbench',
-    opening: START_OPENING,
-    tuning,
-    readingMs: 10,
-  });
-  expect(opened).toMatchObject({ kind: 'memory', records: 0 });
-  return { host, readings, ended, source };
+  const request = { name: 'workbench', opening: START_OPENING, tuning, readingMs: 1 };
+  expect(await host.calls.open(request)).toMatchObject({ kind: 'memory', records: 0 });
+  /** Returns the last of `count` readings. The workload runs between them. */
+  const read = async (count = 1): Promise<Reading> => {
+    await vi.advanceTimersByTimeAsync(count);
+    return readings.at(-1)!;
+  };
+  const until = async (isDone: (reading: Reading) => boolean): Promise<void> => {
+    while (!isDone(await read()));
+  };
+  return { host, readings, ended, read, until };
 }
 
 const doneIn = ({ totals }: Reading) =>
@@ -263,9 +250,9 @@ const doneIn = ({ totals }: Reading) =>
 test('a workload runs with correct results and appears in the levels and charts', {
   tags: 'extended',
 }, async () => {
-  const { host, readings, ended } = await bench();
+  const { host, readings, ended, until } = await bench();
   await host.calls.startLoad(LOAD);
-  await until(() => (readings.at(-1)?.properties.compactions ?? 0) > 1);
+  await until(({ properties }) => properties.compactions > 1);
   const last = readings.at(-1)!;
   expect(ended).toEqual([]);
   expect(last).toMatchObject({ state: 'running', wrongAnswers: 0 });
@@ -289,68 +276,62 @@ test('a workload runs with correct results and appears in the levels and charts'
 });
 
 test('pause, hide, resume, change and end', async () => {
-  const { host, readings } = await bench();
+  const { host, read, until } = await bench();
   await host.calls.startLoad(LOAD);
-  await until(() => readings.length > 2);
+  await until((reading) => doneIn(reading) > 0);
   await host.calls.pauseLoad();
-  await pause(50);
-  const before = doneIn(readings.at(-1)!);
-  await pause(50);
-  expect(doneIn(readings.at(-1)!)).toBe(before);
-  expect(readings.at(-1)?.state).toBe('paused');
+  // Each client may still finish the operation that it has started.
+  const doneMax = doneIn(await read()) + LOAD.clients;
+  const paused = await read(20);
+  expect(doneIn(paused)).toBeLessThanOrEqual(doneMax);
+  expect(paused.state).toBe('paused');
   await host.calls.hide(true);
-  const count = readings.length;
   await host.calls.resumeLoad();
-  await pause(50);
-  expect(readings).toHaveLength(count);
+  expect(await read(20)).toBe(paused);
   await host.calls.hide(false);
-  await until(() => doneIn(readings.at(-1)!) > before);
+  await until((reading) => doneIn(reading) > doneMax);
   await host.calls.changeLoad({ ...LOAD, mix: { put: 0, get: 1, scan: 0, delete: 0 }, clients: 2 });
-  await pause(50);
-  const puts = readings.at(-1)!.totals.put.count;
-  const gets = readings.at(-1)!.totals.get.count;
-  await until(() => readings.at(-1)!.totals.get.count > gets);
-  expect(readings.at(-1)!.totals.put.count).toBe(puts);
+  const { put, get } = (await read()).totals;
+  await until(({ totals }) => totals.get.count > get.count + 10 * LOAD.clients);
+  expect((await read()).totals.put.count).toBeLessThanOrEqual(put.count + LOAD.clients);
   await host.calls.endLoad();
-  await until(() => readings.at(-1)?.state === 'none');
+  expect((await read()).state).toBe('none');
   await host.calls.close();
 });
 
-test('a target rate is kept', { tags: 'extended' }, async () => {
-  const { host, readings } = await bench();
-  await host.calls.startLoad({ ...LOAD, rate: 500, mix: { put: 1, get: 0, scan: 0, delete: 0 } });
-  await pause(1000);
-  const done = doneIn(readings.at(-1)!);
-  expect(done).toBeGreaterThan(100);
-  expect(done).toBeLessThanOrEqual(700);
+test('a target rate is kept', async () => {
+  const { host, read, until } = await bench();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  await host.calls.startLoad({ ...PUTS, rate: 500 });
+  clock.mockReturnValue(999);
+  // One more operation starts with the generator, before the host resumes it and resets its pace.
+  await until((reading) => doneIn(reading) > 500);
+  expect(doneIn(await read(20))).toBe(501);
   await host.calls.close();
 });
 
 test('a crash under load loses no acknowledged write, and the workload continues', async () => {
-  const { host, readings, ended } = await bench();
+  const { host, ended, read, until } = await bench();
   await host.calls.startLoad(LOAD);
-  await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
+  await until(({ properties }) => properties.flushes > 0);
   const { written, recovered, logs } = await host.calls.crash();
   expect(written).toBeGreaterThan(0);
   expect(recovered).toBe(written);
   expect(logs.length).toBeGreaterThan(0);
-  const seen = readings.length;
-  await until(() => readings.length > seen + 3);
-  expect(readings.at(-1)).toMatchObject({ state: 'running', wrongAnswers: 0 });
-  expect(doneIn(readings.at(-1)!)).toBeGreaterThan(0);
+  await until((reading) => doneIn(reading) > 100);
+  expect(await read()).toMatchObject({ state: 'running', wrongAnswers: 0 });
   expect(ended).toEqual([]);
   await host.calls.close();
 });
 
 test('the remaining buttons work', async () => {
-  const { host, readings } = await bench();
+  const { host, until } = await bench();
   await host.calls.startLoad({ ...LOAD, rate: 2000 });
-  await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
+  await until(({ properties }) => properties.flushes > 0);
   await host.calls.takeSnapshot();
   await host.calls.holdScan();
-  await until(
-    () => readings.at(-1)?.heldScans === 1 && readings.at(-1)?.properties.snapshots === 1,
-  );
+  await until(({ heldScans, properties }) => heldScans === 1 && properties.snapshots === 1);
   await host.calls.flush();
   await host.calls.compact();
   expect((await host.calls.verify()).valid).toBe(true);
@@ -358,12 +339,10 @@ test('the remaining buttons work', async () => {
   expect((await host.calls.export()).size).toBeGreaterThan(10_000);
   await host.calls.releaseSnapshots();
   await host.calls.releaseScans();
-  await until(
-    () => readings.at(-1)?.heldScans === 0 && readings.at(-1)?.properties.snapshots === 0,
-  );
+  await until(({ heldScans, properties }) => heldScans === 0 && properties.snapshots === 0);
   const opened = await host.calls.reopen({ ...START_OPENING, blockCacheBytes: 12_345_678 });
   expect(opened.tuning).toMatchObject(SMALL);
-  await until(() => readings.at(-1)?.properties.blockCache.capacityBytes === 12_345_678);
+  await until(({ properties }) => properties.blockCache.capacityBytes === 12_345_678);
   await host.calls.destroy();
   await expect(host.calls.flush()).rejects.toThrow('Open it first');
 });
@@ -377,16 +356,11 @@ test('an option out of range is refused, with its code, and nothing changes', as
 });
 
 test('a failing workload reports the reason once and stops', async () => {
-  const source = memoryFiles('full', { capacityBytes: 300_000 });
-  const ended: string[] = [];
-  const host = new Host(
-    () => source,
-    (message) => 'loadEnded' in message && ended.push(message.loadEnded),
-  );
-  await host.calls.open({ name: 'full', opening: START_OPENING, tuning: {}, readingMs: 10 });
-  await host.calls.startLoad({ ...LOAD, mix: { put: 1, get: 0, scan: 0, delete: 0 } });
+  const files = memoryFiles('full', { capacityBytes: 300_000 });
+  const { host, ended, read, until } = await bench(files, {});
+  await host.calls.startLoad(PUTS);
   await until(() => ended.length > 0);
-  await pause(50);
+  expect((await read(20)).state).toBe('none');
   expect(ended).toHaveLength(1);
   expect(ended[0]).toContain('FERRIS_NO_SPACE');
   await host.calls.close().catch(() => {});

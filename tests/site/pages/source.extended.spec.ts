@@ -10,6 +10,9 @@ test('a listing leads to its file, which links to other files and back to the ch
   await page.goto('distribution/election/');
   const listing = page.locator('[data-listing-symbol="decideVote"]');
   await expect(listing).toContainText("return 'voted already'");
+  // The link cancels this download, as it can any script that the page loads when it is idle.
+  await page.route('**/pending.js', () => {});
+  await page.evaluate("void import('./pending.js').catch(() => {})");
   await listing.getByRole('link', { name: 'engine/raft/candidate.ts' }).click();
   await expect(page.locator('.line', { hasText: 'function decideVote' })).toBeInViewport();
   expect(await overflowPx(page)).toBe(0);

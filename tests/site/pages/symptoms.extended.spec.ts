@@ -55,6 +55,5 @@ for (const [id, name] of NAME_BY_FIGURE)
     const isTall = id === 'sql-lab';
     await expect(figure.locator('.figure-stage')).toBeInViewport({ ratio: isTall ? 0 : 0.8 });
     await expect(captionOf(figure)).toBeInViewport();
-    // Leaving the home page cancels the downloads of its figure.
-    expect(trouble.filter((line) => !line.includes('ERR_ABORTED'))).toEqual([]);
+    expect(trouble).toEqual([]);
   });

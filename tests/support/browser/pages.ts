@@ -10,7 +10,7 @@ import { base, outDir } from '../../../src/site/address.mjs';
 export interface BuiltPage {
   /** Address relative to the base path: '' for the home page, 'tutorials/files/' for another. */
   path: string;
-  /** The page as a file name: 'home', 'tutorials-files'. */
+  /** The page in a test's title: 'home', 'tutorials/files'. */
   name: string;
   hasFigures: boolean;
 }
@@ -18,7 +18,7 @@ export interface BuiltPage {
 export const THEMES = ['dark', 'light'] as const;
 export type Theme = (typeof THEMES)[number];
 
-/** Every page except 404.html and the source files (source.spec.ts), sorted by path. */
+/** Every page except 404.html and the source files (source.extended.spec.ts), sorted by path. */
 export function builtPages(): BuiltPage[] {
   if (!existsSync(outDir)) throw new Error(`There is no ${outDir}/: run npm run build first.`);
   return readdirSync(outDir, { recursive: true })
@@ -28,7 +28,7 @@ export function builtPages(): BuiltPage[] {
     .sort()
     .map((path) => ({
       path,
-      name: path.replace(/\/$/, '').replaceAll('/', '-') || 'home',
+      name: path.replace(/\/$/, '') || 'home',
       hasFigures: /\sdata-figure[=\s>]/.test(
         readFileSync(join(outDir, path, 'index.html'), 'utf8'),
       ),
@@ -69,7 +69,9 @@ export function watchForTrouble(page: Page): string[] {
   });
   page.on('pageerror', (error) => trouble.push(`exception: ${error.message}`));
   page.on('requestfailed', (request) => {
-    trouble.push(`request: ${request.url()} ${request.failure()?.errorText ?? 'failed'}`);
+    const reason = request.failure()?.errorText ?? 'failed';
+    // Following a link cancels the downloads that the previous page still has in flight.
+    if (reason !== 'net::ERR_ABORTED') trouble.push(`request: ${request.url()} ${reason}`);
   });
   page.on('response', (response) => {
     if (response.status() >= 400) trouble.push(`request: ${response.url()} ${response.status()}`);

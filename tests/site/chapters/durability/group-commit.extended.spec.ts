@@ -85,15 +85,14 @@ test('a sweep measured in a worker matches the numbers from the build', async ({
 test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const plot = await startSweep(page, 'latency-against-group');
-  // A worker that is slow to arrive, so that there is time to cancel.
-  await page.route(/sweep-worker/, async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 1000));
-    await route.continue();
-  });
+  // The worker's script arrives only after the sweep has been canceled.
+  const canceled = Promise.withResolvers<void>();
+  await page.route(/sweep-worker/, (route) => canceled.promise.then(() => route.continue()));
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await press(plot.getByRole('button', { name: 'Cancel' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'cancelled');
   await expect(plot.getByRole('status')).toContainText('Canceled after');
+  canceled.resolve();
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
 });
