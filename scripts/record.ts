@@ -1,4 +1,4 @@
-// npm run record -- [FILTER ...] [VITEST OPTIONS]
+// npm run record -- [FILTER ...] [-t TITLE]
 //
 // Updates the recorded files by running every test file that imports tests/support/golden.ts, and
 // lists the changes. The released share links are checked first, because new recordings would
@@ -6,9 +6,10 @@
 
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
-import { type CliOptions, parseCLI, startVitest } from 'vitest/node';
+import { parseArgs } from 'node:util';
+import { type CliOptions, startVitest } from 'vitest/node';
 
-const USAGE = `Usage: npm run record -- [FILTER ...] [VITEST OPTIONS]
+const USAGE = `Usage: npm run record -- [FILTER ...] [-t TITLE]
 
 Updates content/recorded/, tests/fixtures/golden/ and the locations of the source pages.
 A filter, such as tests/engine/raft or -t tree/compaction, limits the tests that record.`;
@@ -85,14 +86,20 @@ async function record(filters: string[], options: CliOptions): Promise<boolean> 
   return mutantsApply && testsPass && locations.status === 0;
 }
 
-async function main(args: string[]): Promise<boolean> {
-  if (args.includes('--help') || args.includes('-h')) {
+async function main(): Promise<boolean> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      testNamePattern: { type: 'string', short: 't' },
+      help: { type: 'boolean', short: 'h' },
+    },
+  });
+  if (values.help) {
     console.log(`${USAGE}\n\n${NOT_RECORDED}`);
     return true;
   }
-  const { filter, options } = parseCLI(['vitest', 'run', ...args]);
   const before = readRecorded();
-  const succeeded = await record(filter, options);
+  const succeeded = await record(positionals, values);
   const changed = [...readRecorded()].filter(([path, text]) => text !== before.get(path));
   if (changed.length === 0) console.log('No recorded file changed.');
   else console.log('These files changed. Review them, and the text around each changed number:');
@@ -102,8 +109,10 @@ async function main(args: string[]): Promise<boolean> {
 }
 
 try {
-  process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
+  process.exitCode = (await main()) ? 0 : 1;
 } catch (error) {
-  console.error(`${(error as Error).message}\n\n${USAGE}`);
+  console.error(
+    `${(error as Error).message.replace(/ To specify a positional.*/, '')}\n\n${USAGE}`,
+  );
   process.exitCode = 1;
 }
