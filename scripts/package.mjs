@@ -12,7 +12,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { target } from '../src/build/target.mjs';
-import { hasDependencies, npmInstall } from './toolchain.mjs';
+import { deferTools, hasDependencies, npmInstall } from './toolchain.mjs';
 
 // `npm pack` does not install dependencies, and the nested npm would inherit its --dry-run.
 if (!hasDependencies('package.json')) npmInstall('--ignore-scripts --no-dry-run --no-global');
@@ -196,8 +196,4 @@ await bundle({ 'ferrisdb-worker': './engine/api/worker.js' });
 writeLicenses();
 
 const isInstalling = ['ci', 'install'].includes(process.env.npm_command);
-if (isInstalling && !hasDependencies('src/package.json'))
-  console.error(
-    'The first npm script that you run, such as `npm start` or `npm test`, installs the remaining\n' +
-      'development tools. To use `npx vitest` or `npx node` before that, run `npm run setup`.',
-  );
+if (isInstalling && !hasDependencies('src/package.json')) deferTools();

@@ -6,7 +6,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { isatty } from 'node:tty';
@@ -101,4 +101,20 @@ export function ensureToolchain() {
     runShell(`npm rebuild --ignore-scripts ${ALL_WORKSPACES} --loglevel=error`);
   process.env.PATH = join(MODULES, '.bin') + delimiter + process.env.PATH;
   return findNode();
+}
+
+/**
+ * Makes `npx vitest` use the launcher until the real command replaces this one. Otherwise npx would
+ * download another Vitest, which cannot load the configuration.
+ */
+export function deferTools() {
+  const command = `node "${join(ROOT, 'scripts/run.mjs')}" node_modules/vitest/vitest.mjs`;
+  const path = join(MODULES, '.bin/vitest');
+  if (!lstatSync(path, { throwIfNoEntry: false })) {
+    mkdirSync(join(MODULES, '.bin'), { recursive: true });
+    writeFileSync(path, `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
+    if (process.platform === 'win32')
+      writeFileSync(`${path}.cmd`, `@${command} %* && exit /b 0 || exit /b 1\r\n`);
+  }
+  console.error('`npm run setup`, `npm start` or `npm test` installs the remaining tools.');
 }

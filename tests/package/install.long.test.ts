@@ -1,49 +1,51 @@
-// Installs the package from a clone and from a git URL, both of which build it from source.
+// Runs the documented installations, which build the package from source, with each version of npm.
 
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { codeBlocks } from '../support/code-blocks.ts';
-import { emptyFolder, expectBundle, expectToWork, install, TIMEOUT_MS } from './installation.ts';
+import { freshClone, withNpm } from './clone.ts';
+import { emptyFolder, expectBundle, expectToWork, TIMEOUT_MS } from './installation.ts';
 import { ROOT, run } from './project.ts';
 
-/** Copies the working tree, including uncommitted changes, into a new directory. */
-function copyWorkingTree(name: string): string {
-  const clone = join(emptyFolder(), name);
-  const listed = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], ROOT);
-  for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
-    cpSync(join(ROOT, path), join(clone, path));
-  return clone;
+/** Returns the code blocks of a page, starting at the first that contains the text. */
+function blocksFrom(page: string, text: string): string[] {
+  const blocks = codeBlocks(readFileSync(join(ROOT, page), 'utf8')).map(({ code }) => code);
+  return blocks.slice(blocks.findIndex((code) => code.includes(text)));
 }
 
-test.skipIf(!existsSync(join(ROOT, '.git')) || process.platform === 'win32')(
-  'the README’s installation commands and example work in a fresh clone',
-  { timeout: TIMEOUT_MS },
-  () => {
-    const blocks = codeBlocks(readFileSync(join(ROOT, 'README.md'), 'utf8'));
-    const start = blocks.findIndex(({ code }) => code.includes('npm pack'));
-    const [commands, program, output] = blocks.slice(start).map(({ code }) => code);
-    const clone = copyWorkingTree('fresh');
-    run('sh', ['-ec', commands!], clone);
+const OPTIONS = { timeout: TIMEOUT_MS, skip: !existsSync(join(ROOT, '.git')) };
+
+describe.each([10, 11, 12] as const)('npm %i', OPTIONS, (major) => {
+  test.skipIf(process.platform === 'win32')('runs the README’s commands and example', () => {
+    const [commands, program, output] = blocksFrom('README.md', 'npm pack');
+    const [clone, env] = [freshClone(), withNpm(major)];
+    run('sh', ['-ec', commands!], clone, env);
     const shop = join(clone, '../shop');
     writeFileSync(join(shop, 'orders.mjs'), program!);
-    expect(run(process.execPath, ['orders.mjs'], shop)).toBe(output);
-  },
-);
+    expect(run('node', ['orders.mjs'], shop, env)).toBe(output);
+  });
 
-test.skipIf(!existsSync(join(ROOT, '.git')))(
-  'installs from a git URL',
-  { timeout: TIMEOUT_MS },
-  () => {
-    const clone = copyWorkingTree('clone');
+  test('installs from a Git URL', () => {
+    const clone = freshClone();
     const git = (...args: string[]) =>
       run('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...args], clone);
     git('init', '--quiet');
     git('add', '--all');
     git('commit', '--quiet', '--message', 'all');
-    const folder = install(`git+${pathToFileURL(clone)}`);
+    const remote = emptyFolder(); // a path without a space
+    git('clone', '--quiet', '--bare', '.', remote);
+
+    const [command] = blocksFrom('content/docs/start/installation.mdx', 'git+');
+    const [npm, ...args] = command!
+      .trim()
+      .replace(/https:\S+/, pathToFileURL(remote).href)
+      .split(' ');
+    const folder = emptyFolder();
+    writeFileSync(join(folder, 'package.json'), '{"private":true}');
+    run(npm!, args, folder, withNpm(major));
     expectToWork(folder);
     expectBundle(folder);
-  },
-);
+  });
+});
