@@ -24,7 +24,8 @@ test('a link whose run is unchanged opens', () => {
   const opened = decodeLink(CRASH, world);
   if (!opened.ok) throw new Error(opened.refusal.message);
   expect(opened.shared.history.version, 'shared again, it is a link of today').toBe(world.version);
-  expect(run(world, opened.shared.history).hash).toBe(CRASH_HASH);
+  const remedy = 'the figure world-3 changed; restore its run, or see engine/sim/behavior.ts';
+  expect(run(world, opened.shared.history).hash, remedy).toBe(CRASH_HASH);
 });
 
 test('a link whose run has changed is refused with an explanation', () => {
