@@ -86,13 +86,14 @@ test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const plot = await startSweep(page, 'latency-against-group');
   // The worker's script arrives only after the sweep has been canceled.
-  const canceled = Promise.withResolvers<void>();
-  await page.route(/sweep-worker/, (route) => canceled.promise.then(() => route.continue()));
+  let release = () => {};
+  const canceled = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/sweep-worker/, (route) => canceled.then(() => route.continue()));
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await press(plot.getByRole('button', { name: 'Cancel' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'cancelled');
   await expect(plot.getByRole('status')).toContainText('Canceled after');
-  canceled.resolve();
+  release();
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
 });
