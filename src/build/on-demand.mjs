@@ -3,25 +3,41 @@
 
 import { execFile } from 'node:child_process';
 import { createReadStream } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { relative } from 'node:path';
 import { promisify } from 'node:util';
 
 const LIBRARY = /\/(ferrisdb[\w-]*\.js)(\?|$)/;
 const TYPES = /\/ferrisdb\.d\.ts$/;
 const REFERENCE = /\/reference\/(api|drizzle|kysely|level|sql-api|sql-load)\//;
+const REFERENCE_INPUT = /^(cli|engine|package|src[\\/]build)[\\/]/;
 
 /**
- * Shown if the reference is not ready within `WAIT_MS`. A request cannot simply wait, because new
- * content reloads the open page, which would cancel the navigation.
+ * The response to a navigation while the reference is out of date. The navigation must not start the
+ * generation itself, because new content reloads the open page, which would cancel the navigation.
  */
 const NOTICE = `<!doctype html><meta name="color-scheme" content="light dark">
 <meta name="viewport" content="width=device-width"><title>API reference</title>
-<p style="margin: 2rem; font: 1.125rem sans-serif">Generating the API reference. It opens in a few seconds.`;
-const WAIT_MS = 1500;
+<p style="margin: 2rem; font: 1.125rem sans-serif">Generating the API reference. It opens in a few seconds.
+<script type="module">
+  if ((await fetch(location.href)).status < 500) location.reload();
+  else document.querySelector('p').textContent = 'Could not generate the API reference. See the server log.';
+</script>`;
 
 /** @param {string} part */
 export const prebuild = (part) =>
   promisify(execFile)(process.execPath, ['src/build/prebuild.mjs', part]);
+
+/**
+ * Astro's own invalidation is lost if it occurs while a page is loading the content. The server
+ * would then keep its previous list of pages, and respond to the new ones with 404.
+ * @param {import('vite').ViteDevServer} server
+ */
+function invalidateContent(server) {
+  for (const { moduleGraph } of Object.values(server.environments)) {
+    const content = moduleGraph.getModuleById('\0astro:data-layer-content');
+    if (content) moduleGraph.invalidateModule(content);
+  }
+}
 
 /** @returns {import('astro').AstroIntegration} */
 export function onDemand() {
@@ -29,12 +45,19 @@ export function onDemand() {
     name: 'on-demand',
     hooks: {
       'astro:server:setup': ({ server, refreshContent }) => {
+        let inputVersion = 0;
+        let generatedVersion;
         let generation;
-        const isReferenceReady = () => {
-          generation ??= prebuild('reference')
-            .then(() => refreshContent({}))
-            .finally(() => (generation = undefined));
-          return Promise.race([generation.then(() => true), sleep(WAIT_MS, false)]);
+        server.watcher.on('all', (event, path) => {
+          const isDeletedPage = event === 'unlink' && path.endsWith('.md');
+          if (isDeletedPage || REFERENCE_INPUT.test(relative('.', path))) inputVersion++;
+        });
+        const generateReference = async () => {
+          const version = inputVersion;
+          await prebuild('reference');
+          await refreshContent({});
+          invalidateContent(server);
+          generatedVersion = version;
         };
         const handle = async ({ url, headers }, response, next) => {
           const library = LIBRARY.exec(url)?.[1];
@@ -45,9 +68,11 @@ export function onDemand() {
             return createReadStream(`public/${library}`).on('error', next).pipe(response);
           }
           if (TYPES.test(url)) await prebuild('types');
-          const isPrefetch = 'sec-purpose' in headers;
-          if (!REFERENCE.test(url) || (!isPrefetch && (await isReferenceReady()))) return next();
-          response.writeHead(503, { 'Content-Type': 'text/html', Refresh: '0' }).end(NOTICE);
+          if (!REFERENCE.test(url) || generatedVersion === inputVersion) return next();
+          if (headers.accept?.includes('text/html'))
+            return response.writeHead(503, { 'Content-Type': 'text/html' }).end(NOTICE);
+          await (generation ??= generateReference().finally(() => (generation = undefined)));
+          next();
         };
         server.middlewares.use((request, response, next) =>
           handle(request, response, next).catch(next),

@@ -2,58 +2,33 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
 import { testLaunchOptions } from '../../scripts/browsers.mjs';
 import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
+import { freshClone, withNpm } from '../package/clone.ts';
+import { run } from '../package/project.ts';
 
 const TIMEOUT_MS = 900_000;
-/** The npm that comes with Node 20.19. Unlike npm 11, it needs help to link the pinned Node. */
-const NPM = 'npx --yes npm@10.8.2';
 const IS_WINDOWS = process.platform === 'win32';
 
-/** Copies the working tree, including uncommitted changes, to a path that contains a space. */
-function freshClone(): string {
-  const clone = realpathSync.native(mkdtempSync(join(tmpdir(), 'ferrisdb clone ')));
-  onTestFinished(() => rmSync(clone, { recursive: true, maxRetries: 10 }), TIMEOUT_MS);
-  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-  for (const path of execFileSync('git', list, { encoding: 'utf8' }).split('\0'))
-    if (existsSync(path)) cpSync(path, join(clone, path));
-  return clone;
-}
-
-/** Returns the environment without what npm and Vitest added to it, such as the pinned Node. */
-function readersEnvironment(): NodeJS.ProcessEnv {
-  const added = /^(npm_|INIT_CWD$|VITEST|NODE_ENV$|BASE_|PATH$)/i;
-  const kept = Object.entries(process.env).filter(([name]) => !added.test(name));
-  const path = process.env['PATH']!.split(delimiter).filter((dir) => !dir.includes('node_modules'));
-  return { ...Object.fromEntries(kept), PATH: path.join(delimiter) };
-}
-
-/** Starts the server and waits until it listens. It is killed when the test finishes. */
-async function npmStart(cwd: string, port: number): Promise<void> {
+/** Starts the server and returns its address. The server is killed when the test finishes. */
+async function npmStart(cwd: string, env: NodeJS.ProcessEnv): Promise<string> {
+  const [port] = await freePorts(1);
   // Without --ignore-lock, Astro may move itself to the background.
-  const child = spawn(`${NPM} start -- -- --ignore-lock --port ${port}`, {
+  const child = spawn(`npm start -- --ignore-lock --port ${port}`, {
     cwd,
-    env: readersEnvironment(),
+    env,
     shell: true,
     detached: !IS_WINDOWS, // creates a process group
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
   const closed = once(child, 'close');
-  onTestFinished(async () => {
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === 'fail') console.error(output);
     if (child.exitCode !== null) return;
     if (IS_WINDOWS) execFileSync('taskkill', ['/T', '/F', '/PID', `${child.pid}`]);
     else process.kill(-child.pid!, 'SIGKILL');
@@ -61,7 +36,14 @@ async function npmStart(cwd: string, port: number): Promise<void> {
   });
   const hasSettled = () => output.includes('localhost:') || child.exitCode !== null;
   await expect.poll(hasSettled, { timeout: TIMEOUT_MS, interval: 500 }).toBe(true);
-  expect(child.exitCode, output).toBe(null);
+  expect(child.exitCode).toBe(null);
+  return `http://localhost:${port}/ferrisdb/`;
+}
+
+async function expectPage(url: string, content: string): Promise<void> {
+  const response = await fetch(url);
+  expect(response.status, url).toBe(200);
+  expect(await response.text(), url).toContain(content);
 }
 
 /** Checks the generated reference, a worker, and that an engine edit reaches server and browser. */
@@ -70,6 +52,14 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS / 5);
+  // Vite saves a reload message from its startup for the first client, which could lose a click.
+  const firstClient = await browser.newPage();
+  const opened = firstClient.waitForEvent('websocket', { timeout: 0 });
+  await Promise.all([
+    opened.then((socket) => socket.waitForEvent('framereceived', { timeout: 0 })),
+    firstClient.goto(`${home}reference/errors/`, { waitUntil: 'commit', timeout: 0 }),
+  ]);
+  await firstClient.close();
   await page.goto(`${home}contribute/exercises/`);
   const exercise = page.locator('[data-exercise="exercises/encode-varint"]');
   await exercise.getByRole('button', { name: 'Run', exact: true }).click();
@@ -89,31 +79,38 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
   await second.goto(`${home}reference/errors/`);
   expect(await second.evaluate(inBrowser)).toContain('FERRIS_EDITED');
 
-  // This comes last, because generating the reference reloads every open page.
+  // With a cached reference, the new pages appear while the navigation could still be pending. They
+  // also reload the first page, which then reads the content while Astro replaces it.
+  const fillCache =
+    "import('./src/build/prebuild.mjs').then(({ prebuilt }) => prebuilt('reference'))";
+  execFileSync(process.execPath, ['-e', fillCache], { cwd: clone });
   await second.getByRole('link', { name: 'API reference', exact: true }).first().click();
   await second.locator('#nodefiles').waitFor();
 }
 
-test.skipIf(!existsSync('.git'))(
-  'npm start serves the site from a fresh clone, and leaves the lock file unchanged',
+test.skipIf(!existsSync('.git')).each([10, 11, 12] as const)(
+  'npm %i serves the site from a fresh clone, and leaves the lock file unchanged',
   { timeout: TIMEOUT_MS },
-  async () => {
+  async (major) => {
     const clone = freshClone();
-    const [port] = await freePorts(1);
-    await npmStart(clone, port!);
+    const home = await npmStart(clone, withNpm(major));
     expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(true);
-    for (const [path, content] of [
-      ['', 'data-figure='],
-      ['tree/compaction/', 'data-sweep='],
-      ['ferrisdb.js', 'FERRIS_LOCKED'],
-    ]) {
-      const response = await fetch(`http://localhost:${port}/ferrisdb/${path}`);
-      expect(response.status, path).toBe(200);
-      expect(await response.text(), path).toContain(content);
+    await expectPage(home, 'data-figure=');
+    // The remaining pages do not depend on the version of npm.
+    if (major === 10) {
+      await expectPage(`${home}tree/compaction/`, 'data-sweep=');
+      await expectPage(`${home}ferrisdb.js`, 'FERRIS_LOCKED');
+      await expectToWorkInBrowser(clone, home);
     }
-    await expectToWorkInBrowser(clone, `http://localhost:${port}/ferrisdb/`);
     const lockIn = (directory: string) =>
       readFileSync(join(directory, 'package-lock.json'), 'utf8');
     expect(lockIn(clone)).toBe(lockIn('.'));
   },
 );
+
+test.skipIf(!existsSync('.git'))('npx vitest works after npm ci', { timeout: TIMEOUT_MS }, () => {
+  const [clone, env] = [freshClone(), withNpm(11)];
+  run('npm', ['ci', '--no-audit'], clone, env);
+  const args = ['--no-install', 'vitest', 'run', 'tests/bench/options.test.ts'];
+  expect(run('npx', args, clone, env)).toContain('1 passed');
+});
