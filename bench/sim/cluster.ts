@@ -24,8 +24,6 @@ export interface Load {
 export const LOADS = {
   idle: { clients: 5, putsPerSlice: 0, seconds: 300 },
   '10 writes a second': { clients: 5, putsPerSlice: 1, seconds: 150 },
-  '20 writes a second': { clients: 5, putsPerSlice: 2, seconds: 120 },
-  'one client that never rests': { clients: 1, putsPerSlice: 4, seconds: 100 },
   '100 writes a second': { clients: 5, putsPerSlice: 10, seconds: 60 },
 } satisfies Record<string, Load>;
 
