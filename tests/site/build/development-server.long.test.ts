@@ -65,13 +65,14 @@ async function followResult(page: Page, query: string, target: string): Promise<
 }
 
 async function expectSearchToFollowEdit(page: Page, copy: string): Promise<void> {
+  // Discard the server's requests to reload, which could close the dialog at any time.
+  await page.routeWebSocket(/./, (socket) => socket.connectToServer().onMessage(() => {}));
   await page.goto('preface/');
   await followResult(page, 'deadlock', 'sql/locks/#the-wait-for-graph');
-  await page.goto('about:blank'); // the edit would reload an open page during the search
   fs.appendFileSync(join(copy, 'content/docs/preface.mdx'), "\n## A quokka's `log`\n\nText.\n");
   const preface = async () => (await page.request.get('preface/')).text();
   await expect.poll(preface, { timeout: STEP_TIMEOUT_MS }).toContain('quokka');
-  await page.goto('sql/locks/');
+  await page.reload();
   await followResult(page, 'quokka', 'preface/#a-quokkas-log');
 }
 
