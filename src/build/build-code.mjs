@@ -14,7 +14,7 @@ import { declarationsIn, findDeclaration, textOf } from '../kit/code/symbols.ts'
 import { scenariosIn } from '../kit/play/scenario.ts';
 import { engineWithout } from './engine-without.mjs';
 import { INSTRUMENTED_LIST, trialFiles } from './instrumented-files.mjs';
-import { target, treeshake } from './target.mjs';
+import { checks, target, treeshake } from './target.mjs';
 
 const SESSION = 'src/kit/code/session.ts';
 const COMPILER = 'src/kit/code/instrument.ts';
@@ -35,7 +35,7 @@ const { output } = await build({
   platform: 'browser',
   treeshake,
   transform: { target, define: { 'import.meta': '{}' } },
-  checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+  checks: { ...checks, ineffectiveDynamicImport: false },
   plugins: [
     engineWithout(),
     {

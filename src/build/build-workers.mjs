@@ -6,7 +6,7 @@ import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'vite';
 import { engineWithout } from './engine-without.mjs';
-import { target, treeshake } from './target.mjs';
+import { checks, target, treeshake } from './target.mjs';
 
 /**
  * Makes each worker import all of its chunks directly. The browser would otherwise discover them
@@ -29,7 +29,7 @@ await build({
   logLevel: 'warn',
   base: './',
   plugins: [engineWithout(), hoistImports],
-  worker: { format: 'es' },
+  worker: { format: 'es', rolldownOptions: { checks } },
   build: {
     target,
     assetsDir: '_astro',
@@ -38,7 +38,7 @@ await build({
     reportCompressedSize: false,
     rolldownOptions: {
       input: globSync(['src/{chapters,labs,workshop}/**/{,*-}worker.ts', 'engine/api/worker.ts']),
-      checks: { pluginTimings: false },
+      checks,
       treeshake,
     },
   },

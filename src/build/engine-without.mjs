@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
+import { checks } from './target.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The entry module for each import prefix. */
@@ -46,6 +47,7 @@ async function bundle(entry, name) {
   const mutant = MUTANTS.find((one) => one.name.replaceAll(' ', '-') === name);
   if (!mutant) throw new Error(`mutant "${name}" not found in mutants/engine`);
   const { output } = await build({
+    checks,
     input: join(root, entry),
     tsconfig: false,
     write: false,

@@ -8,3 +8,6 @@ export const target = ['safari16.4', 'ios16.4', 'chrome111', 'firefox121'];
 export const treeshake = {
   moduleSideEffects: [{ test: /[\\/]engine([\\/]|\.ts$)/, sideEffects: false }],
 };
+
+/** A warning fails the tests, so no bundle may warn merely because the machine is slow or busy. */
+export const checks = { bundlerTimings: false };
