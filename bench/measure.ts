@@ -48,7 +48,8 @@ export async function measure(
   for (const workload of plan.workloads) {
     const begin = (round: number, peer: string) =>
       onStep({ suite, sizes, workload: workload.name, round, peer });
-    const measured = await measureOne(planHost, workload, sizes, rounds, result.settings, begin);
+    const count = plan.rounds?.[workload.name] ?? rounds;
+    const measured = await measureOne(planHost, workload, sizes, count, result.settings, begin);
     result.workloads.push(measured);
   }
   for (const peer of peers) check(peer, 'finish', await host.call(peer, { name: 'finish', sizes }));

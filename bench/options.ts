@@ -3,8 +3,9 @@
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { OURS } from '../src/labs/benchmarks/compare.ts';
-import type { Sizes } from '../src/labs/benchmarks/results.ts';
+import { type Sizes, suiteKey } from '../src/labs/benchmarks/results.ts';
 import type { LongOptions } from './long.ts';
+import { README } from './summary.ts';
 import { PLANS, type Plan, WORKLOADS } from './workloads.ts';
 
 const LATEST = fileURLToPath(new URL('./results/latest.json', import.meta.url));
@@ -17,6 +18,9 @@ const SUITES: readonly Part[] = ['node', 'page', 'worker'];
 
 /** Names that `--peers` also accepts for the public API. */
 const PUBLIC_API_ALIASES = ['ferrisdb (page)', 'ferrisdb (promises)', 'ferrisdb (async get)'];
+
+/** The median of three rounds does not repeat on a machine whose speed varies. */
+const README_ROUNDS = 25;
 
 export const LONG: Record<'browser' | 'node', LongOptions> = {
   browser: { records: 200_000, overwrites: 1_000_000, samples: 50 },
@@ -67,7 +71,7 @@ export function parseOptions(args: string[]): Options {
   const plans = longAlone ? [] : plansFor(parts, wanted, countOf('records', values.records), quick);
   return {
     parts: longAlone ? parts.filter((part) => SUITES.includes(part)) : parts,
-    plans,
+    plans: quick || values.rounds ? plans : plans.map(withReadmeRounds),
     peers: list(values.peers)?.map((peer) => (PUBLIC_API_ALIASES.includes(peer) ? OURS : peer)),
     record,
     rounds: countOf('rounds', values.rounds) ?? (quick ? 1 : 3),
@@ -76,6 +80,11 @@ export function parseOptions(args: string[]): Options {
     cpu: values.cpu,
     out: values.out ?? (record ? RECORDED : LATEST),
   };
+}
+
+function withReadmeRounds(plan: Plan): Plan {
+  const rows = README.filter(([key]) => key === suiteKey(plan));
+  return { ...plan, rounds: Object.fromEntries(rows.map(([, name]) => [name, README_ROUNDS])) };
 }
 
 function partsNamed(name: string): Part[] {

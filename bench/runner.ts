@@ -52,8 +52,10 @@ export interface Outcome {
 const FILL_BATCH = 1000;
 
 /** Shorter read workloads are repeated, because a few milliseconds cannot be timed accurately. */
-const READ_MS_MIN = 100;
+const READ_MS_MIN = 250;
 const READ_TIMES_MAX = 10;
+/** Keeps the stores of a round close together in time. The gets still touch more than a cache. */
+const READ_GETS_MAX = 50_000;
 
 /**
  * Untimed warm-up before the first round of each workload on a full store. JIT compilation of
@@ -82,7 +84,10 @@ export class Runner {
     const skipped =
       skips?.[name] ?? (workload.kind === 'fill' ? skips?.[workload.mode] : undefined);
     if (skipped) return { ops: 0, ms: 0, value: 0, skipped };
-    if (workload.kind === 'fill') return this.#fill(workload);
+    if (workload.kind === 'fill') {
+      await this.#warm(workload, () => this.#fill(workload));
+      return this.#fill(workload);
+    }
     if (workload.kind === 'space') return this.#space(workload);
     if (workload.kind === 'transact' && !this.#peer.transact)
       return { ops: 0, ms: 0, value: 0, skipped: 'no read-write transactions' };
@@ -180,9 +185,10 @@ export class Runner {
 
   /** Runs the read loop once, and repeats it until it has taken `msMin`. */
   async #repeat(name: string, contents: Contents, msMin: number) {
+    const sizes = { ...this.#sizes, gets: Math.min(this.#sizes.gets, READ_GETS_MAX) };
     let [ops, ms] = [0, 0];
     for (let times = 0; times < READ_TIMES_MAX && ms < msMin; times++) {
-      const result = await this.#readOnce(name, contents, this.#sizes);
+      const result = await this.#readOnce(name, contents, sizes);
       ops += result.ops;
       ms += result.ms;
     }

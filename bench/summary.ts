@@ -15,7 +15,8 @@ const SUMMARY: Record<string, string[]> = {
   'page 200000': ['readrandom', 'readcold'],
 };
 
-const README = [
+/** The suite, workload and label of each row in the README's table. */
+export const README = [
   ['page 20000', 'fillsync', 'Durable single-key writes from a Chromium page'],
   ['page 20000', 'readrandom', 'Random reads from a Chromium page, one at a time'],
   ['worker 20000', 'readrandom', 'Random reads in a Chromium worker'],

@@ -145,6 +145,8 @@ export interface Plan {
   readonly workloads: readonly Workload[];
   /** Peers that this suite omits, because loading the records into each one takes a long time. */
   readonly omittedPeers?: readonly string[];
+  /** The number of rounds, by workload, where it differs from that of the run. */
+  readonly rounds?: Readonly<Record<string, number>>;
 }
 
 const only = (...names: string[]) => WORKLOADS.filter(({ name }) => names.includes(name));

@@ -133,7 +133,8 @@ export interface RecordedResults {
 }
 
 /** Identifies a suite by its environment and size, such as `node 100000`. */
-export const suiteKey = ({ suite, sizes }: SuiteResult): string => `${suite} ${sizes.records}`;
+export const suiteKey = ({ suite, sizes }: Pick<SuiteResult, 'suite' | 'sizes'>): string =>
+  `${suite} ${sizes.records}`;
 
 /** One workload of the short benchmark that runs in the reader's browser. */
 export interface PageBenchmarkRow {
