@@ -75,7 +75,7 @@ function keyOf(number: number): Uint8Array<ArrayBuffer> {
   return key;
 }
 
-function shuffle(numbers: Uint32Array, random: Random): Uint32Array {
+export function shuffle(numbers: Uint32Array, random: Random): Uint32Array {
   const order = numbers.slice();
   for (let i = order.length - 1; i > 0; i--) {
     const j = random.below(i + 1);

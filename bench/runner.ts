@@ -9,7 +9,7 @@ import { Random } from '../engine/base/random.ts';
 import type { Latencies, Mode, Sizes } from '../src/labs/benchmarks/results.ts';
 import { allThreadsMs } from './clock.ts';
 import { Contents, check, same, verify } from './contents.ts';
-import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
+import { Data, KEY_BYTES, shuffle, VALUE_BYTES } from './data.ts';
 import { Stopwatch } from './latency.ts';
 import type { Peer } from './peer.ts';
 import { READS, type ReadLoop, type ReadResult } from './reads.ts';
@@ -237,14 +237,11 @@ export class Runner {
 
   async #calls(workload: Calls, contents: Contents): Promise<Outcome> {
     const { call, callers } = workload;
-    const { records, gets, timeLimitMs } = this.#sizes;
-    const operations = generateUpdates(
-      gets,
-      records,
-      'uniform',
-      call === 'put' ? 1 : 0,
-      ++this.#updates,
-    );
+    const { gets, timeLimitMs } = this.#sizes;
+    // The keys are distinct, because a store may apply concurrent puts of one key in any order.
+    const operations = shuffle(contents.data.ascending, new Random(++this.#updates))
+      .subarray(0, gets)
+      .map((index) => 2 * index + (call === 'put' ? 1 : 0));
     await this.#warm(workload, (watch) =>
       updateConcurrently(this.#peer, contents, operations, callers, watch),
     );

@@ -147,6 +147,21 @@ test('a store that keeps a stale value is detected at the end', async () => {
   await expect(runner.finish()).rejects.toThrow('a value is wrong');
 });
 
+test('a store may apply concurrent puts in any order', async () => {
+  class Reordering extends Honest {
+    pending: [Uint8Array, Uint8Array][] = [];
+
+    async putAsync(key: Uint8Array, value: Uint8Array): Promise<void> {
+      this.pending.push([key, value]);
+      await Promise.resolve();
+      for (const entry of this.pending.splice(0).reverse()) this.put(...entry);
+    }
+  }
+  const runner = new Runner(new Reordering(), SIZES);
+  await runner.run('put-100');
+  await expect(runner.run('iterate')).resolves.toBeDefined();
+});
+
 test('a loop that times out is scored on the operations that it completed', async () => {
   class Slow extends Honest {
     override put(key: Uint8Array, value: Uint8Array): void {
