@@ -6,8 +6,9 @@ import type { Peer } from './peer.ts';
 import { type Outcome, Runner } from './runner.ts';
 
 export interface PeerRequest {
-  /** A workload, or `finish`. */
+  /** A workload, `verify` or `finish`. */
   readonly name: string;
+  /** Must stay the same until `finish`. */
   readonly sizes: Sizes;
   /** Set for a long run, instead of a workload. */
   readonly long?: LongOptions;
@@ -24,19 +25,22 @@ export type Handler = (request: PeerRequest) => Promise<PeerResponse>;
 
 export function handlerFor(peer: Peer, probe: Probe): Handler {
   let runner: Runner | undefined;
-  let currentSizes = '';
   const run = async ({ name, sizes, long }: PeerRequest): Promise<PeerResponse> => {
     if (long) return { long: await longRun(peer, long, probe) };
+    runner ??= new Runner(peer, sizes);
+    if (name === 'verify') return runner.verify().then(() => ({}));
     if (name === 'finish') {
-      await (runner ?? new Runner(peer, sizes)).finish();
+      await runner.finish();
       runner = undefined;
       return {};
     }
-    const requested = JSON.stringify(sizes);
-    if (!runner || requested !== currentSizes) runner = new Runner(peer, sizes);
-    currentSizes = requested;
-    const outcome = await runner.run(name);
-    return { ...outcome, settings: peer.settings, facts: peer.facts?.() };
+    return { ...(await runner.run(name)), settings: peer.settings, facts: peer.facts?.() };
   };
-  return (request) => run(request).catch((error) => ({ error: String(error) }));
+  return (request) =>
+    run(request).catch(async (error) => {
+      // The next workload starts with a new store. Closing fails if this one never opened.
+      runner = undefined;
+      await peer.close().catch(() => {});
+      return { error: String(error), settings: peer.settings };
+    });
 }

@@ -11,11 +11,11 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { type LongResult, type Suite, suiteKey } from '../src/labs/benchmarks/results.ts';
+import { failuresOf } from '../src/labs/benchmarks/compare.ts';
+import { type Suite, suiteKey } from '../src/labs/benchmarks/results.ts';
 import { measureBundles } from './bundle.ts';
 import { CPU_CLOCK } from './clock.ts';
 import { machineFacts, peerVersions } from './facts.ts';
-import type { LongOptions } from './long.ts';
 import { type Host, measure, type Step } from './measure.ts';
 import { runMicro } from './micro/run.ts';
 import { LONG, type Options, parseOptions } from './options.ts';
@@ -36,13 +36,15 @@ const STORE = 'ferrisdb (Store)';
 interface Session {
   readonly options: Options;
   readonly results: Results;
+  /** The failures of this run, as opposed to those in previously recorded results. */
+  readonly failures: string[];
   /** A scratch directory. */
   readonly folder: string;
   /** Records when and how `part` was measured, and writes the results file. */
   save(part: string): void;
 }
 
-/** Runs the benchmark and returns the exit code. @throws if a store fails or returns wrong data */
+/** Runs the benchmark and returns the exit code, which is 1 if any store failed. */
 export async function main(args: string[]): Promise<number> {
   const options = parseOptions(args);
   const { parts, rounds, out } = options;
@@ -56,7 +58,7 @@ export async function main(args: string[]): Promise<number> {
     console.log(`\nSaved ${part} to ${out} after ${Math.round(process.uptime())} s`);
   };
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-bench-'));
-  const session: Session = { options, results, folder, save };
+  const session: Session = { options, results, failures: [], folder, save };
   try {
     if (parts.includes('bundle')) {
       results.bundles = await measureBundles(join(folder, 'bundle'));
@@ -77,7 +79,8 @@ export async function main(args: string[]): Promise<number> {
       save('sim');
     }
     printSummary(results);
-    return 0;
+    for (const failure of session.failures) console.error(`\n${failure}`);
+    return session.failures.length > 0 ? 1 : 0;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -89,7 +92,8 @@ async function openHost(suite: Suite, folder: string, peers: string[] | undefine
 }
 
 /** Runs the suites of one environment. */
-async function runSuites(suite: Suite, { options, results, folder, save }: Session): Promise<void> {
+async function runSuites(suite: Suite, session: Session): Promise<void> {
+  const { options, results, failures, folder, save } = session;
   const plans = options.plans.filter((plan) => plan.suite === suite);
   if (plans.length === 0) return;
   const host = await openHost(suite, join(folder, suite), options.peers);
@@ -98,6 +102,7 @@ async function runSuites(suite: Suite, { options, results, folder, save }: Sessi
     for (const plan of host.peers.length > 0 ? plans : []) {
       const result = await measure(host, plan, options.rounds, showStep());
       results.suites = withSuite(results.suites, result);
+      failures.push(...failuresOf(result).map((failure) => `${suiteKey(result)}: ${failure}`));
       printSuite(result);
       save(suiteKey(result));
     }
@@ -125,17 +130,16 @@ async function runLong(suite: 'browser' | 'node', session: Session): Promise<voi
   const long = { ...LONG[suite], overwrites: options.overwrites ?? LONG[suite].overwrites };
   const environment = suite === 'browser' ? 'worker' : suite;
   const host = await openHost(environment, join(folder, `${suite}-long`), [STORE]);
-  const result = await requestLong(host, long).finally(() => host.close());
+  const sizes = { records: long.records, syncs: 0, gets: 0, seeks: 0, timeLimitMs: 0 };
+  const request = { name: 'long', sizes, long };
+  const { error, long: result } = await host.call(STORE, request).finally(() => host.close());
+  if (!result) {
+    session.failures.push(`${suite}: the long run failed: ${error}`);
+    return;
+  }
   results.long = [...results.long.filter((each) => each.suite !== suite), { suite, result }];
   printLong(suite, result);
   save('long');
-}
-
-async function requestLong(host: Host, long: LongOptions): Promise<LongResult> {
-  const sizes = { records: long.records, syncs: 0, gets: 0, seeks: 0, timeLimitMs: 0 };
-  const { error, long: result } = await host.call(STORE, { name: 'long', sizes, long });
-  if (!result) throw new Error(`the long run failed: ${error}`);
-  return result;
 }
 
 /** Replaces the file atomically, so that an interrupted run keeps the parts that it finished. */

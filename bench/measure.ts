@@ -2,7 +2,7 @@
 //
 // Interleaving makes a temporary slowdown of the machine affect all peers alike, and the order of
 // the peers rotates each round. Every peer runs the same number of rounds. The result is the median,
-// and the JSON output keeps every round.
+// and the JSON output keeps every round. A peer that fails loses only its result for that workload.
 
 import { median } from '../src/labs/benchmarks/compare.ts';
 import type {
@@ -13,7 +13,7 @@ import type {
   WorkloadResult,
 } from '../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from './handler.ts';
-import type { Plan, Workload } from './workloads.ts';
+import type { Plan } from './workloads.ts';
 
 /** The environment in which a suite's peers run: a page, workers or child processes. */
 export interface Host {
@@ -43,42 +43,38 @@ export async function measure(
 ): Promise<SuiteResult> {
   const { suite, sizes } = plan;
   const peers = host.peers.filter((peer) => !plan.omittedPeers?.includes(peer));
-  const planHost = { ...host, peers };
   const result: SuiteResult = { suite, sizes, settings: {}, workloads: [] };
   for (const workload of plan.workloads) {
-    const begin = (round: number, peer: string) =>
-      onStep({ suite, sizes, workload: workload.name, round, peer });
-    const count = plan.rounds?.[workload.name] ?? rounds;
-    const measured = await measureOne(planHost, workload, sizes, count, result.settings, begin);
-    result.workloads.push(measured);
+    const { name, doc, unit } = workload;
+    const row: WorkloadResult = { name, doc, unit, peers: {} };
+    result.workloads.push(row);
+    const remaining = (peer: string) => !row.skipped?.[peer] && !row.failed?.[peer];
+    const count = unit === SINGLE_ROUND ? 1 : (plan.rounds?.[name] ?? rounds);
+    for (let round = 0; round < count; round++) {
+      for (const peer of rotated(peers, round).filter(remaining)) {
+        onStep({ suite, sizes, workload: name, round, peer });
+        const response = await host.call(peer, { name, sizes });
+        addResponse(row, peer, response);
+        if (!response.skipped) result.settings[peer] ??= settingsOf(response);
+      }
+    }
+    for (const step of workload === plan.workloads.at(-1) ? ['verify', 'finish'] : ['verify']) {
+      for (const peer of peers) {
+        const { error } = await host.call(peer, { name: step, sizes });
+        if (error !== undefined) addResponse(row, peer, { error });
+      }
+    }
   }
-  for (const peer of peers) check(peer, 'finish', await host.call(peer, { name: 'finish', sizes }));
   return result;
 }
 
-async function measureOne(
-  host: Host,
-  { name, doc, unit }: Workload,
-  sizes: Sizes,
-  rounds: number,
-  settings: SuiteResult['settings'],
-  begin: (round: number, peer: string) => void,
-): Promise<WorkloadResult> {
-  const measured: WorkloadResult = { name, doc, unit, peers: {} };
-  for (let round = 0; round < (unit === SINGLE_ROUND ? 1 : rounds); round++) {
-    for (const peer of rotated(host.peers, round)) {
-      if (measured.skipped?.[peer]) continue;
-      begin(round, peer);
-      const response = check(peer, name, await host.call(peer, { name, sizes }));
-      if (response.skipped) {
-        measured.skipped = { ...measured.skipped, [peer]: response.skipped };
-        continue;
-      }
-      measured.peers[peer] = withRound(measured.peers[peer], response);
-      settings[peer] = settingsOf(response);
-    }
-  }
-  return measured;
+function addResponse(row: WorkloadResult, peer: string, response: PeerResponse): void {
+  const { error, skipped } = response;
+  if (error !== undefined) {
+    row.failed = { [peer]: error, ...row.failed };
+    delete row.peers[peer];
+  } else if (skipped) row.skipped = { ...row.skipped, [peer]: skipped };
+  else row.peers[peer] = withRound(row.peers[peer], response);
 }
 
 function withRound(before: PeerResult | undefined, response: PeerResponse): PeerResult {
@@ -95,12 +91,6 @@ function withRound(before: PeerResult | undefined, response: PeerResponse): Peer
 
 function settingsOf({ settings, facts }: PeerResponse) {
   return { ...(settings as Record<Mode, string>), ...(facts && { facts }) };
-}
-
-function check(peer: string, workload: string, response: PeerResponse): PeerResponse {
-  if (response.error !== undefined)
-    throw new Error(`${peer} failed at ${workload}: ${response.error}`);
-  return response;
 }
 
 /** Rounds to four significant digits, which exceeds the measurement's accuracy. */

@@ -70,9 +70,11 @@ function pageHost(signal: AbortSignal): Host {
   return {
     peers: STORES,
     versions: {},
-    call(store, request) {
+    async call(store, request) {
       signal.throwIfAborted();
-      return (handlers[store] as Handler)(request);
+      const response = await (handlers[store] as Handler)(request);
+      if (response.error) throw new Error(`${store} failed at ${request.name}: ${response.error}`);
+      return response;
     },
     /** Deletes the data that an interrupted run has left. */
     async close() {

@@ -5,10 +5,10 @@ import type {
   BundleResult,
   LongResult,
   MicroResult,
-  PeerResult,
   SuiteResult,
   WorkloadResult,
 } from '../src/labs/benchmarks/results.ts';
+import { timesWithRange } from '../src/labs/benchmarks/views.ts';
 import type { Results } from './results.ts';
 import type { SimSpeeds } from './sim/run.ts';
 import { floorTable, listenerTable, speedTable } from './sim/tables.ts';
@@ -24,7 +24,7 @@ export function printSuite({ suite, sizes, settings, workloads }: SuiteResult): 
     ['workload', ...peers, ...(compared ? ['ratio', 'synchronous', 'best peer'] : [])],
     ...workloads.map((workload) => [
       titled(workload),
-      ...peers.map((peer) => figure(workload, workload.peers[peer])),
+      ...peers.map((peer) => figure(workload, peer)),
       ...(compared ? compare(workload) : []),
     ]),
   ]);
@@ -48,7 +48,11 @@ const titled = ({ name, unit }: WorkloadResult) => (unit === 'ops/s' ? name : `$
 function compare(workload: WorkloadResult): string[] {
   const other = best(workload);
   const sync = best(workload, OURS_SYNC);
-  return [other ? times(other.ratio) : '-', sync ? times(sync.ratio) : '-', other?.peer ?? '-'];
+  return [
+    other ? timesWithRange(other) : '-',
+    sync ? timesWithRange(sync) : '-',
+    other?.peer ?? '-',
+  ];
 }
 
 export function printMicro(results: readonly MicroResult[]): void {
@@ -106,10 +110,9 @@ export function printLong(suite: string, { samples, logicalBytes, overwrites }: 
   ]);
 }
 
-const times = (value: number) => `${value.toFixed(value < 10 ? 2 : 1)}x`;
-
-function figure({ unit }: WorkloadResult, result: PeerResult | undefined): string {
-  if (!result) return '-';
+function figure({ unit, peers, failed }: WorkloadResult, peer: string): string {
+  const result = peers[peer];
+  if (!result) return failed?.[peer] ? 'FAILED' : '-';
   const value = unit === 'ops/s' ? result.value / 1000 : result.value;
   const digits = value < 10 ? 2 : value < 100 ? 1 : 0;
   return `${result.timedOut ? '~' : ''}${value.toFixed(digits)}`;

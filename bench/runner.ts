@@ -3,7 +3,7 @@
 // A fill is timed from an empty store. The store is then reopened and scanned, and every record
 // must match byte for byte. Reads and updates are timed on a store that was filled in random order,
 // compacted and reopened, and the sum of the value checksums (data.ts) must match. An updated store
-// is also scanned and verified before it is deleted.
+// is also scanned and verified after the last round of the workload.
 
 import { Random } from '../engine/base/random.ts';
 import type { Latencies, Mode, Sizes } from '../src/labs/benchmarks/results.ts';
@@ -70,6 +70,7 @@ export class Runner {
   /** The expected contents while the store is open for reads and updates. */
   #contents: Contents | undefined;
   #updates = 0;
+  #verifiedUpdates = 0;
   readonly #warmed = new Set<string>();
 
   constructor(peer: Peer, sizes: Sizes) {
@@ -83,18 +84,16 @@ export class Runner {
     const { skips } = this.#peer;
     const skipped =
       skips?.[name] ?? (workload.kind === 'fill' ? skips?.[workload.mode] : undefined);
-    if (skipped) return { ops: 0, ms: 0, value: 0, skipped };
+    if (skipped) return skip(skipped);
     if (workload.kind === 'fill') {
       await this.#warm(workload, () => this.#fill(workload));
       return this.#fill(workload);
     }
     if (workload.kind === 'space') return this.#space(workload);
     if (workload.kind === 'transact' && !this.#peer.transact)
-      return { ops: 0, ms: 0, value: 0, skipped: 'no read-write transactions' };
-    if (workload.kind === 'calls' && !this.#peer.hasPromises)
-      return { ops: 0, ms: 0, value: 0, skipped: 'no asynchronous API' };
-    if (workload.name === 'iterate' && !this.#peer.iterate)
-      return { ops: 0, ms: 0, value: 0, skipped: 'same as readseq' };
+      return skip('no read-write transactions');
+    if (workload.kind === 'calls' && !this.#peer.hasPromises) return skip('no asynchronous API');
+    if (workload.name === 'iterate' && !this.#peer.iterate) return skip('same as readseq');
     const contents = await this.#filled();
     if (workload.kind === 'transact') return this.#transact(workload, contents);
     if (workload.kind === 'calls') return this.#calls(workload, contents);
@@ -104,14 +103,17 @@ export class Runner {
     return this.#reopenTimed(contents);
   }
 
+  /** Checks every record, if the store has been updated since the last check. */
+  async verify(): Promise<void> {
+    if (!this.#contents || this.#verifiedUpdates === this.#updates) return;
+    this.#verifiedUpdates = this.#updates;
+    await verify(this.#peer, this.#contents, this.#records.ascending);
+  }
+
   /** Leaves the peer closed and its files removed. */
   async finish(): Promise<void> {
-    const contents = this.#contents;
+    if (this.#contents) await this.#peer.close();
     this.#contents = undefined;
-    if (contents) {
-      if (this.#updates > 0) await verify(this.#peer, contents, contents.data.ascending);
-      await this.#peer.close();
-    }
     await this.#peer.destroy();
   }
 
@@ -154,7 +156,7 @@ export class Runner {
     await verify(this.#peer, new Contents(data), data.ascending);
     await this.#peer.close();
     await this.#peer.destroy();
-    if (!footprint) return { ops: 0, ms: 0, value: 0, skipped: 'file sizes are unavailable' };
+    if (!footprint) return skip('file sizes are unavailable');
     const value = footprint.bytes / (data.records * (KEY_BYTES + VALUE_BYTES));
     return { ops: data.records, ms: watch.ms, value };
   }
@@ -279,7 +281,6 @@ export class Runner {
     await this.#peer.settle();
     await this.#reopen('unsynced');
     this.#contents = new Contents(data);
-    this.#updates = 0;
     return this.#contents;
   }
 
@@ -289,4 +290,5 @@ export class Runner {
   }
 }
 
+const skip = (skipped: string): Outcome => ({ ops: 0, ms: 0, value: 0, skipped });
 const rate = (ops: number, ms: number) => ({ ops, ms, value: (ops / ms) * 1000 });

@@ -3,6 +3,7 @@
 
 import { comparisons, OURS, OURS_SYNC, ratio } from '../src/labs/benchmarks/compare.ts';
 import { suiteKey } from '../src/labs/benchmarks/results.ts';
+import { timesWithRange } from '../src/labs/benchmarks/views.ts';
 import { SCANS, TUPLES } from './micro/parts.ts';
 import type { Results } from './results.ts';
 
@@ -37,7 +38,7 @@ export function summaryRows(results: Results): string[][] {
   const rows = Object.entries(SUMMARY).flatMap(([key, names]) =>
     names.flatMap((name) => {
       const found = bestIn(results, key, name);
-      return found ? [[`${key} ${name}`, `${found.ratio.toFixed(2)}x`, found.peer]] : [];
+      return found ? [[`${key} ${name}`, timesWithRange(found), found.peer]] : [];
     }),
   );
   const rowsOf = (part: string) => results.micro.find(({ name }) => name === part)?.rows ?? [];
@@ -45,7 +46,7 @@ export function summaryRows(results: Results): string[][] {
   if (unpack) rows.push([unpack.name, unpack.value.toFixed(0), 'thousand per second']);
   const [dbScan, txScan] = rowsOf(SCANS);
   if (dbScan && txScan)
-    rows.push([txScan.name, `${ratio(txScan, dbScan, 'ops/s').toFixed(2)}x`, dbScan.name]);
+    rows.push([txScan.name, `${ratio(txScan, dbScan, 'ops/s').toFixed(2)}×`, dbScan.name]);
   const [app] = results.bundles;
   if (app) rows.push([app.name, (app.gzippedBytes / 1000).toFixed(1), 'kB gzipped']);
   return rows;
@@ -56,7 +57,7 @@ export function readmeRows(results: Results): string[] {
   return README.flatMap(([key, name, label]) => {
     const cells = [OURS, OURS_SYNC].map((row) => {
       const found = bestIn(results, key, name, row);
-      return found ? `${found.ratio.toFixed(1)}× \`${found.peer}\`` : '';
+      return found ? `${timesWithRange(found)} \`${found.peer}\`` : '';
     });
     return cells[0] ? [`| ${label} | ${cells.join(' | ')} |`] : [];
   });

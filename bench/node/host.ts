@@ -37,9 +37,10 @@ export async function openHost(
 }
 
 function call(child: ChildProcess, request: PeerRequest): Promise<PeerResponse> {
-  return new Promise((resolve, reject) => {
-    const onExit = (code: number | null) =>
-      reject(new Error(`a peer's process ended with ${code}`));
+  return new Promise((resolve) => {
+    const onExit = () =>
+      resolve({ error: `the process ended with ${child.signalCode ?? child.exitCode}` });
+    if (!child.connected) return onExit();
     child.once('exit', onExit);
     child.once('message', (response) => {
       child.off('exit', onExit);

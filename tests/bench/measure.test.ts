@@ -19,7 +19,7 @@ function host(speeds: Record<string, number>) {
     peers: Object.keys(speeds),
     versions: {},
     async call(peer, { name }) {
-      if (name !== 'finish') calls.push(peer);
+      if (name !== 'verify' && name !== 'finish') calls.push(peer);
       return {
         ops: 1,
         ms: 1,
@@ -50,8 +50,8 @@ test('a suite does not run the stores that it omits', async () => {
   expect(calls).toEqual(['a', 'a']);
 });
 
-test('a store that fails fails the run', async () => {
-  const { made } = host({ a: 1 });
-  const failing: Host = { ...made, call: async () => ({ error: 'a value is wrong' }) };
-  await expect(measure(failing, plan('readseq'), 1, () => {})).rejects.toThrow('a value is wrong');
+test('a plan can give one workload more rounds', async () => {
+  const longer = { ...plan('readseq', 'seek'), rounds: { seek: 4 } };
+  const { workloads } = await measure(host({ a: 1 }).made, longer, 2, () => {});
+  expect(workloads.map(({ peers }) => peers.a?.rounds.length)).toEqual([2, 4]);
 });

@@ -21,6 +21,12 @@ test('--workloads runs a workload that the suite omits by default', () => {
   expect(plans.map(({ workloads }) => workloads.map(({ name }) => name))).toEqual([['fillseq']]);
 });
 
+test('the README’s rows get more rounds, unless an option sets the number', () => {
+  expect(parse('--only node').plans[0]?.rounds).toEqual({ fillsync: 25, readseq: 25 });
+  for (const line of ['--rounds 2', '--quick'])
+    expect(parse(line).plans[0]?.rounds).toBeUndefined();
+});
+
 test('an unknown part is rejected', () => {
   expect(() => parse('--only nodes')).toThrow('unknown part nodes');
 });

@@ -2,9 +2,12 @@
 
 import { expect, test } from 'vitest';
 import type { Data } from '../../bench/data.ts';
+import { handlerFor } from '../../bench/handler.ts';
+import { type Host, measure } from '../../bench/measure.ts';
 import type { Peer, Visit } from '../../bench/peer.ts';
 import { Runner } from '../../bench/runner.ts';
 import { WORKLOADS } from '../../bench/workloads.ts';
+import { failuresOf } from '../../src/labs/benchmarks/compare.ts';
 import type { Mode, Sizes } from '../../src/labs/benchmarks/results.ts';
 
 const SIZES: Sizes = { records: 200, syncs: 5, gets: 100, seeks: 20, timeLimitMs: 10_000 };
@@ -75,6 +78,7 @@ test('a correct store passes every workload', async () => {
     const { ops, value } = await runner.run(name);
     expect(ops, name).toBeGreaterThan(0);
     expect(value, name).toBeGreaterThan(0);
+    await runner.verify();
   }
   await runner.finish();
 });
@@ -136,15 +140,21 @@ test('a store that finds an absent key fails', async () => {
   await expect(new Runner(new Inventive(), SIZES).run('readmissing')).rejects.toThrow();
 });
 
-test('a store that keeps a stale value is detected at the end', async () => {
+test('a store that keeps a stale value fails only the workload that wrote it', async () => {
   class Stubborn extends Honest {
     override put(key: Uint8Array, value: Uint8Array): void {
       if (!this.kept.has(textOf(key))) super.put(key, value);
     }
   }
-  const runner = new Runner(new Stubborn(), SIZES);
-  await runner.run('overwrite');
-  await expect(runner.finish()).rejects.toThrow('a value is wrong');
+  const bad = handlerFor(new Stubborn(), () => ({}));
+  const good = handlerFor(new Honest(), () => ({}));
+  const call: Host['call'] = (peer, request) => (peer === 'bad' ? bad : good)(request);
+  const host = { peers: ['bad', 'good'], call } as Host;
+  const workloads = WORKLOADS.filter(({ name }) => ['seek', 'overwrite', 'iterate'].includes(name));
+  const result = await measure(host, { suite: 'node', sizes: SIZES, workloads }, 2, () => {});
+  expect(failuresOf(result).join()).toMatch(/^bad failed at overwrite: Error: a value is wrong/);
+  const measured = result.workloads.map(({ peers }) => Object.keys(peers).join());
+  expect(measured).toEqual(['bad,good', 'good', 'bad,good']);
 });
 
 test('a store may apply concurrent puts in any order', async () => {

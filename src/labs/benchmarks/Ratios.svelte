@@ -5,14 +5,15 @@
 
 import { scaleLog } from 'd3';
 import Panel from '../../kit/ui/Panel.svelte';
-import { type RatioRow, times } from './views.ts';
+import { type RatioRow, timesWithRange } from './views.ts';
 
 interface Props {
   title: string;
   rows: readonly RatioRow[];
+  failures: readonly string[];
 }
 
-const { title, rows }: Props = $props();
+const { title, rows, failures }: Props = $props();
 
 const values = $derived(rows.map(({ ratio }) => ratio));
 const low = $derived(Math.min(0.5, ...values));
@@ -39,7 +40,7 @@ const rules = $derived(
       </tr>
     </thead>
     <tbody>
-      {#each rows as { name, doc, ratio, peer } (name)}
+      {#each rows as { name, doc, ratio, range, peer } (name)}
         <!-- svelte-ignore a11y_no_redundant_roles -->
         <tr role="row">
           <th role="rowheader" scope="row">
@@ -59,11 +60,12 @@ const rules = $derived(
             ></span>
             <span class="dot" data-behind={ratio < 1} style:left="{x(ratio)}%"></span>
           </td>
-          <td role="cell"><b>{times(ratio)}</b> {peer}</td>
+          <td role="cell"><b>{timesWithRange({ ratio, range, peer })}</b> {peer}</td>
         </tr>
       {/each}
     </tbody>
   </table>
+  {#each failures as failure (failure)}<p><b>{failure}</b></p>{/each}
   <p class="ui-note">Filled dot: faster than the best other store. Hollow dot: slower.</p>
 </Panel>
 

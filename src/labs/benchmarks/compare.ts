@@ -1,7 +1,7 @@
 // Compares results: finds the best other store for a workload, and FerrisDB's ratio to it. The
 // printed tables and the Benchmarks page all use these functions.
 
-import type { PeerResult, WorkloadResult } from './results.ts';
+import type { PeerResult, SuiteResult, WorkloadResult } from './results.ts';
 
 /** FerrisDB through its default calls, which return promises and bytes that the caller owns. */
 export const OURS = 'ferrisdb';
@@ -20,15 +20,26 @@ export interface Comparison {
   readonly peer: string;
   /** FerrisDB's advantage. Above 1 is better, whatever the unit. */
   readonly ratio: number;
+  /** The first and third quartiles of the per-round ratios. For three rounds, the extremes. */
+  readonly range: readonly [number, number];
 }
 
 /** Compares FerrisDB with every other store that ran, least favorable first. */
-export function comparisons({ peers, unit }: WorkloadResult, row = OURS): Comparison[] {
+export function comparisons(
+  { peers, unit, failed = {} }: WorkloadResult,
+  row = OURS,
+): Comparison[] {
   const ours = peers[row];
-  if (!ours) return [];
+  // A competitor that failed might have been the best one.
+  if (!ours || Object.keys(failed).some(isCompetitor)) return [];
   return Object.keys(peers)
     .filter(isCompetitor)
-    .map((peer) => ({ peer, ratio: ratio(ours, peers[peer] as PeerResult, unit) }))
+    .map((peer) => {
+      const ratios = sortedRatios(ours, peers[peer] as PeerResult, unit);
+      const quarter = Math.floor(ratios.length / 4);
+      const range = [ratios[quarter], ratios.at(-1 - quarter)] as [number, number];
+      return { peer, ratio: median(ratios), range };
+    })
     .sort((a, b) => a.ratio - b.ratio);
 }
 
@@ -42,8 +53,19 @@ export function best(workload: WorkloadResult, row = OURS): Comparison | undefin
  * together in each round, so machine noise affects both alike.
  */
 export function ratio(a: Rounds, b: Rounds, unit: WorkloadResult['unit']): number {
-  const ratios = a.rounds.map((value, round) => value / (b.rounds[round] as number));
-  return median(unit === 'ops/s' ? ratios : ratios.map((each) => 1 / each));
+  return median(sortedRatios(a, b, unit));
+}
+
+function sortedRatios(a: Rounds, b: Rounds, unit: WorkloadResult['unit']): number[] {
+  if (unit !== 'ops/s') return sortedRatios(b, a, 'ops/s');
+  return a.rounds.map((value, round) => value / (b.rounds[round] as number)).sort((x, y) => x - y);
+}
+
+/** Describes each failure in a suite. */
+export function failuresOf({ workloads }: SuiteResult): string[] {
+  return workloads.flatMap(({ name, failed = {} }) =>
+    Object.entries(failed).map(([peer, error]) => `${peer} failed at ${name}: ${error}`),
+  );
 }
 
 export function median(numbers: readonly number[]): number {

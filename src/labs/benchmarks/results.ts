@@ -57,6 +57,8 @@ export interface WorkloadResult {
   peers: Record<string, PeerResult>;
   /** The reason that each skipped store did not run this workload. */
   skipped?: Record<string, string>;
+  /** The error of each store that failed this workload. Such a store is absent from `peers`. */
+  failed?: Record<string, string>;
 }
 
 export interface SuiteResult {

@@ -1,16 +1,13 @@
 // The tables and sentences of the benchmark page. All are derived from the run's JSON, so the page
 // has no hard-coded numbers.
 
-import { comparisons, FLOOR, OURS, OURS_SYNC, ratio } from './compare.ts';
+import { type Comparison, comparisons, FLOOR, OURS, OURS_SYNC, ratio } from './compare.ts';
 import type { PeerResult, RecordedResults, Run, SuiteResult, WorkloadResult } from './results.ts';
 
 /** FerrisDB compared with the best other store on one workload. */
-export interface RatioRow {
+export interface RatioRow extends Comparison {
   readonly name: string;
   readonly doc: string;
-  /** FerrisDB's result relative to the best other store. Above 1 is better. */
-  readonly ratio: number;
-  readonly peer: string;
 }
 
 /** One store's result on one workload. */
@@ -54,7 +51,7 @@ function syncCallOf(workload: string): string {
 
 /** Returns a bar per store: FerrisDB first, and then the others from best to worst. */
 export function bars(workload: WorkloadResult): Bar[] {
-  const { peers, unit, skipped = {} } = workload;
+  const { peers, unit, skipped = {}, failed = {} } = workload;
   const best = comparisons(workload)[0]?.peer;
   const most = Math.max(...Object.values(peers).map(({ value }) => value));
   const sign = unit === 'ops/s' ? -1 : 1;
@@ -69,12 +66,12 @@ export function bars(workload: WorkloadResult): Bar[] {
       share: result.value / most,
       note: noteOf(result),
     }));
-  const notRun = Object.entries(skipped).map(([store, note]) => ({
+  const notRun = Object.entries({ ...skipped, ...failed }).map(([store, note]) => ({
     store,
     isOurs: false,
     isBest: false,
     value: undefined,
-    text: 'not run',
+    text: store in failed ? 'failed' : 'not run',
     share: 0,
     note,
   }));
@@ -158,7 +155,11 @@ export function runRows({ runs }: RecordedResults): string[][] {
 }
 
 /** Formats a ratio, such as `12.3×`. Small ratios get more decimals. */
-export const times = (ratio: number): string => `${plain(ratio)}×`;
+const times = (ratio: number): string => `${plain(ratio)}×`;
+
+/** Formats a ratio with its range, such as `1.20× (1.05–1.31)`, unless the range is one value. */
+export const timesWithRange = ({ ratio, range: [low, high] }: Comparison): string =>
+  low === high ? times(ratio) : `${times(ratio)} (${plain(low)}–${plain(high)})`;
 
 /** Formats a number with three digits and at most two decimals. */
 export function plain(value: number): string {

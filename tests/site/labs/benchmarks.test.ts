@@ -32,6 +32,12 @@ test('bars are ordered FerrisDB first, then best to worst, then skipped stores',
   expect(rows[3]).toMatchObject({ text: 'not run', note: 'it can not' });
 });
 
+test('a competitor that failed is marked, and its workload has no ratio', () => {
+  const failed = { ...fill, failed: { pglite: 'a value is wrong' } };
+  expect(bars(failed)[3]).toMatchObject({ text: 'failed', note: 'a value is wrong' });
+  expect(ratioRows(suite('worker', 20_000, failed, read))).toMatchObject([{ name: 'readrandom' }]);
+});
+
 test('a floor is listed as a time, and never counts as the best other store', () => {
   const floored = workload('fillsync', { ferrisdb: [500], idb: [400], floor: [2000] });
   expect(floorRows(results(suite('page', 20_000, fill, floored)))).toEqual([
