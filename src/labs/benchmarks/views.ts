@@ -155,7 +155,7 @@ export function runRows({ runs }: RecordedResults): string[][] {
 }
 
 /** Formats a ratio, such as `12.3×`. Small ratios get more decimals. */
-const times = (ratio: number): string => `${plain(ratio)}×`;
+export const times = (ratio: number): string => `${plain(ratio)}×`;
 
 /** Formats a ratio with its range, such as `1.20× (1.05–1.31)`, unless the range is one value. */
 export const timesWithRange = ({ ratio, range: [low, high] }: Comparison): string =>
