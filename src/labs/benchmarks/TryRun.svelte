@@ -65,7 +65,7 @@ const times = (ratio: number | undefined) =>
       </label>
     {:else}
       <button class="action" onclick={start}>Run it here</button>
-      <p class="ui-note">Runs in this tab for up to 30 seconds, and then deletes its data.</p>
+      <p class="ui-note">Runs in this tab for up to a minute, and then deletes its data.</p>
     {/if}
   </div>
   <p class="status" role="status">{status}</p>
