@@ -96,14 +96,11 @@ describe.skipIf(!MYSQL_BIN)('symptoms on MySQL (skipped unless MYSQL_BIN is set)
     ]);
   });
 
-  test.each(['DROP TABLE', 'TRUNCATE'])(
-    '%s commits the statements before it',
-    async (command) => {
-      await ann.run('CREATE TABLE x (id int)');
-      expect(await ann.run('BEGIN; DELETE FROM t; ROLLBACK; TABLE t')).toEqual(['1 10']);
-      expect(await ann.run(`BEGIN; DELETE FROM t; ${command} x; ROLLBACK; TABLE t`)).toEqual([]);
-    },
-  );
+  test.each(['DROP TABLE', 'TRUNCATE'])('%s commits the statements before it', async (command) => {
+    await ann.run('CREATE TABLE x (id int)');
+    expect(await ann.run('BEGIN; DELETE FROM t; ROLLBACK; TABLE t')).toEqual(['1 10']);
+    expect(await ann.run(`BEGIN; DELETE FROM t; ${command} x; ROLLBACK; TABLE t`)).toEqual([]);
+  });
 
   test('transactions/isolation: only the locking read returns the current value of a locked row', async () => {
     await bob.run('BEGIN; TABLE t');

@@ -9,7 +9,10 @@ import {
 } from '../../../../../src/chapters/distribution/ranges/moving/facts.ts';
 import { PER_SECOND, VALUE } from '../../../../../src/chapters/distribution/ranges/moving/load.ts';
 import { requestRates } from '../../../../../src/chapters/distribution/ranges/moving/projection.ts';
-import { balance, moving } from '../../../../../src/chapters/distribution/ranges/moving/scenario.ts';
+import {
+  balance,
+  moving,
+} from '../../../../../src/chapters/distribution/ranges/moving/scenario.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../../src/kit/play/history.ts';
