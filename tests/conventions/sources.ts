@@ -51,7 +51,7 @@ export function sources(...patterns: string[]): Source[] {
 }
 
 function codeOf(path: string, text: string): string {
-  if (path.endsWith('.mdx')) return text.match(/^import [^;']*'[.~][^']*'/gm)?.join('\n') ?? '';
+  if (path.endsWith('.mdx')) return text.match(/^import [^;']*'[.#][^']*'/gm)?.join('\n') ?? '';
   return /\.(svelte|astro)$/.test(path) ? onlyScripts(text) : text;
 }
 
@@ -118,7 +118,7 @@ export function importsOf(source: Source): Import[] {
 }
 
 function targetOf(source: Source, path: string): string | undefined {
-  if (path.startsWith('~/')) return path.replace('~', 'src');
+  if (path.startsWith('#src/')) return path.slice(1);
   return path.startsWith('.') ? posix.join(posix.dirname(source.path), path) : undefined;
 }
 

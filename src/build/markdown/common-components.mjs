@@ -7,14 +7,14 @@ import { parse } from 'node:path';
 import { defineHastPlugin } from 'satteri';
 
 const COMPONENTS = [
-  '~/kit/exercise/Prediction.svelte',
-  '~/site/Elsewhere.astro',
-  '~/site/FormatTable.astro',
-  '~/site/Listing.astro',
-  '~/site/Moment.astro',
-  '~/site/Moved.astro',
-  '~/site/Replaces.astro',
-  '~/site/SourceLink.astro',
+  '#src/kit/exercise/Prediction.svelte',
+  '#src/site/Elsewhere.astro',
+  '#src/site/FormatTable.astro',
+  '#src/site/Listing.astro',
+  '#src/site/Moment.astro',
+  '#src/site/Moved.astro',
+  '#src/site/Replaces.astro',
+  '#src/site/SourceLink.astro',
 ];
 
 /** @type {import('satteri').HastPluginEntry} */

@@ -4,7 +4,7 @@
 import { defineHastPlugin } from 'satteri';
 
 const STEP = /^<(?:Raft)?Step\b/m;
-const IMPORT = "import RunNow from '~/workshop/RunNow.astro';";
+const IMPORT = "import RunNow from '#src/workshop/RunNow.astro';";
 
 /** @type {import('satteri').HastPluginEntry} */
 export const runNow = ({ fileURL, source }) => {

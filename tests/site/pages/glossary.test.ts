@@ -49,9 +49,9 @@ function holds(page: string, figure: string): boolean {
   for (const file of seen) {
     const source = readFileSync(file, 'utf8');
     if (source.includes(`'${figure}'`)) return true;
-    for (const [, path = ''] of source.matchAll(/from '([.~][^']+\.(?:ts|svelte|astro))'/g))
+    for (const [, path = ''] of source.matchAll(/from '([.#][^']+\.(?:ts|svelte|astro))'/g))
       if (path.includes('src/') || !path.includes('engine/'))
-        seen.add(resolve(dirname(file), path.replace(/^~/, resolve('src'))));
+        seen.add(resolve(dirname(file), path.replace(/^#src/, resolve('src'))));
   }
   return false;
 }

@@ -27,7 +27,7 @@ const PRESSES: Record<string, readonly AnyAction[]> = {
 async function openingScenario(slug: string): Promise<AnyScenario> {
   const page = pageOf(slug);
   const name = /^<(\w+)[^>]*\sclient:/m.exec(page)![1];
-  const file = new RegExp(`^import ${name} from '~/(.+)'`, 'm').exec(page)![1]!;
+  const file = new RegExp(`^import ${name} from '#src/(.+)'`, 'm').exec(page)![1]!;
   const component = resolve('src', file);
   const imports = readFileSync(component, 'utf8').matchAll(
     /import {([^}]+)} from '(.*scenario\.ts)'/g,
