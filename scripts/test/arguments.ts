@@ -14,7 +14,10 @@ export const USAGE = `Usage: npm test -- [OPTION...] [STAGE...] [PATH...]
   --tier=TIER  default, extended or long; each includes those before it
   --slice=N    only one of ${SLICES} equal parts of the tests
   --ci         what .ci/run runs; the commit chooses the slice, unless --slice does
-  --strict     fail, instead of skipping tests, if a browser or a server cannot be installed`;
+  --strict     fail, instead of skipping tests, if a browser or a server cannot be installed
+
+To watch a file, or to select tests by name, use: npx vitest FILE [-t NAME]
+To update recorded results, use: npm run record`;
 
 const OPTIONS = {
   tier: { type: 'string' },

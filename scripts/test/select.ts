@@ -28,15 +28,16 @@ export function select(argument: string): Selection | undefined {
     return { own: [path], shared: [], tier: tierOf(path, ['@extended']) };
   const chapter = chapterTests(path);
   if (chapter) return { ...chapter, tier: 'long' };
-  const own = /^tests\b/.test(path)
-    ? TEST_FILES.filter((file) => file.startsWith(path))
-    : testsOfSource(path);
+  const isSource = existsSync(path) && !/^tests\b/.test(path);
+  const own = isSource
+    ? testsOfSource(path)
+    : TEST_FILES.filter((file) => `/${file}`.includes(`/${path}`));
   return own.length > 0 ? { own, shared: [], tier: 'default' } : undefined;
 }
 
 /** Returns the tests that are named after a source file, or else after the nearest directory. */
 function testsOfSource(path: string): string[] {
-  if (!existsSync(path) || path.startsWith('..')) return [];
+  if (path.startsWith('..')) return [];
   const mirror = path.replace(/^(src\/site|content)\b/, 'site/pages').replace(/^src\b/, 'site');
   for (let name = mirror.replace(/\.[^/]+$/, ''); name !== '.'; name = posix.dirname(name)) {
     const files = TEST_FILES.filter((file) =>

@@ -75,6 +75,7 @@ test('a touch test is repeated with a mouse only in the long tier', async () => 
 test.each([
   ['engine/base/crc32.ts', 'tests/engine/base/crc32.test.ts'],
   ['./src/kit/play/link.ts', 'tests/site/kit/play/link.test.ts'],
+  ['crc32', 'tests/engine/base/crc32.test.ts'],
   ['engine/wire/', 'tests/engine/wire/fields.test.ts'],
   ['tests/engine/base/crc', 'tests/engine/base/crc32.test.ts'],
   ['tests/package/jest.long.test.ts', 'tests/package/jest.long.test.ts'],
