@@ -1,4 +1,4 @@
-// npm run record -- [FILTER ...] [-t TITLE]
+// npm run record -- [FILTER ...]
 //
 // Updates the recorded files by running every test file that imports tests/support/golden.ts, and
 // lists the changes. The released share links are checked first, because new recordings would
@@ -6,13 +6,13 @@
 
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
-import { parseArgs } from 'node:util';
-import { type CliOptions, startVitest } from 'vitest/node';
+import { type CliOptions, parseCLI, startVitest } from 'vitest/node';
 
-const USAGE = `Usage: npm run record -- [FILTER ...] [-t TITLE]
+const USAGE = `Usage: npm run record -- [FILTER ...]
 
 Updates content/recorded/, tests/fixtures/golden/ and the locations of the source pages.
-A filter, such as tests/engine/raft or -t tree/compaction, limits the tests that record.`;
+A filter limits the tests that record. It is either a path, such as tests/engine/raft, or part
+of a test's title, such as tree/compaction. Vitest's options are also accepted.`;
 
 const NOT_RECORDED = `These are recorded separately:
   benchmarks                         npm run bench -- --record (see bench/README.md)
@@ -87,19 +87,17 @@ async function record(filters: string[], options: CliOptions): Promise<boolean> 
 }
 
 async function main(): Promise<boolean> {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      testNamePattern: { type: 'string', short: 't' },
-      help: { type: 'boolean', short: 'h' },
-    },
-  });
-  if (values.help) {
+  const args = process.argv.slice(2);
+  if (args.includes('--help') || args.includes('-h')) {
     console.log(`${USAGE}\n\n${NOT_RECORDED}`);
     return true;
   }
+  const { filter, options } = parseCLI(['vitest', ...args]);
+  const paths = filter.filter((word) => /\btests?\b/.test(word));
+  const titles = filter.filter((word) => !paths.includes(word));
+  if (titles.length > 0) options.testNamePattern = titles.join('|');
   const before = readRecorded();
-  const succeeded = await record(positionals, values);
+  const succeeded = await record(paths, options);
   const changed = [...readRecorded()].filter(([path, text]) => text !== before.get(path));
   if (changed.length === 0) console.log('No recorded file changed.');
   else console.log('These files changed. Review them, and the text around each changed number:');
@@ -111,8 +109,6 @@ async function main(): Promise<boolean> {
 try {
   process.exitCode = (await main()) ? 0 : 1;
 } catch (error) {
-  console.error(
-    `${(error as Error).message.replace(/ To specify a positional.*/, '')}\n\n${USAGE}`,
-  );
+  console.error(`${(error as Error).message}\n\n${USAGE}`);
   process.exitCode = 1;
 }

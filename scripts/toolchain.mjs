@@ -76,6 +76,7 @@ function installPackages() {
   // npm can remove packages and leave the stamp.
   if (isCurrent && ['package.json', 'src/package.json'].every(hasDependencies)) return;
   rmSync(stamp, { force: true }); // in case the installation is interrupted
+  console.error('Installing the tools of the site and the tests. This can take a minute or two.');
   npmInstall(ALL_WORKSPACES);
   writeFileSync(stamp, wanted);
 }
@@ -117,4 +118,5 @@ export function deferTools() {
       writeFileSync(`${path}.cmd`, `@${command} %* && exit /b 0 || exit /b 1\r\n`);
   }
   console.error('`npm run setup`, `npm start` or `npm test` installs the remaining tools.');
+  console.error('They run on a pinned Node, so you can ignore EBADENGINE warnings about them.');
 }

@@ -19,8 +19,8 @@ import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 
 const DIFFERENT_RUN = `A released link to this figure now replays different events. Do one of the following:
 - Restore the old behavior.
-- Reject the old links: increment the scenario's \`version\` and define \`keeps\`. The versions of clusters are in engine/sim/behavior.ts.
-- If the reader sees the same run at the same position, as when an event only gains a field, delete the figure's lines from tests/fixtures/golden/hashes/links.json.
+- If the figure now shows anything different, reject the old links, so that they say why. In its \`defineScenario\` call, increment \`version\` (by default 1) and add \`keeps: () => false\`; see src/kit/play/scenario.ts. The versions of clusters are in engine/sim/behavior.ts.
+- Only if every step looks as it did, as when an event merely gains a field, delete the figure's lines from tests/fixtures/golden/hashes/links.json.
 Then use npm run record.`;
 const REJECTED =
   'A released link to this figure no longer opens. Accept its actions again, or define `keeps` if the scenario has a new `version`.';

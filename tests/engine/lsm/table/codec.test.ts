@@ -14,6 +14,7 @@ import { BlockTrailer, blockCrc } from '../../../../engine/lsm/table/format.ts';
 import { Table } from '../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../engine/lsm/table/verify.ts';
 import { hexdump } from '../../../../engine/trace/hexdump.ts';
+import { FORMAT_CHANGED } from '../../../support/frozen-format.ts';
 import { expectGolden } from '../../../support/golden.ts';
 import { type Entry, entryAt, randomEntries, sortEntries } from '../model/sorted-entries.ts';
 import {
@@ -135,7 +136,7 @@ test('compressed blocks and range deletes of version 1 stay readable', () => {
   verifyTable(table);
   expect(entriesOf(table)).toEqual(example());
   expect(table.rangeDeletes).toEqual([rangeDelete('page 01', 'page 02', 99)]);
-  expect(hex(exampleTable()), 'and is what is written today').toBe(hex(bytes));
+  expect(hex(exampleTable()), FORMAT_CHANGED).toBe(hex(bytes));
 });
 
 test('spans tile a compressed table and the contents of its blocks', () => {

@@ -12,6 +12,7 @@ import { describeTable } from '../../../../engine/lsm/table/describe.ts';
 import { readTag, TAG_BYTES_MAX, tagSize, writeTag } from '../../../../engine/lsm/table/format.ts';
 import { verifyTable } from '../../../../engine/lsm/table/verify.ts';
 import { hexdump } from '../../../../engine/trace/hexdump.ts';
+import { FORMAT_CHANGED } from '../../../support/frozen-format.ts';
 import { expectGolden } from '../../../support/golden.ts';
 import { type Entry, entryAt, randomEntries, sortEntries } from '../model/sorted-entries.ts';
 import { bytesOf, expectTiled, flipped, lookup, openBytes, tableOf, writeTable } from './tables.ts';
@@ -67,7 +68,7 @@ test('format version 1 stays readable', () => {
   expect(seen).toEqual(example());
   const marmot = lookup(table, utf8('marmot'), SEQUENCE_MAX);
   expect(marmot?.value).toEqual(utf8('a mountain dweller'));
-  expect(exampleTable(), 'and is what is written today').toEqual(bytes);
+  expect(exampleTable(), FORMAT_CHANGED).toEqual(bytes);
 });
 
 test('the worked example at the head of block-builder.ts', () => {

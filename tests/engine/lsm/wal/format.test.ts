@@ -26,6 +26,7 @@ import {
 } from '../../../../engine/lsm/wal/format.ts';
 import { LogReader } from '../../../../engine/lsm/wal/reader.ts';
 import { hexdump } from '../../../../engine/trace/hexdump.ts';
+import { FORMAT_CHANGED } from '../../../support/frozen-format.ts';
 import { expectGolden } from '../../../support/golden.ts';
 import { bytesOf, createLog, filesOf, flipped, recover } from './logs.ts';
 
@@ -115,7 +116,7 @@ test('format version 1 stays readable', () => {
     '103 2a00000000000000020000000104706561720567' + '7265656e00056170706c65',
     '150 2c0000000000000001000000010003' + '00ff0a',
   ]);
-  expect(exampleLog(), 'and is what is written today').toEqual(bytes);
+  expect(exampleLog(), FORMAT_CHANGED).toEqual(bytes);
 });
 
 test('spans cover a log and agree with the reader', () => {
