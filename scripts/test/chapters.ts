@@ -70,6 +70,9 @@ export function chapterTests(name: string): ChapterTests | undefined {
 
   const files = find([`${DIRECTORY}**/${TESTS}`, ...PER_PAGE]);
   const own = [...files.filter((file) => chapterOfTest(file) === page), ...find(BOOK_WIDE)];
-  const shared = files.filter((file) => !chapterOfTest(file) && !own.includes(file));
+  // A root spec tests the base path, and would need a second build.
+  const shared = files.filter(
+    (file) => !chapterOfTest(file) && !own.includes(file) && !file.includes('.root.'),
+  );
   return { own, shared, title: `(?<![\\w-])${page}(?![\\w-])|${ALL_CHAPTERS}` };
 }

@@ -86,6 +86,7 @@ test.each([
 test('a chapter runs in the long tier, on a new build', () => {
   const names = stepsOf('tree/compaction').map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(['node long', 'node long shared', 'build', 'e2e']));
+  expect(names).not.toContain('build under /');
 });
 
 test('released stages and flags still run tests', () => {
