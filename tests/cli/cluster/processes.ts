@@ -20,7 +20,7 @@ export class Processes {
   readonly #directory: string;
   readonly #main: string;
   readonly #running = new Map<number, ChildProcess>();
-  /** What all of them have said. */
+  /** The output of all processes. */
   readonly log: string[] = [];
 
   /** @param checkout the source tree that the servers run; this one by default */

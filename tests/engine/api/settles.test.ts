@@ -43,7 +43,7 @@ function onDisk(options: FaultyOptions = {}, storeOptions: Partial<StoreOptions>
   return { files, db: new Database(new LocalBackend(volume, store), 'utf8') };
 }
 
-/** What IndexedDB does when a transaction finds no room. */
+/** Simulates an IndexedDB transaction that exceeds the quota. */
 function failForGood(files: FaultyFiles): void {
   files.failure = new FerrisError('FERRIS_NO_SPACE', 'the quota is full');
   files.onDurable?.();

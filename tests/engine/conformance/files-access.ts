@@ -119,17 +119,20 @@ access.files('bytes of a lazy append are copied', async (files) => {
 
 // Handles.
 
-access.files('a closed handle refuses every call, others go on; closing twice is fine', (files) => {
-  const one = files.create('a');
-  const two = files.open('a');
-  one.close();
-  one.close();
-  throws('FERRIS_CLOSED', () => one.append(bytes(1)));
-  throws('FERRIS_CLOSED', () => one.read(0, bytes(1)));
-  throws('FERRIS_CLOSED', () => one.sync());
-  two.append(bytes(1));
-  equal(files.open('a').size, 1, 'size');
-});
+access.files(
+  'a closed handle rejects calls, other handles work, and close is idempotent',
+  (files) => {
+    const one = files.create('a');
+    const two = files.open('a');
+    one.close();
+    one.close();
+    throws('FERRIS_CLOSED', () => one.append(bytes(1)));
+    throws('FERRIS_CLOSED', () => one.read(0, bytes(1)));
+    throws('FERRIS_CLOSED', () => one.sync());
+    two.append(bytes(1));
+    equal(files.open('a').size, 1, 'size');
+  },
+);
 
 access.files('a file closed by all can be opened and appended to again', (files) => {
   const file = files.create('a');

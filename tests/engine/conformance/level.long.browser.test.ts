@@ -7,7 +7,7 @@ import { FerrisLevel } from '../../../engine/level.ts';
 import { levelConformance, type SuiteOutcome } from './level.ts';
 import type { LevelRequest } from './level-worker.ts';
 
-// How many assertions this version of the suite makes: fewer on a page, where no read is synchronous.
+// The number of assertions in this version of the suite. A page omits the synchronous reads.
 const ASSERTIONS = { worker: 5162, page: 4702 };
 
 /** The suite opens a thousand databases in sequence. */

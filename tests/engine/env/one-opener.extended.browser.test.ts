@@ -8,7 +8,7 @@ import { rejects } from '../conformance/assertions.ts';
 let count = 0;
 const fresh = () => `one opener ${Date.now()} ${count++}`;
 
-/** A connection as the first release makes it, or somebody else who takes no notice of others. */
+/** Connects as the first release does, without regard to other connections. */
 function connectAtVersion1(name: string): Promise<IDBDatabase> {
   const request = indexedDB.open(`ferrisdb:${name}`, 1);
   return new Promise((resolve, reject) => {

@@ -278,7 +278,7 @@ export class Cluster {
     }
   }
 
-  /** What `from` sends to `to` from now on is lost. */
+  /** Drops all later messages from `from` to `to`. */
   cut(from: number, to: number): void {
     this.#cuts.add(`${from}>${to}`);
   }

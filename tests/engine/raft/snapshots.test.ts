@@ -122,7 +122,7 @@ test('refused snapshot: it is sent again from its first byte', () => {
   expectGolden('raft/refused_snapshot.txt', cluster.transcript());
 });
 
-test('snapshot of a deposed leader: the new one begins anew', () => {
+test('snapshot of a deposed leader: the new leader restarts the transfer', () => {
   const cluster = slowFollower();
   cluster.compact(2);
   cluster.timeout(1);

@@ -170,7 +170,7 @@ export function overflowPx(page: Page): Promise<number> {
 /** The rules of axe that a theme may break and another keep. */
 export const COLOR_RULES = ['color-contrast', 'link-in-text-block'] as const;
 
-/** What axe has to say of a page, or of what is in `include`: of everything, or of these rules only. */
+/** Returns axe's violations, optionally limited to `include` and to the given rules. */
 export async function violations(
   page: Page,
   about: { only?: readonly string[]; include?: string } = {},

@@ -145,7 +145,7 @@ function scanUpToDamage(store: Store, reverse: boolean, expected: readonly Entry
     const more = unlessDamaged(() => ({ more: scan.next() }));
     if (more === undefined) {
       if (unlessDamaged(() => scan.next()) !== undefined)
-        throw new Error('it went on after damage');
+        throw new Error('the store kept running after damage');
       return false;
     }
     if (!more.more) {

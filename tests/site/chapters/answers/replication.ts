@@ -17,7 +17,7 @@ import { answers, byRun } from './table.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5];
 
-/** What the figure's buttons do, each followed by as much time as they play. */
+/** Returns the actions of the figure's buttons, each followed by its playback time. */
 const hands = (forTicks: number) => {
   const to = (verb: 'crash' | 'restart' | 'isolate') => (node: number) =>
     ({ do: verb, node, forTicks }) as ClusterAction;

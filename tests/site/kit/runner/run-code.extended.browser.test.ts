@@ -98,7 +98,7 @@ test('slow code is stopped, and the page stays responsive', async () => {
 
 test('stopping a run keeps its partial results', async () => {
   const stopper = new AbortController();
-  const endless = `/^(a+)+$/.test('${'a'.repeat(50)}b')`; // and takes no memory meanwhile
+  const endless = `/^(a+)+$/.test('${'a'.repeat(50)}b')`; // allocates no memory while it runs
   const code = `function encodeVarint(n) { return n < 128 ? [n] : ${endless}; }`;
   const report = await runCode(start, code, {
     limitMs: 60_000,
