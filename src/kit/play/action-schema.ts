@@ -86,6 +86,12 @@ export function matching(pattern: RegExp): Guard<string> {
   return (value): value is string => typeof value === 'string' && pattern.test(value);
 }
 
+/** Accepts any text that survives encoding as UTF-8, including the empty string. */
+export function anyText(lengthMax: number): Guard<string> {
+  return (value): value is string =>
+    typeof value === 'string' && value.length <= lengthMax && !/\p{Surrogate}/u.test(value);
+}
+
 export function oneOf<const T>(values: readonly T[]): Guard<T> {
   // The browser console lists the values.
   return Object.assign((value: unknown): value is T => values.includes(value as T), { values });

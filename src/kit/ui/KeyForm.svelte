@@ -27,6 +27,7 @@ function onsubmit(event: SubmitEvent): void {
       pattern="[ -~]+"
       autocomplete="off"
       autocapitalize="off"
+      autocorrect="off"
       spellcheck="false"
       {maxlength}
       {placeholder}

@@ -18,6 +18,7 @@ let { label, value = $bindable(), maxlength, characters = 6 }: Props = $props();
     {maxlength}
     autocomplete="off"
     autocapitalize="off"
+    autocorrect="off"
     spellcheck="false"
   />
 </label>
