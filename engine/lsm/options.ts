@@ -6,6 +6,7 @@ import type { Files } from '../env/files.ts';
 import type { Trace } from '../trace/events.ts';
 import type { CompactionName, CompactionSizes } from './compaction/policy.ts';
 import type { CompactionFilter } from './compaction/retention.ts';
+import { HEIGHT_MAX } from './memtable/skip-list.ts';
 import type { UserMerge } from './operators.ts';
 import { CODECS, type Codec, requireDeflate } from './table/codec.ts';
 import type { TableWriterOptions } from './table/writer.ts';
@@ -87,6 +88,11 @@ export interface StoreOptions extends TuningOptions {
   readonly trace?: Trace | undefined;
   /** Seed for the random node heights in skip lists. Default 1. */
   readonly seed?: number | undefined;
+  /**
+   * Returns the skip list height of a memtable's nth entry (from 0), which is clamped to 1 to 8.
+   * Default: random heights, of which one in 16 reaches each next level.
+   */
+  readonly heights?: ((nth: number) => number) | undefined;
   /** Policy for corrupt log records during recovery. Default 'tolerate-torn-tail'. */
   readonly recovery?: RecoveryMode | undefined;
   /** Capacity of the cache of decoded blocks, or 0 to disable it. Default 32 MiB. */
@@ -126,6 +132,7 @@ export interface Settings {
   readonly clock: Clock;
   readonly trace: Trace | undefined;
   readonly seed: number;
+  readonly heights: StoreOptions['heights'];
   readonly recovery: RecoveryMode;
   readonly blockCacheBytes: number;
   readonly openTablesMax: number;
@@ -159,6 +166,7 @@ export function settingsOf(options: StoreOptions): Settings {
     clock: options.clock ?? fixedClock(0),
     trace: options.trace,
     seed: options.seed ?? 1,
+    heights: typeof options.heights === 'function' ? clamped(options.heights) : undefined,
     recovery: oneOf('recovery', RECOVERY_MODE_NAMES, options.recovery ?? 'tolerate-torn-tail'),
     blockCacheBytes: between('blockCacheBytes', 0, 1 << 30, options.blockCacheBytes ?? 32 << 20),
     openTablesMax: between('openTablesMax', 1, 1 << 20, options.openTablesMax ?? 256),
@@ -222,6 +230,11 @@ const RANGES = {
   slowdownTables: [1, 1 << 16],
   stopTables: [2, 1 << 16],
 } as const;
+
+/** A height is chosen after its write is logged, when it is too late to reject the write. */
+function clamped(heights: (nth: number) => number): (nth: number) => number {
+  return (nth) => Math.min(Math.max(heights(nth) | 0, 1), HEIGHT_MAX);
+}
 
 function codecsOf(given: Codec | readonly Codec[]): readonly Codec[] {
   const list = typeof given === 'string' ? [given] : [...given];

@@ -77,10 +77,10 @@ function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: read
  * Creates an empty memtable, seeded by its number. The batch that fills a memtable overshoots the
  * limit, so the capacity has 25% headroom to avoid a reallocation just before the freeze.
  */
-export function newMemtable({ seed, trace, current }: Settings, number: number): Memtable {
+export function newMemtable({ seed, heights, trace, current }: Settings, number: number): Memtable {
   const { memtableBytes } = current;
   const capacityBytes = memtableBytes + (memtableBytes >>> 2);
-  return new Memtable({ number, seed: seed + number, capacityBytes, trace });
+  return new Memtable({ number, seed: seed + number, heights, capacityBytes, trace });
 }
 
 function listNumbers({ files }: Settings): FileNumbers {

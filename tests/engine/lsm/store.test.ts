@@ -148,3 +148,17 @@ test('a snapshot taken before a flush reads old versions from the table', () => 
   expect(text(store.get(utf8('a'), snapshot) as Uint8Array)).toBe('1');
   expect(read(store, 'a')).toBe('2');
 });
+
+test('every memtable takes its heights from the option, within the limits of the list', () => {
+  const drawn: number[] = [];
+  const store = Store.open({
+    files: new MemoryFiles(),
+    heights: (nth) => [3, 0, 99, Number.NaN][nth]!,
+    trace: (event) => event.type === 'memtable.insert' && drawn.push(event.height),
+  });
+  for (const key of 'abcd') store.write(put(key, key));
+  store.flush();
+  store.write(put('e', 'e'));
+  expect(drawn).toEqual([3, 1, 8, 1, 3]);
+  expect([...'abcde'].map((key) => read(store, key)).join('')).toBe('abcde');
+});
