@@ -19,13 +19,13 @@ import { checks, target, treeshake } from './target.mjs';
 const SESSION = 'src/kit/code/session.ts';
 const COMPILER = 'src/kit/code/instrument.ts';
 const LINKER = resolve('src/kit/code/probes.ts');
-const CHALLENGES = 'src/labs/challenges/all-scenarios.ts';
+const LABS = ['src/labs/challenges/all-scenarios.ts', 'src/kit/worlds/lsm/scenario.ts'];
 
 const read = (path) => readFileSync(path, 'utf8');
 const pathOf = (id) => relative('.', id).replaceAll('\\', '/');
 
 const instrumented = new Set(JSON.parse(read(INSTRUMENTED_LIST)));
-const scenarioFiles = [...globSync('src/chapters/**/{,*-}scenario.ts').map(pathOf), CHALLENGES];
+const scenarioFiles = [...globSync('src/chapters/**/{,*-}scenario.ts').map(pathOf), ...LABS];
 const trials = trialFiles('.');
 
 const { output } = await build({

@@ -23,6 +23,7 @@ export * from '../../engine/index.ts';
 export { BackupFiles } from '../../engine/lsm/backup.ts';
 export { BackupWriter } from '../../engine/lsm/backup-stream.ts';
 export { formatPosition, type LoggedCommit, type Position } from '../../engine/lsm/change-log.ts';
+export { manifestName, parseFileName, tableName, walName } from '../../engine/lsm/file-names.ts';
 export { successor } from '../../engine/lsm/key-span.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
 export {

@@ -1,7 +1,8 @@
-// Finds the scenarios of all chapters. A scenario needs no registration: it is an export of a file
-// named `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
+// Lists the scenarios of the storage lab and of all chapters. A chapter's needs no registration: it
+// is an export of `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
 
 import { type AnyScenario, scenariosIn } from '../kit/play/scenario.ts';
+import { storageLab } from '../kit/worlds/lsm/scenario.ts';
 
 export interface PageScenario {
   /** The page's path relative to the base, such as `tree/memtable`. */
@@ -11,9 +12,10 @@ export interface PageScenario {
 
 const modules = import.meta.glob<object>('../chapters/**/{,*-}scenario.ts', { eager: true });
 
-export const scenarios: readonly PageScenario[] = Object.entries(modules).flatMap(
-  ([path, module]) => {
+export const scenarios: readonly PageScenario[] = [
+  ...Object.entries(modules).flatMap(([path, module]) => {
     const page = path.split('/').slice(2, 4).join('/');
     return scenariosIn(module).map((scenario) => ({ page, scenario }));
-  },
-);
+  }),
+  { page: 'lab/storage', scenario: storageLab },
+];

@@ -56,7 +56,15 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
   { label: 'Raft in depth', items: raftInDepth.map(({ slug }) => slug) },
   {
     label: 'Labs',
-    items: ['lab/database', 'lab/sql', 'lab/world', 'lab/tabs', 'lab/workbench', 'lab/inspector'],
+    items: [
+      'lab/storage',
+      'lab/database',
+      'lab/sql',
+      'lab/world',
+      'lab/tabs',
+      'lab/workbench',
+      'lab/inspector',
+    ],
   },
   {
     label: 'Manual',

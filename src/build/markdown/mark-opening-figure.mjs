@@ -1,16 +1,16 @@
-// A Markdown plugin that wraps the first figure of a chapter or a challenge in `.opening-figure`,
-// whose layout (src/kit/styles/opening.css) fits the first screen.
+// A Markdown plugin that wraps the first figure of a chapter, a challenge or the storage lab in
+// `.opening-figure`, whose layout (src/kit/styles/opening.css) fits the first screen.
 
 import { defineHastPlugin } from 'satteri';
 import { allChapters } from '../../site/contents.ts';
 
-const CHALLENGE = /\/docs\/challenges\/(?!index\.)[^/]+$/;
+const OTHER_PAGES = /\/docs\/(challenges\/(?!index\.)[^/]+|lab\/storage\.mdx)$/;
 
 /** @type {import('satteri').HastPluginEntry} */
 export const markOpeningFigure = ({ fileURL }) => {
   const path = fileURL?.pathname ?? '';
   const isChapter = allChapters.some(({ slug }) => path.endsWith(`/docs/${slug}.mdx`));
-  if (!isChapter && !CHALLENGE.test(path)) return undefined;
+  if (!isChapter && !OTHER_PAGES.test(path)) return undefined;
   let isMarked = false;
   return defineHastPlugin({
     name: 'mark-opening-figure',

@@ -2,7 +2,7 @@
 //
 //     sentence`The get of ${code(key)} reads ${count} blocks.`
 
-import { show } from '../engine.ts';
+import { show, text } from '../engine.ts';
 import type { Caption, CaptionPart } from './caption.ts';
 
 export function sentence(
@@ -21,5 +21,7 @@ export function code(text: string): CaptionPart {
 
 /** Returns a key or a value as code, in hexadecimal if it is not printable. */
 export function keyCode(bytes: Uint8Array): CaptionPart {
+  if (/^[^\p{C}\ufffd]+$/u.test(text(bytes)))
+    return code(text(bytes).replace(/^(.{32}).+/u, '$1…'));
   return code(show(bytes).replace(/^"(.+)"$/, '$1'));
 }

@@ -59,6 +59,12 @@ export class Passage<A, S, E extends AnyEvent> {
     return this.#stateAt(index + 1);
   }
 
+  /** Returns the part between two cursor positions. */
+  slice(first: number, end = this.end): Passage<A, S, E> {
+    const entries = this.entries.slice(first - this.first, end - this.first);
+    return new Passage(this.action, entries, first, this.#stateAt, this.describe);
+  }
+
   /** Returns the entries of one event type. */
   all<T extends E['type']>(type: T): EntryOf<E, T>[] {
     return this.entries.filter(({ event }) => event.type === type) as EntryOf<E, T>[];

@@ -61,6 +61,8 @@ interface Props {
   isRecording?: boolean;
   /** Set to false if the figure runs none of the engine, so that a Code panel would be empty. */
   hasCode?: boolean;
+  /** Shows “Start over” in the head, for a figure that a reload does not reset. */
+  offersReset?: boolean;
   /** A player owned by the caller, with its own scenario. By default the figure creates one. */
   player?: Player<W, A, S, E>;
 }
@@ -77,6 +79,7 @@ let {
   controls,
   isRecording = false,
   hasCode = !isRecording,
+  offersReset = false,
 }: Props = $props();
 
 const uid = $props.id();
@@ -245,6 +248,9 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
           </button>
         {/each}
       </div>
+    {/if}
+    {#if offersReset}
+      <button class="figure-tab" type="button" onclick={startOver}>Start over</button>
     {/if}
     {#if hasCode}
       <button class="figure-code" type="button" aria-expanded={isCodeOpen} onclick={toggleCode}>

@@ -3,7 +3,7 @@
 interface Props {
   label: string;
   value: string;
-  maxlength: number;
+  maxlength?: number;
   /** The width of the input. */
   characters?: number;
 }

@@ -1,8 +1,9 @@
-// Tests the file inspector: creating a store in the page, picking a file, and changing a byte.
+// Tests the file inspector: listing the storage lab's files, picking a file, and changing a byte.
 
 import { writeFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { watchForTrouble } from '../../support/browser/pages.ts';
+import { orderFiles } from './order-files.ts';
 
 const PAGE = 'lab/inspector/';
 
@@ -14,14 +15,16 @@ async function open(page: Page) {
   return inspector;
 }
 
-test('shows the bytes of a table created in the page, and detects a changed byte', {
+test('shows the bytes of a compressed table, and detects a changed byte', {
   tag: '@phone',
 }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   const inspector = await open(page);
-  await inspector.getByRole('button', { name: 'Put 50 orders' }).click();
-  await inspector.getByRole('button', { name: 'Flush, compressed' }).click();
-  await inspector.getByRole('button', { name: /\.sst/ }).click();
+  const name = '000006.sst';
+  const buffer = Buffer.from(orderFiles().get(name)!);
+  await inspector
+    .locator('input[type="file"]')
+    .setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   await expect(inspector.locator('.what')).toContainText('a sorted table');
   await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
   await inspector.getByRole('button', { name: 'Next part' }).click();
@@ -50,7 +53,7 @@ test('opens a large file of unknown format', async ({ page }) => {
 
 test('by keyboard: moves between bytes, and two digits overwrite a byte', async ({ page }) => {
   const inspector = await open(page);
-  await inspector.getByRole('button', { name: 'Put', exact: true }).click();
+  await inspector.getByRole('button', { name: 'List the lab’s files' }).click();
   await inspector.getByRole('button', { name: 'superblock-0' }).click();
   await inspector.getByRole('listbox').focus();
   await page.keyboard.press('ArrowRight');

@@ -7,22 +7,9 @@ import {
   windowAt,
   windowFor,
 } from '../../../src/kit/draw/file-view.ts';
-import { OwnStore } from '../../../src/labs/inspector/own-store.ts';
+import { orderFiles } from './order-files.ts';
 
-async function filesOf(store: OwnStore): Promise<Map<string, Uint8Array>> {
-  const all = new Map<string, Uint8Array>();
-  for (const { name, read } of store.list()) all.set(name, await read());
-  return all;
-}
-
-const store = new OwnStore();
-store.putOrders(300);
-store.flush();
-store.putOrders(300);
-store.flush('deflate');
-store.putOrders(100);
-store.remove('order 00001');
-const files = await filesOf(store);
+const files = orderFiles();
 
 describe('a window of a file', () => {
   test('is tiled by its fields, wherever it is', () => {

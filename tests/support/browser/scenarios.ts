@@ -5,6 +5,7 @@ import { globSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { scenariosIn } from '../../../src/kit/play/scenario.ts';
+import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import type { PageScenario } from '../../../src/site/scenarios.ts';
 
 const CHAPTERS = join(import.meta.dirname, '../../../src/chapters');
@@ -15,4 +16,7 @@ const modules = globSync('**/{,*-}scenario.ts', { cwd: CHAPTERS }).map(async (pa
   return scenariosIn(module).map((scenario) => ({ page, scenario }));
 });
 
-export const scenarios: readonly PageScenario[] = (await Promise.all(modules)).flat();
+export const scenarios: readonly PageScenario[] = [
+  ...(await Promise.all(modules)).flat(),
+  { page: 'lab/storage', scenario: storageLab },
+];

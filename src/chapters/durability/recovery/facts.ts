@@ -1,8 +1,10 @@
 // Numbers and link targets for the recovery page, computed at build time by running the scenarios.
 
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import type { LsmEvent } from '../../../kit/worlds/lsm/world.ts';
+import { flushCrash } from './flush-scenario.ts';
 import { crashAnywhere, recoverySteps } from './scenario.ts';
-import type { CrashAction, CrashEvent } from './world.ts';
+import type { CrashAction } from './world.ts';
 
 const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 
@@ -13,29 +15,22 @@ export const WRITES = entries.filter(({ event }) => event.type === 'client.write
 /** The number of crash points that the long tier tries. A unit test keeps it current. */
 export const CRASH_POINTS = '10,000';
 
-/** Returns the cursor just after the first matching event. */
-function after(is: (event: CrashEvent) => boolean): number {
-  return (entries.find(({ event }) => is(event))?.index ?? -1) + 1;
-}
+const flushEvents = run(flushCrash, scriptOf(flushCrash)).entries.map(({ event }) => event);
 
-const isManifest = (event: CrashEvent) => 'file' in event && event.file === '000001.man';
-const isEdit = (event: CrashEvent) =>
-  event.type === 'file.append' && isManifest(event) && event.offset > 64;
+/** Returns the cursor just after the flush figure's last event of this type on this kind of file. */
+function after(type: string, extension = ''): number {
+  const isOnFile = (event: LsmEvent) => !('file' in event) || event.file.endsWith(extension);
+  return flushEvents.findLastIndex((event) => event.type === type && isOnFile(event)) + 1;
+}
 
 /** The cursor at each step of the flush, in order. */
 export const FLUSH = {
-  tableWritten: after(({ type }) => type === 'table.block.write') + 1,
-  tableSynced: after(({ type }) => type === 'table.open'),
-  editAppended: lastBefore('manifest.edit', isEdit),
-  editDurable: after(({ type }) => type === 'store.flush.end'),
-  logDeleted: after(({ type }) => type === 'file.delete'),
+  tableWritten: after('file.append', '.sst'),
+  tableSynced: after('directory.durable'),
+  editAppended: after('file.append', '.man'),
+  editDurable: after('manifest.edit'),
+  logDeleted: after('file.delete', '.wal'),
 } as const;
-
-/** Returns the cursor just after the last matching event before the last event of `type`. */
-function lastBefore(type: CrashEvent['type'], is: (event: CrashEvent) => boolean): number {
-  const end = entries.findLastIndex(({ event }) => event.type === type);
-  return entries.slice(0, end).findLastIndex(({ event }) => is(event)) + 1;
-}
 
 /** A write that is acknowledged as written and then lost by a disk that keeps no unsynced data. */
 export const ACKNOWLEDGED_WRITTEN = {

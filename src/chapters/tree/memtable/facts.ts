@@ -11,10 +11,9 @@ import {
   type MemtableAction,
   type MemtableFigureEvent,
   MemtableWorld,
-  SLICE_ENTRIES,
 } from './world.ts';
 
-export { DELETED_KEY, MEMTABLE_BYTES, SLICE_ENTRIES };
+export { DELETED_KEY, MEMTABLE_BYTES };
 
 type EventOfType<T extends MemtableFigureEvent['type']> = Extract<MemtableFigureEvent, { type: T }>;
 

@@ -12,7 +12,6 @@ const WRITES_MAX = 30;
 const TABLES_MAX = 4;
 /** The key that the script writes, deletes and then looks up. */
 export const DELETED_KEY = 'eel';
-const DELETE_RANGE = { do: 'delete-range', start: 'krill', end: 'shrimp' } as const;
 const isKey = oneOf(KEYS);
 
 const put = (key: string): MemtableAction => ({ do: 'put', key });
@@ -99,52 +98,21 @@ function whyNoFlush(state: MemtableState): string | undefined {
   return whyNoWrite(state) ?? (isEmpty ? 'There is nothing to flush.' : undefined);
 }
 
+/** Suggests a flush, a delete and then a get. Only a link or the console can cut the power. */
 function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
-  const off = whyNoRequest(state);
-  const full = whyNoWrite(state);
-  const nothingFrozen = state.frozen
-    ? undefined
-    : 'No memtable is frozen. Fill the active one first.';
-  const running = state.isOff ? undefined : 'The machine is running.';
-  const snapshot: MemtableAction = { do: state.hasSnapshot ? 'release' : 'snapshot' };
-  return [
-    { action: FLUSH_SLICE, unavailable: off ?? nothingFrozen },
-    { action: FLUSH, unavailable: whyNoFlush(state), isSuggested: true },
-    { action: DELETE_RANGE, unavailable: full },
-    { action: snapshot, unavailable: off },
-    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
-    { action: { do: 'restart', survive: 'nothing' }, unavailable: running },
-  ];
-}
-
-/** Returns the buttons of the first tab, which suggest a flush, a delete and then a get. */
-export function openingButtons(state: MemtableState): ActionButton<MemtableAction>[] {
   const key = DELETED_KEY;
   const exists = [state.memtable, state.frozen, ...state.tables].some((source) =>
     source?.rows.some((row) => row.key === key && row.value !== null && !isHidden(state, row)),
   );
   return [
-    { action: FLUSH, unavailable: whyNoFlush(state) },
+    state.isOff
+      ? { action: { do: 'restart', survive: 'nothing' } }
+      : { action: FLUSH, unavailable: whyNoFlush(state) },
     { action: { do: exists ? 'delete' : 'put', key }, unavailable: whyNoWrite(state) },
     {
       action: { do: 'get', key },
       unavailable: whyNoRequest(state),
       isSuggested: !exists && !state.lookup,
-    },
-  ];
-}
-
-/** Returns the buttons that write and read a key of the reader's choice. */
-export function keyButtons(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
-  const noSnapshot = state.hasSnapshot ? undefined : 'No snapshot is held.';
-  return [
-    { action: { do: 'put', key }, label: 'Put', unavailable: whyNoWrite(state) },
-    { action: { do: 'delete', key }, label: 'Delete', unavailable: whyNoWrite(state) },
-    { action: { do: 'get', key }, label: 'Get', unavailable: whyNoRequest(state) },
-    {
-      action: { do: 'get', key, old: true },
-      label: 'Get as of the snapshot',
-      unavailable: noSnapshot,
     },
   ];
 }

@@ -24,7 +24,7 @@ import {
 /** The memtable size limit. The engine's default is 4 MiB. */
 export const MEMTABLE_BYTES = 256;
 /** The number of entries that one slice of a flush processes. */
-export const SLICE_ENTRIES = 2;
+const SLICE_ENTRIES = 2;
 export const KEYS: readonly string[] = [
   'crab',
   'eel',

@@ -1,7 +1,8 @@
-// Tests the memtable page: put, delete and get by button and keyboard, a power cut during a flush,
-// share links, the prediction and the exercise.
+// Tests the memtable page: put, delete and get by button and keyboard, share links, the
+// prediction and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { shareLink } from '../../../../engine/index.ts';
 import { askedFor, SOUGHT } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import {
   captionOf,
@@ -21,7 +22,6 @@ async function open(page: Page): Promise<Locator> {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
   await toTheEnd(figure);
-  await figure.getByRole('tab', { name: 'Console' }).click();
   return figure;
 }
 
@@ -40,41 +40,15 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
 });
 
-test('a key is put, found and deleted, and a snapshot still sees it', async ({
-  page,
-  hasTouch,
-}) => {
+test('a link that ends in a power cut offers a restart', async ({ page }) => {
   const trouble = watchForTrouble(page);
-  const figure = await open(page);
-  await figure.getByRole('combobox', { name: 'Key' }).selectOption('tuna');
-  for (const name of ['Put', 'Take a snapshot', 'Delete', 'Get']) {
-    await press(button(figure, name), hasTouch);
-    await toTheEnd(figure);
-  }
-  await expect(captionOf(figure)).toContainText('tuna does not exist');
-  await press(figure.getByRole('button', { name: 'Get as of the snapshot' }), hasTouch);
+  const actions = [{ do: 'put', key: 'tuna' }, { do: 'snapshot' }, { do: 'cut' }];
+  await page.goto(PAGE + shareLink('memtable', { version: 1, seed: 3, actions, cursor: 999 }));
+  const figure = await startFigure(page, 'memtable');
+  await figure.getByRole('button', { name: /^Restart/ }).click();
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText(/tuna is \d+\./);
+  await expect(figure.locator('.shelves')).toHaveAccessibleName(/^Memtable 1: tuna/);
   expect(trouble).toEqual([]);
-});
-
-test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
-  const figure = await open(page);
-  const done = ['Put', 'Put', 'Put', 'Delete krill up to shrimp', 'Put', 'Flush a slice'];
-  for (const name of [...done, 'Cut the power', 'Restart: all unsynced lost']) {
-    await press(button(figure, name), hasTouch);
-    await toTheEnd(figure);
-  }
-  await expect(figure.locator('.shelves')).toHaveAccessibleName(
-    /^Memtable \d+: [^.]*krill up to shrimp/,
-  );
-  await figure.getByRole('combobox', { name: 'Key' }).selectOption('lobster');
-  await press(button(figure, 'Get'), hasTouch);
-  await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('stops at the range delete');
 });
 
 test('the figure works by keyboard alone', async ({ page }) => {
@@ -84,7 +58,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Shift+ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
   await expect(figure.locator('.figure-caption')).toContainText('The store is open');
-  await button(figure, 'Get').focus();
+  await button(figure, 'Get eel').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await expect(captionOf(figure)).toContainText('eel does not exist');
@@ -92,14 +66,13 @@ test('the figure works by keyboard alone', async ({ page }) => {
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await figure.getByRole('combobox', { name: 'Key' }).selectOption('krill');
-  await button(figure, 'Put').click();
+  await button(figure, 'Put eel').click();
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=memtable\./);
   const other = await openElsewhere(browser, page.url());
   const shelves = other.locator('[data-figure="memtable"] .shelves');
-  await expect(shelves).toHaveAccessibleName(/^Memtable \d+: krill/);
+  await expect(shelves).toHaveAccessibleName(/^Memtable \d+: eel/);
   await other.context().close();
 });
 

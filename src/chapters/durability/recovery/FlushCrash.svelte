@@ -1,0 +1,24 @@
+<script lang="ts">
+// The flush figure, in which the power can fail between the table, the manifest edit and the
+// deletion of the log.
+import StoreMap from '../../../kit/draw/lsm/StoreMap.svelte';
+import { cutAndRestart } from '../../../kit/play/crash.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
+import { flushCrash } from './flush-scenario.ts';
+</script>
+
+<Figure
+  scenario={flushCrash}
+  question="Can a power cut during a flush lose a write?"
+  actions={(player) => [
+    { label: 'Start the flush', action: () => player.actInstead(flushCrash.script) },
+    {
+      label: 'Cut the power',
+      kind: 'fault',
+      action: () => cutAndRestart(player, { do: 'restart' }),
+      isSuggested: player.state.request?.do === 'flush',
+    },
+  ]}
+>
+  {#snippet stage(player)}<StoreMap {player} levels={1} />{/snippet}
+</Figure>

@@ -1,0 +1,101 @@
+<script lang="ts">
+// An entry, which looks the same in every place: its key above its value, in the key's color. A
+// tombstone is dark and rounded. Without room for a label, the entry is a stripe.
+import type { Entry } from '../../worlds/lsm/state.ts';
+import { entryText, visible } from '../../worlds/lsm/words.ts';
+import { hueOf } from './layout.ts';
+
+interface Props {
+  entry: Entry;
+  /** The kind of place, for an entry that travels (travel.ts). */
+  kind?: string;
+  part?: string;
+  isStripe?: boolean;
+  /** Set if a newer version hides this one. */
+  isHidden?: boolean;
+}
+let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
+</script>
+
+<span
+  class={['entry', { stripe: isStripe, hidden: isHidden, tombstone: entry.value === null }]}
+  translate="no"
+  title={entryText(entry)}
+  data-in={kind}
+  data-sequence={entry.sequence}
+  data-part={part}
+  data-concept={entry.record}
+  style:--hue={hueOf(entry.key)}
+>
+  {#if !isStripe}
+    <b dir="auto">{visible(entry.key)}</b>
+    <span dir="auto">{entry.value === null ? 'deleted' : visible(entry.value)}</span>
+  {/if}
+</span>
+
+<style>
+.entry {
+  --fill: oklch(var(--entry-lightness) 0.07 var(--hue));
+  --edge: oklch(0.68 0.13 var(--hue));
+  position: relative;
+  z-index: 1;
+  display: grid;
+  flex: 0 1 auto;
+  align-content: center;
+  width: var(--card-width);
+  min-width: 0;
+  height: var(--card-height);
+  background: var(--fill);
+  border: 1px solid var(--edge);
+  border-radius: var(--radius);
+  font-size: var(--card-text);
+  line-height: 1.05;
+  text-align: center;
+  color: var(--ink);
+}
+
+.entry > * {
+  min-width: 0;
+  overflow-x: clip;
+  text-overflow: ellipsis;
+  white-space: pre;
+}
+
+.tombstone {
+  background: var(--ink);
+  border-radius: 0.9rem 0.9rem 0 0;
+  color: var(--surface);
+}
+
+.hidden span,
+[data-concept='lost'] > * {
+  text-decoration: line-through;
+}
+
+.stripe {
+  flex: 1 1 0;
+  background: var(--edge);
+  border: 0;
+  border-radius: 0;
+  box-shadow: inset -0.5px 0 var(--surface);
+}
+
+.stripe.tombstone {
+  background: var(--ink);
+}
+
+/* A log record has a frame that shows whether it is synced. */
+[data-concept='durable'] {
+  box-shadow: 0 0 0 2.5px var(--tone);
+}
+
+[data-concept='volatile'] {
+  border: 2px dashed var(--tone);
+}
+
+[data-concept='lost'] {
+  background: none;
+  border: var(--stroke) dotted var(--tone);
+  color: var(--ink-soft);
+}
+</style>

@@ -1,0 +1,201 @@
+<script lang="ts">
+// The details of a selection in the store's drawing: every version of the key, and the bytes of the
+// selected file with the entry marked.
+import { describeFile, manifestName, tableName, text, walName } from '../../engine.ts';
+import type { PlayerOf } from '../../play/player.svelte.ts';
+import { capitalize } from '../../ui/format.ts';
+import SelectField from '../../ui/SelectField.svelte';
+import { filesAt } from '../../worlds/lsm/files.ts';
+import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
+import { allPlaces, copiesOf, nameOf, partOf } from '../../worlds/lsm/state.ts';
+import { entryText } from '../../worlds/lsm/words.ts';
+import { bytesOf, conceptAt } from '../../worlds/projections/files.ts';
+import HexGrid from '../HexGrid.svelte';
+import { hexByte, tintOf } from '../hex-grid.ts';
+import Card from './Card.svelte';
+import { entrySpans, type Selection, versionsText } from './selection.ts';
+
+interface Props {
+  player: PlayerOf<LsmScenario>;
+  selection: Selection;
+  /** Called with undefined to close the details. */
+  onselect: (selection: Selection | undefined) => void;
+}
+let { player, selection, onselect }: Props = $props();
+
+const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
+const CHAPTERS = {
+  memtable: { Memtable: 'tree/memtable', 'Skip list': 'tree/skip-list' },
+  log: { 'The write-ahead log': 'durability/log-bytes', Recovery: 'durability/recovery' },
+  table: { SSTable: 'tree/table', Compaction: 'tree/compaction' },
+  manifest: { Manifest: 'tree/manifest' },
+};
+const FILE_NAMES = { log: walName, table: tableName, manifest: manifestName, memtable: () => '' };
+
+const { place, entry } = $derived(selection);
+const kind = $derived(place?.kind ?? 'manifest');
+const title = $derived(capitalize(place ? nameOf(place) : kind));
+const copies = $derived(entry ? copiesOf(allPlaces(player.state), entry.key) : []);
+
+const files = $derived(filesAt(player.entries, player.cursor));
+const name = $derived(FILE_NAMES[kind]((place ?? player.state.manifest).number));
+const file = $derived(files.find((one) => one.name === name));
+const bytes = $derived(file && bytesOf(file));
+const spans = $derived((bytes?.length && describeFile(name, bytes).children) || []);
+const marked = $derived(place && entry && entrySpans(spans)[place.entries.indexOf(entry)]);
+const fields = $derived(marked?.children ?? []);
+const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared' && value !== 0));
+</script>
+
+<svelte:window onkeydown={({ key }) => key === 'Escape' && onselect(undefined)} />
+
+<section class="ui-stack" aria-label="Details">
+  <header class="ui-row">
+    {#if place && entry}
+      <SelectField
+        label={title}
+        options={[...place.entries.keys()]}
+        value={place.entries.indexOf(entry)}
+        textOf={(index) => entryText(place.entries[index] ?? entry)}
+        onchoose={(index) => onselect({ place, entry: place.entries[index] })}
+      />
+    {:else}
+      <b>{title}</b>
+    {/if}
+    <button
+      class="action"
+      type="button"
+      onclick={() => onselect(undefined)}
+      {@attach (button) => button.focus({ preventScroll: true })}
+    >
+      Close
+    </button>
+  </header>
+  {#if entry}
+    <div class="ui-row" role="group" aria-label="Versions, newest first">
+      {#each copies as copy (partOf(copy.place, copy.entry))}
+        <button
+          class="version ui-pressable"
+          type="button"
+          aria-pressed={copy.entry === entry}
+          onclick={() => onselect(copy)}
+        >
+          <Card entry={copy.entry} isHidden={copy.entry.sequence !== copies[0]?.entry.sequence} />
+          {nameOf(copy.place)}
+        </button>
+      {/each}
+    </div>
+    <p>{versionsText(copies, entry.key)}</p>
+  {:else if !place}
+    <p>
+      Each record is one edit to the list of tables. It includes each new table’s first and last
+      key, so a deleted key can remain here until the manifest is rewritten.
+    </p>
+  {/if}
+  {#if marked && bytes}
+    <dl class="ui-row" aria-label="Bytes of the entry">
+      {#each fields as field (field.name)}
+        {@const own = bytes.subarray(field.offset, field.offset + field.size)}
+        {@const isText = field.kind === 'key' || field.kind === 'value'}
+        <div class="ui-break" data-field={tintOf(field.kind)} title={field.doc}>
+          <dt>{field.name}: <b dir="auto">{isText ? text(own) : field.value}</b></dt>
+          <dd class="ui-mono">{Array.from(own, hexByte).join(' ')}</dd>
+        </div>
+      {/each}
+    </dl>
+    {#if sharesPrefix}<p>
+        The table omits the bytes that this key shares with the one before it.
+      </p>{/if}
+  {/if}
+  <p class="ui-spread ui-note">
+    {bytes
+      ? `All ${bytes.length} bytes of ${name}:`
+      : 'A memtable has no file. Its writes are also in the log.'}
+    <span class="ui-row">
+      Chapters:
+      {#each Object.entries(CHAPTERS[kind]) as [chapter, page] (page)}
+        <a href="{BASE}{page}/">{chapter}</a>
+      {/each}
+    </span>
+  </p>
+  {#if file && bytes}
+    {#key selection}
+      <HexGrid
+        {bytes}
+        {spans}
+        label={name}
+        rowsMax={5}
+        current={marked}
+        selected={(fields.find((field) => field.kind === 'key') ?? marked)?.offset ?? 0}
+        conceptAt={(offset) => (conceptAt(file, offset) === 'volatile' ? 'volatile' : undefined)}
+      />
+    {/key}
+  {/if}
+</section>
+
+<style>
+section {
+  --gap: 6px;
+  padding: 6px var(--space-2);
+  font-size: var(--text-label);
+}
+
+header {
+  flex-wrap: nowrap;
+  justify-content: space-between;
+}
+
+header :global(label) {
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
+
+header :global(select) {
+  max-width: 20rem;
+  font-weight: 400;
+}
+
+a {
+  color: var(--accent);
+}
+
+dl,
+[role='group'] {
+  --gap: 3px;
+}
+
+dl div {
+  padding: 1px 6px;
+  background: var(--tint);
+  color: var(--tint-ink);
+}
+
+.version {
+  --card-width: 3.6rem;
+  --card-height: 1.8rem;
+  --card-text: var(--text-min);
+  display: grid;
+  gap: 2px;
+  justify-items: center;
+  padding: 4px 3px 0;
+  border: 1px solid var(--line);
+  border-radius: var(--radius);
+  font-size: var(--text-min);
+}
+
+.version[aria-pressed='true'] {
+  background: var(--accent-wash);
+  border-color: var(--accent);
+}
+
+/* With eight bytes in a row, the list of fields fits beside the bytes. */
+section :global(.hex) {
+  max-width: 639px;
+}
+
+@container figure (width > 37rem) {
+  section :global(.hex .body[data-fields]) {
+    grid-template-columns: 44ch minmax(0, 1fr);
+  }
+}
+</style>

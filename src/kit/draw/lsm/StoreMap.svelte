@@ -1,0 +1,397 @@
+<script lang="ts">
+// A whole store: its client, its memtables in memory, and its logs, tables and manifest on disk.
+// Selecting a place or an entry opens its details. `--store-height` sets the drawing's height.
+import { tick, untrack } from 'svelte';
+import { tablesText } from '../../events/store.ts';
+import type { PlayerOf } from '../../play/player.svelte.ts';
+import { capitalize } from '../../ui/format.ts';
+import Lazy from '../../ui/Lazy.svelte';
+import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
+import {
+  type Entry,
+  liveTables,
+  nameOf,
+  newestSequences,
+  type Place,
+  partOf,
+  type TablePlace,
+} from '../../worlds/lsm/state.ts';
+import { entriesText } from '../../worlds/lsm/words.ts';
+import Medium from '../Medium.svelte';
+import Card from './Card.svelte';
+import ClientRow from './ClientRow.svelte';
+import { labeled, tablesOf, widthsOf } from './layout.ts';
+import type { Selection } from './selection.ts';
+import Towers from './Towers.svelte';
+import { Travel } from './travel.ts';
+
+interface Props {
+  player: PlayerOf<LsmScenario>;
+  /** The number of levels to draw even if they are empty. */
+  levels?: number;
+  /** A key that keeps its label in a crowded table. Selecting an entry sets it. */
+  followed?: string;
+}
+let { player, levels = 3, followed = $bindable() }: Props = $props();
+
+/** The width of a row's label and of the frames around it. */
+const MARGIN_PX = 66;
+/** A narrower file is titled with its number alone. */
+const NAME_PX = 95;
+/** A narrower file has the second, shorter form of its note. */
+const NOTE_PX = 140;
+const NOTES = {
+  range: ['out of range', 'range'],
+  filter: ['filter says no', 'filter'],
+  absent: ['not here', 'no'],
+  value: ['found', 'found'],
+  tombstone: ['tombstone', 'found'],
+  unsynced: ['not synced', 'new'],
+  synced: ['not listed yet', 'new'],
+  obsolete: ['obsolete', 'old'],
+} as const;
+const CONCEPTS = { unsynced: 'volatile', synced: 'durable', live: 'durable', obsolete: 'lost' };
+
+let root: HTMLElement;
+/** The button that regains the focus when the details close. */
+let opener: HTMLElement | undefined;
+let widthPx = $state(640);
+let selection: Selection | undefined = $state.raw();
+
+const now = $derived(player.state);
+const { memtable, frozen, logs, tables, manifest, verdicts, request, write } = $derived(now);
+const newest = $derived(newestSequences(now));
+const requested = $derived(request && 'key' in request ? request.key : undefined);
+const isSearched = $derived(
+  partOf(memtable) in verdicts ||
+    (write?.isAcknowledged === false &&
+      memtable.entries.some(({ sequence }) => sequence === write.sequence)),
+);
+const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level + 1)));
+
+const travel = new Travel();
+$effect(() => {
+  void [now, widthPx];
+  travel.update(
+    root,
+    untrack(() => player.t < 1),
+  );
+});
+
+// The details cover the drawing, so they close when it changes.
+$effect(() => {
+  void [player.cursor, player.run];
+  selection = undefined;
+});
+
+function select({ target, currentTarget }: MouseEvent, place?: Place): void {
+  opener = currentTarget as HTMLElement;
+  const { sequence } = (target as Element).closest<HTMLElement>('[data-sequence]')?.dataset ?? {};
+  const pressed = place?.entries.find((entry) => String(entry.sequence) === sequence);
+  player.pause();
+  followed = pressed?.key ?? followed;
+  const own = place?.entries.find(({ key }) => key === followed);
+  selection = { place, entry: pressed ?? own ?? place?.entries[0] };
+}
+
+async function change(next: Selection | undefined): Promise<void> {
+  selection = next;
+  followed = next?.entry?.key ?? followed;
+  await tick();
+  if (!next) opener?.focus({ preventScroll: true });
+}
+
+function statusOf(place: Place | TablePlace): TablePlace['status'] {
+  if ('status' in place) return place.status;
+  return place.number < manifest.firstLog ? 'obsolete' : 'live';
+}
+
+function noteOf(place: Place): readonly string[] {
+  const note = verdicts[partOf(place)] ?? statusOf(place);
+  if (note !== 'live') return NOTES[note];
+  if (place.kind === 'table')
+    return place.entries.length > 1 ? [entriesText(place.entries.length)] : [];
+  const { length } = place.entries.filter(({ record }) => record === 'volatile');
+  return length > 0 ? [`${length} not synced`, 'unsynced'] : ['synced'];
+}
+</script>
+
+{#snippet entryIn(place: Place, entry: Entry, isStripe = false)}
+  {@const isHidden = entry.sequence < (newest.get(entry.key) ?? 0) && place.kind !== 'log'}
+  <Card {entry} kind={place.kind} part={partOf(place, entry)} {isStripe} {isHidden} />
+{/snippet}
+
+{#snippet files(name: string, places: readonly Place[])}
+  {@const widths = widthsOf(places, widthPx - MARGIN_PX)}
+  <div class="row" role="group" aria-label={name}>
+    <span class="ui-small">{name}</span>
+    {#each places as place, index (place.number)}
+      {@const roomPx = widths[index] ?? 0}
+      {@const note = noteOf(place)[roomPx < NOTE_PX ? 1 : 0]}
+      {@const shown = labeled(place.entries, roomPx, requested ?? followed)}
+      <button
+        class={['file ui-pressable', place.kind]}
+        class:dense={shown.size < place.entries.length}
+        type="button"
+        data-part={partOf(place)}
+        data-concept={CONCEPTS[statusOf(place)]}
+        data-verdict={verdicts[partOf(place)]}
+        style:--room="{roomPx}px"
+        onclick={(event) => select(event, place)}
+      >
+        <span class="title">
+          <b>
+            <span class:sr-only={roomPx < NAME_PX && (note !== undefined || roomPx < NAME_PX / 2)}>
+              {capitalize(place.kind)}
+            </span>
+            {place.number}
+          </b>
+          <span>{note}</span>
+        </span>
+        <span class="entries">
+          {#each place.entries as entry (entry.sequence)}
+            {@render entryIn(place, entry, !shown.has(entry))}
+          {/each}
+        </span>
+      </button>
+    {:else}
+      <span class="empty"></span>
+    {/each}
+  </div>
+{/snippet}
+
+<div class="store" bind:this={root} bind:clientWidth={widthPx}>
+  <div class="parts" inert={selection !== undefined}>
+    <ClientRow {now} />
+    <Medium kind="memory" isOff={now.phase === 'off'}>
+      <div class="memtables">
+        {#each frozen ? [frozen, memtable] : [memtable] as place (place.number)}
+          {@const verdict = verdicts[partOf(place)]}
+          <button
+            class="memtable ui-pressable"
+            class:frozen={place === frozen}
+            type="button"
+            data-part={partOf(place)}
+            onclick={(event) => select(event, place)}
+          >
+            <span class="name">
+              <b>{capitalize(nameOf(place))}</b>&ensp;
+              {#if place === frozen}frozen{:else if verdict}{NOTES[verdict][0]}{:else if !frozen}
+                {place.entries.length > 0 ? 'a skip list' : 'empty'}
+              {/if}
+            </span>
+            <Towers
+              entries={place.entries}
+              sought={isSearched && place === memtable ? requested : undefined}
+            >
+              {#snippet card(entry)}{@render entryIn(place, entry)}{/snippet}
+            </Towers>
+          </button>
+        {/each}
+      </div>
+    </Medium>
+    <Medium kind="disk">
+      {#if manifest.number > 0}
+        <button
+          class="manifest ui-pressable ui-ellipsis"
+          type="button"
+          data-part="manifest"
+          data-concept={manifest.isSynced ? 'durable' : 'volatile'}
+          onclick={select}
+        >
+          <b>Manifest</b>
+          {manifest.isSynced
+            ? `lists ${tablesText(liveTables(now).map(({ number }) => number))}`
+            : 'has an unsynced edit'}
+        </button>
+      {/if}
+      {@render files('Log', logs)}
+      {#each { length: levelCount }, level (level)}
+        {@render files(`Level ${level}`, tablesOf(tables, level))}
+      {/each}
+    </Medium>
+  </div>
+  {#if selection}
+    <div class="details">
+      <Lazy
+        load={() => import('./Details.svelte')}
+        props={{ player, selection, onselect: change }}
+      />
+    </div>
+  {/if}
+</div>
+
+<style>
+/* Every size follows the height, so the drawing fits a short window without scrolling. */
+.store {
+  --height: var(--store-height, 25rem);
+  --card-height: clamp(1.7rem, var(--height) * 0.088 - 0.25rem, 2.6rem);
+  --card-width: calc(var(--card-height) * 2.15);
+  --card-text: clamp(var(--text-min), var(--card-height) * 0.4, var(--text-ui));
+  --floor: clamp(5px, var(--height) * 0.04 - 8px, 12px);
+  --gutter: clamp(2px, var(--height) * 0.04 - 11px, 8px);
+  position: relative;
+}
+
+.parts {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: calc(var(--gutter) + 1px);
+}
+
+.parts > :global(.medium.medium) {
+  position: relative;
+  padding: 2px 6px var(--gutter);
+}
+
+.parts > :global(.medium.medium > p) {
+  margin: 0;
+}
+
+.memtables {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: -1.1rem;
+}
+
+.memtable {
+  flex: 1 1 5.5rem;
+  min-width: 5.5rem;
+  border-radius: var(--radius);
+}
+
+.name {
+  display: block;
+  font-size: var(--text-label);
+  line-height: 1.1rem;
+  text-align: start;
+  white-space: nowrap;
+}
+
+.memtable:first-child .name {
+  padding-inline: 5.5rem var(--space-2);
+}
+
+.frozen {
+  flex: 0 1 auto;
+  background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 6px) 0 1.1rem
+    no-repeat;
+}
+
+.manifest {
+  position: absolute;
+  inset: 0 0 auto auto;
+  max-width: calc(100% - 4.5rem);
+  height: 1.5rem;
+  padding-inline: var(--space-2);
+  background: linear-gradient(var(--wash) 85%, transparent 0);
+  border-radius: 0 5px 0 0;
+  font-size: var(--text-label);
+}
+
+.row {
+  display: flex;
+  gap: var(--gutter);
+  height: calc(var(--card-height) + 1.05rem + 2 * var(--gutter) / 1.5);
+  margin-top: var(--gutter);
+}
+
+.row > .ui-small {
+  flex: 0 0 2.5rem;
+  align-self: center;
+  white-space: nowrap;
+}
+
+.empty {
+  flex: 1;
+  border: 1px dotted var(--line);
+  border-radius: var(--radius);
+}
+
+.file {
+  display: grid;
+  grid-template: auto 1fr / minmax(0, 1fr);
+  min-width: 0;
+  max-width: var(--room);
+  border: 1px solid var(--tone);
+  border-radius: var(--radius);
+}
+
+:is(.file, .manifest, .memtable):hover {
+  box-shadow: 0 0 0 1.5px var(--ink);
+}
+
+.dense {
+  width: var(--room);
+}
+
+.title {
+  display: flex;
+  flex-wrap: wrap; /* a note that does not fit is clipped as a whole */
+  gap: 0.3rem;
+  justify-content: space-between;
+  height: 0.95rem;
+  padding-inline: var(--space-1);
+  overflow: clip;
+  background: var(--wash);
+  font-size: var(--text-min);
+  line-height: 0.95rem;
+  text-align: start;
+  white-space: nowrap;
+}
+
+.table[data-concept='durable']:not([data-verdict='range'], [data-verdict='filter']) .title {
+  background: var(--tone);
+  color: var(--on-solid);
+}
+
+.file:not([data-concept='durable']) {
+  border-style: dashed;
+}
+
+.file:is([data-concept='lost'], [data-verdict='range'], [data-verdict='filter']) .entries {
+  filter: grayscale(1);
+}
+
+.entries {
+  display: flex;
+  gap: 2px;
+  align-items: center;
+  padding-inline: calc(var(--gutter) / 1.5);
+}
+
+.dense .entries {
+  gap: 0;
+}
+
+.dense :global(.entry:not(.stripe)) {
+  width: auto;
+  min-width: min(2rem, 100%);
+  max-width: var(--card-width);
+  padding-inline: 2px;
+}
+
+/* The newest log is a tape that is open on the right. */
+.log:last-child {
+  flex-grow: 1;
+  max-width: none;
+  border-inline-end: 0;
+  border-radius: 0;
+}
+
+.log:not(.dense) .entries {
+  gap: 6px;
+  padding-inline: 4px;
+}
+
+.details {
+  position: absolute;
+  z-index: 4;
+  inset: -4px -4px auto;
+  height: var(--details-height, calc(100% + 8px));
+  overflow: hidden auto;
+  background: var(--surface);
+  border: var(--stroke) solid var(--ink);
+  border-radius: 6px;
+}
+</style>

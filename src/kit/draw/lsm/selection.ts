@@ -1,0 +1,32 @@
+// A selection in the store's drawing, and the facts that its details show.
+
+import type { Span } from '../../engine.ts';
+import { listText } from '../../ui/format.ts';
+import { type Copy, type Entry, nameOf, type Place } from '../../worlds/lsm/state.ts';
+import { short } from '../../worlds/lsm/words.ts';
+
+/** Without a place, the manifest is selected. An empty place has no entry. */
+export interface Selection {
+  readonly place: Place | undefined;
+  readonly entry: Entry | undefined;
+}
+
+/** Returns the entries among the fields of a log or a table, in order. */
+export function entrySpans(spans: readonly Span[]): Span[] {
+  return spans.flatMap((span) => (span.name === 'entry' ? span : entrySpans(span.children ?? [])));
+}
+
+/** Explains which of a key's copies a read uses, and why the others still exist. */
+export function versionsText(copies: readonly Copy[], key: string): string {
+  const newest = copies[0]?.entry;
+  if (!newest) return `No version of ${short(key)} survived the power cut.`;
+  const older = copies.filter(({ entry }) => entry.sequence < newest.sequence);
+  const tables = older.flatMap(({ place }) => (place.kind === 'table' ? nameOf(place) : []));
+  const current =
+    newest.value === null
+      ? `The newest version is a tombstone, so ${short(key)} is deleted.`
+      : `The ${older.length > 0 ? 'newest' : 'only'} version of ${short(key)} has the sequence number ${newest.sequence}.`;
+  if (tables.length > 0)
+    return `${current} A table never changes, so older data stays in ${listText(tables)} until a compaction.`;
+  return older.length > 0 ? `${current} Older data stays in the log until a flush.` : current;
+}

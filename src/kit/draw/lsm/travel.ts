@@ -1,0 +1,62 @@
+// Moves the entries of the store's drawing. CSS lays them out, and after each change, a new entry
+// flies in from the place that it was copied from, while the others slide aside.
+
+const FLIGHT_MS = 480;
+const SLIDE_MS = 200;
+
+/** The places from which each kind of place receives entries, most likely first. */
+const SOURCES: Readonly<Record<string, readonly string[]>> = {
+  log: ['client'],
+  memtable: ['log'],
+  table: ['memtable', 'table'],
+  client: ['memtable', 'table'],
+};
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export class Travel {
+  /** The previous positions, by element and also by kind of place and sequence number. */
+  #points = new Map<HTMLElement | string, Point>();
+
+  /** Call this after every change of the drawing, even one that must not be animated. */
+  update(root: HTMLElement, isAnimated: boolean): void {
+    const before = this.#points;
+    this.#points = new Map();
+    // All positions are read first, because starting an animation invalidates the styles.
+    const cards = [...root.querySelectorAll<HTMLElement>('[data-in]')];
+    for (const [card, to] of cards.map((card) => [card, pointOf(card, root)] as const)) {
+      const { in: kind = '', sequence } = card.dataset;
+      this.#points.set(card, to).set(`${kind} ${sequence}`, to);
+      const source = SOURCES[kind]?.map((from) => before.get(`${from} ${sequence}`)).find(Boolean);
+      const from = before.get(card) ?? source;
+      const isFlight = !before.has(card);
+      if (isAnimated && from && (isFlight || kind === 'memtable')) move(card, from, to, isFlight);
+    }
+  }
+}
+
+/** Offsets, unlike bounding boxes, ignore the animations that are still running. */
+function pointOf(element: HTMLElement, root: HTMLElement): Point {
+  const parent = element.offsetParent as HTMLElement | null;
+  const { x, y } = parent && parent !== root ? pointOf(parent, root) : { x: 0, y: 0 };
+  return { x: x + element.offsetLeft, y: y + element.offsetTop };
+}
+
+function move(card: HTMLElement, from: Point, to: Point, isFlight: boolean): void {
+  if (from.x === to.x && from.y === to.y) return;
+  const offset = `${from.x - to.x}px ${from.y - to.y}px`;
+  // A flight and a slide use different properties, so that they add up.
+  if (isFlight)
+    card.animate(
+      { translate: [offset, '0 0'], zIndex: [2, 2] },
+      { duration: FLIGHT_MS, easing: 'ease' },
+    );
+  else
+    card.animate(
+      { transform: [`translateX(${from.x - to.x}px)`, 'none'] },
+      { duration: SLIDE_MS, easing: 'ease-out' },
+    );
+}

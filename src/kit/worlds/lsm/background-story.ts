@@ -1,0 +1,140 @@
+// The narration of flushes and compactions. A power cut can end either at any event, so each step
+// depends on the event that it describes.
+
+import type { Recorded } from '../../engine.ts';
+import { tablesText } from '../../events/store.ts';
+import { DURABLE, VOLATILE } from '../../play/concepts.ts';
+import { sentence } from '../../play/sentence.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
+import { capitalize, listText, plural } from '../../ui/format.ts';
+import { allPlaces, copiesOf, type LsmState, partOf } from './state.ts';
+import { entriesText, word } from './words.ts';
+import type { LsmAction, LsmEvent } from './world.ts';
+
+export type LsmPassage = Passage<LsmAction, LsmState, LsmEvent>;
+
+const tablePart = (number: number): string => partOf({ kind: 'table', number });
+const isTable = ({ event }: Recorded<{ file: string }>): boolean => event.file.endsWith('.sst');
+
+/** Divides a passage before each compaction. */
+export function splitAtCompactions(passage: LsmPassage): [LsmPassage, ...LsmPassage[]] {
+  const starts = passage.all('compaction.begin').map(({ index }) => index);
+  const compactions = starts.map((start, nth) => passage.slice(start, starts[nth + 1]));
+  return [passage.slice(passage.first, starts[0]), ...compactions];
+}
+
+export function freezeStep(passage: LsmPassage): StepDraft | undefined {
+  const at = passage.find('memtable.freeze');
+  const cause = passage.action.do === 'flush' ? 'The' : 'The memtable is full, so the';
+  return (
+    at && {
+      caption: `${cause} store freezes memtable ${at.event.memtable}, and starts a new memtable and a new log for later writes.`,
+      from: at,
+      at,
+      focus: partOf({ kind: 'memtable', number: at.event.memtable }),
+    }
+  );
+}
+
+export function flushSteps(passage: LsmPassage): StepDrafts {
+  const written = passage.find('file.append', isTable);
+  const edit = passage.find('manifest.edit');
+  if (!written) return [freezeStep(passage), edit && flushSummary(passage)];
+  const { tables, frozen } = passage.stateAfter(written);
+  const table = tables.at(-1)!;
+  const [kept, all] = [table.entries.length, frozen?.entries.length ?? 0];
+  const copied = kept < all ? `the ${kept} of ${all} entries that reads need` : entriesText(kept);
+  const synced = passage.find('directory.durable', ({ index }) => index > written.index);
+  const deleted = passage.find('file.delete', ({ event }) => event.file.endsWith('.wal'));
+  const focus = partOf(table);
+  return [
+    freezeStep(passage),
+    {
+      caption: sentence`The flush copies ${copied} to a new file, table ${table.number}, in key order. The file is still ${VOLATILE}.`,
+      from: written,
+      at: written,
+      focus,
+    },
+    synced && {
+      caption: sentence`A sync makes table ${table.number} ${DURABLE}. The manifest doesn’t list it yet, so recovery would ignore it and use the log.`,
+      from: synced,
+      at: synced,
+      focus,
+    },
+    edit && {
+      caption: `One atomic edit of the manifest adds table ${table.number} to the database, and makes the old log obsolete.`,
+      from: edit,
+      at: edit,
+      focus: ['manifest', focus],
+    },
+    deleted && {
+      caption: `The store drops the frozen memtable and deletes the old log. Reads now use table ${table.number}, which never changes.`,
+      from: deleted,
+      focus,
+    },
+  ];
+}
+
+/** Returns one step for a whole flush. */
+export function flushSummary(passage: LsmPassage): StepDraft | undefined {
+  const from = passage.find('store.flush.begin');
+  if (!from) return undefined;
+  const { memtable, table } = from.event;
+  const caption =
+    passage.find('store.flush.end')?.event.size === 0
+      ? `Memtable ${memtable} holds only deleted keys that no table has, so its flush writes no table.`
+      : `The store flushes memtable ${memtable} to table ${table}, adds that table to the manifest, and deletes the old log.`;
+  return { caption, from, until: passage.end, focus: tablePart(table) };
+}
+
+/** Returns one step for a whole compaction. */
+export function compactionSummary(passage: LsmPassage): StepDraft {
+  const { inputs, outputLevel, reason } = passage.find('compaction.begin')!.event;
+  const subject = reason === 'asked for' ? 'A' : `${capitalize(reason)}, so a`;
+  const caption = passage.find('compaction.move')
+    ? `${subject} compaction moves ${tablesText(inputs)} to level ${outputLevel}. Nothing there overlaps it, so it is not rewritten.`
+    : `${subject} compaction merges ${tablesText(inputs)} into level ${outputLevel}.`;
+  return { caption, until: passage.end, focus: inputs.map(tablePart) };
+}
+
+export function compactionSteps(passage: LsmPassage): StepDrafts {
+  const summary = compactionSummary(passage);
+  if (passage.find('compaction.move')) return [summary];
+  const written = passage.all('file.append').filter(isTable);
+  const edit = passage.find('manifest.edit');
+  const outputs = passage.all('table.create').map(({ event }) => event.table);
+  const focus = outputs.map(tablePart);
+  return [
+    { ...summary, until: passage.first + 1 },
+    written[0] && {
+      caption: `The merge writes ${tablesText(outputs)} in key order. It leaves out old versions, and tombstones with nothing left to hide.`,
+      from: written[0],
+      until: written.at(-1),
+      focus,
+    },
+    edit && { ...passage.stepAt(edit, ['manifest', ...focus])!, motionMs: 600 },
+    passage.find('compaction.end') && {
+      caption: compactionResult(passage),
+      motionMs: 600,
+      focus: focus.length > 0 ? focus : 'disk',
+    },
+  ];
+}
+
+function compactionResult({ before, after }: LsmPassage): StepDraft['caption'] {
+  const entriesOf = ({ tables }: LsmState) =>
+    tables.flatMap(({ status, entries }) => (status === 'live' ? entries : []));
+  const kept = new Set(entriesOf(after).map(({ sequence }) => sequence));
+  const dropped = entriesOf(before).filter(({ sequence }) => !kept.has(sequence));
+  if (dropped.length === 0) return 'The old tables are deleted. The merge kept all their entries.';
+  const tombstones = dropped.filter(({ value }) => value === null);
+  const counts = [
+    plural(dropped.length - tombstones.length, 'old value'),
+    plural(tombstones.length, 'tombstone'),
+  ].filter((count) => !count.startsWith('0'));
+  const result = `The old tables are deleted, and with them ${listText(counts)}.`;
+  const gone = tombstones
+    .sort((a, b) => b.sequence - a.sequence)
+    .find(({ key }) => copiesOf(allPlaces(after), key).length === 0);
+  return gone ? sentence`${result} No table or log holds ${word(gone.key)} now.` : result;
+}

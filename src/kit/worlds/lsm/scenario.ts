@@ -1,0 +1,70 @@
+// The scenario of the storage lab. A chapter derives its own by replacing `id`, `script`, `prompt`
+// and `buttons`, and draws it with src/kit/draw/lsm/StoreMap.svelte.
+
+import { anyText, boolean } from '../../play/action-schema.ts';
+import { defineScenario, type Scenario } from '../../play/scenario.ts';
+import { sentence } from '../../play/sentence.ts';
+import { CLIENT_EVENTS } from '../store/client-events.ts';
+import { cutPower } from '../store/world.ts';
+import { EMPTY_STORE, projectLsm } from './projection.ts';
+import type { LsmState } from './state.ts';
+import { narrateLsm } from './story.ts';
+import { short, word, writesText } from './words.ts';
+import { type LsmAction, type LsmEvent, LsmWorld, MANY_WRITES } from './world.ts';
+
+export type LsmScenario = Scenario<LsmWorld, LsmAction, LsmState, LsmEvent>;
+
+/** The maximum length of a key or a value. */
+export const TEXT_LENGTH_MAX = 200;
+
+const isText = anyText(TEXT_LENGTH_MAX);
+
+export const storageLab: LsmScenario = defineScenario<LsmWorld, LsmAction, LsmState, LsmEvent>({
+  id: 'storage',
+  seed: 30, // gives the first memtable towers of several heights
+  script: [
+    { do: 'put', key: 'owl', value: 'gray' },
+    { do: 'put', key: 'ant', value: 'black' },
+    { do: 'put', key: 'fox', value: 'rust' },
+    { do: 'put', key: 'pig', value: 'pink' },
+    { do: 'compact' },
+    { do: 'put', key: 'yak', value: 'tan' },
+    { do: 'put', key: 'bee', value: 'gold' },
+    { do: 'put', key: 'jay', value: 'blue' },
+    { do: 'put', key: 'ram', value: 'white' },
+  ],
+  actions: {
+    put: {
+      label: ({ key, value }) => `Put ${short(key)} = ${short(value)}`,
+      fields: { key: isText, value: isText },
+    },
+    delete: { label: ({ key }) => `Delete ${short(key)}`, fields: { key: isText } },
+    get: { label: ({ key }) => `Get ${short(key)}`, fields: { key: isText } },
+    scan: { label: ({ key }) => `Scan from ${short(key)}`, fields: { key: isText } },
+    flush: 'Flush to a table',
+    compact: 'Compact the tables',
+    many: `Write ${MANY_WRITES} random keys`,
+    sync: { label: ({ isOn }) => `Turn syncing ${isOn ? 'on' : 'off'}`, fields: { isOn: boolean } },
+    cut: 'Cut the power',
+    restart: 'Restart',
+  },
+
+  create: (context) => new LsmWorld(context),
+  cutPower: ({ machine }) => cutPower(machine),
+
+  initial: EMPTY_STORE,
+  project: projectLsm,
+
+  opening: 'The store is empty.',
+  prompt:
+    'This is a real LSM tree with eight keys. Put another key, such as your name, and watch where it goes.',
+  narrate: narrateLsm,
+  events: {
+    ...CLIENT_EVENTS,
+    'client.request': ({ action }) => `The next action is “${storageLab.label(action)}”.`,
+    'client.write': (_, { state }) => sentence`The client sends ${writesText([state.write!])}.`,
+    'client.read': ({ key, value }) =>
+      sentence`The get of ${word(key)} returns ${value === null ? 'nothing' : word(value)}.`,
+    'client.scan': ({ key, value }) => sentence`The scan returns ${word(key)} = ${word(value)}.`,
+  },
+});

@@ -1,0 +1,297 @@
+// The narration of the client's requests and of recovery. Flushes and compactions are narrated in
+// background-story.ts.
+
+import { tablesText } from '../../events/store.ts';
+import type { Caption, CaptionSource } from '../../play/caption.ts';
+import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
+import { EVENTS_MAX } from '../../play/history.ts';
+import { sentence } from '../../play/sentence.ts';
+import { STEPS_MAX, type StepDraft, type StepDrafts } from '../../play/steps.ts';
+import { capitalize, grouped, plural } from '../../ui/format.ts';
+import {
+  compactionSteps,
+  compactionSummary,
+  flushSteps,
+  flushSummary,
+  freezeStep,
+  type LsmPassage,
+  splitAtCompactions,
+} from './background-story.ts';
+import {
+  compareKeys,
+  copiesOf,
+  type LsmState,
+  liveTables,
+  nameOf,
+  partOf,
+  readPlaces,
+  type Verdict,
+} from './state.ts';
+import { entriesText, word, writesText } from './words.ts';
+import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
+
+const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
+
+const say = (caption: CaptionSource, focus = 'client'): StepDrafts => [{ caption, focus }];
+
+export function narrateLsm(passage: LsmPassage): StepDrafts {
+  if (passage.end >= EVENTS_MAX) return [{ caption: AT_LIMIT, motionMs: 0 }];
+  const steps = stepsOf(passage).filter(Boolean);
+  return steps.length > 0 ? steps : [passage.stepAt(passage.entries.at(-1))];
+}
+
+function stepsOf(passage: LsmPassage): StepDrafts {
+  const { action, before } = passage;
+  if (action.do === 'cut') return say('The power fails, which erases the memory.', 'memory');
+  if (action.do === 'sync')
+    return say(
+      action.isOn
+        ? 'Syncing is on. The store syncs the log before it acknowledges a write.'
+        : 'Syncing is off. The store now acknowledges a write without waiting for the disk, which is faster.',
+    );
+  if (before.phase === 'off')
+    return action.do === 'restart' ? recovery(passage) : say('The power is off. Press “Restart”.');
+  switch (action.do) {
+    case 'restart':
+      return say('The store is already running.');
+    case 'get':
+      return get(passage, action.key);
+    case 'scan':
+      return scan(passage, action.key);
+    case 'many':
+      return many(passage);
+    case 'flush':
+    case 'compact':
+      return maintenance(passage);
+    default:
+      return write(passage);
+  }
+}
+
+function maintenance(passage: LsmPassage): StepDrafts {
+  const [flush, compaction, ...later] = splitAtCompactions(passage);
+  if (compaction && later.length > 0) return summaries(passage, STEPS_MAX);
+  if (compaction) return [flushSummary(flush), ...compactionSteps(compaction)];
+  const { memtable, tables } = passage.before;
+  if (memtable.entries.length > 0)
+    return passage.action.do === 'flush' ? flushSteps(flush) : [flushSummary(flush)];
+  if (passage.action.do === 'flush')
+    return say('The memtable is empty, so there is nothing to flush. Put a key first.', 'memory');
+  return tables.length === 0 ? say('There are no tables to compact. Put a key first.', 'disk') : [];
+}
+
+/** Returns one step for the flush and for each compaction, of which the last covers any excess. */
+function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
+  const [flush, ...compactions] = splitAtCompactions(passage);
+  const steps = [flushSummary(flush) ?? [], compactions.map(compactionSummary)].flat();
+  if (steps.length <= stepsMax) return steps;
+  const caption = `The levels are over their limits, so ${steps.length - stepsMax + 1} compactions move tables down, one after another.`;
+  return [...steps.slice(0, stepsMax - 1), { caption, until: passage.end, focus: 'disk' }];
+}
+
+function write(passage: LsmPassage): StepDrafts {
+  const freeze = freezeStep(passage);
+  const appended = passage.find('wal.append');
+  if (!appended) return [freeze];
+  const { memtable, isSyncing } = passage.stateAfter(appended);
+  const entry = passage.after.write!;
+  const { log, size } = appended.event;
+  const record = partOf({ kind: 'log', number: log }, entry);
+  const synced = passage.find('file.durable', ({ index }) => index > appended.index);
+  const inserted = passage.find('memtable.insert');
+  const acknowledged = passage.find('store.write.acknowledge');
+  const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${word(entry.key)}`;
+  const append: StepDraft = {
+    caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
+    from: passage.find('client.write'),
+    until: appended,
+    motionMs: 500,
+    focus: record,
+  };
+  const sync = isSyncing &&
+    synced && {
+      caption: sentence`The store syncs the log. The record is now ${DURABLE}, so it would survive a power cut.`,
+      from: synced,
+      at: synced,
+      focus: record,
+    };
+  const insert = inserted && {
+    caption: sentence`The store inserts ${subject} into the skip list, in key order. Coin flips give its tower a height of ${inserted.event.height}.`,
+    from: inserted,
+    at: inserted,
+    focus: partOf(memtable, entry),
+  };
+  const background = summaries(passage, 2);
+  if (!acknowledged) return [freeze, append, sync, insert];
+  const result = { ...acknowledgment(passage.stateAfter(acknowledged)), at: acknowledged };
+  if (background.length === 0) return [freeze, append, sync, insert, result];
+  const caption = sentence`The store appends ${subject} to the log, ${isSyncing ? 'syncs the log, ' : ''}and inserts it into the memtable.`;
+  return [freeze, { caption, until: inserted, focus: record }, result, ...background];
+}
+
+function acknowledgment(state: LsmState): StepDraft {
+  const { key, value } = state.write!;
+  const start = `The store acknowledges the ${value === null ? 'delete' : 'put'}`;
+  if (!state.isSyncing) {
+    const caption = sentence`${start}, although its record is still ${VOLATILE}. A power cut now would lose it.`;
+    return { caption, focus: 'client' };
+  }
+  const older = copiesOf(readPlaces(state), key).slice(1);
+  const old = older.findLast(({ entry }) => entry.value !== null);
+  if (!old)
+    return { caption: `${start}. Select an entry to see its versions and bytes.`, focus: 'client' };
+  const reason = old.place.kind === 'table' ? ', because a table never changes' : '';
+  return {
+    caption: `${start}. The ${value === null ? 'tombstone' : 'new entry'} only hides the old value, which remains in ${nameOf(old.place)}${reason}.`,
+    focus: ['client', partOf(old.place, old.entry)],
+  };
+}
+
+const VERDICTS: Readonly<Record<Verdict, (tables: string) => string>> = {
+  range: (tables) => `The key is outside the range of ${tables}.`,
+  filter: (tables) => `A Bloom filter rules out ${tables}.`,
+  absent: (tables) => `A search of ${tables} finds nothing.`,
+  value: (table) => `${capitalize(table)} has a value.`,
+  tombstone: (table) => `${capitalize(table)} has a tombstone.`,
+};
+
+/** Returns a step for the memtable, for each level in which the get opens a table, and for the result. */
+function get(passage: LsmPassage, key: string): StepDrafts {
+  const [first, ...asked] = passage.all('lookup.ask');
+  if (!first) return [];
+  const tables = liveTables(passage.before);
+  const levelOf = (number: number) => tables.find((table) => table.number === number)?.level;
+  const lastOfLevel = new Map(asked.map((entry) => [levelOf(entry.event.number), entry]));
+  const stops = [...lastOfLevel.values(), passage.find('store.get') ?? []].flat();
+  const levels = stops.flatMap((at, nth): StepDraft[] => {
+    const earlier = passage.stateAfter(stops[nth - 1] ?? first).verdicts;
+    const { verdicts } = passage.stateAfter(at);
+    const passed = tables.filter((table) => verdicts[partOf(table)] && !earlier[partOf(table)]);
+    const sentences = Object.entries(VERDICTS).flatMap(([verdict, textOf]) => {
+      const matching = passed.filter((table) => verdicts[partOf(table)] === verdict);
+      return matching.length > 0 ? textOf(tablesText(matching.map(({ number }) => number))) : [];
+    });
+    const focus = passed.map((table) => partOf(table));
+    return passed.length > 0 ? [{ caption: sentences.join(' '), from: at, at, focus }] : [];
+  });
+  const found = first.event.answer === 'put' ? 'a value' : 'a tombstone';
+  const value = passage.find('client.read')?.event.value;
+  const blocks = passage.all('table.bloom').filter(({ event }) => event.verdict === 'maybe');
+  const cost = `It searched ${blocks.length} of ${plural(tables.length, 'table')}.`;
+  return [
+    {
+      caption: sentence`A get looks from newest to oldest, and stops at the first entry for its key. The memtable has ${first.event.ends ? found : 'none'} for ${word(key)}.`,
+      from: first,
+      at: first,
+      focus: partOf(passage.before.memtable),
+    },
+    ...levels.slice(2 - STEPS_MAX),
+    value !== undefined && {
+      caption:
+        value === null
+          ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
+          : sentence`The get returns ${word(value)}. ${cost}`,
+      focus: 'client',
+    },
+  ];
+}
+
+function scan({ after, end }: LsmPassage, from: string): StepDrafts {
+  const { returned } = after;
+  const places = readPlaces(after);
+  const last = returned[SCAN_KEYS_MAX - 1]?.key;
+  const read = places.flatMap((place) =>
+    place.entries
+      .filter(({ key }) => compareKeys(from, key) <= 0 && compareKeys(key, last ?? key) <= 0)
+      .map((entry) => partOf(place, entry)),
+  );
+  const skipped = read.length - returned.length;
+  const hidden = skipped > 0 ? ` It skips ${entriesText(skipped)} of old or deleted data.` : '';
+  return [
+    {
+      caption: sentence`A scan merges the memtable and ${plural(places.length - 1, 'table')} in key order, starting at ${word(from)}.`,
+      until: end,
+      focus: read,
+    },
+    ...say(
+      `The scan returns ${plural(returned.length, 'key')}, and stops at ${last ? 'its limit' : 'the end of the store'}.${hidden}`,
+    ),
+  ];
+}
+
+function many(passage: LsmPassage): StepDrafts {
+  const [writes, ...compactions] = splitAtCompactions(passage);
+  const [first] = compactions;
+  const compacted = first?.find('compaction.end') ?? first?.find('compaction.move');
+  const counts = [
+    plural(passage.all('client.write').length, 'write'),
+    plural(passage.all('store.flush.end').length, 'flush', 'flushes'),
+    plural(compactions.length, 'compaction'),
+  ];
+  return [
+    {
+      caption: `The client sends ${MANY_WRITES} random writes. Whenever the memtable is full, the store flushes it to a new table in level 0.`,
+      until: writes.end,
+      focus: 'client',
+    },
+    first && { ...compactionSummary(first), until: compacted ?? first.end },
+    compacted && {
+      caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
+      until: passage.end,
+      motionMs: 7000,
+      focus: 'client',
+    },
+    ...say(
+      `${counts[0]} caused ${counts[1]} and ${counts[2]}. A narrow stripe is one entry.`,
+      'disk',
+    ),
+  ];
+}
+
+function recovery(passage: LsmPassage): StepDrafts {
+  const { tables, logs, manifest, memtable } = passage.after;
+  const loaded = passage.find('manifest.load');
+  const replayed = passage.all('memtable.insert');
+  const ignored = tables.filter(({ status }) => status === 'obsolete');
+  const oldLog = logs.find(({ number }) => number < manifest.firstLog);
+  const leftovers = [
+    ignored.length > 0 ? tablesText(ignored.map(({ number }) => number)) : [],
+    oldLog ? nameOf(oldLog) : [],
+  ].flat();
+  const listed = tablesText(loaded?.event.tables ?? []);
+  const opened = passage.find('store.open.end');
+  return [
+    {
+      caption: sentence`Without power, the memory is erased, and any bytes that were not synced are ${LOST}.`,
+      at: passage.find('power.restored')?.index ?? passage.end,
+      motionMs: 0,
+      focus: 'memory',
+    },
+    loaded && {
+      caption: `Recovery reads the manifest, which lists ${listed}.${leftovers.length > 0 ? ` It ignores the leftover ${leftovers.join(' and ')}.` : ''}`,
+      from: loaded,
+      at: loaded,
+      focus: ['manifest', ...[ignored, oldLog ?? []].flat().map((place) => partOf(place))],
+    },
+    replayed[0] && {
+      caption: sentence`Recovery rebuilds the memtable by replaying the log, in which ${writesText(memtable.entries)} survived.`,
+      from: replayed[0],
+      until: replayed.at(-1),
+      focus: partOf(memtable),
+    },
+    opened && { caption: losses(passage.after), from: opened, focus: 'client' },
+  ];
+}
+
+/** Only the last write can be unacknowledged, because the client waits for each response. */
+function losses({ lost, memtable }: LsmState): Caption {
+  const acknowledged = lost.filter(({ isAcknowledged }) => isAcknowledged);
+  const { length } = memtable.entries;
+  const survivors = `Recovery replayed ${plural(length, 'write')} from the log.`;
+  if (lost.length === 0)
+    return [`The store is open again, and the power cut lost nothing. ${survivors}`];
+  if (acknowledged.length === 0)
+    return sentence`The power cut ${LOST} ${writesText(lost)}, which had not been acknowledged. All earlier writes survived.`;
+  const pending = lost.length > acknowledged.length ? ', and a pending write' : '';
+  return sentence`The power cut ${LOST} ${writesText(acknowledged)}, acknowledged without a sync${pending}. Earlier writes survived.`;
+}

@@ -1,0 +1,21 @@
+// The files of the storage lab, at the position where the reader left it.
+
+import { currentBranch } from '../../kit/play/branches.ts';
+import { run, scriptOf } from '../../kit/play/history.ts';
+import { savedRun } from '../../kit/play/saved-run.ts';
+import { filesAt } from '../../kit/worlds/lsm/files.ts';
+import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
+import { bytesOf } from '../../kit/worlds/projections/files.ts';
+
+export interface LabFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+export function labFiles(): LabFile[] {
+  const saved = savedRun(storageLab);
+  const history = saved ? currentBranch(saved.branches).history : scriptOf(storageLab);
+  const { entries } = run(storageLab, history);
+  const files = filesAt(entries, saved?.cursor ?? entries.length);
+  return files.map((file) => ({ name: file.name, bytes: bytesOf(file) }));
+}

@@ -1,0 +1,170 @@
+<script lang="ts">
+// The lab's fields and buttons. None is disabled during playback, so a reader never has to wait.
+import { cutAndRestart } from '../../kit/play/crash.ts';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import TextField from '../../kit/ui/TextField.svelte';
+import { type LsmScenario, TEXT_LENGTH_MAX } from '../../kit/worlds/lsm/scenario.ts';
+import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+import { type Put, type Suggestion, suggest } from './suggestion.ts';
+
+interface Props {
+  player: PlayerOf<LsmScenario>;
+  key: string;
+  value: string;
+}
+let { player, key = $bindable(), value = $bindable() }: Props = $props();
+
+const RESTART = { do: 'restart' } as const;
+
+let form: HTMLFormElement;
+
+const put: Put = $derived({ do: 'put', key, value });
+/** The actions that a press would follow: all during playback, and otherwise those that have begun. */
+const done = $derived(
+  player.run.spans.filter(({ first }) => player.playing || first < player.cursor).length,
+);
+const end = $derived(player.run.spans[done - 1]?.end ?? 0);
+const { phase, isSyncing } = $derived(player.stateAt(end));
+const suggested: Suggestion = $derived(
+  phase === 'off' ? { action: RESTART } : suggest(player.run.history.actions.slice(0, done), put),
+);
+
+function act(action: LsmAction): void {
+  if (!player.scenario.parse(action)) refuse();
+  else if (action.do === 'cut') cutAndRestart(player, RESTART);
+  else player.act(action);
+}
+
+function follow(): void {
+  const { action } = suggested;
+  // The suggested crash follows the acknowledgment, even if the write is still playing.
+  if (action.do === 'cut') player.seek(end);
+  act(action);
+}
+
+function refuse(): void {
+  const input = form.querySelectorAll('input')[key.length > TEXT_LENGTH_MAX ? 0 : 1];
+  input?.setCustomValidity(`Shorten this text to ${TEXT_LENGTH_MAX} characters or fewer.`);
+  input?.reportValidity();
+}
+
+function onsubmit(event: SubmitEvent): void {
+  event.preventDefault();
+  // An on-screen keyboard would cover the drawing.
+  if (matchMedia('(pointer: coarse)').matches)
+    form.querySelector<HTMLElement>('input:focus')?.blur();
+  act(put);
+}
+</script>
+
+{#snippet button(label: string, action: LsmAction)}
+  <button
+    class="action"
+    type="button"
+    data-kind={action.do === 'cut' ? 'fault' : undefined}
+    style:grid-area={action.do}
+    onclick={() => act(action)}
+  >
+    {label}
+  </button>
+{/snippet}
+
+<form
+  bind:this={form}
+  {onsubmit}
+  oninput={({ target }) => (target as HTMLInputElement).setCustomValidity('')}
+>
+  <button class="action" type="button" data-primary style:grid-area="next" onclick={follow}>
+    <span class="ui-ellipsis">{suggested.label ?? player.scenario.label(suggested.action)}</span>
+  </button>
+  <div class="fields ui-equal">
+    <TextField label="Key" bind:value={key} />
+    <TextField label="Value" bind:value />
+  </div>
+  <button class="action" style:grid-area="put">Put</button>
+  {@render button('Get', { do: 'get', key })}
+  {@render button('Delete', { do: 'delete', key })}
+  {@render button('Scan', { do: 'scan', key })}
+  {@render button('Flush', { do: 'flush' })}
+  {@render button('Compact', { do: 'compact' })}
+  {@render button('Write many', { do: 'many' })}
+  <button
+    class="action"
+    type="button"
+    role="switch"
+    aria-checked={isSyncing}
+    style:grid-area="sync"
+    onclick={() => act({ do: 'sync', isOn: !isSyncing })}
+  >
+    Sync<i></i>
+  </button>
+  {@render button('Cut the power', { do: 'cut' })}
+</form>
+
+<style>
+form {
+  display: grid;
+  flex: 1 1 100%;
+  grid-template-areas:
+    'next next next next next next next next next next next next'
+    'text text text text text text text text text text text text'
+    'put put put get get get delete delete delete scan scan scan'
+    'flush flush flush compact compact compact compact many many many many many'
+    'sync sync sync sync sync cut cut cut cut cut cut cut';
+  grid-template-columns: repeat(12, minmax(0, 1fr));
+  gap: var(--space-1);
+}
+
+/* Below the drawing, the controls have more width and less height. */
+@container figure (width > 22rem) {
+  form {
+    grid-template-areas:
+      'next next next next next next next cut cut cut cut cut'
+      'text text text text text text text text text text text text'
+      'put put put get get get delete delete delete scan scan scan'
+      'flush flush flush compact compact compact many many many sync sync sync';
+    gap: 3px;
+  }
+}
+
+@container figure (width > 38rem) {
+  form {
+    grid-template-areas:
+      'text text text text text text put get delete scan flush flush'
+      'next next next compact compact many many sync sync cut cut cut';
+  }
+}
+
+form .action {
+  justify-content: center;
+  padding-inline: 2px;
+  white-space: nowrap;
+}
+
+.fields {
+  grid-area: text;
+  gap: var(--space-2);
+}
+
+.fields :global(label) {
+  --gap: var(--space-1);
+}
+
+.fields :global(input) {
+  flex: 1;
+}
+
+/* The switch is a track with a knob at one end. */
+i {
+  width: 1.9rem;
+  height: 1.1rem;
+  background: radial-gradient(circle, var(--surface) 0.4rem, transparent 0.44rem) 0 / 1.1rem
+    no-repeat var(--line-strong);
+  border-radius: 1rem;
+}
+
+[aria-checked='true'] i {
+  background-color: var(--c-durable);
+  background-position: 100%;
+}
+</style>

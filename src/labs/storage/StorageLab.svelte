@@ -1,0 +1,109 @@
+<script lang="ts">
+// The storage lab: one store, the reader's own keys, and a run that survives a reload.
+import { onMount } from 'svelte';
+import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+import { decodeLink } from '../../kit/play/link.ts';
+import { clearLink, figureOfLink } from '../../kit/play/link-figure.ts';
+import { Player } from '../../kit/play/player.svelte.ts';
+import { savedRun, saveRun } from '../../kit/play/saved-run.ts';
+import Figure from '../../kit/ui/Figure.svelte';
+import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
+import Controls from './Controls.svelte';
+
+const player = new Player(storageLab);
+
+let root: HTMLElement;
+let key = $state('crab');
+let value = $state('red');
+
+const isEmbedded = (): boolean => document.documentElement.hasAttribute('data-alone');
+const isLinked = (): boolean => figureOfLink(location.hash) === storageLab.id;
+
+onMount(() => {
+  const saved = isEmbedded() ? undefined : savedRun(storageLab);
+  if (!saved) return;
+  player.restore(saved);
+  const own = player.run.history.actions.slice(storageLab.script.length);
+  ({ key, value } = own.findLast((action) => action.do === 'put') ?? { key, value });
+});
+
+// A reload during playback shows the result, so that the next press continues the run.
+$effect(() => {
+  const { branches, playing } = player;
+  const cursor = playing ? player.length : player.cursor;
+  if (!isEmbedded()) saveRun(storageLab, { branches, cursor });
+});
+
+// A link in the address bar outranks the saved run, so it is removed once the run differs from it.
+$effect(() => {
+  const { actions } = player.run.history;
+  if (!player.playing || !isLinked()) return;
+  const opened = decodeLink(location.hash, storageLab);
+  const linked = opened.ok && opened.shared.history.actions;
+  if (JSON.stringify(linked) !== JSON.stringify(actions)) clearLink();
+});
+
+// On a phone, reaching the controls can scroll the top of the drawing out of view.
+$effect(() => {
+  void player.run;
+  if (player.playing && !isEmbedded() && !root.querySelector('[data-code]'))
+    root.querySelector('.figure-stage')?.scrollIntoView({ block: 'nearest' });
+});
+</script>
+
+<div class="storage-lab" bind:this={root}>
+  <Figure {player} question="Where does a write go?" stageHeight="0" actions="none" offersReset>
+    {#snippet stage()}<StoreMap {player} bind:followed={key} />{/snippet}
+    {#snippet controls()}<Controls {player} bind:key bind:value />{/snippet}
+  </Figure>
+</div>
+
+<style>
+.storage-lab {
+  margin-top: calc(-1 * var(--space-4));
+}
+
+.storage-lab :global(.figure .figure-head) {
+  flex-wrap: nowrap;
+  gap: 0;
+  align-items: center;
+  padding-inline-end: var(--code-button, 0);
+}
+
+/* On a phone, the drawing also uses the page's margins. */
+@media (width < 30rem) {
+  :global(html:not([data-alone])) .storage-lab {
+    margin-inline: calc(-1 * var(--sl-content-pad-x));
+  }
+
+  .storage-lab :global(.figure .figure-actions) {
+    padding: 0 6px 3px;
+  }
+}
+
+/* The drawing takes the height that the page's bars and the figure's other parts leave. */
+.storage-lab :global(.figure .figure-stage) {
+  --store-height: clamp(21rem, 100svh - 16rem, 36rem);
+  padding: var(--space-2);
+  scroll-margin-top: -1.5rem;
+}
+
+.storage-lab :global(.figure[data-code='beside'] .figure-stage) {
+  --store-height: clamp(21rem, 100svh - 18rem, 36rem);
+}
+
+@container opening (width <= 58.1rem) {
+  .storage-lab :global(.figure:not([data-code='beside']) .figure-stage) {
+    --store-height: clamp(20rem, 100svh - 24rem, 30rem);
+    --details-height: calc(100% + 17rem);
+    padding: var(--space-1) 6px;
+  }
+}
+
+@container opening (width > 58.1rem) {
+  .storage-lab :global(.figure:not([data-code]) .figure-side > .figure-caption) {
+    min-height: 10rem;
+    padding-block: var(--space-3) 0;
+  }
+}
+</style>

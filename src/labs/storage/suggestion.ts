@@ -1,0 +1,52 @@
+// The lab's suggested press, which leads a newcomer through the life of one key. It depends only on
+// the actions so far, so it also follows the other buttons, a rewind and a share link.
+
+import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
+import { short } from '../../kit/worlds/lsm/words.ts';
+import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+
+export type Put = Extract<LsmAction, { do: 'put' }>;
+
+export interface Suggestion {
+  readonly action: LsmAction;
+  /** Defaults to the scenario's label. */
+  readonly label?: string;
+}
+
+function lessonOf(put: Put): Suggestion[] {
+  const { key } = put;
+  const value = put.value === 'green' ? 'red' : 'green';
+  return [
+    { action: put },
+    { action: { do: 'flush' } },
+    { action: { do: 'put', key, value }, label: `Overwrite ${short(key)}` },
+    { action: { do: 'delete', key } },
+    { action: { do: 'compact' } },
+    { action: put, label: `Put ${short(key)} again` },
+    { action: { do: 'sync', isOn: false } },
+    { action: { do: 'put', key, value }, label: 'Overwrite without a sync' },
+    { action: { do: 'cut' }, label: 'Crash before the sync' },
+    { action: { do: 'sync', isOn: true } },
+    { action: { do: 'many' } },
+    { action: { do: 'get', key } },
+  ];
+}
+
+/** @param typed the put that the fields describe, with which the lesson starts */
+export function suggest(actions: readonly LsmAction[], typed: Put): Suggestion {
+  const own = actions.slice(storageLab.script.length);
+  const lesson = lessonOf(own.find((action) => action.do === 'put') ?? typed);
+  let next = 0;
+  for (const action of own) {
+    // A reader who has started the lesson may skip one of its steps.
+    const expected = lesson.slice(next, next === 0 ? 1 : next + 2);
+    next += expected.findIndex((step) => isLike(step.action, action)) + 1;
+  }
+  return lesson[next] ?? { action: { do: 'many' } };
+}
+
+/** Compares two actions without their values and the position of a power cut. */
+function isLike(a: LsmAction, b: LsmAction): boolean {
+  const fields = ['do', 'key', 'isOn'];
+  return JSON.stringify(a, fields) === JSON.stringify(b, fields);
+}

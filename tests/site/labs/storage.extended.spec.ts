@@ -1,0 +1,128 @@
+// Tests the storage lab in a browser: a key's whole life, the layout, reloads, links and the console.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  moment,
+  press,
+  share,
+  sharesItsMoment,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+
+async function open(page: Page): Promise<Locator> {
+  await page.goto('lab/storage/');
+  return startFigure(page, 'storage');
+}
+
+const button = (lab: Locator, name: string) => lab.getByRole('button', { name, exact: true });
+const keyField = (lab: Locator) => lab.getByRole('textbox', { name: 'Key' });
+const entries = (lab: Locator, kind: string, hasText: string) =>
+  lab.locator(`[data-in="${kind}"]`, { hasText });
+
+async function act(lab: Locator, ...names: string[]): Promise<void> {
+  for (const name of names) await button(lab, name).click();
+  await toTheEnd(lab);
+}
+
+test('a name is stored, found in a table, deleted, compacted away and lost', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  const lab = await open(page);
+  await keyField(lab).fill('李雷');
+  await act(lab, 'Put', 'Flush', 'Delete');
+  await press(entries(lab, 'table', '李雷'), hasTouch);
+  const details = lab.getByRole('region', { name: 'Details' });
+  await expect(details).toContainText('e6 9d 8e e9 9b b7');
+  await expect(details).toContainText('stays in table 6 until a compaction');
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(lab.locator('[data-part="table-6"]')).toBeFocused();
+  await act(lab, 'Compact');
+  await expect(lab.locator('.store')).not.toContainText('李雷');
+  await lab.getByRole('switch').click();
+  await act(lab, 'Put');
+  await act(lab, 'Cut the power');
+  await expect(captionOf(lab)).toContainText('lost 李雷 = red, acknowledged');
+  expect(trouble).toEqual([]);
+});
+
+test('quick input is never dropped, markup stays text, and long text is refused', async ({
+  page,
+}) => {
+  const lab = await open(page);
+  await button(lab, 'Cut the power').click();
+  for (const key of ['<b>x</b>', 'x'.repeat(201), '', 'last']) {
+    await keyField(lab).fill(key);
+    await page.keyboard.press('Enter');
+    await expect(lab.locator('input:invalid')).toHaveCount(key.length > 200 ? 1 : 0);
+  }
+  await toTheEnd(lab);
+  await expect(lab.locator('[data-in="log"] b')).toHaveText([
+    'yak',
+    'bee',
+    'jay',
+    'ram',
+    '<b>x</b>',
+    '""',
+    'last',
+  ]);
+});
+
+for (const [width, height] of [
+  [1440, 790],
+  [1280, 650],
+  [390, 700],
+] as const)
+  test(`200 keys fit ${width} × ${height}, without moving the controls`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const lab = await open(page);
+    await expect(lab.locator('[data-primary]')).toBeInViewport({ ratio: 1 });
+    const before = await lab.boundingBox();
+    await act(lab, 'Put', ...Array(9).fill('Write many'), 'Get');
+    expect(await lab.locator('[data-in="table"]').count()).toBeGreaterThan(200);
+    await expect(entries(lab, 'table', 'crab')).toBeVisible();
+    for (const part of ['.store', '.figure-caption', 'form', '.transport'])
+      await expect(lab.locator(part)).toBeInViewport({ ratio: 0.97 });
+    expect((await lab.boundingBox())?.height).toBe(before?.height);
+    expect(await overflowPx(page)).toBe(0);
+  });
+
+test('a reload keeps the run, also after a share, and the inspector has its files', async ({
+  page,
+  browser,
+}) => {
+  const lab = await open(page);
+  await act(lab, 'Put');
+  await sharesItsMoment(lab, browser);
+  await act(lab, 'Flush');
+  const before = await moment(lab);
+  await page.reload();
+  expect(await moment(await startFigure(page, 'storage'))).toEqual(before);
+
+  await page.goto('lab/inspector/');
+  await page.getByRole('button', { name: 'List the lab’s files' }).click();
+  await expect(page.getByRole('button', { name: '000006.sst' })).toBeVisible();
+
+  await share(await open(page));
+  await button(lab, 'Start over').click();
+  await page.reload();
+  await expect(captionOf(await startFigure(page, 'storage'))).toContainText('such as your name');
+});
+
+test('the console performs actions, and Code shows the engine’s calls', async ({ page }) => {
+  const lab = await open(page);
+  await page.evaluate(
+    `ferrisdb.figure().then((f) => void f.act({ do: 'put', key: 'Ada', value: '1' }))`,
+  );
+  await expect(entries(lab, 'log', 'Ada')).toBeVisible();
+  await toTheEnd(lab);
+  expect(await page.evaluate(`ferrisdb.figure().then((f) => f.get('Ada'))`)).toBe('1');
+  await button(lab, 'Code').click();
+  await expect(lab.getByRole('region', { name: 'Code' })).toContainText('acknowledge', {
+    timeout: 20_000,
+  });
+});

@@ -1,0 +1,268 @@
+// Tests the storage lab without a browser: its drawing's state against the real store, its
+// narration and its suggested presses. STORAGE_SEEDS sets the number of generated runs.
+
+import { describe, expect, test, vi } from 'vitest';
+import { nodesOf, stepsOf } from '../../../engine/lsm/memtable/picture.ts';
+import { labeled, searchLevels } from '../../../src/kit/draw/lsm/layout.ts';
+import { entrySpans } from '../../../src/kit/draw/lsm/selection.ts';
+import { describeFile, Random, tableName, text, utf8, walName } from '../../../src/kit/engine.ts';
+import { rootBranch } from '../../../src/kit/play/branches.ts';
+import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { savedRun, saveRun } from '../../../src/kit/play/saved-run.ts';
+import { filesAt } from '../../../src/kit/worlds/lsm/files.ts';
+import { storageLab, TEXT_LENGTH_MAX } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { compareKeys, liveTables, partOf, readPlaces } from '../../../src/kit/worlds/lsm/state.ts';
+import { type LsmAction, LsmWorld } from '../../../src/kit/worlds/lsm/world.ts';
+import { bytesOf } from '../../../src/kit/worlds/projections/files.ts';
+import { expectedAfter } from '../../../src/kit/worlds/store/expected.ts';
+import { readRows } from '../../../src/kit/worlds/store/tables.ts';
+import { suggest } from '../../../src/labs/storage/suggestion.ts';
+import { sentencesAfter } from '../chapters/sentences.ts';
+
+const put = (key: string, value = 'v') => ({ do: 'put', key, value }) as const;
+const FLUSH = { do: 'flush' } as const;
+const COMPACT = { do: 'compact' } as const;
+const MANY = { do: 'many' } as const;
+const NO_SYNC = { do: 'sync', isOn: false } as const;
+const crash = (after?: number): LsmAction[] => [
+  { do: 'cut', ...(after && { after }) },
+  { do: 'restart' },
+];
+
+/** The last two sort differently as UTF-8 and as UTF-16. */
+const KEYS = [
+  '',
+  ' ',
+  'crab',
+  'crabs',
+  'owl',
+  '<b>x</b>',
+  '__proto__',
+  'שלום',
+  '李'.repeat(200),
+  '🦀',
+  'ｚ',
+];
+
+function play(own: readonly LsmAction[], script = storageLab.script) {
+  let world!: LsmWorld;
+  const create: typeof storageLab.create = (context) => (world = new LsmWorld(context));
+  const history = { ...scriptOf(storageLab), actions: [...script, ...own] };
+  const result = run({ ...storageLab, create }, history);
+  const entries = [...result.entries]; // later reads of the store would add events
+  const state = entries.reduce(storageLab.project, storageLab.initial);
+  return { result: { ...result, entries }, state, ...world.machine };
+}
+type Played = ReturnType<typeof play>;
+
+const sentences = (...own: LsmAction[]) =>
+  sentencesAfter(storageLab, (player) => player.actInstead([...storageLab.script, ...own]));
+
+function expectSameMemory({ state, store }: Played): void {
+  const { memtable, frozen } = store!.parts().runs;
+  const nodes = [...nodesOf(memtable)];
+  expect([state.memtable.number, state.frozen]).toEqual([memtable.number, frozen]);
+  expect(state.memtable.entries).toEqual(
+    nodes.map(({ key, value, kind, sequence, height }) => {
+      return { key: text(key), value: kind === 0 ? null : text(value), sequence, height };
+    }),
+  );
+  const levels = searchLevels(state.memtable.entries, 'p');
+  for (const { goes, level, next } of stepsOf(memtable, utf8('p'), state.lastSequence))
+    if (goes === 'on')
+      expect(levels[nodes.findIndex((node) => node.offsetBytes === next)]).toBe(level);
+}
+
+function expectSameDisk({ state, store, disk, result: { entries } }: Played): void {
+  const { version } = store!.pinTables();
+  const levelsOf = (tables: readonly { number: number; level: number }[]) =>
+    new Map(tables.map(({ number, level }) => [number, level]));
+  expect(levelsOf(liveTables(state))).toEqual(levelsOf(version.tables));
+  expect(state.manifest.firstLog).toBe(version.logNumber);
+  for (const table of liveTables(state))
+    expect(table.entries).toEqual(readRows(disk, table.number));
+
+  const files = new Map(filesAt(entries, entries.length).map((file) => [file.name, bytesOf(file)]));
+  expect([...files.keys()].sort()).toEqual(disk.list().toSorted());
+  const places = [...state.logs, ...state.tables];
+  expect(places).toHaveLength(disk.list().filter((name) => /wal$|sst$/.test(name)).length);
+  for (const place of places) {
+    const name = (place.kind === 'log' ? walName : tableName)(place.number);
+    const bytes = files.get(name)!;
+    expect(bytes).toHaveLength(disk.open(name).size);
+    const values = entrySpans(describeFile(name, bytes).children ?? []).map(({ children }) => {
+      const { offset = 0, size = 0 } = children!.find(({ kind }) => kind === 'value') ?? {};
+      return text(bytes.subarray(offset, offset + size));
+    });
+    const drawn = place.entries.filter(({ record }) => record !== 'lost');
+    expect(drawn.map(({ value }) => value ?? '')).toEqual(values);
+    for (const { record, sequence } of place.kind === 'log' ? drawn : [])
+      expect(record).toBe(sequence <= store!.durableSequence ? 'durable' : 'volatile');
+  }
+}
+
+/** The store must hold exactly the writes that the drawing has never reported as lost. */
+function expectSameLosses({ store, result }: Played): void {
+  let state = storageLab.initial;
+  const writes = [];
+  for (const entry of result.entries) {
+    state = storageLab.project(state, entry);
+    if (entry.event.type === 'client.write') writes.push(entry.event);
+    if (entry.event.type !== 'store.open.end') continue;
+    for (const { key, value, isAcknowledged } of state.lost.toReversed()) {
+      const { operations, sync } = writes.pop()!;
+      expect(operations).toEqual([[key, value]]);
+      expect(isAcknowledged && sync === 'full').toBe(false);
+    }
+  }
+  const found = new Map();
+  for (const scan = store!.scan(); scan.next(); ) found.set(text(scan.key), text(scan.value));
+  expect(found).toEqual(expectedAfter(writes.flatMap(({ operations }) => operations)));
+}
+
+function expectTrueVerdicts({ state }: Played): void {
+  if (state.request?.do !== 'get') return;
+  const { key } = state.request;
+  for (const place of readPlaces(state)) {
+    const { entries, kind } = place;
+    const verdict = state.verdicts[partOf(place)];
+    const entry = entries.find((one) => one.key === key);
+    if (entry) {
+      expect(verdict).toBe(entry.value === null ? 'tombstone' : 'value');
+      return;
+    }
+    const isOutside =
+      kind === 'table' &&
+      (compareKeys(key, entries[0]!.key) < 0 || compareKeys(key, entries.at(-1)!.key) > 0);
+    expect(isOutside ? ['range'] : ['filter', 'absent']).toContain(verdict);
+  }
+}
+
+function expectTrueDrawing(own: readonly LsmAction[], script?: LsmAction[]): void {
+  const played = play(own, script);
+  expect(played.result.error).toBeUndefined();
+  expect(played.result.entries.filter(({ event }) => event.type === 'client.refused')).toEqual([]);
+  checkSteps(storageLab, played.result);
+  for (const check of [expectSameMemory, expectSameDisk, expectSameLosses, expectTrueVerdicts])
+    check(played);
+}
+
+function checkGenerated(seed: number, length: number): void {
+  const random = new Random(seed);
+  const own: LsmAction[] = [];
+  for (let count = 0; count < length; count++) {
+    const key = random.pick(KEYS);
+    const write = put(key, random.pick(KEYS));
+    const others = (['delete', 'get', 'get', 'scan'] as const).map((verb) => ({ do: verb, key }));
+    const sync = { do: 'sync', isOn: random.below(2) === 0 } as const;
+    own.push(random.pick([write, write, write, write, ...others, FLUSH, COMPACT, MANY, sync]));
+    while (random.below(4) === 0) {
+      const { first, end } = play(own).result.spans.at(-1)!;
+      own.push(...crash(1 + random.below(end - first)));
+    }
+    expectTrueDrawing(own);
+  }
+}
+
+describe('the drawing’s state equals the store’s', () => {
+  test.each([1, 2])('after each generated action of seed %i', (seed) => checkGenerated(seed, 10));
+
+  for (let seed = 3; seed <= Number(process.env.STORAGE_SEEDS ?? 6); seed++)
+    test(`after each generated action of seed ${seed}`, { tags: 'extended' }, () =>
+      checkGenerated(seed, 40),
+    );
+
+  const INTERRUPTED: Record<string, LsmAction[]> = {
+    'the first write': [put('a')],
+    'a flush': [NO_SYNC, put('a'), FLUSH],
+    'a compaction': [put('a'), put('b'), FLUSH, { do: 'delete', key: 'a' }, COMPACT],
+    'a write that fills the memtable': [...'abcdefghi'].map((key) => put(key)),
+    'the first flush after a crash': [put('a'), ...crash(), FLUSH],
+    recovery: [put('a'), NO_SYNC, put('b'), ...crash()],
+  };
+  for (const [name, own] of Object.entries(INTERRUPTED))
+    test(`after a power cut at every event of ${name}`, { tags: 'extended' }, () => {
+      const { first, end } = play(own, []).result.spans.at(-1)!;
+      for (let after = 1; after <= end - first; after++) {
+        expectTrueDrawing([...own, ...crash(after)], []);
+        expectTrueDrawing([...own, ...crash(after), put('z'), COMPACT], []);
+      }
+    });
+});
+
+describe('the narration', () => {
+  test('follows the engine’s order in a put', () => {
+    const verbs = (...own: LsmAction[]) => sentences(...own).map((one) => one.split(' ')[2]);
+    expect(verbs(put('Ada'))).toEqual(['appends', 'syncs', 'inserts', 'acknowledges']);
+    expect(verbs(NO_SYNC, put('Ada'))).toEqual(['appends', 'inserts', 'acknowledges']);
+  });
+
+  test('names the tables that a range or a filter rules out', () => {
+    expect(sentences(FLUSH, { do: 'get', key: 'ant' })[1]).toContain(
+      'outside the range of table 6',
+    );
+    expect(sentences(FLUSH, { do: 'get', key: 'fox' })[1]).toContain('filter rules out table 6');
+  });
+
+  test('says whether a lost write had been acknowledged', () => {
+    expect(sentences(put('Ada'), ...crash()).at(-1)).toContain('lost nothing');
+    expect(sentences(put('Ada'), ...crash(5)).at(-1)).toMatch(
+      /lost Ada = v.*not been acknowledged/,
+    );
+    expect(sentences(NO_SYNC, put('Ada'), ...crash()).at(-1)).toMatch(/lost Ada = v, acknowledged/);
+  });
+
+  test('reports the limit of a run', { tags: 'extended' }, () => {
+    expect(sentences(...Array(40).fill(MANY))).toEqual([expect.stringContaining('its limit')]);
+  });
+});
+
+test('the suggested presses follow the reader’s key until a crash loses it', () => {
+  const own: LsmAction[] = [];
+  while (own.length < 9)
+    own.push(suggest([...storageLab.script, ...own], put('Ada', 'secret')).action);
+  expect(own.map((action) => action.do).join(' ')).toBe(
+    'put flush put delete compact put sync put cut',
+  );
+  const isOnDisk = (count: number) => {
+    const { entries } = play(own.slice(0, count)).result;
+    return filesAt(entries, entries.length).some((file) => text(bytesOf(file)).includes('secret'));
+  };
+  expect([isOnDisk(4), isOnDisk(5)]).toEqual([true, false]);
+  expect(play([...own, { do: 'restart' }]).state.lost).toMatchObject([
+    { key: 'Ada', isAcknowledged: true },
+  ]);
+});
+
+test('a crowded table labels the followed key, and then its range', () => {
+  const entries = [...'abcdefghijklmnop'].map((key, sequence) => ({ key, value: '', sequence }));
+  const keysAt = (widthPx: number) =>
+    [...labeled(entries, widthPx, 'g')].map(({ key }) => key).join('');
+  expect([keysAt(20), keysAt(200), keysAt(900).length]).toEqual(['g', 'gap', 16]);
+});
+
+test('text that is too long or not valid Unicode is rejected', () => {
+  expect(storageLab.parse(put('x'.repeat(TEXT_LENGTH_MAX)))).toBeDefined();
+  expect(storageLab.parse(put('x'.repeat(TEXT_LENGTH_MAX + 1)))).toBeUndefined();
+  expect(storageLab.parse(put('\ud83e'))).toBeUndefined();
+});
+
+test('a saved run is restored unless it is damaged', () => {
+  let stored = '';
+  vi.stubGlobal('sessionStorage', {
+    getItem: () => stored,
+    setItem: (_: string, json: string) => (stored = json),
+  });
+  const place = { branches: rootBranch(scriptOf(storageLab), 'script'), cursor: 7 };
+  saveRun(storageLab, place);
+  expect(savedRun(storageLab)).toEqual(place);
+  const damaged = [
+    stored.slice(0, 50),
+    stored.replace('"put"', '"pot"'),
+    stored.replace('Id":0', 'Id":9'),
+    'null',
+  ];
+  for (stored of damaged) expect(savedRun(storageLab)).toBeUndefined();
+  vi.unstubAllGlobals();
+});
