@@ -14,8 +14,9 @@ function flipFor(level: number): 'heads' | 'tails' | undefined {
 
 <div class="flips">
   <p>
-    Coin flips for {#if fresh}<b class="key ui-mono" data-part={fresh.key}>{fresh.key}</b>{:else}a
-      new key{/if}
+    Coin flips for {#if fresh}<b class="key ui-mono ui-break" data-part={encodeURI(fresh.key)}>
+        {fresh.key}
+      </b>{:else}a new key{/if}
   </p>
   {#each { length: LEVELS - 1 }, index (index)}
     {@const level = index + 1}

@@ -38,13 +38,17 @@ const place = $derived(
   new Map(['head', ...columns.map(({ name }) => name), 'end'].map((name, i) => [name, i])),
 );
 const at = (name: string) => place.get(name) ?? 0;
+/** The relative width of each column. A key of several characters gets up to three times as much. */
+const widths = $derived([1, ...columns.map(({ name }) => Math.min((name.length + 1) / 2, 3)), 1]);
+const template = $derived(widths.map((width) => `minmax(0, ${width}fr)`).join(' '));
 
 /** Returns the CSS that spans a link from the middle of one column to the middle of another. */
 function lineOf({ level, from, to }: DrawnLink): string {
   const first = at(from) + 1;
   const last = at(to) + 1;
-  const half = `calc(50% / ${last - first + 1})`;
-  return `grid-row:${levels - level};grid-column:${first}/${last + 1};margin-inline:${half}`;
+  const total = widths.slice(first - 1, last).reduce((sum, width) => sum + width, 0);
+  const halves = [from, to].map((name) => `${(50 * widths[at(name)]!) / total}%`).join(' ');
+  return `grid-row:${levels - level};grid-column:${first}/${last + 1};margin-inline:${halves}`;
 }
 
 const passes = ({ level, from, to }: DrawnLink) =>
@@ -68,7 +72,7 @@ const depths = $derived(
   data-part="list"
   role="img"
   aria-label={label}
-  style:--columns={columns.length + 2}
+  style:--columns={template}
 >
   {#each columns as { name, height }, index (name)}
     <span class="tower" style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
@@ -97,12 +101,13 @@ const depths = $derived(
       {#if height > level}
         <span
           class="cell shape ui-mono"
-          data-part="{name} {name}:{level}"
+          style:width={name.length > 1 ? '90%' : undefined}
+          data-part="{encodeURI(name)} {encodeURI(name)}:{level}"
           data-status={status}
           data-concept={status === 'lost' ? status : undefined}
           style="grid-row:{levels - level};grid-column:{index + 2}"
         >
-          {name}
+          <span class="ui-ellipsis" style:max-width="100%">{name}</span>
         </span>
       {/if}
     {/each}
@@ -110,7 +115,7 @@ const depths = $derived(
   {/each}
 </div>
 {#if foot}
-  <div class="feet" style:--columns={columns.length + 2} role="group" aria-label={footLabel}>
+  <div class="feet" style:--columns={template} role="group" aria-label={footLabel}>
     <span class="foot-label ui-note">{footLabel}</span>
     {#each columns as { name }, index (name)}
       <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
@@ -122,7 +127,7 @@ const depths = $derived(
 .lists,
 .feet {
   display: grid;
-  grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+  grid-template-columns: var(--columns);
 }
 
 .lists {

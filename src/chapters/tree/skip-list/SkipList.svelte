@@ -4,13 +4,24 @@
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import TextField from '../../../kit/ui/TextField.svelte';
 import CoinFlips from './CoinFlips.svelte';
 import LargeList from './LargeList.svelte';
 import SearchStage from './SearchStage.svelte';
-import { skipList } from './scenario.ts';
+import { insertOf, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
+import { KEYS } from './world.ts';
 
 type ListPlayer = PlayerOf<typeof skipList>;
+
+/** The reader's key. Until they type one, the field offers a letter that is not in the list. */
+let typed: string | undefined = $state();
+
+function insert(event: SubmitEvent, player: ListPlayer, key: string): void {
+  event.preventDefault();
+  player.act(insertOf(key, player.state.nodes.length - KEYS.length));
+  typed = undefined;
+}
 </script>
 
 {#snippet heights(player: ListPlayer)}
@@ -30,7 +41,7 @@ type ListPlayer = PlayerOf<typeof skipList>;
     { id: 'heights', label: 'Heights', body: heights },
     { id: 'bytes', label: 'Bytes', body: bytes },
   ]}
-  actions={(player, tab) => (tab === 'stage' ? player.buttons : [])}
+  actions="none"
 >
   {#snippet stage({ state })}
     {#if state.large}
@@ -43,7 +54,27 @@ type ListPlayer = PlayerOf<typeof skipList>;
     {/if}
   {/snippet}
   {#snippet controls(player, tab)}
-    {#if tab === 'heights'}
+    {#if tab === 'stage'}
+      {@const key = typed ?? nextKey(player.state)}
+      {@const { action, isSuggested } = player.buttons[1]!}
+      <form class="ui-row" style:flex-grow="1" onsubmit={(event) => insert(event, player, key)}>
+        <TextField
+          label="Key"
+          maxlength={KEY_LENGTH_MAX}
+          characters={KEY_LENGTH_MAX}
+          bind:value={() => key, (text) => (typed = text)}
+        />
+        <button class="action" data-primary={isSuggested ? undefined : ''}>Insert</button>
+      </form>
+      <button
+        class="action"
+        type="button"
+        data-primary={isSuggested ? '' : undefined}
+        onclick={() => player.act(action)}
+      >
+        {skipList.label(action)}
+      </button>
+    {:else if tab === 'heights'}
       <Lazy load={() => import('./HeightsControls.svelte')} props={{ player }} />
     {/if}
   {/snippet}

@@ -1,14 +1,14 @@
 // The labeled words of a skip list node, as drawn in engine/lsm/memtable/shared-nodes.ts.
 
-import type { Span } from '../../../kit/engine.ts';
-import type { ListNode } from './world.ts';
+import { type Span, utf8 } from '../../../kit/engine.ts';
+import { keyOfName, type ListNode } from './world.ts';
 
 const WORD = 4;
 
 type Field = readonly [name: string, kind: Span['kind'], doc: string];
 
 const LINK_DOC = 'Word address of the next node on this level, or 0 at the end of the list.';
-/** The words that follow a node's links. The figure's keys and values fit in one word each. */
+/** The words that follow a node's links. */
 const FIELDS: readonly Field[] = [
   ['key bytes', 'length', 'Length of the key. This word’s address is the address of the node.'],
   ['sequence, low', 'sequence', 'Low 32 bits of the sequence number.'],
@@ -23,15 +23,20 @@ const FIELDS: readonly Field[] = [
 ];
 
 /** Returns the fields of the node at `offset` in `memory`, with offsets relative to the node. */
-export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: number): Span[] {
+export function spansOf(node: ListNode, memory: Uint8Array, offset: number): Span[] {
+  const { height } = node;
+  const key = keyOfName(node.key);
   const view = new DataView(memory.buffer, memory.byteOffset + offset);
   const texts: Record<string, string> = { key, value: key.toUpperCase() };
   const links = Array.from(
     { length: height },
     (_, i): Field => [`link ${height - 1 - i}`, 'header', LINK_DOC],
   );
-  return [...links, ...FIELDS].map(([name, kind, doc], index) => {
-    const value = texts[name] ?? view.getUint32(index * WORD, true);
-    return { name, kind, doc, offset: index * WORD, size: WORD, value };
+  let end = 0;
+  return [...links, ...FIELDS].map(([name, kind, doc]) => {
+    const value = texts[name] ?? view.getUint32(end, true);
+    const size = typeof value === 'string' ? Math.ceil(utf8(value).length / WORD) * WORD : WORD;
+    end += size;
+    return { name, kind, doc, offset: end - size, size, value };
   });
 }

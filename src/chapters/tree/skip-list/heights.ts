@@ -2,7 +2,7 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { SEARCH, type skipList } from './scenario.ts';
-import { KEYS, LEVELS, type ListAction } from './world.ts';
+import { KEYS, LEVELS, type ListAction, nameOfKey } from './world.ts';
 
 type ListPlayer = PlayerOf<typeof skipList>;
 
@@ -32,7 +32,7 @@ export function raise(player: ListPlayer, key: string): void {
   const actions = actionsSeen(player).map((action) => {
     if (action.do === 'build')
       return { ...action, heights: action.heights.map((h, i) => (i === nth ? next(h) : h)) };
-    return action.do === 'insert' && action.key === key
+    return action.do === 'insert' && nameOfKey(action.key) === key
       ? { ...action, height: next(action.height) }
       : action;
   });

@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { LargeSearch } from './large.ts';
-import { END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
+import { compareNames, END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
 
 export interface Step {
   readonly level: number;
@@ -91,7 +91,10 @@ export function comparisons({ steps, large, descended }: ListState): number {
 /** Counts the comparisons that the same search makes on level 0 alone, as in a linked list. */
 export function listComparisons({ nodes, target = '', large, fresh }: ListState): number {
   const keys = nodes.filter(({ key }) => key !== fresh?.key);
-  return large?.walked ?? (keys.findIndex(({ key }) => key >= target) + 1 || keys.length);
+  return (
+    large?.walked ??
+    (keys.findIndex(({ key }) => compareNames(key, target) >= 0) + 1 || keys.length)
+  );
 }
 
 /** A node, as needed for drawing. */
@@ -112,7 +115,7 @@ export function towersOf({ nodes, fresh, found }: ListState): Tower[] {
   const towers = nodes.map(({ key, height }) => ({ name: key, height }));
   if (!fresh || fresh.isComplete || found === undefined) return towers;
   return [...towers, { name: fresh.key, height: fresh.levels }].sort((a, b) =>
-    a.name < b.name ? -1 : 1,
+    compareNames(a.name, b.name),
   );
 }
 

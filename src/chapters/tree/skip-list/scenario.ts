@@ -2,7 +2,7 @@
 // heights the reader controls, and searches in much larger lists.
 
 import { Random } from '../../../kit/engine.ts';
-import { integer, listOf, matching, oneOf } from '../../../kit/play/action-schema.ts';
+import { anyText, integer, listOf, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { LARGE_SIZES } from './large.ts';
@@ -15,9 +15,10 @@ export const HEIGHTS: readonly number[] = [1, 2, 1, 3, 1, 1, 2, 1, 4, 1, 2, 1];
 export const SEARCH_KEY = 'p';
 export const SEARCH: ListAction = { do: 'search', key: SEARCH_KEY };
 
-/** The keys that the Insert button offers, in turn. */
+/** The keys that the Key field offers, in turn. */
 const NEW_KEYS = ['m', 'e', 'u'] as const;
 const COIN_SEED = 32;
+export const KEY_LENGTH_MAX = 12;
 
 const isKey = matching(/^[a-z]$/);
 const isHeight = integer(1, LEVELS);
@@ -29,7 +30,7 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
   version: 2,
   // In version 1, a search of a large list had no events for the linked list.
   keeps: (_version, _seed, actions) => actions.every((action) => action.do !== 'search-large'),
-  script: [{ do: 'build', heights: HEIGHTS }, insertOf(NEW_KEYS[0])],
+  script: [{ do: 'build', heights: HEIGHTS }, insertOf(NEW_KEYS[0], 0)],
   actions: {
     build: {
       label: ({ heights }) => `Heights ${heights.join('')}`,
@@ -38,7 +39,7 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
     search: { label: ({ key }) => `Search for ${key}`, fields: { key: isKey } },
     insert: {
       label: ({ key, height }) => `Insert ${key}, height ${height}`,
-      fields: { key: isKey, height: isHeight },
+      fields: { key: anyText(KEY_LENGTH_MAX), height: isHeight },
     },
     'search-large': {
       label: ({ keys }) => `Search ${grouped(keys)} keys`,
@@ -52,32 +53,33 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
 
   opening: 'Twelve keys will be inserted in sorted order, with heights chosen by coin flips.',
   poster: () => 1,
-  prompt: `Level 0 links all ${KEYS.length} keys in order, and the taller towers add shortcuts. Press “Insert ${NEW_KEYS[0]}” to build a new tower.`,
+  prompt: `Level 0 links all ${KEYS.length} keys in order, and the taller towers add shortcuts. Insert ${NEW_KEYS[0]}, or your own name, to build a new tower.`,
   narrate,
   events,
   buttons,
 });
 
 /** The suggested press moves from an insert to each of the large lists, and then to the next insert. */
-function buttons({ nodes, fresh, large }: ListState): ActionButton<ListAction>[] {
-  const key = NEW_KEYS.find((one) => nodes.every((node) => node.key !== one)) ?? NEW_KEYS[0];
+function buttons(state: ListState): ActionButton<ListAction>[] {
+  const { nodes, fresh, large } = state;
   const isFull = nodes.length >= NODES_MAX;
   const nextSize = LARGE_SIZES.find((keys) => keys > (large?.keys ?? 0));
   return [
+    { action: insertOf(nextKey(state), nodes.length - KEYS.length) },
     {
-      action: insertOf(key),
-      label: `Insert ${key}`,
-      unavailable: isFull ? 'The figure has no room for another key.' : undefined,
+      action: { do: 'search-large', keys: nextSize ?? LARGE_SIZES[0] },
+      isSuggested: isFull || (nextSize !== undefined && (fresh ?? large) !== undefined),
     },
-    ...LARGE_SIZES.map((keys) => ({
-      action: { do: 'search-large', keys } as const,
-      isSuggested: keys === nextSize && (fresh ?? large) !== undefined,
-    })),
   ];
 }
 
-function insertOf(key: (typeof NEW_KEYS)[number]): ListAction {
-  return { do: 'insert', key, height: flipCoins(COIN_SEED)[NEW_KEYS.indexOf(key)] as number };
+export function nextKey({ nodes }: ListState): string {
+  return NEW_KEYS.find((key) => nodes.every((node) => node.key !== key)) ?? NEW_KEYS[0];
+}
+
+/** Returns the reader's `nth` insert. Its coin flips do not depend on the key. */
+export function insertOf(key: string, nth: number): ListAction {
+  return { do: 'insert', key, height: flipCoins(COIN_SEED)[nth] ?? 1 };
 }
 
 /** Returns a random height for each key: one plus the number of consecutive heads. */

@@ -1,5 +1,6 @@
 // The steps and event descriptions of the skip list figure.
 
+import { hex, utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -7,7 +8,7 @@ import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { LargeSearch } from './large.ts';
 import { comparisons, type ListState, listComparisons } from './projection.ts';
-import { LEVELS, type ListAction, type ListEvent } from './world.ts';
+import { LEVELS, type ListAction, type ListEvent, NODES_MAX, nameOfKey } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
@@ -35,12 +36,12 @@ function searched(passage: ListPassage): StepDrafts {
   return [
     first?.event.order === 'after' && {
       at: first,
-      focus: `${first.event.to}:${first.event.level}`,
+      focus: `${encodeURI(first.event.to)}:${first.event.level}`,
       caption: sentence`The search starts on the top level. The link to ${code(first.event.to)} overshoots ${code(target)}, so the search drops a level.`,
     },
     {
       at: shortcuts.at(-1),
-      focus: stops.length > 0 ? stops : 'head',
+      focus: stops.length > 0 ? stops.map(encodeURI) : 'head',
       caption:
         stops.length > 0
           ? `The upper levels carry the search to ${listText(stops)}, which skips ${plural(skipped, 'key')}.`
@@ -73,23 +74,33 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   ];
 }
 
+const firstByte = (key: string) => code(`0x${hex(utf8(key).subarray(0, 1))}`);
+
 function inserted(passage: ListPassage, key: string): StepDrafts {
+  const name = code(nameOfKey(key));
+  const part = encodeURI(nameOfKey(key));
   const grown = passage.find('list.grown');
   if (!grown) {
-    const reason = passage.after.found ? 'it is already in the list' : 'the figure is full';
-    return [{ focus: 'list', caption: sentence`${code(key)} is not inserted, because ${reason}.` }];
+    const reason = passage.after.found
+      ? 'it is already in the list'
+      : `the figure holds only ${NODES_MAX} keys. Rewind to make room`;
+    return [{ focus: 'list', caption: sentence`${name} is not inserted, because ${reason}.` }];
   }
   const links = passage.all('list.link');
   return [
     {
       until: passage.find('search.end'),
       motionMs: SEARCH_MS,
-      focus: key,
-      caption: sentence`The insert searches for the position of ${code(key)}. It moves right past smaller keys, and drops a level at a larger one.`,
+      focus: part,
+      caption: /^[^a-z]/.test(key)
+        ? sentence`The insert searches for the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
+        : sentence`The insert searches for the position of ${name}. It moves right past smaller keys, and drops a level at a larger one.`,
     },
     // The highest possible tower ends without another flip, so its last link is the last step.
-    ...links.slice(0, LEVELS - 1).map((link) => passage.stepAt(link, `${key}:${link.event.level}`)),
-    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${key}:${LEVELS - 1}`),
+    ...links
+      .slice(0, LEVELS - 1)
+      .map((link) => passage.stepAt(link, `${part}:${link.event.level}`)),
+    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${part}:${LEVELS - 1}`),
   ];
 }
 

@@ -172,5 +172,5 @@ function buttons({ next, swap }: ThreadsState): ActionButton<ThreadsAction>[] {
       ? { action, unavailable: 'This thread has finished.' }
       : { action };
   });
-  return [...steps, { action: { do: 'begin', swap } }];
+  return [...steps, { action: { do: 'begin', swap }, label: 'Start over' }];
 }

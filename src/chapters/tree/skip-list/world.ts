@@ -22,7 +22,7 @@ export const LEVELS = 4;
 export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
 /** The maximum number of nodes that fit in the figure. */
 export const NODES_MAX = 14;
-/** The names of the list's two ends. They cannot collide with keys, which are single letters. */
+/** The names of the list's two ends. `nameOfKey` keeps the names of nodes distinct from them. */
 export const HEAD = 'head';
 export const END = 'end';
 
@@ -86,10 +86,23 @@ export type ListEvent =
   | { readonly type: 'large.walk'; readonly compared: number }
   | { readonly type: 'large.end' };
 
-/** Returns a node's key, or the name of one of the list's ends. */
+/** Returns the name by which events refer to a key: the key itself, quoted if it could be misread. */
+export function nameOfKey(key: string): string {
+  return [HEAD, END, ''].includes(key) || /^“|\s/.test(key) ? `“${key}”` : key;
+}
+
+export const keyOfName = (name: string): string =>
+  name.startsWith('“') ? name.slice(1, -1) : name;
+
+/** Compares the bytes of two named keys, as the engine does. */
+export function compareNames(a: string, b: string): number {
+  return compareBytes(utf8(keyOfName(a)), utf8(keyOfName(b)));
+}
+
+/** Returns the name of a node's key, or of one of the list's ends. */
 export function nameOf({ entries }: SharedSkipList, node: number): string {
   if (node === NO_NODE) return END;
-  return node === entries.head ? HEAD : text(entries.key(node));
+  return node === entries.head ? HEAD : nameOfKey(text(entries.key(node)));
 }
 
 export class ListWorld {
@@ -141,7 +154,7 @@ export class ListWorld {
 
   /** Traces each step of the list's search path, and reports whether the key was found. */
   #search(key: string, height?: number): boolean {
-    this.#trace({ type: 'search.begin', key, height });
+    this.#trace({ type: 'search.begin', key: nameOfKey(key), height });
     let before: number = this.#list.entries.head;
     let order: Order = 'end';
     for (const { level, entries } of this.#list.pathTo(utf8(key), SEQUENCE_MAX)) {
@@ -154,7 +167,7 @@ export class ListWorld {
       }
     }
     const found = order === 'at';
-    this.#trace({ type: 'search.end', key, found });
+    this.#trace({ type: 'search.end', key: nameOfKey(key), found });
     return found;
   }
 
@@ -165,7 +178,8 @@ export class ListWorld {
     const address = this.#put(key);
     for (let level = 0; level < height; level++) {
       const to = this.#name(this.#list.next(address, level));
-      this.#trace({ type: 'list.link', key, level, from: this.#before(address, level), to });
+      const from = this.#before(address, level);
+      this.#trace({ type: 'list.link', key: nameOfKey(key), level, from, to });
     }
     const node = this.#nodeAt(address);
     const nodes = this.#nodes();

@@ -23,10 +23,16 @@ test('coin flips change the search path, and a letter is searched for and insert
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
-  await press(list.getByRole('button', { name: 'Insert m' }), hasTouch);
+  await press(list.getByRole('button', { name: 'Insert' }), hasTouch);
   await toTheEnd(list);
   await expect(list.locator('[data-flip]')).toHaveText(['heads', 'heads', 'tails']);
   await expect(list.locator('.cell[data-status="fresh"]')).toHaveCount(3);
+  await list.getByLabel('Key', { exact: true }).fill('<b>Zoë');
+  await page.keyboard.press('Enter');
+  await toTheEnd(list);
+  await expect(list.locator('.cell[data-status="fresh"]')).toHaveText(['<b>Zoë', '<b>Zoë']);
+  await press(list.getByRole('button', { name: 'Search 1,000 keys' }), hasTouch);
+  await toTheEnd(list);
   await press(list.getByRole('button', { name: 'Search 100,000 keys' }), hasTouch);
   await toTheEnd(list);
   await expect(list.locator('[data-part="linked-list"]')).toHaveText('75,000 comparisons');

@@ -26,7 +26,13 @@ import {
   THREADS,
   type ThreadsAction,
 } from '../../../../src/chapters/tree/skip-list/threads-world.ts';
-import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/skip-list/world.ts';
+import {
+  compareNames,
+  KEYS,
+  keyOfName,
+  LEVELS,
+  type ListAction,
+} from '../../../../src/chapters/tree/skip-list/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -64,6 +70,32 @@ describe('the figure of a skip list', () => {
       ...searches,
       searches[0],
     ]);
+  });
+
+  test.each([
+    ['', 'Zoe'],
+    ['end', 'head'],
+    ['end', '“end”'],
+    ['ｚ', '𠀀'],
+    ['<b> 34567890', '<b> 34567891'],
+  ])('inserts “%s” before “%s”, in the engine’s order', (...keys) => {
+    const inserts = keys.map((key) => ({ do: 'insert', key, height: LEVELS }) as const);
+    const actions: ListAction[] = [
+      build,
+      ...inserts.toReversed(),
+      SEARCH,
+      { do: 'insert', key: 'one too many', height: 1 },
+    ];
+    checkRewind(skipList, history(actions));
+    const { nodes, memory } = resultOfRun(skipList, actions).state;
+    const names = nodes.map(({ key }) => key);
+    expect(names.map(keyOfName).filter((key) => !KEYS.includes(key))).toEqual(keys);
+    expect(names.toSorted(compareNames)).toEqual(names);
+    expect(new Set(['head', ...names, 'end']).size).toBe(names.length + 2);
+    for (const node of nodes) {
+      const { offset, size } = spansOf(node, memory, node.offsetBytes).at(-1)!;
+      expect(offset + size).toBe(node.sizeBytes);
+    }
   });
 
   test('a link from version 1 replays, unless it searches a large list', () => {
