@@ -26,10 +26,10 @@ export const stops: readonly Stop[] = [
     press: 'Cut the power',
   },
   {
-    title: 'Corrupt the log',
-    text: 'Disks sometimes return the wrong bits, so every record in the log carries a checksum.',
+    title: 'Append to the log',
+    text: 'Every write first becomes a record in a log, with a checksum that reveals damage.',
     page: 'durability/log-bytes',
-    press: 'Flip a bit',
+    press: 'Append',
   },
   {
     title: 'Flush the memtable',

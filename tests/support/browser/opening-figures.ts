@@ -5,8 +5,12 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { allChapters } from '../../../src/site/contents.ts';
 
 const CONTROLS_MAX = 3;
-/** Each of this figure's two clients has a button that advances it. */
-const CONTROLS_MAX_OF: Record<string, number> = { 'transactions/races/': 4 };
+const CONTROLS_MAX_OF: Record<string, number> = {
+  // Each of the two clients has a button that advances it.
+  'transactions/races/': 4,
+  // The Append button has two fields, which are filled in.
+  'durability/log-bytes/': 5,
+};
 const LAPTOP = { width: 1440, height: 790 };
 const PHONE = { width: 390, height: 700 };
 

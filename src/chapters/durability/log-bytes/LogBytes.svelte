@@ -1,57 +1,86 @@
 <script lang="ts">
-// The log bytes figure, in which the reader damages a log and sees how recovery handles the damage.
+// The log bytes figure, in which the reader appends to a log, damages it, and sees what recovery does.
 import { untrack } from 'svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
+import TextField from '../../../kit/ui/TextField.svelte';
 import LogStage from './LogStage.svelte';
-import { lastChangeOf } from './projection.ts';
 import RecordsStage from './RecordsStage.svelte';
-import { flipOf, logBytes } from './scenario.ts';
-import type { LogAction } from './world.ts';
+import { APPEND, flipOf, logBytes, TEXT_LENGTH_MAX } from './scenario.ts';
+import { WRITES } from './world.ts';
 
 /** The last byte of the last record, which is selected until the reader changes a byte. */
 const LAST_BYTE = 243;
 const FIRST_SELECTED = 1;
 
 const player = new Player(logBytes);
-const log = $derived(player.state.log);
-const change = $derived(lastChangeOf(player.entries, player.cursor));
+let key: string = $state(APPEND.key);
+let value: string = $state(APPEND.value);
 
-/** The index of the selected record. A change to the log selects the record that it damaged. */
+const log = $derived((player.state.append ?? player.state).log);
+const changedAt = $derived(player.state.changedAt);
+
+/** The index of the selected record. A change to the log selects the record that it affects. */
 let chosen = $derived.by(() => {
-  const at = change?.offset;
-  if (at === undefined) return FIRST_SELECTED;
+  if (changedAt === undefined) return FIRST_SELECTED;
   return Math.max(
-    untrack(() => log.records).findLastIndex(({ offset }) => offset <= at),
+    untrack(() => log.records).findLastIndex(({ offset }) => offset <= changedAt),
     0,
   );
 });
 const selected = $derived(Math.min(chosen, log.records.length - 1));
+const record = $derived(log.records[selected]);
+const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
+const isDamaged = $derived(player.buttons[0]?.unavailable === undefined);
+const suggestsFlip = $derived(
+  !isDamaged && !player.state.append && log.records.length > WRITES.length,
+);
 
-const flip: Button<LogAction> = $derived.by(() => {
-  const record = log.records[selected];
-  const isWhole = record && record.offset + record.size <= log.bytes.length;
-  return {
-    action: flipOf(player.state, record?.write ?? -1),
-    label: 'Flip a bit',
-    kind: 'fault',
-    unavailable: isWhole ? undefined : 'The file ends before the end of this record.',
-  };
-});
+function onsubmit(event: SubmitEvent): void {
+  event.preventDefault();
+  player.act(isDamaged ? { do: 'mend' } : { do: 'append', key, value });
+}
 </script>
 
 <Figure
   {player}
-  question="If one bit of the log flips, does the store notice?"
+  question="How does the log keep a write safe?"
   stageLabel="Records"
   stageHeight="20rem"
-  actions={(_, tab) => (tab === 'stage' ? [flip, ...player.buttons] : [])}
+  actions="none"
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage({ state })}
     <RecordsStage {state} {selected} onselect={(index) => (chosen = index)} />
   {/snippet}
+  {#snippet controls(_, tab)}
+    {#if tab === 'stage'}
+      <form class="ui-row" style:flex-grow="1" {onsubmit}>
+        <fieldset class="ui-row" disabled={isDamaged}>
+          <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
+          <TextField label="Value" maxlength={TEXT_LENGTH_MAX} bind:value />
+        </fieldset>
+        <button
+          class="action"
+          style="min-width: 8.5rem; justify-content: center"
+          data-primary={suggestsFlip ? undefined : ''}
+        >
+          {isDamaged ? 'Restore all bytes' : 'Append'}
+        </button>
+        <button
+          class="action"
+          type="button"
+          data-kind="fault"
+          data-primary={suggestsFlip ? '' : undefined}
+          disabled={!isWhole}
+          title={isWhole ? undefined : 'The file ends before the end of this record.'}
+          onclick={() => player.act(flipOf({ log }, record?.write ?? -1))}
+        >
+          Flip a bit
+        </button>
+      </form>
+    {/if}
+  {/snippet}
 </Figure>
 
-{#snippet bytes()}<LogStage {player} start={change?.offset ?? LAST_BYTE} />{/snippet}
+{#snippet bytes()}<LogStage {player} start={changedAt ?? LAST_BYTE} />{/snippet}

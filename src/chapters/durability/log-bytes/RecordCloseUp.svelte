@@ -1,7 +1,13 @@
 <script lang="ts">
-// One record, enlarged: its bytes by field, the bits of one byte, and the checksum test.
-import type { LogState, WrittenRecord } from './projection.ts';
-import { characterOf, checksumsOf, type FieldView, isChanged } from './record-view.ts';
+// One record, enlarged: its bytes by field, and the checksum test.
+import type { AppendStage, LogState, WrittenRecord } from './projection.ts';
+import {
+  checksumsOf,
+  checksumText,
+  type FieldView,
+  FRAME_NAMES,
+  isChanged,
+} from './record-view.ts';
 
 interface Props {
   log: LogState;
@@ -9,64 +15,60 @@ interface Props {
   fields: readonly FieldView[];
   /** The record's one-based position in the log. */
   number: number;
+  /** Set while the record is being appended. */
+  stage: AppendStage | undefined;
 }
-let { log, record, fields, number }: Props = $props();
+let { log, record, fields, number, stage }: Props = $props();
 
-const BITS = [7, 6, 5, 4, 3, 2, 1, 0];
-const TINTS = { frame: 'checksum', metadata: 'header', key: 'key', value: 'value' } as const;
-
-const bytes = $derived(fields.flatMap((field) => field.bytes));
-/** The first damaged byte, or else the byte that "Flip a bit" changes. */
-const shown = $derived(bytes.find(isChanged) ?? bytes.at(-1));
 const checksums = $derived(checksumsOf(log, record));
 const matches = $derived(checksums !== undefined && checksums.stored === checksums.computed);
 
-const hexOf = (checksum: number) => checksum.toString(16).padStart(8, '0');
+const hexOf = (bytes: FieldView['bytes']) =>
+  bytes.map(({ value }) => value?.toString(16).padStart(2, '0') ?? '··').join(' ');
 </script>
 
+{#snippet field({ name, kind, text, bytes: own }: FieldView)}
+  {@const isBlank = stage === 'framed' && kind === 'checksum'}
+  <div
+    class="part"
+    data-field={isBlank ? undefined : kind}
+    data-part={kind === 'checksum' ? kind : name}
+  >
+    <span class="ui-small">{name}</span>
+    <span class="box" class:changed={own.some(isChanged)}>
+      <b class="ui-ellipsis">{isBlank ? '?' : text}</b>
+      <span class="ui-ellipsis">{isBlank ? '' : hexOf(own)}</span>
+    </span>
+  </div>
+{/snippet}
+
 <div class="close-up ui-stack" role="group" aria-label="Record {number} in detail">
-  <div class="cells">
-    {#each fields as { name, bytes: own }, index (index)}
-      {@const isText = name === 'key' || name === 'value'}
-      {@const isLength = own.length === 1 && !isText}
-      <div class="part" data-field={isLength ? 'length' : TINTS[name]} style:flex-grow={own.length}>
-        <span class="ui-note">{isLength ? 'size' : name}</span>
-        <span class="cells">
-          {#each isText ? own : [] as byte (byte.offset)}
-            <b class:changed={isChanged(byte)}>{characterOf(byte)}</b>
-          {:else}
-            <span class:changed={own.some(isChanged)}>
-              {isLength ? own[0]?.value : `${own.length} bytes`}
-            </span>
-          {/each}
-        </span>
-      </div>
-    {/each}
+  <div class="record ui-columns">
+    <div class="ui-equal">
+      {#each fields.slice(0, FRAME_NAMES.length) as one}{@render field(one)}{/each}
+    </div>
+    <div class="cells" data-part="payload">
+      {#each fields.slice(FRAME_NAMES.length) as one}{@render field(one)}{/each}
+    </div>
   </div>
-  <div class="ui-columns">
-    {#if shown?.value !== undefined}
-      {@const { value, written } = shown}
-      <p class="ui-spread">
-        <span class="ui-note">Record {number}, {value === written ? 'last' : 'damaged'} byte</span>
-        <span class="cells">
-          {#each BITS as bit (bit)}
-            <b class:changed={((value ^ written) >> bit) & 1}>{(value >> bit) & 1}</b>
-          {/each}
-        </span>
-      </p>
+  <p
+    class="test ui-spread {matches ? 'ui-good' : 'ui-bad'}"
+    style:visibility={stage === 'framed' ? 'hidden' : undefined}
+    data-part="checksums"
+  >
+    {#if checksums}
+      <span>
+        <span class="ui-note">stored checksum</span> <b>{checksumText(checksums.stored)}</b>
+      </span>
+      <b>{matches ? '=' : '≠'}</b>
+      <span>
+        <span class="ui-note">computed from the bytes</span>
+        <b>{checksumText(checksums.computed)}</b>
+      </span>
+    {:else}
+      The file ends before the end of this record.
     {/if}
-    <p class="test ui-spread {matches ? 'ui-good' : 'ui-bad'}" data-part="checksums">
-      {#if checksums}
-        <span><span class="ui-note">stored checksum</span> <b>{hexOf(checksums.stored)}</b></span>
-        <b>{matches ? '=' : '≠'}</b>
-        <span>
-          <span class="ui-note">computed from the bytes</span> <b>{hexOf(checksums.computed)}</b>
-        </span>
-      {:else}
-        The file ends before the end of this record.
-      {/if}
-    </p>
-  </div>
+  </p>
 </div>
 
 <style>
@@ -84,32 +86,51 @@ b {
   font-size: 1.125rem;
 }
 
+.record {
+  --column: 18rem;
+  gap: var(--space-1) var(--space-2);
+}
+
+.part {
+  flex: auto;
+  min-width: 1.75rem;
+  text-align: center;
+}
+
+.part[data-field='header'] {
+  flex: 1 0 4.25rem;
+}
+
+.part:global([data-focus]) {
+  z-index: 1;
+}
+
+.box {
+  display: grid;
+  grid-template: 1.5rem 1.125rem / minmax(0, 1fr);
+  background: var(--tint, var(--band));
+  font: var(--text-min) / 1.5 var(--font-mono);
+  font-variant-ligatures: none;
+  word-spacing: -0.35em;
+  color: var(--tint-ink, var(--ink));
+}
+
+.box b {
+  font-size: var(--text-label);
+}
+
 .cells {
   display: flex;
   gap: 1px;
 }
 
-span.cells > * {
-  display: grid;
-  flex: 1;
-  place-items: center;
-  min-width: 1rem;
-  height: 2rem;
-  background: var(--tint, var(--band));
-  white-space: nowrap;
-  color: var(--tint-ink, var(--ink));
-}
-
-span.cells > .changed {
+.changed {
   background: var(--c-corrupt);
   color: var(--on-solid);
 }
 
-.ui-spread {
-  align-items: center;
-}
-
 .test {
+  justify-content: space-evenly;
   align-items: end;
 }
 </style>

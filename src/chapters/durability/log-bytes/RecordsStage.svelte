@@ -1,13 +1,21 @@
 <script lang="ts">
-// The opening view of the log: five records in a row, the selected record enlarged, and the result
+// The opening view of the log: its records in a row, the selected record enlarged, and the result
 // of recovery in the default mode.
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
-import { entriesText, type Fate, fateOf, keptWrites, replayedDamage, rowsOf } from './outcome.ts';
+import {
+  entriesText,
+  FATE_CONCEPTS,
+  type Fate,
+  fateOf,
+  keptWrites,
+  replayedDamage,
+  rowsOf,
+} from './outcome.ts';
 import { type LogBytesState, recoveryOf } from './projection.ts';
 import RecordCloseUp from './RecordCloseUp.svelte';
-import { characterOf, fieldsOf, isChanged } from './record-view.ts';
+import { fieldsOf, isChanged } from './record-view.ts';
 import { DEFAULT_MODE, WRITES } from './world.ts';
 
 interface Props {
@@ -25,9 +33,17 @@ const FATES: Record<Fate, string> = {
   unread: 'unused',
 };
 
+/** The look and location of a record that is being appended. */
+const STAGES = {
+  framed: { concept: undefined, status: 'The record is in the store’s buffer' },
+  checksummed: { concept: undefined, status: 'The record is in the store’s buffer' },
+  written: { concept: 'volatile', status: 'The record is in the page cache' },
+  synced: { concept: 'durable', status: 'The record is on disk' },
+} as const;
+
 let tape: HTMLElement | undefined = $state();
 
-const log = $derived(figure.log);
+const log = $derived((figure.append ?? figure).log);
 const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
 const accepted = $derived(replayedDamage(recovery, log));
 const records = $derived(
@@ -36,8 +52,11 @@ const records = $derived(
     const fate = recovery.replayed.includes(record.offset)
       ? 'kept'
       : row && fateOf(recovery, log, row);
+    const stage = index === log.records.length - 1 ? figure.append?.stage : undefined;
     return {
       ...record,
+      stage,
+      concept: stage ? STAGES[stage].concept : (FATE_CONCEPTS[fate ?? 'kept'] ?? 'durable'),
       fields: fieldsOf(log, record),
       fate,
       isAccepted: accepted.includes(record),
@@ -48,32 +67,44 @@ const record = $derived(records[selected]);
 const kept = $derived(keptWrites(recovery, log));
 const isWhole = $derived(recovery.phase === 'opened' && kept === records.length);
 const [outcome, outcomeClass] = $derived(
-  {
-    waiting: ['The store has not read this log yet', ''],
-    opening: ['Recovery is reading the log', ''],
-    opened:
-      accepted.length > 0
-        ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
-        : [
-            `The store opens with ${isWhole ? 'all' : `${kept} of`} ${records.length} writes`,
-            isWhole ? 'ui-good' : 'ui-bad',
-          ],
-    refused: ['The store refuses to open', 'ui-bad'],
-  }[recovery.phase],
+  figure.append
+    ? [STAGES[figure.append.stage].status, '']
+    : {
+        waiting: ['The store has not read this log yet', ''],
+        opening: ['Recovery is reading the log', ''],
+        opened:
+          accepted.length > 0
+            ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
+            : [
+                `The store opens with ${isWhole ? 'all' : `${kept} of`} ${records.length} writes`,
+                isWhole ? 'ui-good' : 'ui-bad',
+              ],
+        refused: ['The store refuses to open', 'ui-bad'],
+      }[recovery.phase],
 );
+
+// Keeps the selected record in view without scrolling the page.
+$effect(() => {
+  const button = tape?.children[selected] as HTMLElement | undefined;
+  if (tape && button) tape.scrollLeft = button.offsetLeft - tape.clientWidth / 2;
+});
 </script>
 
 <div class="ui-stack">
-  <Medium kind="disk" note="Select a record to enlarge it.">
+  <Medium
+    kind="disk"
+    name="File"
+    note="{figure.log.bytes.length} bytes. Select a record to enlarge it."
+  >
     <Log>
       <div
         class="tape"
         role="group"
         aria-label="Records"
-        style:--count={Math.max(records.length, WRITES.length)}
+        style:--count={Math.max(records.length, WRITES.length + 1)}
         bind:this={tape}
       >
-        {#each records as { offset, write, fields, fate, isAccepted }, index (offset)}
+        {#each records as { offset, operation, fields, fate, stage, concept, isAccepted }, index (offset)}
           <button
             class="ui-pressable"
             type="button"
@@ -85,39 +116,42 @@ const [outcome, outcomeClass] = $derived(
             onfocus={() => onselect(index)}
             onkeydown={(event) => rove(event, tape, 'row')}
           >
-            <span
-              class="shape ui-center"
-              data-concept={fate === 'bad' ? 'corrupt' : fate === 'lost' ? 'lost' : 'durable'}
-            >
+            <span class="shape ui-center" data-concept={concept}>
               <span>
                 <span class="sr-only">Record </span><b>{index + 1}.</b>
-                {WRITES[write]?.[1] === null ? 'delete' : 'put'}
+                {operation[1] === null ? 'delete' : 'put'}
               </span>
-              {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, bytes } (name)}
-                <b class="data">
-                  {#each bytes as byte (byte.offset)}
-                    <span class:changed={isChanged(byte)}>{characterOf(byte)}</span>
-                  {/each}
-                </b>
+              {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
+                <b class="data ui-ellipsis" class:changed={bytes.some(isChanged)}>{text}</b>
               {/each}
             </span>
             <span class:ui-bad={fate === 'bad' || isAccepted}>
-              {isAccepted ? 'replayed' : fate && FATES[fate]}
+              {#if stage}{concept}{:else}{isAccepted ? 'replayed' : fate && FATES[fate]}{/if}
             </span>
           </button>
         {/each}
       </div>
     </Log>
   </Medium>
-  {#if record}<RecordCloseUp {log} {record} fields={record.fields} number={selected + 1} />{/if}
+  {#if record}<RecordCloseUp
+      {log}
+      {record}
+      fields={record.fields}
+      stage={record.stage}
+      number={selected + 1}
+    />{/if}
   <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
 </div>
 
 <style>
 .tape {
   display: grid;
-  grid-template: 5.5rem / repeat(var(--count), minmax(0, 1fr));
+  grid-template: 5.5rem / repeat(var(--count), minmax(2.75rem, 1fr));
   gap: 3px;
+  position: relative;
+  margin: -4px;
+  padding: 4px;
+  overflow-x: auto;
 }
 
 button {
@@ -133,14 +167,21 @@ button {
 }
 
 .shape {
+  grid-template-columns: minmax(0, 1fr);
+  transition: translate var(--motion-step) var(--motion-ease);
   justify-items: center;
   overflow: hidden;
   line-height: 1.2;
-  white-space: nowrap;
+}
+
+/* A new record rises into the log when it is written. */
+.shape:not([data-concept]) {
+  opacity: 0;
+  translate: 0 1.75rem;
 }
 
 .data {
-  display: flex;
+  max-width: 100%;
   font-family: var(--font-mono);
   font-size: 1.15em;
 }

@@ -51,7 +51,7 @@ const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
       <tr aria-current={holdsSelected(row) ? 'step' : undefined}>
         <th scope="row" class="ui-mono">
           <button
-            class="ui-pressable"
+            class="ui-pressable ui-break"
             type="button"
             tabindex={index === tabStop ? 0 : -1}
             onkeydown={(event) => rove(event, body, 'column')}

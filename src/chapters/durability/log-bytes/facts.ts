@@ -28,7 +28,6 @@ export const HEADER_BYTES = FileHeader.size;
 export const FRAME_BYTES = RecordFrame.size;
 export const FIRST_RECORD_BYTES = first.size;
 export const LAST_RECORD_OFFSET = last.offset;
-export const LOG_BYTES = log.written.length;
 
 /** The meaning of the file header's two link fields in a write-ahead log. */
 export const LINK_DOCS = { linkA: WAL_FORMAT.links[0], linkB: WAL_FORMAT.links[1] };

@@ -1,8 +1,8 @@
 // Recovery outcomes derived from the figure's state, for its drawings and sentences.
 
 import type { Concept } from '../../../kit/play/caption.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
-import { WRITES } from './world.ts';
 
 /**
  * The outcome of recovery for a range of the log. `bad` means that the range is not a valid record,
@@ -27,9 +27,8 @@ export interface Row {
 }
 
 /** Formats a write: `put crab = red` or `delete eel`. */
-export function writeText(write: number): string {
-  const [key, value] = WRITES[write] ?? ['?', '?'];
-  return value === null ? `delete ${key}` : `put ${key} = ${value}`;
+export function writeText([key, value]: ClientOperation): string {
+  return value === null ? `delete ${key}` : `put ${key || '""'} = ${value || '""'}`;
 }
 
 /** Returns rows for the header, the records and any bytes that the reader appended. */
@@ -46,8 +45,8 @@ export function rowsOf({ bytes, written, records }: LogState): Row[] {
   ];
 }
 
-function rowOf({ write, offset, size }: WrittenRecord): Row {
-  return { key: `record ${write + 1}`, label: writeText(write), offset, size };
+function rowOf({ write, operation, offset, size }: WrittenRecord): Row {
+  return { key: `record ${write + 1}`, label: writeText(operation), offset, size };
 }
 
 /** Returns the fate of a part of the log in one recovery, or undefined if it is not yet known. */
@@ -85,10 +84,13 @@ export function replayedDamage({ replayed }: RecoveryState, log: LogState): Writ
   );
 }
 
-/** Formats the contents of a store: `crab = blue, ray = 42`. */
+const LISTED_LENGTH_MAX = 60;
+
+/** Formats the contents of a store, `crab = blue, ray = 42`, or counts them if they are long. */
 export function entriesText(entries: RecoveryState['entries']): string {
-  const printable = (text: string) => text.replace(/[^ -~]/g, '·').slice(0, 12);
-  return entries.map((entry) => entry.map(printable).join(' = ')).join(', ') || 'no keys';
+  const printable = (text: string) => text.replace(/[\p{C}\ufffd]/gu, '·').slice(0, 12);
+  const listed = entries.map((entry) => entry.map(printable).join(' = ')).join(', ');
+  return listed.length > LISTED_LENGTH_MAX ? `${entries.length} keys` : listed || 'no keys';
 }
 
 /** Returns the footer of a mode's column: whether the store opens, and the verdict on the log. */
@@ -112,8 +114,7 @@ export interface ResultRow {
 /** Returns a row for each key that is present after recovery or should be. */
 export function resultOf({ entries }: RecoveryState, { records }: LogState): ResultRow[] {
   const now = new Map(entries);
-  const last = new Map<string, string | null>();
-  for (const { write } of records) last.set(...(WRITES[write] as [string, string | null]));
+  const last = new Map(records.map(({ operation }) => operation));
   return [...last.keys()].sort().flatMap((key) => {
     const value = now.get(key);
     const wanted = last.get(key) ?? undefined;

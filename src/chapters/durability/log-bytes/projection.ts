@@ -1,17 +1,13 @@
 // State of the log bytes figure: the log's contents and its recovery in each mode, folded from events.
 //
 //     log.write, file.append, wal.append     build the log, record by record
+//     log.frame, log.checksum, wal.sync      advance the reader's append
 //     log.change                             edits the log's current bytes
 //     log.open, wal.replay.*, log.outcome    recover in one mode and report the outcome
 
-import type {
-  BadRecordReason,
-  EventOf,
-  LogVerdict,
-  Recorded,
-  RecoveryMode,
-} from '../../../kit/engine.ts';
-import { type LogEvent, type LogFigureEvent, MODES } from './world.ts';
+import type { BadRecordReason, LogVerdict, Recorded, RecoveryMode } from '../../../kit/engine.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import { type LogEvent, type LogFigureEvent, MODES, WRITES } from './world.ts';
 
 export type LogChange = Extract<LogFigureEvent, { type: 'log.change' }>;
 
@@ -19,6 +15,7 @@ export type LogChange = Extract<LogFigureEvent, { type: 'log.change' }>;
 export interface WrittenRecord {
   /** Index of the write that it holds. */
   readonly write: number;
+  readonly operation: ClientOperation;
   readonly offset: number;
   readonly size: number;
   /** The length of the log that was durable when the record was written. */
@@ -49,9 +46,15 @@ export interface RecoveryState {
   readonly error: { readonly code: string; readonly message: string } | undefined;
 }
 
+export type AppendStage = 'framed' | 'checksummed' | 'written' | 'synced';
+
 export interface LogBytesState {
+  /** The append in progress. Its `log` already ends with the new record. */
+  readonly append?: { readonly stage: AppendStage; readonly log: LogState } | undefined;
   readonly log: LogState;
   readonly recoveries: readonly RecoveryState[];
+  /** The offset of the reader's most recent edit or append. */
+  readonly changedAt?: number;
   /** The index of the most recent write. */
   readonly write: number;
 }
@@ -66,17 +69,6 @@ export function recoveryOf({ recoveries }: LogBytesState, mode: RecoveryMode): R
   return recoveries.find((recovery) => recovery.mode === mode) as RecoveryState;
 }
 
-/** Returns the reader's most recent edit before the cursor. */
-export function lastChangeOf(
-  entries: readonly Recorded<LogEvent>[],
-  cursor: number,
-): LogChange | undefined {
-  const event = entries.findLast(
-    ({ event, index }) => index < cursor && event.type === 'log.change',
-  )?.event;
-  return event?.type === 'log.change' ? event : undefined;
-}
-
 export function projectLogBytes(
   state: LogBytesState,
   { event }: Recorded<LogEvent>,
@@ -84,15 +76,45 @@ export function projectLogBytes(
   switch (event.type) {
     case 'log.write':
       return { ...state, write: event.write };
+    case 'log.frame': {
+      const { operation, bytes } = event;
+      const offset = state.log.bytes.length;
+      const write = (state.log.records.at(-1)?.write ?? -1) + 1;
+      const record = { write, operation, offset, size: bytes.length, durableBytes: offset };
+      const log = withRecord(grown(state.log, bytes), record);
+      return { ...state, changedAt: offset, append: { stage: 'framed', log } };
+    }
+    case 'log.checksum':
+      return advanced(state, 'checksummed');
     case 'file.append':
-      return { ...state, log: grown(state.log, event.bytes) };
-    case 'wal.append':
-      return { ...state, log: withRecord(state, event) };
+      return { ...advanced(state, 'written'), log: grown(state.log, event.bytes) };
+    case 'wal.append': {
+      const { write, append } = state;
+      const { log: number, offset, size, durableBytes } = event;
+      const operation = WRITES[write] as ClientOperation;
+      const log =
+        append?.log ?? withRecord(state.log, { write, operation, offset, size, durableBytes });
+      return { ...state, log: { ...log, number }, recoveries: EMPTY_LOG.recoveries };
+    }
+    // The files are in memory, so the sync has completed by the time of this event.
+    case 'wal.sync':
+      return advanced(state, 'synced');
     case 'log.change':
-      return { ...state, log: edited(state.log, event), recoveries: EMPTY_LOG.recoveries };
-    default:
-      return { ...state, recoveries: state.recoveries.map((each) => projectRecovery(each, event)) };
+      return {
+        ...state,
+        log: edited(state.log, event),
+        changedAt: event.offset,
+        recoveries: EMPTY_LOG.recoveries,
+      };
+    default: {
+      const recoveries = state.recoveries.map((each) => projectRecovery(each, event));
+      return { ...state, recoveries, append: undefined };
+    }
   }
+}
+
+function advanced(state: LogBytesState, stage: AppendStage): LogBytesState {
+  return { ...state, append: state.append && { ...state.append, stage } };
 }
 
 function projectRecovery(recovery: RecoveryState, event: LogEvent): RecoveryState {
@@ -129,11 +151,8 @@ function grown(log: LogState, more: Uint8Array): LogState {
   return { ...log, bytes, written: bytes };
 }
 
-function withRecord(
-  { log, write }: LogBytesState,
-  { log: number, offset, size, durableBytes }: EventOf<'wal.append'>,
-): LogState {
-  return { ...log, number, records: [...log.records, { write, offset, size, durableBytes }] };
+function withRecord(log: LogState, record: WrittenRecord): LogState {
+  return { ...log, records: [...log.records, record] };
 }
 
 function edited(log: LogState, { offset, bytes, size }: LogChange): LogState {

@@ -1,12 +1,18 @@
 // Describes a record of the log as it is now on disk: its key and value, the bytes that changed, and
 // whether its checksums still match.
 
-import { asciiOf, leavesOf } from '../../../kit/draw/hex-grid.ts';
-import { crc32, describeBatch, RecordFrame, type SpanKind } from '../../../kit/engine.ts';
+import { leavesOf } from '../../../kit/draw/hex-grid.ts';
+import {
+  BatchHeader,
+  crc32,
+  describeBatch,
+  RecordFrame,
+  type SpanKind,
+  text,
+} from '../../../kit/engine.ts';
 import type { LogState, WrittenRecord } from './projection.ts';
 
-export interface ByteView {
-  readonly offset: number;
+interface ByteView {
   /** The current value, or undefined if the file was truncated before this byte. */
   readonly value: number | undefined;
   readonly written: number;
@@ -14,7 +20,10 @@ export interface ByteView {
 
 /** Adjacent bytes with one purpose. */
 export interface FieldView {
-  readonly name: 'frame' | 'metadata' | 'key' | 'value';
+  readonly name: string;
+  readonly kind: SpanKind;
+  /** The meaning of the current bytes. */
+  readonly text: string;
   readonly bytes: readonly ByteView[];
 }
 
@@ -25,24 +34,45 @@ export interface Checksums {
 
 export const isChanged = ({ value, written }: ByteView): boolean => value !== written;
 
-/** Splits a record into its frame, key, value and the batch metadata between them. */
+export const checksumText = (checksum: number): string => checksum.toString(16).padStart(8, '0');
+
+/** The batch header and the entry's kind. */
+const METADATA_BYTES = BatchHeader.size + 1;
+/** The labels of the frame's fields, in order. */
+export const FRAME_NAMES = ['frame CRC', 'length', 'payload CRC', 'durable'];
+
+/** Splits a record into the fields of its frame, the batch's metadata, and the key and value. */
 export function fieldsOf(log: LogState, { offset, size }: WrittenRecord): FieldView[] {
   const payloadAt = offset + RecordFrame.size;
-  const spans = describeBatch(log.written.subarray(payloadAt, offset + size));
-  const kinds: SpanKind[] = leavesOf(spans).flatMap(({ span }) => Array(span.size).fill(span.kind));
-  const fields: { name: FieldView['name']; bytes: ByteView[] }[] = [];
-  for (let at = offset; at < offset + size; at++) {
-    const kind = kinds[at - payloadAt];
-    const inPayload = kind === 'key' || kind === 'value' ? kind : 'metadata';
-    const name = at < payloadAt ? 'frame' : inPayload;
-    if (fields.at(-1)?.name !== name) fields.push({ name, bytes: [] });
-    fields.at(-1)?.bytes.push({ offset: at, value: log.bytes[at], written: log.written[at] ?? 0 });
-  }
-  return fields;
+  const view = new DataView(log.written.buffer, log.written.byteOffset);
+  const frame = RecordFrame.spans(view, offset).map((span, index) =>
+    fieldAt(log, FRAME_NAMES[index]!, span.kind, span.offset, span.size),
+  );
+  const leaves = leavesOf(describeBatch(log.written.subarray(payloadAt, offset + size)));
+  const entry = leaves.map(({ span }) => span).filter((span) => span.offset >= METADATA_BYTES);
+  return [
+    ...frame,
+    fieldAt(log, 'metadata', 'header', payloadAt, METADATA_BYTES),
+    ...entry.map(({ kind, offset: at, size: length }) =>
+      fieldAt(log, kind === 'length' ? 'size' : kind, kind, payloadAt + at, length),
+    ),
+  ];
 }
 
-export function characterOf({ value }: ByteView): string {
-  return value === undefined ? '·' : asciiOf(value);
+function fieldAt(log: LogState, name: string, kind: SpanKind, at: number, size: number): FieldView {
+  const current = log.bytes.subarray(at, at + size);
+  const bytes = Array.from(log.written.subarray(at, at + size), (written, index) => ({
+    value: current[index],
+    written,
+  }));
+  return { name, kind, bytes, text: current.length < size ? '·' : textOf(kind, current) };
+}
+
+function textOf(kind: SpanKind, bytes: Uint8Array): string {
+  if (kind === 'header') return `${bytes.length} bytes`;
+  if (kind === 'key' || kind === 'value') return text(bytes).replace(/\p{Cc}/gu, '·');
+  const number = bytes.reduceRight((high, byte) => high * 256 + byte, 0);
+  return kind === 'checksum' ? checksumText(number) : String(number);
 }
 
 /**

@@ -1,7 +1,7 @@
-// The scenario of the log bytes figure: one log, which the reader damages, in four recovery modes.
+// The scenario of the log bytes figure: a log that the reader extends, damages and recovers.
 
 import { equalBytes, hex } from '../../../kit/engine.ts';
-import { integer } from '../../../kit/play/action-schema.ts';
+import { anyText, integer } from '../../../kit/play/action-schema.ts';
 import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -15,7 +15,7 @@ import {
   projectLogBytes,
   recoveryOf,
 } from './projection.ts';
-import { CHECKSUM, narrate } from './story.ts';
+import { appendEvents, narrate } from './story.ts';
 import { type LogAction, type LogEvent, LogWorld, SHOWN_BYTES_MAX, WRITES } from './world.ts';
 
 /** All writes, followed by an initial recovery. */
@@ -24,6 +24,10 @@ export const SCRIPT: readonly LogAction[] = [
   { do: 'recover' },
 ];
 
+export const TEXT_LENGTH_MAX = 16;
+export const APPEND = { do: 'append', key: 'cod', value: '12' } as const;
+
+const isText = anyText(TEXT_LENGTH_MAX);
 const position = integer(0, SHOWN_BYTES_MAX - 1);
 
 export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEvent>({
@@ -31,8 +35,12 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
   script: SCRIPT,
   actions: {
     write: {
-      label: ({ write }) => writeText(write),
+      label: ({ write }) => writeText(WRITES[write]!),
       fields: { write: integer(0, WRITES.length - 1) },
+    },
+    append: {
+      label: ({ key, value }) => writeText([key, value]),
+      fields: { key: isText, value: isText },
     },
     recover: 'Open the store',
     set: {
@@ -50,11 +58,13 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
   project: projectLogBytes,
 
   opening: 'The store is empty and has no log yet.',
-  prompt: sentence`Every record matches its ${CHECKSUM}, so recovery replays all five writes. Flip a bit to simulate a faulty disk.`,
+  prompt:
+    'The log holds five writes. Press “Append” to follow a sixth to the disk, with any key and value that you like.',
   narrate,
   events: {
+    ...appendEvents,
     'log.write': ({ write, sync }) =>
-      sentence`Write ${write + 1} is ${code(writeText(write))}, with sync ${code(sync)}.`,
+      sentence`Write ${write + 1} is ${code(writeText(WRITES[write]!))}, with sync ${code(sync)}.`,
     'log.change': (change, { state }) => describeChange(change, state.log),
     'log.open': (event) => sentence`The engine opens a store on this log with ${code(event.case)}.`,
     'log.outcome'({ case: mode, error }, { state }) {
@@ -71,6 +81,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
       action: { do: 'mend' },
       unavailable: equalBytes(log.bytes, log.written) ? 'The log is undamaged.' : undefined,
     },
+    { action: APPEND },
   ],
 });
 
@@ -85,7 +96,7 @@ function describeChange({ offset, bytes, size }: LogChange, { written }: LogStat
 }
 
 /** Returns the action that flips the lowest bit of the last byte of a write's record. */
-export function flipOf({ log }: LogBytesState, write: number): LogAction {
+export function flipOf({ log }: { log: LogState }, write: number): LogAction {
   const record = log.records.find((each) => each.write === write);
   if (record === undefined) return { do: 'recover' };
   const offset = record.offset + record.size - 1;

@@ -1,16 +1,28 @@
-// The steps of the log bytes figure: the change, what recovery finds, and what the store does.
+// The steps of the log bytes figure: the append or edit, what recovery finds, and what the store does.
 
 import { asciiOf } from '../../../kit/draw/hex-grid.ts';
+import { RecordFrame } from '../../../kit/engine.ts';
+import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { keptWrites, writeText } from './outcome.ts';
 import { type LogBytesState, type LogState, type RecoveryState, recoveryOf } from './projection.ts';
-import { DEFAULT_MODE, type LogAction, type LogEvent } from './world.ts';
+import { fieldsOf } from './record-view.ts';
+import {
+  DEFAULT_MODE,
+  type LogAction,
+  type LogEvent,
+  type LogFigureEvent,
+  SHOWN_BYTES_MAX,
+  WRITES,
+} from './world.ts';
 
 type LogPassage = Passage<LogAction, LogBytesState, LogEvent>;
 
-export const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
+const LENGTH = { field: 'length', text: 'length' } as const;
+const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
 
 /** Only the end of recovery is visible, so its events play quickly. */
 const RECOVERY_MS = 600;
@@ -18,12 +30,13 @@ const RECOVERY_MS = 600;
 export function narrate(passage: LogPassage): StepDrafts {
   const { action, after } = passage;
   if (action.do === 'write') {
-    const text = code(writeText(action.write));
+    const text = code(writeText(WRITES[action.write]!));
     const caption = passage.find('wal.append')
       ? sentence`The store logs ${text} as a record with its own ${CHECKSUM}.`
       : sentence`The store has stopped, so it does not log ${text}.`;
     return [{ caption, focus: 'log' }];
   }
+  if (action.do === 'append') return appendSteps(passage);
   const recovery = recoveryOf(after, DEFAULT_MODE);
   return [
     changeStep(passage),
@@ -31,6 +44,46 @@ export function narrate(passage: LogPassage): StepDrafts {
     { caption: resultOf(recovery, after.log), focus: 'outcome', motionMs: RECOVERY_MS },
   ];
 }
+
+function appendSteps(passage: LogPassage): StepDrafts {
+  const written = passage.find('wal.append');
+  if (!written) return [passage.stepAt('log.reject', 'log')];
+  const { offset, size } = written.event;
+  const { length } = passage.after.log.records;
+  return [
+    passage.stepAt('log.frame', ['length', 'payload']),
+    passage.stepAt('log.checksum', 'checksum'),
+    {
+      at: written,
+      focus: `record-${length}`,
+      caption: sentence`The store writes all ${size} bytes at offset ${offset}. They are ${VOLATILE}: a power cut could erase them from the page cache.`,
+    },
+    {
+      at: passage.find('wal.sync'),
+      focus: `record-${length}`,
+      caption: sentence`The store syncs the log, which makes all ${offset + size} bytes ${DURABLE}. Only now does it acknowledge the write.`,
+    },
+    {
+      focus: ['checksums', 'outcome'],
+      motionMs: RECOVERY_MS,
+      caption: sentence`After a crash, recovery verifies each ${CHECKSUM} and replays ${length > 1 ? `all ${length} writes` : 'the write'}. Now flip a bit to simulate a faulty disk.`,
+    },
+  ];
+}
+
+export const appendEvents = {
+  'log.frame': ({ operation, bytes }) =>
+    sentence`The store encodes ${code(writeText(operation))} in ${bytes.length - RecordFrame.size} bytes, and adds a ${RecordFrame.size}-byte frame that holds this ${LENGTH}.`,
+  'log.checksum'(_, { state }) {
+    const { log } = state.append!;
+    const { text } = fieldsOf(log, log.records.at(-1)!).find(({ name }) => name === 'payload CRC')!;
+    return sentence`The ${CHECKSUM} (CRC) of those bytes is ${code(text)}. It goes into the frame, and a second checksum covers the frame itself.`;
+  },
+  'log.reject': ({ reason }) =>
+    reason === 'damaged'
+      ? 'The figure appends only to an undamaged log. Restore all bytes first.'
+      : `This record would exceed the figure’s limit of ${SHOWN_BYTES_MAX} bytes. Rewind to append it to a shorter log.`,
+} satisfies Partial<Descriptions<LogFigureEvent, LogBytesState>>;
 
 /** Returns the one-based number of the record that holds a byte, or 0 if there is none. */
 function recordAt({ records }: LogState, at: number): number {

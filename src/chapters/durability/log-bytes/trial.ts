@@ -10,7 +10,6 @@ import type { Random } from '../../../kit/engine.ts';
 import { type Run, run, scriptOf } from '../../../kit/play/history.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { expectedAfter, longestPrefix } from '../../../kit/worlds/store/expected.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import { entriesText, isDamaged, replayedDamage } from './outcome.ts';
 import {
   EMPTY_LOG,
@@ -22,7 +21,7 @@ import {
   type WrittenRecord,
 } from './projection.ts';
 import { flipOf, logBytes, SCRIPT } from './scenario.ts';
-import { DEFAULT_MODE, type LogAction, type LogEvent, type LogWorld, WRITES } from './world.ts';
+import { DEFAULT_MODE, type LogAction, type LogEvent, type LogWorld } from './world.ts';
 
 type LogRun = Run<LogAction, LogEvent>;
 
@@ -91,7 +90,7 @@ function harmOf(state: LogBytesState): string | undefined {
       ? 'The store refuses to open, although every record is intact.'
       : 'The store refuses to open, although an ordinary power cut can leave such a log.';
   }
-  const operations = log.records.map(({ write }) => WRITES[write] as ClientOperation);
+  const operations = log.records.map(({ operation }) => operation);
   const kept = longestPrefix(operations, new Map(entries));
   if (kept === undefined) return describeWrongData(entries, expectedAfter(operations));
   if (kept > log.records.findLastIndex((record) => isIntact(log, record))) return undefined;

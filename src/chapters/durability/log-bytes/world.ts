@@ -1,5 +1,5 @@
 // The world of the log bytes figure. A store logs five writes, and the reader can then
-// edit any byte of the log.
+// append more, or edit any byte of the log.
 //
 //     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one per mode
 //                        original           edited                └──> recovered data
@@ -14,6 +14,7 @@ import {
   type File,
   type Files,
   MemoryFiles,
+  RecordFrame,
   type RecoveryMode,
   Store,
   type StoreOptions,
@@ -51,6 +52,8 @@ const SYNC: SyncMode = 'full';
 export type LogAction =
   /** Performs one of `WRITES`. Ignored once the log has been recovered or edited. */
   | { readonly do: 'write'; readonly write: number }
+  /** Logs the reader's put, unless the log is damaged or would exceed `SHOWN_BYTES_MAX`. */
+  | { readonly do: 'append'; readonly key: string; readonly value: string }
   /** Recovers from the log's current bytes. Every edit also triggers a recovery. */
   | { readonly do: 'recover' }
   | { readonly do: 'set'; readonly offset: number; readonly value: number }
@@ -63,6 +66,10 @@ export type LogAction =
 /** Events that the figure emits in addition to the engine's. */
 export type LogFigureEvent =
   | { readonly type: 'log.write'; readonly sync: SyncMode; readonly write: number }
+  /** The log writer traces nothing until it writes a record, so these two are derived from that. */
+  | { readonly type: 'log.frame'; readonly operation: ClientOperation; readonly bytes: Uint8Array }
+  | { readonly type: 'log.checksum' }
+  | { readonly type: 'log.reject'; readonly reason: 'damaged' | 'full' }
   /** The reader edited the log's bytes directly. */
   | {
       readonly type: 'log.change';
@@ -86,19 +93,19 @@ export type LogEvent = EngineEvent | LogFigureEvent;
 const OPTIONS: Omit<StoreOptions, 'files'> = { memtableBytes: 4096 };
 const WAL = /\.wal$/;
 
-/** The store that writes the log, and the editable bytes once writing has stopped. */
+/** The store that writes the log, and an editable copy of its bytes. */
 export class LogWorld {
   readonly #files = new MemoryFiles();
   readonly #trace: (event: LogEvent) => void;
   readonly #store: Store;
   #isWriting = true;
   #bytes = new Uint8Array(0);
+  /** The reader's put, while the store logs it. */
+  #appending: ClientOperation | undefined;
 
   constructor({ trace }: Context<LogEvent>) {
     this.#trace = trace;
-    const files = tracedFiles(this.#files, (event) => {
-      if (event.type === 'file.append' && WAL.test(event.file)) trace(event);
-    });
+    const files = tracedFiles(this.#files, (event) => this.#onFileEvent(event));
     this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#onEvent(event) });
   }
 
@@ -108,7 +115,9 @@ export class LogWorld {
       return;
     }
     this.#stopWriting();
-    this.#change(action);
+    if (action.do === 'append') {
+      if (!this.#append([action.key, action.value])) return;
+    } else this.#change(action);
     for (const mode of MODES) this.#recover(mode);
   }
 
@@ -116,6 +125,31 @@ export class LogWorld {
     if (!this.#isWriting) return;
     this.#trace({ type: 'log.write', sync: SYNC, write });
     this.#store.write(toBatch([WRITES[write] as ClientOperation]), SYNC);
+  }
+
+  /** Reports whether the operation was logged. */
+  #append(operation: ClientOperation): boolean {
+    const batch = toBatch([operation]);
+    const isDamaged = !equalBytes(this.#bytes, this.#written());
+    if (isDamaged || this.#bytes.length + RecordFrame.size + batch.size > SHOWN_BYTES_MAX) {
+      this.#trace({ type: 'log.reject', reason: isDamaged ? 'damaged' : 'full' });
+      return false;
+    }
+    this.#appending = operation;
+    this.#store.write(batch, SYNC);
+    this.#appending = undefined;
+    this.#bytes = this.#written();
+    return true;
+  }
+
+  /** The script's writes have fewer events than the reader's, because share links count them. */
+  #onFileEvent(event: EngineEvent): void {
+    if (event.type !== 'file.append' || !WAL.test(event.file)) return;
+    if (this.#appending && event.offset > 0) {
+      this.#trace({ type: 'log.frame', operation: this.#appending, bytes: event.bytes });
+      this.#trace({ type: 'log.checksum' });
+    }
+    this.#trace(event);
   }
 
   #change(action: LogAction): void {
@@ -147,9 +181,7 @@ export class LogWorld {
     if (event.type.startsWith('wal.')) this.#trace(event);
   }
 
-  /**
-   * Simulates a process exit, which preserves all written bytes whether or not they were synced.
-   */
+  /** Ends the script's writes, and copies the log for editing. */
   #stopWriting(): void {
     if (!this.#isWriting) return;
     this.#isWriting = false;

@@ -17,6 +17,29 @@ const PAGE = 'durability/log-bytes/';
 /** The table footer's verdict for the default mode. */
 const usual = (log: Locator) => log.locator('tfoot td').first();
 
+test('Enter appends the reader’s record, and damage is suggested next', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const suggested = log.locator('[data-primary]');
+  await expect(suggested).toHaveText('Append');
+  await log.getByLabel('Key', { exact: true }).fill('<b>Zoë</b>');
+  await page.keyboard.press('Enter');
+  await toTheEnd(log);
+  await expect(log.getByRole('button', { name: /^Record 6/ })).toContainText('<b>Zoë</b>');
+  for (const [label, kept] of [
+    ['Flip a bit', '5 of 6'],
+    ['Restore all bytes', 'all 6'],
+  ] as const) {
+    await expect(suggested).toHaveText(label);
+    await press(suggested, hasTouch);
+    await toTheEnd(log);
+    await expect(log.locator('.outcome')).toHaveText(`The store opens with ${kept} writes`);
+  }
+});
+
 test('a flipped bit fails the checksum of the selected record', { tag: '@phone' }, async ({
   page,
   hasTouch,

@@ -16,14 +16,23 @@ import {
   type LogBytesState,
   recoveryOf,
 } from '../../../../src/chapters/durability/log-bytes/projection.ts';
-import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { fieldsOf } from '../../../../src/chapters/durability/log-bytes/record-view.ts';
+import {
+  APPEND,
+  flipOf,
+  logBytes,
+  SCRIPT,
+  TEXT_LENGTH_MAX,
+} from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { spansOf } from '../../../../src/chapters/durability/log-bytes/spans.ts';
+import { trial } from '../../../../src/chapters/durability/log-bytes/trial.ts';
 import { type LogAction, WRITES } from '../../../../src/chapters/durability/log-bytes/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { applyStoreAction, createStoreWorld } from '../../../../src/kit/worlds/store/world.ts';
-import { eventCaptions } from '../sentences.ts';
+import { framesOf, stateUnder } from '../frames.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const USUAL = 'tolerate-torn-tail';
 const script = resultOfRun(logBytes, SCRIPT).state;
@@ -96,6 +105,76 @@ describe('the figure of the log’s bytes', () => {
   test('copying cannot grow the log without bound', () => {
     const many = Array.from({ length: 40 }, () => ({ do: 'copy', offset: 0, size: 245 }) as const);
     expect(withChanges(...many).state.log.bytes.length).toBe(512);
+  });
+});
+
+describe('the reader’s append', () => {
+  const rewound = (...actions: LogAction[]) =>
+    checkRewind(logBytes, { ...scriptOf(logBytes), actions });
+
+  test('is narrated with the record’s own numbers', () => {
+    expect(sentencesAfter(logBytes, (player) => player.act(APPEND))).toEqual([
+      'The store encodes put cod = 12 in 20 bytes, and adds a 16-byte frame that holds this length.',
+      'The checksum (CRC) of those bytes is 4f6c4cea. It goes into the frame, and a second checksum covers the frame itself.',
+      'The store writes all 36 bytes at offset 245. They are volatile: a power cut could erase them from the page cache.',
+      'The store syncs the log, which makes all 281 bytes durable. Only now does it acknowledge the write.',
+      'After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit to simulate a faulty disk.',
+    ]);
+  });
+
+  test('each sentence appears with its stage, and the file grows only at the write', () => {
+    const frames = framesOf(logBytes, (player) => player.act(APPEND));
+    const states = [/encodes/, /CRC/, /volatile/, /syncs/].map((text) => stateUnder(frames, text));
+    expect(states.map((state) => `${state.append?.stage} ${state.log.bytes.length}`)).toEqual([
+      'framed 245',
+      'checksummed 245',
+      'written 281',
+      'synced 281',
+    ]);
+  });
+
+  test.each(['', '<b>x</b>', 'crab', '𠀀', '語'.repeat(TEXT_LENGTH_MAX)])(
+    'logs and recovers “%s”',
+    (key) => {
+      const append = { do: 'append', key, value: key } as const;
+      rewound(...SCRIPT, append);
+      const { state } = withChanges(append);
+      expect(recoveryOf(state, USUAL).entries).toContainEqual([key, key]);
+      const shown = fieldsOf(state.log, state.log.records[5]!).flatMap(({ bytes }) => bytes);
+      expect(shown.map(({ value }) => value)).toEqual([...state.log.bytes.subarray(245)]);
+    },
+  );
+
+  test('protects the previous record, but not itself', () => {
+    const { state } = withChanges(APPEND);
+    expect(summary(withChanges(APPEND, flipOf(state, 4)).state, USUAL)).toBe('refuses corrupt');
+    expect(summary(withChanges(APPEND, flipOf(state, 5)).state, USUAL)).toBe('opens 5 torn tail');
+    expect(
+      trial.check(rewound(...SCRIPT, APPEND, flipOf(state, 5), { do: 'mend' })),
+    ).toBeUndefined();
+  });
+
+  test.each([flipped(120), lastPlace, copyOfSecond])(
+    'is rejected after $do, until the log is restored',
+    (damage) => {
+      expect(withChanges(damage, APPEND).state).toEqual(withChanges(damage).state);
+      expect(summary(withChanges(damage, { do: 'mend' }, APPEND).state, USUAL)).toBe(
+        'opens 6 whole',
+      );
+    },
+  );
+
+  test('is rejected at the size limit, which keeps the run', () => {
+    const { state, entries } = withChanges(...Array(8).fill(APPEND));
+    expect(entries.at(-1)?.event).toEqual({ type: 'log.reject', reason: 'full' });
+    expect(summary(state, USUAL)).toBe('opens 12 whole');
+  });
+
+  test.each([0, 2])('works after rewinding to %i writes', (count) => {
+    const { history } = rewound(...SCRIPT.slice(0, count), APPEND);
+    const { state } = resultOfRun(logBytes, history.actions);
+    expect(summary(state, USUAL)).toBe(`opens ${count + 1} whole`);
+    expect(state.log.records.at(-1)?.write).toBe(count);
   });
 });
 

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { recoveryOf } from '../../../../../src/chapters/durability/log-bytes/projection.ts';
 import {
-  characterOf,
   checksumsOf,
   fieldsOf,
 } from '../../../../../src/chapters/durability/log-bytes/record-view.ts';
@@ -16,7 +15,7 @@ test('the keys and values are read from the bytes of the log', () => {
   const texts = log.records.map((record) =>
     fieldsOf(log, record)
       .filter(({ name }) => name === 'key' || name === 'value')
-      .map(({ bytes }) => bytes.map(characterOf).join(''))
+      .map(({ text }) => text)
       .join('='),
   );
   expect(texts).toEqual(['crab=red', 'eel=7', 'crab=blue', 'eel', 'ray=42']);
