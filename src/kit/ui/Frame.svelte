@@ -110,7 +110,16 @@ async function share(): Promise<void> {
     )}
   {/if}
   {#if refusal}{@render note(refusal, 'alert')}{/if}
-  <p class="figure-note" role="status" hidden={!shared}>{shared?.notice}</p>
+  <p
+    class="figure-note"
+    role="status"
+    hidden={!shared}
+    {@attach (notice) => {
+      if (shared) notice.scrollIntoView({ block: 'nearest' });
+    }}
+  >
+    {shared?.notice}
+  </p>
   {#if shared?.url && root}
     <Lazy load={() => import('./SharePanel.svelte')} props={{ figure: root, url: shared.url }} />
   {/if}

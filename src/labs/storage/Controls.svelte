@@ -25,7 +25,7 @@ const done = $derived(
 );
 const end = $derived(player.run.spans[done - 1]?.end ?? 0);
 const { phase, isSyncing } = $derived(player.stateAt(end));
-const suggested: Suggestion = $derived(
+const suggested: Suggestion | undefined = $derived(
   phase === 'off' ? { action: RESTART } : suggest(player.run.history.actions.slice(0, done), put),
 );
 
@@ -36,7 +36,13 @@ function act(action: LsmAction): void {
 }
 
 function follow(): void {
+  if (!suggested) {
+    form.querySelector('input')?.focus();
+    form.querySelector('input')?.select();
+    return;
+  }
   const { action } = suggested;
+  if (action.do === 'put') ({ key, value } = action);
   // The suggested crash follows the acknowledgment, even if the write is still playing.
   if (action.do === 'cut') player.seek(end);
   act(action);
@@ -71,11 +77,16 @@ function onsubmit(event: SubmitEvent): void {
 
 <form
   bind:this={form}
+  inert={player.ended !== undefined}
   {onsubmit}
   oninput={({ target }) => (target as HTMLInputElement).setCustomValidity('')}
 >
   <button class="action" type="button" data-primary style:grid-area="next" onclick={follow}>
-    <span class="ui-ellipsis">{suggested.label ?? player.scenario.label(suggested.action)}</span>
+    <span class="ui-ellipsis">
+      {suggested
+        ? (suggested.label ?? player.scenario.label(suggested.action))
+        : 'Your turn: type any key'}
+    </span>
   </button>
   <div class="fields ui-equal">
     <TextField label="Key" bind:value={key} />
@@ -135,6 +146,10 @@ form {
   }
 }
 
+form[inert] {
+  opacity: 0.4;
+}
+
 form .action {
   justify-content: center;
   padding-inline: 2px;
@@ -150,8 +165,28 @@ form .action {
   --gap: var(--space-1);
 }
 
-.fields :global(input) {
+.fields :global(input.control) {
   flex: 1;
+  font-family: var(--font-ui); /* fits more of a long key */
+}
+
+/* Beside a tall drawing, each field has its own row. */
+@media (width >= 72rem) and (height >= 46rem) {
+  @container figure (width <= 22rem) {
+    .fields {
+      grid-auto-flow: row;
+      margin-block: var(--space-4) var(--space-1);
+    }
+
+    .fields :global(label) {
+      display: grid;
+      grid-template-columns: 2.25rem 1fr;
+    }
+
+    .fields :global(input.control) {
+      min-width: 100%;
+    }
+  }
 }
 
 /* The switch is a track with a knob at one end. */

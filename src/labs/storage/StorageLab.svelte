@@ -60,7 +60,7 @@ $effect(() => {
 
 <style>
 .storage-lab {
-  margin-top: calc(-1 * var(--space-4));
+  margin-top: 0;
 }
 
 .storage-lab :global(.figure .figure-head) {

@@ -32,17 +32,24 @@ function lessonOf(put: Put): Suggestion[] {
   ];
 }
 
-/** @param typed the put that the fields describe, with which the lesson starts */
-export function suggest(actions: readonly LsmAction[], typed: Put): Suggestion {
+/**
+ * Returns the next press of the lesson, or undefined after its end.
+ * @param typed the put that the fields describe, with which the lesson starts
+ */
+export function suggest(actions: readonly LsmAction[], typed: Put): Suggestion | undefined {
   const own = actions.slice(storageLab.script.length);
-  const lesson = lessonOf(own.find((action) => action.do === 'put') ?? typed);
+  // Of several puts in a row, the last is most likely to have the reader's own key.
+  const followed = own.find(
+    (action, at): action is Put => action.do === 'put' && own[at + 1]?.do !== 'put',
+  );
+  const lesson = lessonOf(followed ?? typed);
   let next = 0;
   for (const action of own) {
     // A reader who has started the lesson may skip one of its steps.
     const expected = lesson.slice(next, next === 0 ? 1 : next + 2);
     next += expected.findIndex((step) => isLike(step.action, action)) + 1;
   }
-  return lesson[next] ?? { action: { do: 'many' } };
+  return lesson[next];
 }
 
 /** Compares two actions without their values and the position of a power cut. */

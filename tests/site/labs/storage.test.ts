@@ -85,6 +85,8 @@ function expectSameDisk({ state, store, disk, result: { entries } }: Played): vo
 
   const files = new Map(filesAt(entries, entries.length).map((file) => [file.name, bytesOf(file)]));
   expect([...files.keys()].sort()).toEqual(disk.list().toSorted());
+  for (const [name, { length }] of files) expect(state.fileBytes[name] ?? 0).toBe(length);
+  expect([...files.keys()]).toEqual(expect.arrayContaining(Object.keys(state.fileBytes)));
   const places = [...state.logs, ...state.tables];
   expect(places).toHaveLength(disk.list().filter((name) => /wal$|sst$/.test(name)).length);
   for (const place of places) {
@@ -195,7 +197,7 @@ describe('the narration', () => {
   test('follows the engine’s order in a put', () => {
     const verbs = (...own: LsmAction[]) => sentences(...own).map((one) => one.split(' ')[2]);
     expect(verbs(put('Ada'))).toEqual(['appends', 'syncs', 'inserts', 'acknowledges']);
-    expect(verbs(NO_SYNC, put('Ada'))).toEqual(['appends', 'inserts', 'acknowledges']);
+    expect(sentences(NO_SYNC, put('Ada'))).toEqual([expect.stringContaining('without a sync')]);
   });
 
   test('names the tables that a range or a filter rules out', () => {
@@ -221,7 +223,7 @@ describe('the narration', () => {
 test('the suggested presses follow the reader’s key until a crash loses it', () => {
   const own: LsmAction[] = [];
   while (own.length < 9)
-    own.push(suggest([...storageLab.script, ...own], put('Ada', 'secret')).action);
+    own.push(suggest([...storageLab.script, ...own], put('Ada', 'secret'))!.action);
   expect(own.map((action) => action.do).join(' ')).toBe(
     'put flush put delete compact put sync put cut',
   );
@@ -233,6 +235,22 @@ test('the suggested presses follow the reader’s key until a crash loses it', (
   expect(play([...own, { do: 'restart' }]).state.lost).toMatchObject([
     { key: 'Ada', isAcknowledged: true },
   ]);
+});
+
+test('a compaction says whether the manifest still names a deleted key', () => {
+  const filesWithKey = (own: LsmAction[]) => {
+    const { entries } = play(own).result;
+    const files = filesAt(entries, entries.length);
+    return files.filter((file) => text(bytesOf(file)).includes('marta')).map(({ name }) => name);
+  };
+  const deleted: LsmAction[] = [put('marta'), FLUSH, { do: 'delete', key: 'marta' }];
+  expect(sentences(...deleted, COMPACT).at(-1)).toContain('still names the key');
+  expect(filesWithKey([...deleted, COMPACT])).toEqual(['000001.man']);
+  expect(filesWithKey([...deleted, COMPACT, ...crash(), COMPACT])).toEqual([]);
+
+  const between = [...deleted, put('a'), put('z'), COMPACT];
+  expect(sentences(...between).at(-1)).toContain('gone from the disk');
+  expect(filesWithKey(between)).toEqual([]);
 });
 
 test('a crowded table labels the followed key, and then its range', () => {

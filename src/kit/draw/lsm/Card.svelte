@@ -3,7 +3,7 @@
 // tombstone is dark and rounded. Without room for a label, the entry is a stripe.
 import type { Entry } from '../../worlds/lsm/state.ts';
 import { entryText, visible } from '../../worlds/lsm/words.ts';
-import { hueOf } from './layout.ts';
+import { hueOf, lengthOf } from './layout.ts';
 
 interface Props {
   entry: Entry;
@@ -15,6 +15,11 @@ interface Props {
   isHidden?: boolean;
 }
 let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
+
+/** A long key is truncated before its last characters, which often distinguish it. */
+const [start, end] = $derived(
+  /^(.{6,})(.{4})$/u.exec(visible(entry.key))?.slice(1) ?? [visible(entry.key)],
+);
 </script>
 
 <span
@@ -25,10 +30,11 @@ let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
   data-sequence={entry.sequence}
   data-part={part}
   data-concept={entry.record}
+  style:--length={lengthOf(entry)}
   style:--hue={hueOf(entry.key)}
 >
   {#if !isStripe}
-    <b dir="auto">{visible(entry.key)}</b>
+    <b dir="auto"><span>{start}</span>{end}</b>
     <span dir="auto">{entry.value === null ? 'deleted' : visible(entry.value)}</span>
   {/if}
 </span>
@@ -40,9 +46,9 @@ let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
   position: relative;
   z-index: 1;
   display: grid;
-  flex: 0 1 auto;
+  flex: 0 var(--length) auto;
   align-content: center;
-  width: var(--card-width);
+  width: max(var(--card-width), var(--length) * 0.58em);
   min-width: 0;
   height: var(--card-height);
   background: var(--fill);
@@ -54,7 +60,12 @@ let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
   color: var(--ink);
 }
 
-.entry > * {
+b {
+  display: flex;
+  justify-content: center;
+}
+
+.entry * {
   min-width: 0;
   overflow-x: clip;
   text-overflow: ellipsis;
@@ -67,7 +78,7 @@ let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
   color: var(--surface);
 }
 
-.hidden span,
+.hidden > span,
 [data-concept='lost'] > * {
   text-decoration: line-through;
 }

@@ -24,7 +24,8 @@ function exchangeOf(state: LsmState): [request: string, readonly Entry[], respon
   if (lost.length === 0) return [request?.do === 'restart' ? 'lost no writes' : 'is idle', [], ''];
   const { length } = lost.filter(({ isAcknowledged }) => isAcknowledged);
   const records = lost.map((write): Entry => ({ ...write, record: 'lost' }));
-  return ['lost', records, `${length || 'not'} acknowledged`];
+  const pending = length > 0 ? `${length} acknowledged` : 'before acknowledgment';
+  return ['lost', records, length < lost.length ? pending : 'after acknowledgment'];
 }
 </script>
 

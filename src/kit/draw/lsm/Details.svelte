@@ -30,6 +30,14 @@ const CHAPTERS = {
   table: { SSTable: 'tree/table', Compaction: 'tree/compaction' },
   manifest: { Manifest: 'tree/manifest' },
 };
+/** Plainer names for the fields of a table's entry. */
+const FIELD_NAMES: Readonly<Record<string, string>> = {
+  shared: 'shared prefix',
+  unshared: 'key length',
+  'value bytes': 'value length',
+  tag: 'sequence',
+  'key tail': 'key',
+};
 const FILE_NAMES = { log: walName, table: tableName, manifest: manifestName, memtable: () => '' };
 
 const { place, entry } = $derived(selection);
@@ -88,8 +96,9 @@ const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared'
     <p>{versionsText(copies, entry.key)}</p>
   {:else if !place}
     <p>
-      Each record is one edit to the list of tables. It includes each new table’s first and last
-      key, so a deleted key can remain here until the manifest is rewritten.
+      The manifest is a log of edits to the list of tables. An edit includes each new table’s first
+      and last key, so a deleted key can remain here, without its value. The first edit after a
+      restart writes a new manifest: to remove such a key, cut the power and then compact.
     </p>
   {/if}
   {#if marked && bytes}
@@ -98,7 +107,10 @@ const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared'
         {@const own = bytes.subarray(field.offset, field.offset + field.size)}
         {@const isText = field.kind === 'key' || field.kind === 'value'}
         <div class="ui-break" data-field={tintOf(field.kind)} title={field.doc}>
-          <dt>{field.name}: <b dir="auto">{isText ? text(own) : field.value}</b></dt>
+          <dt>
+            {FIELD_NAMES[field.name] ?? field.name}:
+            <b dir="auto">{isText ? text(own) : field.value}</b>
+          </dt>
           <dd class="ui-mono">{Array.from(own, hexByte).join(' ')}</dd>
         </div>
       {/each}
@@ -109,7 +121,7 @@ const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared'
   {/if}
   <p class="ui-spread ui-note">
     {bytes
-      ? `All ${bytes.length} bytes of ${name}:`
+      ? `${name} has ${bytes.length} bytes:`
       : 'A memtable has no file. Its writes are also in the log.'}
     <span class="ui-row">
       Chapters:
@@ -124,7 +136,7 @@ const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared'
         {bytes}
         {spans}
         label={name}
-        rowsMax={5}
+        rowsMax={entry ? 5 : 8}
         current={marked}
         selected={(fields.find((field) => field.kind === 'key') ?? marked)?.offset ?? 0}
         conceptAt={(offset) => (conceptAt(file, offset) === 'volatile' ? 'volatile' : undefined)}

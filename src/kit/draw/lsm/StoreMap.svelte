@@ -4,7 +4,7 @@
 import { tick, untrack } from 'svelte';
 import { tablesText } from '../../events/store.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
-import { capitalize } from '../../ui/format.ts';
+import { capitalize, grouped } from '../../ui/format.ts';
 import Lazy from '../../ui/Lazy.svelte';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
 import {
@@ -48,7 +48,7 @@ const NOTES = {
   tombstone: ['tombstone', 'found'],
   unsynced: ['not synced', 'new'],
   synced: ['not listed yet', 'new'],
-  obsolete: ['obsolete', 'old'],
+  obsolete: ['not in use', 'unused'],
 } as const;
 const CONCEPTS = { unsynced: 'volatile', synced: 'durable', live: 'durable', obsolete: 'lost' };
 
@@ -67,6 +67,7 @@ const isSearched = $derived(
     (write?.isAcknowledged === false &&
       memtable.entries.some(({ sequence }) => sequence === write.sequence)),
 );
+const diskBytes = $derived(Object.values(now.fileBytes).reduce((sum, size) => sum + size, 0));
 const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level + 1)));
 
 const travel = new Travel();
@@ -111,13 +112,14 @@ function noteOf(place: Place): readonly string[] {
   if (note !== 'live') return NOTES[note];
   if (place.kind === 'table')
     return place.entries.length > 1 ? [entriesText(place.entries.length)] : [];
+  if (place.entries.at(-1)?.record === 'lost') return ['its unsynced end is lost', 'end lost'];
   const { length } = place.entries.filter(({ record }) => record === 'volatile');
   return length > 0 ? [`${length} not synced`, 'unsynced'] : ['synced'];
 }
 </script>
 
 {#snippet entryIn(place: Place, entry: Entry, isStripe = false)}
-  {@const isHidden = entry.sequence < (newest.get(entry.key) ?? 0) && place.kind !== 'log'}
+  {@const isHidden = entry.sequence < (newest.get(entry.key) ?? 0)}
   <Card {entry} kind={place.kind} part={partOf(place, entry)} {isStripe} {isHidden} />
 {/snippet}
 
@@ -190,7 +192,7 @@ function noteOf(place: Place): readonly string[] {
         {/each}
       </div>
     </Medium>
-    <Medium kind="disk">
+    <Medium kind="disk" note="{grouped(diskBytes)} bytes">
       {#if manifest.number > 0}
         <button
           class="manifest ui-pressable ui-ellipsis"
@@ -281,7 +283,7 @@ function noteOf(place: Place): readonly string[] {
 .manifest {
   position: absolute;
   inset: 0 0 auto auto;
-  max-width: calc(100% - 4.5rem);
+  max-width: calc(100% - 8.5rem);
   height: 1.5rem;
   padding-inline: var(--space-2);
   background: linear-gradient(var(--wash) 85%, transparent 0);

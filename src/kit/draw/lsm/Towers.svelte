@@ -4,7 +4,7 @@
 import type { Snippet } from 'svelte';
 import type { Entry } from '../../worlds/lsm/state.ts';
 import { HEIGHT_MAX } from '../../worlds/lsm/world.ts';
-import { hueOf, searchLevels } from './layout.ts';
+import { hueOf, lengthOf, searchLevels } from './layout.ts';
 
 interface Props {
   entries: readonly Entry[];
@@ -23,10 +23,14 @@ const linksAt = (index: number): number =>
 <div class="list" style:--levels={HEIGHT_MAX}>
   {#each entries as entry, index (entry.sequence)}
     {@const { key, height = 1 } = entry}
-    <div class="column" style:--hue={hueOf(key)}>
+    <div class="column" style:--hue={hueOf(key)} style:--length={lengthOf(entry)}>
       {@render card(entry)}
       {#each { length: linksAt(index) }, level (level)}
-        <i class:floor={level < height} class:followed={path[index] === level}></i>
+        <i class:floor={level < height}>
+          <span class:followed={path[index] === level}></span>
+          {#if level < linksAt(index + 1)}<span class:followed={path[index + 1] === level}
+            ></span>{/if}
+        </i>
       {/each}
     </div>
   {/each}
@@ -45,7 +49,8 @@ const linksAt = (index: number): number =>
   display: flex;
   flex-direction: column-reverse;
   align-items: center;
-  width: calc(var(--card-width) + 0.75rem);
+  flex-shrink: var(--length);
+  width: calc(max(var(--card-width), var(--length) * 0.58 * var(--card-text)) + 0.75rem);
   min-width: 0;
 }
 
@@ -55,32 +60,27 @@ const linksAt = (index: number): number =>
 
 i {
   position: relative;
+  display: flex;
+  align-items: center;
   flex: none;
   width: 100%;
   height: var(--floor);
 }
 
-/* The link that arrives from the previous column. */
-i::before {
-  position: absolute;
-  inset: calc(50% - 0.5px) 50% auto -50%;
-  content: '';
+/* The halves of a link, before and after the middle of the column. */
+span {
+  width: 50%;
   border-top: 1px solid var(--c-volatile);
 }
 
-.column:first-child i::before {
-  left: 0;
-}
-
-.followed::before {
-  margin-top: -1px;
+.followed {
   border-top: 3px solid var(--c-current);
 }
 
 .floor::after {
   position: absolute;
   z-index: 1;
-  inset: 0 32% 1px;
+  inset: 0 calc(50% - 0.7rem) 1px;
   content: '';
   background: oklch(0.68 0.13 var(--hue));
   border-radius: 2px;

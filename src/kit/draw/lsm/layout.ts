@@ -18,6 +18,11 @@ export function hueOf(key: string): number {
   return Math.round(position * 13 + 10) % 360;
 }
 
+/** Returns the number of characters that an entry's card should have room for. */
+export function lengthOf({ key, value }: Entry): number {
+  return Math.min(Math.max(key.length, value?.length ?? 0, 6), 24);
+}
+
 /** Returns the tables of a level from left to right. Level 0 is ordered by age, newest first. */
 export function tablesOf(tables: readonly TablePlace[], level: number): TablePlace[] {
   const firstKey = ({ entries }: Place): string => entries[0]?.key ?? '\u{10ffff}';

@@ -56,7 +56,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       focus,
     },
     synced && {
-      caption: sentence`A sync makes table ${table.number} ${DURABLE}. The manifest doesn’t list it yet, so recovery would ignore it and use the log.`,
+      caption: sentence`A sync makes table ${table.number} ${DURABLE}. It isn’t in the manifest, the list of tables, so recovery would still use the log.`,
       from: synced,
       at: synced,
       focus,
@@ -80,10 +80,12 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
   const from = passage.find('store.flush.begin');
   if (!from) return undefined;
   const { memtable, table } = from.event;
+  const isPrelude = passage.action.do === 'compact';
+  const subject = isPrelude ? 'A compaction reads only tables, so the store first' : 'The store';
   const caption =
     passage.find('store.flush.end')?.event.size === 0
       ? `Memtable ${memtable} holds only deleted keys that no table has, so its flush writes no table.`
-      : `The store flushes memtable ${memtable} to table ${table}, adds that table to the manifest, and deletes the old log.`;
+      : `${subject} flushes memtable ${memtable} to table ${table}, with the newest entry of each key.`;
   return { caption, from, until: passage.end, focus: tablePart(table) };
 }
 
@@ -132,9 +134,13 @@ function compactionResult({ before, after }: LsmPassage): StepDraft['caption'] {
     plural(dropped.length - tombstones.length, 'old value'),
     plural(tombstones.length, 'tombstone'),
   ].filter((count) => !count.startsWith('0'));
-  const result = `The old tables are deleted, and with them ${listText(counts)}.`;
+  const start = 'The old tables are deleted, and with them';
   const gone = tombstones
     .sort((a, b) => b.sequence - a.sequence)
     .find(({ key }) => copiesOf(allPlaces(after), key).length === 0);
-  return gone ? sentence`${result} No table or log holds ${word(gone.key)} now.` : result;
+  if (!gone) return `${start} ${listText(counts)}.`;
+  const rest = after.manifest.keys.includes(gone.key)
+    ? 'Select the manifest to see why it still names the key.'
+    : 'The key is gone from the disk.';
+  return sentence`${start} every version of ${word(gone.key)}. ${rest}`;
 }

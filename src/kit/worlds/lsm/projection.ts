@@ -19,6 +19,7 @@ import {
 } from './state.ts';
 import type { LsmEvent } from './world.ts';
 
+type FileEvent = Extract<LsmEvent, { file: string }>;
 type Change = Partial<LsmState> | undefined;
 
 const emptyMemtable = (number: number): Place => ({ kind: 'memtable', number, entries: [] });
@@ -31,7 +32,8 @@ export const EMPTY_STORE: LsmState = {
   frozen: undefined,
   logs: [],
   tables: [],
-  manifest: { number: 0, firstLog: 0, isSynced: true },
+  manifest: { number: 0, firstLog: 0, keys: [], isSynced: true },
+  fileBytes: {},
   outputLevel: 0,
   lastSequence: 0,
   unflushed: [],
@@ -157,15 +159,30 @@ function list(
     if (level !== undefined) return { ...table, level, status: 'live' };
     return isRemoved(table.number) ? { ...table, status: 'obsolete' } : table;
   });
-  return { tables, manifest: { number: manifest, firstLog: logNumber, isSynced: true } };
+  const bounds = tables
+    .filter(({ status }) => status === 'live')
+    .flatMap(({ entries }) => [entries[0]!.key, entries.at(-1)!.key]);
+  const earlier = manifest === state.manifest.number ? state.manifest.keys : [];
+  const keys = [...new Set([...earlier, ...bounds])];
+  return { tables, manifest: { number: manifest, firstLog: logNumber, keys, isSynced: true } };
 }
 
-function changeFile(state: LsmState, event: Extract<LsmEvent, { file: string }>): Change {
+function changeFile(state: LsmState, event: FileEvent): Change {
   if (event.type === 'file.read' || event.type === 'file.sync') return undefined;
   const { kind, number = 0 } = parseFileName(event.file) ?? {};
-  if (kind === 'wal') return { logs: changeLogs(state, number, event) };
-  if (kind === 'table') return { tables: changeTables(state, number, event) };
-  return { manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
+  const fileBytes = resize(state.fileBytes, event);
+  if (kind === 'wal') return { fileBytes, logs: changeLogs(state, number, event) };
+  if (kind === 'table') return { fileBytes, tables: changeTables(state, number, event) };
+  return { fileBytes, manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
+}
+
+function resize(sizes: LsmState['fileBytes'], event: FileEvent): LsmState['fileBytes'] {
+  const { file } = event;
+  if (event.type === 'file.append') return { ...sizes, [file]: event.offset + event.bytes.length };
+  if (event.type === 'power.file') return { ...sizes, [file]: event.durableBytes };
+  if (event.type !== 'file.delete') return sizes;
+  const { [file]: _, ...others } = sizes;
+  return others;
 }
 
 function changeLogs({ logs, write }: LsmState, number: number, event: LsmEvent): readonly Place[] {

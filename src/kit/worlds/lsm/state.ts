@@ -39,12 +39,16 @@ export interface LsmState {
   /** The logs and tables on disk, in order of creation. */
   readonly logs: readonly Place[];
   readonly tables: readonly TablePlace[];
-  /** `firstLog` is the oldest log that recovery needs. */
   readonly manifest: {
     readonly number: number;
+    /** The oldest log that recovery needs. */
     readonly firstLog: number;
+    /** The first and last keys of every table that this manifest has ever listed. */
+    readonly keys: readonly string[];
     readonly isSynced: boolean;
   };
+  /** The size of each file, by name. */
+  readonly fileBytes: Readonly<Record<string, number>>;
   /** The level to which the running flush or compaction writes. */
   readonly outputLevel: number;
   readonly lastSequence: number;

@@ -116,26 +116,31 @@ function write(passage: LsmPassage): StepDrafts {
       focus: record,
     };
   const insert = inserted && {
-    caption: sentence`The store inserts ${subject} into the skip list, in key order. Coin flips give its tower a height of ${inserted.event.height}.`,
+    caption: sentence`The store inserts ${subject} into the skip list, in key order. Its tower of links gets a random height, here ${inserted.event.height}.`,
     from: inserted,
     at: inserted,
     focus: partOf(memtable, entry),
   };
   const background = summaries(passage, 2);
   if (!acknowledged) return [freeze, append, sync, insert];
+  if (!isSyncing) {
+    // One quick step, so that a reader's power cut comes after the acknowledgment.
+    const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
+    return [
+      freeze,
+      { ...append, caption, until: acknowledged, focus: [record, 'client'] },
+      ...background,
+    ];
+  }
   const result = { ...acknowledgment(passage.stateAfter(acknowledged)), at: acknowledged };
   if (background.length === 0) return [freeze, append, sync, insert, result];
-  const caption = sentence`The store appends ${subject} to the log, ${isSyncing ? 'syncs the log, ' : ''}and inserts it into the memtable.`;
+  const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
   return [freeze, { caption, until: inserted, focus: record }, result, ...background];
 }
 
 function acknowledgment(state: LsmState): StepDraft {
   const { key, value } = state.write!;
   const start = `The store acknowledges the ${value === null ? 'delete' : 'put'}`;
-  if (!state.isSyncing) {
-    const caption = sentence`${start}, although its record is still ${VOLATILE}. A power cut now would lose it.`;
-    return { caption, focus: 'client' };
-  }
   const older = copiesOf(readPlaces(state), key).slice(1);
   const old = older.findLast(({ entry }) => entry.value !== null);
   if (!old)
@@ -190,7 +195,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
       caption:
         value === null
           ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
-          : sentence`The get returns ${word(value)}. ${cost}`,
+          : sentence`The get returns ${word(value, 60)}. ${cost}`,
       focus: 'client',
     },
   ];
@@ -259,6 +264,8 @@ function recovery(passage: LsmPassage): StepDrafts {
     oldLog ? nameOf(oldLog) : [],
   ].flat();
   const listed = tablesText(loaded?.event.tables ?? []);
+  const ignoring =
+    leftovers.length > 0 ? ` It ignores the leftover ${leftovers.join(' and ')}.` : '';
   const opened = passage.find('store.open.end');
   return [
     {
@@ -268,7 +275,7 @@ function recovery(passage: LsmPassage): StepDrafts {
       focus: 'memory',
     },
     loaded && {
-      caption: `Recovery reads the manifest, which lists ${listed}.${leftovers.length > 0 ? ` It ignores the leftover ${leftovers.join(' and ')}.` : ''}`,
+      caption: `Recovery reads the manifest, which lists ${listed}.${ignoring}`,
       from: loaded,
       at: loaded,
       focus: ['manifest', ...[ignored, oldLog ?? []].flat().map((place) => partOf(place))],
@@ -279,19 +286,18 @@ function recovery(passage: LsmPassage): StepDrafts {
       until: replayed.at(-1),
       focus: partOf(memtable),
     },
-    opened && { caption: losses(passage.after), from: opened, focus: 'client' },
+    opened && { caption: losses(passage.after, ignoring), from: opened, focus: 'client' },
   ];
 }
 
 /** Only the last write can be unacknowledged, because the client waits for each response. */
-function losses({ lost, memtable }: LsmState): Caption {
+function losses({ lost, memtable }: LsmState, ignoring: string): Caption {
   const acknowledged = lost.filter(({ isAcknowledged }) => isAcknowledged);
   const { length } = memtable.entries;
-  const survivors = `Recovery replayed ${plural(length, 'write')} from the log.`;
-  if (lost.length === 0)
-    return [`The store is open again, and the power cut lost nothing. ${survivors}`];
+  const survivors = `Recovery has replayed ${plural(length, 'write')} from the log.${ignoring}`;
+  if (lost.length === 0) return [`The power cut lost nothing. ${survivors}`];
   if (acknowledged.length === 0)
-    return sentence`The power cut ${LOST} ${writesText(lost)}, which had not been acknowledged. All earlier writes survived.`;
+    return sentence`The power cut lost ${writesText(lost)}, which had not been acknowledged yet. Earlier writes survived.`;
   const pending = lost.length > acknowledged.length ? ', and a pending write' : '';
-  return sentence`The power cut ${LOST} ${writesText(acknowledged)}, acknowledged without a sync${pending}. Earlier writes survived.`;
+  return sentence`The power cut lost ${writesText(acknowledged)}, acknowledged without a sync${pending}. Earlier writes survived.`;
 }

@@ -5,20 +5,22 @@ import { code, sentence } from '../../play/sentence.ts';
 import { plural } from '../../ui/format.ts';
 import type { Row } from '../store/tables.ts';
 
-const SHORT_LENGTH_MAX = 12;
+const SHORT_LENGTH_MAX = 16;
 
 /** Makes the empty string, control characters and spaces at either end visible. */
 export function visible(text: string): string {
   return text.replace(/^\s|\s$|[\p{Cc}\p{Bidi_Control}]/gu, '␣') || '""';
 }
 
-export function short(text: string): string {
-  if (text.length <= SHORT_LENGTH_MAX) return visible(text);
-  return visible(`${text.slice(0, SHORT_LENGTH_MAX - 1).replace(/\p{Surrogate}$/u, '')}…`);
+/** Omits the middle of a long text, because keys often differ only at their ends. */
+export function short(text: string, lengthMax = SHORT_LENGTH_MAX): string {
+  if (text.length <= lengthMax) return visible(text);
+  const ends = `${text.slice(0, lengthMax / 2)}…${text.slice(1 - lengthMax / 2)}`;
+  return visible(ends.replace(/\p{Surrogate}/gu, ''));
 }
 
-export function word(text: string): CaptionPart {
-  return code(short(text));
+export function word(text: string, lengthMax?: number): CaptionPart {
+  return code(short(text, lengthMax));
 }
 
 export function entryText({ key, value }: Row): string {
