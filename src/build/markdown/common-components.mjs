@@ -8,6 +8,7 @@ import { defineHastPlugin } from 'satteri';
 
 const COMPONENTS = [
   '#src/kit/exercise/Prediction.svelte',
+  '#src/site/Cue.astro',
   '#src/site/Elsewhere.astro',
   '#src/site/FormatTable.astro',
   '#src/site/Listing.astro',

@@ -25,7 +25,7 @@ const POLL_MS = 50;
 const SECOND_TICKS = 1_000_000;
 
 /** Also lets Svelte update the elements. */
-export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, POLL_MS));
+const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, POLL_MS));
 
 export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
   const controlOf = (action: AnyAction, label = player.scenario.label(action)): FigureControl => {

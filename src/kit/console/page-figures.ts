@@ -2,22 +2,19 @@
 // module on the console's first request.
 
 import type { FigureControl, FigureHandle, PageFigure } from '../engine.ts';
+import { reveal as scrollTo } from '../play/link-figure.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import { type FigureView, handleOf, liveHandleOf, pause } from './handles.ts';
-
-/** A figure's root element. Its player is set on hydration (see `Playback.mount`). */
-type FigureElement = HTMLElement & { readonly ferrisFigure?: AnyPlayer | LivePlayer };
+import { startedPlayer } from '../play/started-player.ts';
+import { type FigureView, handleOf, liveHandleOf } from './handles.ts';
 
 const FIGURES = '.figure:has([data-control="play"])';
 const CONTROLS = 'button.action, input[type="radio"]';
 /** The kit's own controls, which are not actions. */
 const FRAME = '[data-control], .figure-tools, .figure-code-panel, .figure-note, .figure-controls';
-/** Long enough to load a figure over a slow connection. */
-const LOAD_MS_MAX = 30_000;
 
 export function pageFigures(): PageFigure[] {
-  const roots = [...document.querySelectorAll<FigureElement>(FIGURES)];
+  const roots = [...document.querySelectorAll<HTMLElement>(FIGURES)];
   const [nearest] = roots.toSorted((a, b) => distancePx(a) - distancePx(b));
   return roots.map((root) => ({
     id: root.dataset['figure'] ?? 'live',
@@ -29,20 +26,14 @@ export function pageFigures(): PageFigure[] {
 
 /** Returns the distance from the middle of the window. A hidden figure is the farthest. */
 function distancePx(root: HTMLElement): number {
-  if (root.closest('details:not([open])') || root.offsetHeight === 0) return Number.MAX_VALUE;
+  const isHidden = root.offsetHeight === 0 || getComputedStyle(root).opacity === '0';
+  if (isHidden || root.closest('details:not([open])')) return Number.MAX_VALUE;
   const { top, bottom } = root.getBoundingClientRect();
   return Math.max(top - innerHeight / 2, innerHeight / 2 - bottom, 0);
 }
 
-async function connect(root: FigureElement): Promise<FigureHandle> {
-  const endMs = performance.now() + LOAD_MS_MAX;
-  // `client:use` hydrates a figure when the reader points at it.
-  root.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
-  while (root.ferrisFigure === undefined || root.dataset['state'] === 'loading') {
-    if (performance.now() > endMs) throw new Error('The figure did not load. Reload the page.');
-    await pause();
-  }
-  const player = root.ferrisFigure;
+async function connect(root: HTMLElement): Promise<FigureHandle> {
+  const player = await startedPlayer<AnyPlayer | LivePlayer>(root);
   const view = viewOf(root);
   return 'source' in player ? liveHandleOf(player, view) : handleOf(player, view);
 }
@@ -52,7 +43,7 @@ function viewOf(root: HTMLElement): FigureView {
   const reveal = (): void => {
     for (let at: Element | null = root; at; at = at.parentElement)
       if (at instanceof HTMLDetailsElement) at.open = true;
-    if (distancePx(root) > 0) root.scrollIntoView({ behavior: 'instant' });
+    if (distancePx(root) > 0) scrollTo(root);
   };
   return {
     reveal,

@@ -6,11 +6,12 @@
 import { onMount, type Snippet } from 'svelte';
 import { captionOf } from '../play/caption.ts';
 import { followLink } from '../play/link-figure.ts';
+import type { AnyPlayer } from '../play/player.svelte.ts';
+import { startedPlayer } from '../play/started-player.ts';
 import CaptionText from '../ui/CaptionText.svelte';
 import type { Choice, PredictionDeclaration } from './prediction.ts';
 import { isExerciseId } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
-import { showMoment } from './show-moment.ts';
 
 interface Props extends Omit<PredictionDeclaration, 'answer'> {
   /** ID of the correct choice, or a function that computes it by running the engine. */
@@ -38,14 +39,27 @@ onMount(() => {
   picked ??= root.querySelector<HTMLInputElement>('input:checked')?.value;
 });
 
-function commit(): void {
+function commit({ currentTarget: button }: { currentTarget: HTMLElement }): void {
   if (!committed) {
     if (picked) progress.answer(id, picked);
     return;
   }
   onsee?.();
+  // A page that has cues shows the answer itself (src/kit/cue/page.ts).
+  const request = new CustomEvent('prediction-see', {
+    bubbles: true,
+    cancelable: true,
+    detail: see,
+  });
+  if (!see || !button.dispatchEvent(request)) return;
   if (typeof see === 'string') followLink(see);
-  else if (see) showMoment(see.figure, see.cursor);
+  else void showMoment(see.figure, see.cursor);
+}
+
+async function showMoment(figureId: string, cursor: number): Promise<void> {
+  const figure = document.querySelector<HTMLElement>(`[data-figure="${figureId}"]`);
+  figure?.scrollIntoView({ block: 'center' });
+  if (figure) (await startedPlayer<AnyPlayer>(figure)).show(cursor);
 }
 
 /** Returns the style of a choice after the answer is revealed. */

@@ -8,7 +8,10 @@ export function figureOfLink(fragment: string): string | undefined {
 
 /** Scrolls to a figure, unless it is shown alone: in a frame, that would scroll the host page. */
 export function reveal(figure: Element): void {
-  if (!document.documentElement.hasAttribute('data-alone')) figure.scrollIntoView();
+  if (document.documentElement.hasAttribute('data-alone')) return;
+  // A figure beside the text has no position of its own (src/kit/cue/margin.ts).
+  (figure.closest('.figure-slot') ?? figure).scrollIntoView();
+  figure.dispatchEvent(new Event('figure-reveal', { bubbles: true }));
 }
 
 /** Removes the fragment from the URL, without scrolling. */

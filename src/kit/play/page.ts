@@ -108,7 +108,7 @@ function highlight(word: EventTarget | null, lit: boolean): void {
   if (!concept || concept.closest('[data-figure]')) return;
   const y = concept.getBoundingClientRect().top;
   const [nearest] = [...figures()].sort((a, b) => distancePx(a, y) - distancePx(b, y));
-  for (const shape of nearest?.querySelectorAll(
+  for (const shape of (document.querySelector('[data-beside]') ?? nearest)?.querySelectorAll(
     `.shape[data-concept="${concept.dataset.concept}"]`,
   ) ?? [])
     shape.toggleAttribute('data-lit', lit);

@@ -129,6 +129,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   /** The initial cursor position. */
   readonly #openedAt: number;
   #tweenMs = 0;
+  /** The number of steps that playback may still begin. Only `playSteps` limits it. */
+  #stepsLeft = Infinity;
   /** The history that `expectInstead` has named. */
   #expected: History<A> | undefined;
 
@@ -312,8 +314,16 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     else if (isSame(this.#run.history, scriptOf(this.scenario))) this.#playAction(-1);
     else this.#playAction(this.#run.spans.length - 1);
   }
+  /** Plays `count` steps, starting with one step of an action. */
+  playSteps({ action, index }: Pick<Step, 'action' | 'index'>, count: number): void {
+    const steps = this.#narration.stepsOf(action);
+    this.seek(steps[index - 1]?.end ?? this.#run.spans[action]?.first ?? 0);
+    this.#stepsLeft = count;
+    this.#startPlaying(steps[index] as Step, []);
+  }
   override pause(): void {
     super.pause();
+    this.#stepsLeft = Infinity;
     this.#motion = undefined;
     if (this.#heldCaption) this.#narrate('cursor');
   }
@@ -539,6 +549,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
 
   #startPlaying(step: Step, held?: Caption): void {
     super.play();
+    this.#stepsLeft--;
     this.#begin(step, Number.POSITIVE_INFINITY, held);
   }
 
@@ -579,7 +590,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#playEvents(motion, progress);
     if (motion.elapsedMs >= timing.captionMs) this.#narrate(step);
     if (progress < 1) return;
-    const next = this.playing ? this.#narration.after(step) : undefined;
+    const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
     if (!next) this.pause();
     else if (motion.elapsedMs >= timing.endMs) this.#startPlaying(next);
   }

@@ -128,6 +128,15 @@ $effect(() => {
   }
 });
 
+// The text marks the cues that describe the step (src/kit/cue/page.ts).
+const shownStep = $derived(player.step ?? (player.playing || player.cursor));
+$effect(() => {
+  void [shownStep, player.run];
+  untrack(() =>
+    root.dispatchEvent(new CustomEvent('figure-step', { bubbles: true, detail: player })),
+  );
+});
+
 const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
 const isAtEnd = $derived(player.nextStep === undefined);

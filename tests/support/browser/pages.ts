@@ -109,6 +109,7 @@ export async function unfold(figure: Locator): Promise<void> {
 export async function start(figure: Locator): Promise<void> {
   await unfold(figure);
   await figure.scrollIntoViewIfNeeded();
+  await figure.dispatchEvent('figure-reveal'); // holds it beside the text
   await figure.dispatchEvent('pointerover');
   await expect(figure).toHaveAttribute('data-state', 'ready');
 }

@@ -78,7 +78,7 @@ const at = (column: number, shelf: number) =>
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
-  style:--height="{heightRem}rem"
+  style:--height="min({heightRem}rem, var(--stage-room, 100rem) - 7.25rem)"
   style:--columns={widthOf(0, columns.length)}
 >
   <Medium kind="memory" isOff={now.isOff} />
@@ -183,7 +183,6 @@ const at = (column: number, shelf: number) =>
 
 .log {
   inset: auto 8px 8px;
-  overflow: hidden;
 }
 
 /* If the records do not fit, the oldest are clipped. */

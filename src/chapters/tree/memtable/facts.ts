@@ -61,6 +61,12 @@ export function isTableChanged(): boolean {
   );
 }
 
+/** The writes that fill the first memtable. */
+export const FULL: readonly MemtableAction[] = memtable.script.slice(0, 6);
+export const FLUSH: MemtableAction = { do: 'flush' };
+export const DELETE: MemtableAction = { do: 'delete', key: DELETED_KEY };
+export const DELETE_RANGE: MemtableAction = { do: 'delete-range', start: 'krill', end: 'shrimp' };
+
 /** The script's first six writes, with a snapshot taken before a key is overwritten. */
 export const WITH_SNAPSHOT: readonly MemtableAction[] = [
   ...memtable.script.slice(0, 4),
@@ -75,15 +81,6 @@ export const ONLY_DELETE: readonly MemtableAction[] = [
   { do: 'put', key: 'crab' },
   { do: 'delete', key: 'eel' },
   { do: 'flush' },
-];
-
-/** A range delete over keys in a table, followed by a lookup of one of those keys. */
-export const RANGE_DELETED: readonly MemtableAction[] = [
-  ...memtable.script.slice(0, 6),
-  { do: 'flush' },
-  { do: 'delete-range', start: 'krill', end: 'shrimp' },
-  { do: 'flush' },
-  { do: 'get', key: 'lobster' },
 ];
 
 export interface CutsTried {

@@ -94,7 +94,7 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
       focus,
     },
     passage.find('file.delete', ({ index }) => index > written.index) && {
-      caption: `The entries are safe in table ${table}, so the store frees the frozen memtable and deletes its log.`,
+      caption: `Table ${table} is durable and the manifest lists it, so the store frees the frozen memtable and deletes its log.`,
       motionMs: 0,
       focus: [focus, 'log'],
     },

@@ -53,9 +53,15 @@ const spans = $derived((bytes?.length && describeFile(name, bytes).children) || 
 const marked = $derived(place && entry && entrySpans(spans)[place.entries.indexOf(entry)]);
 const fields = $derived(marked?.children ?? []);
 const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared' && value !== 0));
+
+function onkeydown(event: KeyboardEvent): void {
+  if (event.key !== 'Escape') return;
+  event.preventDefault(); // leaves a sheet or the Code panel open
+  onselect(undefined);
+}
 </script>
 
-<svelte:window onkeydown={({ key }) => key === 'Escape' && onselect(undefined)} />
+<svelte:document {onkeydown} />
 
 <section class="ui-stack" aria-label="Details">
   <header class="ui-row">

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
   CUTS,
+  DELETE_RANGE,
+  FLUSH,
   FLUSHED,
+  FULL,
   isTableChanged,
   ONLY_DELETE,
-  RANGE_DELETED,
   WITH_SNAPSHOT,
 } from '../../../../src/chapters/tree/memtable/facts.ts';
 import {
@@ -21,6 +23,14 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
+
+const RANGE_DELETED: MemtableAction[] = [
+  ...FULL,
+  FLUSH,
+  DELETE_RANGE,
+  FLUSH,
+  { do: 'get', key: 'lobster' },
+];
 
 /** Returns the rows of the last table that these actions write. */
 function lastTable(actions: readonly MemtableAction[]) {

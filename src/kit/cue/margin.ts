@@ -1,0 +1,96 @@
+// Chooses the figure that stands beside the text in a wide window (beside.css).
+//
+// 1. A figure's place in the text and each cue are *mentions* of a figure. The margin shows the last
+//    mention above the reading line in the current section, or else the first one below it.
+// 2. A figure that follows a prediction waits until the reader has passed that prediction.
+// 3. The margin is empty in a section without a mention nearby, and beside an exercise, which needs
+//    the page's whole width.
+// 4. A figure that the reader uses or calls stays until they scroll on.
+//
+// Only an attribute changes, so scrolling never affects a run or the layout of the text.
+
+/** Must match the media query in beside.css. */
+export const hasMargin = matchMedia('screen and (min-width: 80rem) and (min-height: 32rem)');
+
+/** The reading line, as a fraction of the window's height. */
+const READING_LINE = 0.45;
+/** A held figure stays through this much scrolling. */
+const HOLD_PX = 120;
+/** The top of an exercise has only its task, which is as narrow as the text. */
+const TASK_PX = 120;
+
+const content = document.querySelector('.sl-markdown-content') as HTMLElement;
+const all = (selector: string): HTMLElement[] => [
+  ...content.querySelectorAll<HTMLElement>(selector),
+];
+const topOf = (element: Element): number => element.getBoundingClientRect().top;
+
+let shown: HTMLElement | null = null;
+let heldAtPx: number | undefined;
+
+export function figureNamed(id: string | undefined): HTMLElement | null {
+  return content.querySelector(`[data-figure="${id}"]`);
+}
+
+export function holdInMargin(figure: HTMLElement): void {
+  heldAtPx = scrollY;
+  show(figure);
+}
+
+export function followReader(): void {
+  const holdTarget = ({ target }: Event): void => {
+    const figure = (target as Element).closest<HTMLElement>('.figure-slot .figure');
+    if (figure && hasMargin.matches) holdInMargin(figure);
+  };
+  for (const type of ['focusin', 'pointerdown', 'figure-reveal'])
+    content.addEventListener(type, holdTarget);
+  for (const type of ['scroll', 'resize']) addEventListener(type, update, { passive: true });
+  content.addEventListener('toggle', update, true);
+  update();
+  content.dataset['follows'] = '';
+}
+
+function update(): void {
+  if (!hasMargin.matches) show(null);
+  if (!hasMargin.matches || Math.abs(scrollY - (heldAtPx ?? Infinity)) < HOLD_PX) return;
+  heldAtPx = undefined;
+  const mention = currentMention();
+  const figure =
+    mention?.querySelector<HTMLElement>('.figure') ?? figureNamed(mention?.dataset['of']);
+  show(figure && !wouldCoverExercise(figure) ? figure : null);
+}
+
+function show(figure: HTMLElement | null): void {
+  if (figure === shown) return;
+  shown?.removeAttribute('data-beside');
+  shown = figure;
+  shown?.setAttribute('data-beside', '');
+}
+
+function currentMention(): HTMLElement | undefined {
+  // At the top of the page, the reader starts at the title, however tall the window is.
+  const linePx = Math.min(innerHeight * READING_LINE, scrollY + 200);
+  const headings = all('h2').map(topOf);
+  const startPx = headings.findLast((top) => top <= linePx) ?? -Infinity;
+  const endPx = Math.min(headings.find((top) => top > linePx) ?? Infinity, innerHeight * 1.5);
+  const mentions = all('.figure-slot, .cue').filter((mention) => {
+    const details = mention.closest('details');
+    const top = topOf(mention);
+    if (details) return details.open && top > 0 && top < innerHeight;
+    return top >= startPx && top < endPx;
+  });
+  const passed = mentions.findLast((mention) => topOf(mention) <= linePx);
+  const [next] = mentions;
+  if (passed || !next?.matches('.figure-slot')) return passed ?? next;
+  const isAhead = (prediction: Element) =>
+    prediction.getBoundingClientRect().bottom > linePx && topOf(prediction) < topOf(next);
+  return all('.predict').some(isAhead) ? undefined : next;
+}
+
+function wouldCoverExercise({ offsetHeight }: HTMLElement): boolean {
+  const headerPx = document.querySelector('header')?.offsetHeight ?? 0;
+  return all('.exercise').some((exercise) => {
+    const { top, bottom } = exercise.getBoundingClientRect();
+    return top + TASK_PX < headerPx + offsetHeight && bottom > headerPx + TASK_PX;
+  });
+}

@@ -1,0 +1,137 @@
+// The script of a page that has cues. It plays a pressed cue, highlights the part that a cue names,
+// and marks the cues whose steps a figure is showing.
+
+import type { PredictionDeclaration } from '../exercise/prediction.ts';
+import { figureOfLink } from '../play/link-figure.ts';
+import type { AnyPlayer } from '../play/player.svelte.ts';
+import { startedPlayer } from '../play/started-player.ts';
+import type { CuePlan } from './cue.ts';
+import { figureNamed, followReader, hasMargin, holdInMargin } from './margin.ts';
+import { isShowing, playCue } from './play-cue.ts';
+import { openSheet } from './sheet.ts';
+
+const plans = new Map<HTMLElement, CuePlan>();
+/** The last element that called a figure. An earlier call that is still waiting gives way to it. */
+let caller: HTMLElement | undefined;
+
+/** Brings a figure into view, and returns its player unless the reader has called another since. */
+async function call(figure: HTMLElement, from: HTMLElement): Promise<AnyPlayer | undefined> {
+  caller = from;
+  if (hasMargin.matches) holdInMargin(figure);
+  from.dataset['taken'] = '';
+  const player = await startedPlayer<AnyPlayer>(figure).finally(() => delete from.dataset['taken']);
+  if (caller !== from) return undefined;
+  if (!hasMargin.matches) openSheet(figure, from);
+  return player;
+}
+
+async function show(figure: HTMLElement, player: AnyPlayer, plan: CuePlan): Promise<void> {
+  figure.querySelector<HTMLElement>(`[role="tab"][id$="-tab-${plan.tab ?? 'stage'}"]`)?.click();
+  figure.querySelector<HTMLElement>('[data-control="more"][aria-expanded="true"]')?.click();
+  figure.querySelector('.figure-view')?.scrollTo(0, 0);
+  await playCue(player, plan);
+}
+
+async function press(cue: HTMLElement, plan: CuePlan): Promise<void> {
+  const figure = figureNamed(plan.figure) as HTMLElement;
+  const player = await call(figure, cue);
+  if (!player) return;
+  if (!plan.isName || partsOf(plan).length === 0) await show(figure, player, plan);
+  requestAnimationFrame(() => point(plan));
+}
+
+/** Shows a prediction's answer as a cue would, instead of scrolling and replacing the run. */
+async function showAnswer(
+  event: CustomEvent<NonNullable<PredictionDeclaration['see']>>,
+): Promise<void> {
+  const see = event.detail;
+  const id = typeof see === 'string' ? figureOfLink(see) : see.figure;
+  const figure = figureNamed(id);
+  if (!id || !figure?.closest('.figure-slot')) return;
+  event.preventDefault();
+  const player = await call(figure, event.target as HTMLElement);
+  if (!player) return;
+  const { scenario } = player;
+  const { decodeLink } = await import('../play/link.ts');
+  const { linkToRun } = await import('../play/show-run.ts');
+  const script = {
+    version: scenario.version,
+    scenario: scenario.id,
+    seed: scenario.seed,
+    actions: scenario.script,
+  };
+  const opened = decodeLink(
+    typeof see === 'string' ? see : linkToRun(id, script, see.cursor),
+    scenario,
+  );
+  if (opened.ok) await show(figure, player, { figure: id, steps: [], ...opened.shared });
+}
+
+function partsOf({ figure, part }: CuePlan): Element[] {
+  const selectors = part
+    ?.split(' ')
+    .map((name) =>
+      name.endsWith('*') ? `[data-part^="${name.slice(0, -1)}"]` : `[data-part~="${name}"]`,
+    );
+  return selectors ? [...(figureNamed(figure)?.querySelectorAll(selectors.join()) ?? [])] : [];
+}
+
+/** Highlights the parts that a cue names, and no others. */
+function point(plan?: CuePlan): void {
+  for (const part of document.querySelectorAll('[data-pointed]'))
+    part.removeAttribute('data-pointed');
+  const parts = plan ? partsOf(plan) : [];
+  for (const part of parts) part.setAttribute('data-pointed', '');
+  scrollWithinFigure(parts[0]);
+}
+
+/** Scrolls a drawing that is taller than its room, and never the page. */
+function scrollWithinFigure(part: Element | null | undefined): void {
+  const view = part?.closest('.figure-view');
+  if (!part || !view) return;
+  const [inner, outer] = [part.getBoundingClientRect(), view.getBoundingClientRect()];
+  const belowPx = Math.max(inner.bottom + 8 - outer.bottom, 0);
+  view.scrollBy(0, Math.min(belowPx, inner.top - 8 - outer.top));
+}
+
+function followStep({ target, detail: player }: CustomEvent<AnyPlayer>): void {
+  const figure = target as HTMLElement;
+  for (const [cue, plan] of plans) {
+    if (plan.figure !== figure.dataset['figure']) continue;
+    const stage = cue.closest('ol > li');
+    const isCurrent = isShowing(player, plan, stage !== null);
+    cue.setAttribute('aria-current', isCurrent ? 'step' : 'false');
+    stage?.toggleAttribute(
+      'data-current-stage',
+      stage.querySelector('[aria-current="step"]') !== null,
+    );
+  }
+  scrollWithinFigure(figure.querySelector('[data-focus]'));
+}
+
+function connect(cue: HTMLElement): void {
+  const plan: CuePlan = JSON.parse(cue.dataset['plan'] ?? '');
+  plans.set(cue, plan);
+  cue.onclick = (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // opens its link elsewhere
+    event.preventDefault();
+    event.stopPropagation();
+    void press(cue, plan);
+  };
+  cue.onkeydown = (event) => {
+    if (event.key !== ' ') return;
+    event.preventDefault();
+    cue.click();
+  };
+  if (!plan.part) return;
+  for (const type of ['pointerenter', 'focus']) cue.addEventListener(type, () => point(plan));
+  for (const type of ['pointerleave', 'blur'])
+    cue.addEventListener(type, () => document.querySelector('[data-sheet]') ?? point());
+}
+
+if (document.documentElement.hasAttribute('data-cues')) {
+  for (const cue of document.querySelectorAll<HTMLElement>('.cue')) connect(cue);
+  document.addEventListener('figure-step', (event) => followStep(event as CustomEvent));
+  document.addEventListener('prediction-see', (event) => showAnswer(event as CustomEvent));
+  followReader();
+}

@@ -1,0 +1,60 @@
+// Brings a figure to the reader in a window without a margin. The figure rises above the page as a
+// sheet, while its place in the text keeps its height, so the page does not move. The sheet has an
+// entry in the browser's history, so that Back closes it.
+
+import { coverPage } from '../runner/cover-page.ts';
+import { hasMargin } from './margin.ts';
+
+/** @param opener the words that called the figure, which regain the focus afterward */
+export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
+  const slot = figure.closest<HTMLElement>('.figure-slot');
+  if (!slot || figure.hasAttribute('data-sheet')) return;
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  let isLeaving = false;
+  const leave = (): void => {
+    if (!isLeaving) history.back();
+    isLeaving = true;
+  };
+
+  const button = Object.assign(document.createElement('button'), {
+    className: 'sheet-close',
+    textContent: 'Close',
+    onclick: leave,
+  });
+  slot.style.height = `${slot.getBoundingClientRect().height}px`;
+  slot.dataset['vacant'] = '';
+  figure.dataset['sheet'] = '';
+  figure.setAttribute('role', 'dialog');
+  figure.append(button);
+  const uncover = coverPage(figure);
+  figure.focus({ preventScroll: true });
+  history.pushState(history.state, '');
+
+  const close = (): void => {
+    listeners.abort();
+    uncover();
+    button.remove();
+    for (const name of ['data-sheet', 'role']) figure.removeAttribute(name);
+    delete slot.dataset['vacant'];
+    // The figure may have another height now, and the browser restores the old scroll position.
+    requestAnimationFrame(() => {
+      const { top } = opener.getBoundingClientRect();
+      slot.style.height = '';
+      scrollBy(0, opener.getBoundingClientRect().top - top);
+      opener.focus({ preventScroll: true });
+    });
+  };
+  addEventListener('popstate', close, { signal });
+  addEventListener(
+    'keydown',
+    (event) => event.key === 'Escape' && !event.defaultPrevented && leave(),
+    { signal },
+  );
+  addEventListener(
+    'pointerup',
+    ({ clientY }) => clientY < figure.getBoundingClientRect().top && leave(),
+    { signal },
+  );
+  hasMargin.addEventListener('change', leave, { signal });
+}
