@@ -7,7 +7,7 @@
 //    the page's whole width.
 // 4. A figure that the reader uses or calls stays until they scroll on.
 //
-// Only an attribute changes, so scrolling never affects a run or the layout of the text.
+// Only an attribute changes, so scrolling never alters a run or the layout of the text.
 
 /** Must match the media query in beside.css. */
 export const hasMargin = matchMedia('screen and (min-width: 80rem) and (min-height: 32rem)');
@@ -30,6 +30,11 @@ let heldAtPx: number | undefined;
 
 export function figureNamed(id: string | undefined): HTMLElement | null {
   return content.querySelector(`[data-figure="${id}"]`);
+}
+
+/** Pauses a figure that is leaving, which would otherwise resume when scrolling brings it back. */
+export function pause(figure: (HTMLElement & { ferrisFigure?: { pause(): void } }) | null): void {
+  figure?.ferrisFigure?.pause();
 }
 
 export function holdInMargin(figure: HTMLElement): void {
@@ -62,6 +67,7 @@ function update(): void {
 
 function show(figure: HTMLElement | null): void {
   if (figure === shown) return;
+  pause(shown);
   shown?.removeAttribute('data-beside');
   shown = figure;
   shown?.setAttribute('data-beside', '');
@@ -91,6 +97,6 @@ function wouldCoverExercise({ offsetHeight }: HTMLElement): boolean {
   const headerPx = document.querySelector('header')?.offsetHeight ?? 0;
   return all('.exercise').some((exercise) => {
     const { top, bottom } = exercise.getBoundingClientRect();
-    return top + TASK_PX < headerPx + offsetHeight && bottom > headerPx + TASK_PX;
+    return top + TASK_PX < headerPx + offsetHeight && bottom > headerPx;
   });
 }

@@ -13,6 +13,7 @@ import { openSheet } from './sheet.ts';
 const plans = new Map<HTMLElement, CuePlan>();
 /** The last element that called a figure. An earlier call that is still waiting gives way to it. */
 let caller: HTMLElement | undefined;
+let pointing: MutationObserver | undefined;
 
 /** Brings a figure into view, and returns its player unless the reader has called another since. */
 async function call(figure: HTMLElement, from: HTMLElement): Promise<AnyPlayer | undefined> {
@@ -37,7 +38,7 @@ async function press(cue: HTMLElement, plan: CuePlan): Promise<void> {
   const player = await call(figure, cue);
   if (!player) return;
   if (!plan.isName || partsOf(plan).length === 0) await show(figure, player, plan);
-  requestAnimationFrame(() => point(plan));
+  point(plan);
 }
 
 /** Shows a prediction's answer as a cue would, instead of scrolling and replacing the run. */
@@ -76,8 +77,18 @@ function partsOf({ figure, part }: CuePlan): Element[] {
   return selectors ? [...(figureNamed(figure)?.querySelectorAll(selectors.join()) ?? [])] : [];
 }
 
-/** Highlights the parts that a cue names, and no others. */
+/** Highlights the parts that a cue names, including any that the figure draws later. */
 function point(plan?: CuePlan): void {
+  pointing?.disconnect();
+  const figure = plan?.part && figureNamed(plan.figure);
+  if (figure) {
+    pointing = new MutationObserver(() => outline(plan));
+    pointing.observe(figure, { subtree: true, childList: true, attributeFilter: ['data-part'] });
+  }
+  outline(plan);
+}
+
+function outline(plan?: CuePlan): void {
   for (const part of document.querySelectorAll('[data-pointed]'))
     part.removeAttribute('data-pointed');
   const parts = plan ? partsOf(plan) : [];
@@ -133,5 +144,6 @@ if (document.documentElement.hasAttribute('data-cues')) {
   for (const cue of document.querySelectorAll<HTMLElement>('.cue')) connect(cue);
   document.addEventListener('figure-step', (event) => followStep(event as CustomEvent));
   document.addEventListener('prediction-see', (event) => showAnswer(event as CustomEvent));
+  document.addEventListener('pointerdown', () => point());
   followReader();
 }

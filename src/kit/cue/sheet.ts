@@ -3,7 +3,7 @@
 // entry in the browser's history, so that Back closes it.
 
 import { coverPage } from '../runner/cover-page.ts';
-import { hasMargin } from './margin.ts';
+import { hasMargin, pause } from './margin.ts';
 
 /** @param opener the words that called the figure, which regain the focus afterward */
 export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
@@ -33,6 +33,7 @@ export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
 
   const close = (): void => {
     listeners.abort();
+    pause(figure);
     uncover();
     button.remove();
     for (const name of ['data-sheet', 'role']) figure.removeAttribute(name);

@@ -38,7 +38,11 @@ export async function saveImage(element: HTMLElement, title: string): Promise<st
 }
 
 async function capture(element: HTMLElement): Promise<HTMLCanvasElement> {
-  const options = { scale: SCALE, style: { margin: '0' }, autoDestruct: true };
+  const options = {
+    scale: SCALE,
+    style: { margin: '0', position: 'relative', inset: '0' },
+    autoDestruct: true,
+  };
   const context = await createContext(element, options);
   // The library omits styles that equal the browser's defaults, but it measures the defaults in
   // quirks mode, where Firefox gives these elements no margins. Copy all of their styles instead.

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
+import { faultsOfCues, PAGES_WITH_CUES } from '../../support/browser/cues.ts';
 import {
   EDITABLE_PAGE,
   errorOfEdit,
@@ -38,6 +39,16 @@ test('WebKit: an edit runs, and cannot open the site’s databases', { tag: '@lo
   await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
   expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
 });
+
+for (const path of PAGES_WITH_CUES)
+  test(`WebKit: ${path}: every cue shows its result`, { tag: '@long' }, async ({ baseURL }) => {
+    for (const width of [1400, 800]) {
+      await browser.resize(width, 800);
+      await browser.goto(`${baseURL}${path}`);
+      expect(await browser.evaluate(() => innerWidth >= 1280)).toBe(width >= 1280);
+      expect(await browser.evaluate(faultsOfCues), `${width} px`).toEqual([]);
+    }
+  });
 
 test.describe('every page', { tag: '@long' }, () => {
   for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {

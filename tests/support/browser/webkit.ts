@@ -53,6 +53,10 @@ export class WebKit {
     await post(`${this.#session}/url`, { url });
   }
 
+  async resize(width: number, height: number): Promise<void> {
+    await post(`${this.#session}/window/rect`, { width, height });
+  }
+
   /** Runs a function in the page, which must stand on its own. */
   async evaluate<T, A extends readonly unknown[]>(
     run: (...given: A) => T | Promise<T>,

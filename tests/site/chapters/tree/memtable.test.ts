@@ -49,14 +49,6 @@ describe('the memtable figure', () => {
       checkRewind(memtable, history(actions));
   });
 
-  test('the suggested press freezes the memtable, flushes it and deletes its log', () => {
-    expect(sentencesAfter(memtable, (player) => player.act({ do: 'flush' }))).toEqual([
-      'The store freezes the memtable, and starts an empty one for new writes.',
-      'A flush writes 5 of the 6 entries to disk in key order, and drops the old crab = 1, which no reader can see.',
-      'The entries are safe in table 4, so the store frees the frozen memtable and deletes its log.',
-    ]);
-  });
-
   test('a delete after the flush leaves the value in its table', () => {
     const actions: MemtableAction[] = [
       ...memtable.script.slice(0, 6),

@@ -1,0 +1,98 @@
+// Tests the planning and playing of cues, also on a cluster, a recording and a figure with a worker.
+
+import { beforeEach, expect, test, vi } from 'vitest';
+import { replication } from '../../../../src/chapters/distribution/replication/scenario.ts';
+import { heapPage } from '../../../../src/chapters/sql/vacuum/scenario.ts';
+import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
+import { type Cue, planCue } from '../../../../src/kit/cue/cue.ts';
+import { isShowing, playCue } from '../../../../src/kit/cue/play-cue.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+
+const FLUSH: Cue = { of: memtable, play: { do: 'flush' }, steps: 2, outcome: '5 of the 6 entries' };
+
+beforeEach(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+
+/** Plays a cue to its end, and returns the captions that appeared. */
+async function play(player: AnyPlayer, cue: Cue): Promise<string[]> {
+  await playCue(player, planCue(cue));
+  const captions = new Set<string>();
+  while (player.playing) {
+    player['tick'](100);
+    captions.add(captionText(player.caption));
+  }
+  return [...captions].filter(Boolean);
+}
+
+test.each<[Partial<Cue>, RegExp]>([
+  [
+    { outcome: '4 of the 6 entries' },
+    /promises 4 of the 6 entries, but stops at “A flush writes 5/,
+  ],
+  [{ outcome: 'rites 5' }, /promises/],
+  [{ outcome: [/flush/, () => false] }, /promises/],
+  [{ outcome: [] }, /states no outcome/],
+  [{ steps: 4 }, /has no step 4\n {2}1\. The store freezes/],
+  [{ play: { do: 'fly' } }, /not a valid action/],
+])('a cue with %o is rejected', (change, message) => {
+  expect(() => planCue({ ...FLUSH, ...change })).toThrow(message);
+});
+
+test('a cue plays only its steps, and Play then continues to the end', async () => {
+  const player = new Player(memtable);
+  expect(await play(player, FLUSH)).toEqual([expect.stringContaining('A flush writes 5')]);
+  expect(isShowing(player, planCue(FLUSH), false)).toBe(true);
+  player.play();
+  while (player.playing) player['tick'](100);
+  expect(player.cursor).toBe(player.length);
+  expect(isShowing(player, planCue(FLUSH), false)).toBe(false);
+});
+
+test('cues share a branch, which becomes the reader’s when they extend it', async () => {
+  const player = new Player(memtable);
+  const names = () => player.branches.list.map(({ name }) => name);
+  await play(player, FLUSH);
+  await play(player, FLUSH);
+  expect(names()).toEqual(['script', 'from the text']);
+  player.act({ do: 'put', key: 'tuna' });
+  await play(player, FLUSH);
+  expect(names()).toEqual(['script', 'your run: Put tuna', 'from the text']);
+});
+
+const REPAIR = [
+  { do: 'tell', state: 'divergent logs' },
+  { do: 'heal', forTicks: 400_000 },
+];
+
+test.each<[string, Cue]>([
+  ['a cluster', { of: replication, play: REPAIR, outcome: /./ }],
+  [
+    'a recording',
+    { of: heapPage, given: [{ do: 'update' }], play: { do: 'vacuum' }, outcome: /./ },
+  ],
+])('a cue on %s has the same result after any presses', { tags: 'extended' }, async (_, cue) => {
+  const [fresh, used] = [new Player(cue.of), new Player(cue.of)];
+  for (const { action } of used.buttons) used.act(action);
+  const { history } = used.run;
+  expect(await play(used, cue)).toEqual(await play(fresh, cue));
+  expect(used.stateHash()).toBe(fresh.stateHash());
+  expect(used.branches.list.map((branch) => branch.history)).toContain(history);
+});
+
+test('a cue waits for a figure’s worker, and gives way to a later cue', async () => {
+  const waiting: (() => void)[] = [];
+  const preload = () => new Promise<void>((resolve) => waiting.push(resolve));
+  const player = new Player({ ...memtable, preload });
+  const [early, late] = [
+    play(player, { ...FLUSH, steps: 1, outcome: 'freezes' }),
+    play(player, FLUSH),
+  ];
+  waiting[1]!();
+  expect(await late).toHaveLength(1);
+  waiting[0]!();
+  expect(await early).toEqual([]);
+  expect(captionText(player.caption)).toContain('A flush writes 5');
+});
