@@ -85,6 +85,8 @@ for (const [width, height] of [
     await act(lab, 'Put', ...Array(9).fill('Write many'), 'Get');
     expect(await lab.locator('[data-in="table"]').count()).toBeGreaterThan(200);
     await expect(entries(lab, 'table', 'crab')).toBeVisible();
+    // On a phone, everything fits once the page's title has scrolled away.
+    if (width < 400) await lab.evaluate((root) => root.scrollIntoView({ block: 'end' }));
     for (const part of ['.store', '.figure-caption', 'form', '.transport'])
       await expect(lab.locator(part)).toBeInViewport({ ratio: 0.97 });
     expect((await lab.boundingBox())?.height).toBe(before?.height);
