@@ -44,5 +44,5 @@ const insert = () => player.act({ do: 'insert', key, height: flipCoins(200 + fli
   onchoose={(digits) => setHeights(player, [...digits].map(Number))}
 />
 <button class="action" type="button" onclick={() => setHeights(player, flipCoins(++flips))}>
-  Flip all coins
+  Flip all
 </button>

@@ -17,12 +17,14 @@ const towers = $derived(towersOf(player.state));
 </script>
 
 <SearchStage
+  --level-height="clamp(2.4rem, (var(--stage-room, 100rem) - 15rem) / 4, 3.25rem)"
   now={{ ...player.state, ...(player.state.large && { large: undefined, found: undefined }) }}
 >
   {#snippet coins(name, index)}
     {@const height = towers[index]?.height ?? 1}
     <button
       class="ui-pressable ui-mono"
+      class:lower={index % 2 === 1}
       type="button"
       aria-label="{name}: height {height}, one higher"
       tabindex={index === Math.min(stop, towers.length - 1) ? 0 : -1}
@@ -30,7 +32,7 @@ const towers = $derived(towersOf(player.state));
       onfocus={() => (stop = index)}
       onkeydown={(event) => rove(event, event.currentTarget.closest('.feet') ?? undefined, 'row')}
     >
-      <b>{height}</b>
+      <b class="ui-ellipsis">{name}</b>
       {#each { length: Math.min(height, LEVELS - 1) }, coin (coin)}
         <span class="coin" aria-hidden="true">{coin < height - 1 ? 'H' : 'T'}</span>
       {/each}
@@ -40,19 +42,48 @@ const towers = $derived(towersOf(player.state));
 
 <style>
 button {
-  display: grid;
-  gap: 2px;
-  place-content: start center;
+  display: flex;
+  flex: none;
+  flex-direction: column;
+  align-items: center;
   width: min(96%, 2.75rem);
-  min-height: 6rem;
-  padding: var(--space-1) 0;
+  height: 3.75rem;
+  padding: 1px 0;
   border: var(--stroke) solid var(--line);
   font-size: var(--text-min);
+  line-height: 1rem;
+}
+
+b {
+  display: none;
 }
 
 .coin {
-  width: 1.2rem;
+  width: 1.125rem;
   border: 1px solid var(--line-strong);
   border-radius: 50%;
+}
+
+/* One column is too narrow for a finger, so the buttons alternate between two rows. */
+@container figure (width < 34rem) {
+  button {
+    flex-flow: row wrap;
+    place-content: center;
+    width: 190%;
+    height: var(--target);
+  }
+
+  b {
+    display: block;
+    width: 100%;
+  }
+
+  .coin {
+    max-width: 33%;
+  }
+
+  .lower {
+    margin-top: calc(var(--target) + 2px);
+  }
 }
 </style>

@@ -75,8 +75,10 @@ const depths = $derived(
   style:--columns={template}
 >
   {#each columns as { name, height }, index (name)}
-    <span class="tower" style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
-    ></span>
+    {#if height > 1}<span
+        class="tower"
+        style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
+      ></span>{/if}
   {/each}
   {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
     <span
@@ -115,7 +117,13 @@ const depths = $derived(
   {/each}
 </div>
 {#if foot}
-  <div class="feet" style:--columns={template} role="group" aria-label={footLabel}>
+  <div
+    class="feet"
+    data-part="coins"
+    style:--columns={template}
+    role="group"
+    aria-label={footLabel}
+  >
     <span class="foot-label ui-note">{footLabel}</span>
     {#each columns as { name }, index (name)}
       <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
@@ -131,7 +139,7 @@ const depths = $derived(
 }
 
 .lists {
-  grid-auto-rows: 3.25rem;
+  grid-auto-rows: var(--level-height, 3.25rem);
 }
 
 .lists[data-roomy] {
@@ -156,7 +164,7 @@ const depths = $derived(
 
 .link[data-low] {
   height: calc(0.1rem + var(--depth) * 0.32rem);
-  margin-top: 3.05rem;
+  margin-top: calc(var(--level-height, 3.25rem) - 0.2rem);
   border: solid var(--line-strong);
   border-width: 0 var(--stroke) var(--stroke);
 }
@@ -186,7 +194,7 @@ const depths = $derived(
   place-items: center;
   place-self: center;
   width: min(78%, 2.6rem);
-  height: 2.1rem;
+  height: min(2.1rem, 100% - 0.4rem);
 }
 
 .head {
@@ -241,8 +249,8 @@ const depths = $derived(
 }
 
 .feet > span {
-  display: grid;
-  justify-items: center;
+  display: flex;
+  justify-content: center;
 }
 
 /* On narrow screens the label does not fit in its column. */

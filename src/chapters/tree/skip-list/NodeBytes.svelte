@@ -1,5 +1,5 @@
 <script lang="ts">
-// A hex view of one skip list node in memory. It defaults to the node that was examined last.
+// A hex view of one skip list node in memory. It defaults to the last node inserted or examined.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Lazy from '../../../kit/ui/Lazy.svelte';
@@ -9,11 +9,15 @@ import type { skipList } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof skipList> } = $props();
 
-let picked: string | undefined = $state();
+/** The reader's choice, which lasts until the run changes. */
+let picked: string | undefined = $derived(void player.run);
 
 const now = $derived(player.state);
 const looked = $derived(
-  now.steps.findLast(({ to }) => now.nodes.some(({ key }) => key === to))?.to ?? now.nodes[0]?.key,
+  now.fresh?.isComplete
+    ? now.fresh.key
+    : (now.steps.findLast(({ to }) => now.nodes.some(({ key }) => key === to))?.to ??
+        now.nodes[0]?.key),
 );
 const node = $derived(now.nodes.find(({ key }) => key === (picked ?? looked)));
 </script>

@@ -50,10 +50,11 @@ function linksOf({ nodes, touched }: ThreadsState) {
   );
 }
 
-/** Reruns the same interleaving with compare-and-swap or with plain stores. */
+/** Reruns the same interleaving with compare-and-swap or with plain stores, up to the same point. */
 function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): void {
+  const { cursor, length } = player;
   rerunWith(player, 'begin', { swap });
-  player.seek(player.length);
+  player.seek(cursor < length ? cursor : player.length);
 }
 </script>
 
@@ -83,7 +84,7 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
         {#each THREADS as thread (thread)}
           {@const { name, height } = NEW_NODES[thread]}
           <section class="ui-panel" data-part="thread-{thread}">
-            <b>Thread {thread}: insert <code>{name}</code>, height {height}</b>
+            <b>Thread {thread}: insert <code>{name}</code>, height&nbsp;{height}</b>
             <p><span class="ui-note">operations</span> {now.operations[thread]}</p>
             <p>
               <span class="ui-note">next</span>
@@ -111,7 +112,7 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
 
 <style>
 section {
-  min-height: 5.5rem;
+  min-height: 5.75rem;
   font-size: var(--text-label);
 }
 

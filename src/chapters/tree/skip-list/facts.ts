@@ -1,7 +1,9 @@
-// Numbers and link targets for the skip list page, computed by running the engine.
+// Numbers and cue actions for the skip list page, computed by running the engine.
 
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
+import { grouped } from '../../../kit/ui/format.ts';
+import { type LargeSize, searchLarge } from './large.ts';
 import { comparisons } from './projection.ts';
 import { HEIGHTS, SEARCH, skipList } from './scenario.ts';
 import { KEYS, LEVELS, type ListAction } from './world.ts';
@@ -12,6 +14,8 @@ export const allOf = (height: number): readonly ListAction[] => [
 ];
 
 export const WITH_COINS: readonly ListAction[] = [{ do: 'build', heights: HEIGHTS }, SEARCH];
+
+export const searchOf = (keys: LargeSize): ListAction => ({ do: 'search-large', keys });
 
 const comparedIn = (actions: readonly ListAction[]) =>
   comparisons(resultOfRun(skipList, actions).state);
@@ -28,8 +32,14 @@ export const COMPARED = {
   lowest: comparedIn(allOf(1)),
   highest: comparedIn(allOf(LEVELS)),
   attacked: comparedIn(ATTACKED),
-  thousand: comparedIn([{ do: 'search-large', keys: 1000 }]),
-  large: comparedIn([{ do: 'search-large', keys: 100_000 }]),
+  thousand: comparedIn([searchOf(1000)]),
+  large: comparedIn([searchOf(100_000)]),
+};
+
+/** The comparisons that the large searches need in a linked list. */
+export const WALKED = {
+  thousand: grouped(searchLarge(1000).walked),
+  large: grouped(searchLarge(100_000).walked),
 };
 
 /** The number of links with the figure's heights, and with every node at the maximum height. */

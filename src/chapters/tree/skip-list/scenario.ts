@@ -18,6 +18,7 @@ export const SEARCH: ListAction = { do: 'search', key: SEARCH_KEY };
 /** The keys that the Key field offers, in turn. */
 const NEW_KEYS = ['m', 'e', 'u'] as const;
 const COIN_SEED = 32;
+export const INSERT = insertOf(NEW_KEYS[0], 0);
 export const KEY_LENGTH_MAX = 12;
 
 const isKey = matching(/^[a-z]$/);
@@ -30,7 +31,7 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
   version: 2,
   // In version 1, a search of a large list had no events for the linked list.
   keeps: (_version, _seed, actions) => actions.every((action) => action.do !== 'search-large'),
-  script: [{ do: 'build', heights: HEIGHTS }, insertOf(NEW_KEYS[0], 0)],
+  script: [{ do: 'build', heights: HEIGHTS }, INSERT],
   actions: {
     build: {
       label: ({ heights }) => `Heights ${heights.join('')}`,

@@ -48,7 +48,8 @@ const stepsOf = (thread: Thread, count: number): ThreadsAction[] =>
   Array.from({ length: count }, () => ({ do: 'step', thread }));
 
 /** A finds its position, B inserts first, and A's swap fails and resumes from its predecessor. */
-const LOST_RACE: readonly ThreadsAction[] = [
+export const RACE: readonly ThreadsAction[] = [
+  { do: 'begin', swap: 'compare' },
   ...stepsOf('A', 5),
   ...stepsOf('B', 6),
   ...stepsOf('A', 6),
@@ -56,7 +57,7 @@ const LOST_RACE: readonly ThreadsAction[] = [
 
 export const threads = defineScenario<ThreadsWorld, ThreadsAction, ThreadsState, ThreadsEvent>({
   id: 'threads',
-  script: [{ do: 'begin', swap: 'compare' }, ...LOST_RACE],
+  script: RACE,
   actions: {
     begin: {
       label: ({ swap }) => (swap === 'store' ? 'Start with plain stores' : 'Start over'),
@@ -73,7 +74,7 @@ export const threads = defineScenario<ThreadsWorld, ThreadsAction, ThreadsState,
   project: projectThreads,
 
   opening: 'Two threads are about to insert into the same list, without a lock.',
-  poster: (entries) => entries.findIndex(isFailedSwap) + 1 || entries.length,
+  poster: () => 1,
   narrate,
   events: {
     'threads.begin': ({ swap }) =>
@@ -89,7 +90,7 @@ export const threads = defineScenario<ThreadsWorld, ThreadsAction, ThreadsState,
 });
 
 /** The same interleaving with plain stores. */
-export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...LOST_RACE];
+export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...RACE.slice(1)];
 
 function projectThreads(state: ThreadsState, { event }: Recorded<ThreadsEvent>): ThreadsState {
   switch (event.type) {
@@ -105,10 +106,6 @@ function projectThreads(state: ThreadsState, { event }: Recorded<ThreadsEvent>):
     case 'threads.end':
       return { ...state, lost: event.lost, touched: undefined };
   }
-}
-
-function isFailedSwap({ event }: Recorded<ThreadsEvent>): boolean {
-  return event.type === 'thread.step' && event.op === 'cas' && !event.succeeded;
 }
 
 /** Each action is one atomic operation, so each event is a separate step. */

@@ -39,7 +39,9 @@ test('coin flips change the search path, and a letter is searched for and insert
   await list.getByRole('tab', { name: 'Heights' }).click();
   await press(list.getByRole('radio', { name: 'All short' }), hasTouch);
   await expect(count(list)).toHaveText('8');
-  await press(list.getByRole('button', { name: 'h: height 1, one higher' }), hasTouch);
+  const coins = list.getByRole('button', { name: 'h: height 1, one higher' });
+  expect((await coins.boundingBox())?.width).toBeGreaterThan(40);
+  await press(coins, hasTouch);
   await expect(list.getByRole('button', { name: 'h: height 2, one higher' })).toBeVisible();
   await expect(count(list)).toHaveText('5');
   await list.getByLabel('Letter').selectOption('a');
@@ -52,8 +54,11 @@ test('coin flips change the search path, and a letter is searched for and insert
   await page.keyboard.press('End');
   await expect(list.locator('.figure-caption')).toContainText('m is inserted');
   await list.getByRole('tab', { name: 'Bytes' }).click();
-  await list.getByRole('combobox', { name: 'Node' }).selectOption('m');
+  await list.getByRole('combobox', { name: 'Node' }).selectOption('b');
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
+  await page.getByText('Memory layout of a node').click();
+  await press(page.getByRole('button', { name: 'a sequence of 32-bit words' }), hasTouch);
+  await expect(list.getByRole('combobox', { name: 'Node' })).toHaveValue('m');
   expect(trouble).toEqual([]);
 });
 
@@ -106,8 +111,9 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
   const two = await startFigure(page, 'threads');
-  await expect(two.locator('.figure-caption')).toContainText('Nothing is written');
   await press(two.getByRole('radio', { name: 'Plain store' }), hasTouch);
+  await expect(two.locator('.threads section')).toContainText(['operations 0', 'operations 0']);
+  await press(page.getByRole('button', { name: 'the same interleaving' }), hasTouch);
   await expect(two.locator('.outcome')).toContainText('not found: d');
   await press(two.getByRole('radio', { name: 'Compare-and-swap' }), hasTouch);
   await expect(two.locator('.outcome')).toContainText('Every key is found');

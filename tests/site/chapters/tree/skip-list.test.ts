@@ -35,22 +35,14 @@ import {
 } from '../../../../src/chapters/tree/skip-list/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { decodeLink, encodeLink } from '../../../../src/kit/play/link.ts';
-import { sentencesOf } from './suggested-press.ts';
 
 const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });
 
 describe('the figure of a skip list', () => {
-  test('the suggested press builds a tower, with one step for each level', () => {
-    expect(sentencesOf(skipList)).toEqual([
-      'The insert searches for the position of m. It moves right past smaller keys, and drops a level at a larger one.',
-      'Every key joins level 0, so l now links to m, and m links to n.',
-      'The coin lands heads, so the tower grows: m is spliced into level 1, between h and n.',
-      'The coin lands heads again, so the tower grows: m is spliced into level 2, between h and r.',
-      'Tails ends the tower. m is inserted by changing 3 links, and no other key has to move in memory.',
-    ]);
+  test('rewinds an insert of every height', () => {
     for (let height = 1; height <= LEVELS; height++)
       checkRewind(skipList, history([build, { do: 'insert', key: 'z', height }]));
   });
@@ -109,14 +101,6 @@ describe('the figure of a skip list', () => {
     });
   });
 
-  test('a search follows the shortcuts, and compares the cost with a linked list', () => {
-    expect(sentencesOf(skipList, SEARCH)).toEqual([
-      'The search starts on the top level. The link to r overshoots p, so the search drops a level.',
-      'The upper levels carry the search to h and n, which skips 5 keys.',
-      'p is found in 6 comparisons, and a plain linked list needs 8. The gap grows with more keys.',
-    ]);
-  });
-
   test('the cost stated for a linked list is that of a real list without shortcuts', () => {
     for (const key of 'abmpxz') {
       const search = { do: 'search', key } as const;
@@ -137,9 +121,6 @@ describe('the figure of a skip list', () => {
         history([build, { do: 'search-large', keys }, { do: 'search', key: 'a' }]),
       );
     }
-    expect(sentencesOf(skipList, { do: 'search-large', keys: 100_000 } as ListAction).at(-1)).toBe(
-      'The skip list needs 37 comparisons. The linked list needs 75,000, or 2,027 times as many.',
-    );
   });
 
   test('rewinds inserts, a duplicate key, and different coin flips', () => {
@@ -238,12 +219,6 @@ describe('the figure of two threads', () => {
 
   test('rewinds the broken variant', () =>
     checkRewind(threads, { ...scriptOf(threads), actions: BROKEN }));
-
-  test('the poster is the swap that comes too late', () => {
-    const { entries } = run(threads, scriptOf(threads));
-    const poster = threads.poster?.(entries) ?? 0;
-    expect(entries[poster - 1]?.event).toMatchObject({ op: 'cas', succeeded: false });
-  });
 
   test('the same interleaving loses nothing with compare-and-swap, and a key with plain stores', () => {
     expect(resultOfRun(threads, threads.script).state).toMatchObject({ lost: [], retries: 1 });
