@@ -107,10 +107,12 @@ function scrollWithinFigure(part: Element | null | undefined): void {
 
 function followStep({ target, detail: player }: CustomEvent<AnyPlayer>): void {
   const figure = target as HTMLElement;
-  for (const [cue, plan] of plans) {
-    if (plan.figure !== figure.dataset['figure']) continue;
+  const own = [...plans].filter(([, plan]) => plan.figure === figure.dataset['figure']);
+  const stages = own.filter(([cue, plan]) => cue.closest('ol') && isShowing(player, plan, true));
+  for (const [cue, plan] of own) {
     const stage = cue.closest('ol > li');
-    const isCurrent = isShowing(player, plan, stage !== null);
+    // If the reader's action resembles several stages, none of them is marked.
+    const isCurrent = isShowing(player, plan, stage !== null && stages.length === 1);
     cue.setAttribute('aria-current', isCurrent ? 'step' : 'false');
     stage?.toggleAttribute(
       'data-current-stage',

@@ -23,7 +23,7 @@ export interface FigureOverrides<P> {
 // the actions, and the playback controls (transport). The styles are in src/kit/styles/figure.css
 // and opening.css. For usage, see content/docs/contribute/figures.mdx.
 import '../styles/tall.css';
-import { onMount, tick, untrack } from 'svelte';
+import { onMount, setContext, tick, untrack } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
 import { captionText } from '../play/caption.ts';
@@ -112,11 +112,13 @@ function exceedsWindow(): boolean {
   return excessPx > 0;
 }
 
-// Highlights the parts that the step names. An event or another tab may have added some.
+// Highlights the parts that the step names. An event, a tab or a `Lazy` view may have added some.
+let lazyLoads = $state(0);
+setContext('lazy-load', () => lazyLoads++);
 let hasHighlights = false;
 $effect(() => {
   const focus = player.step?.focus ?? [];
-  void [player.cursor, tab];
+  void [player.cursor, tab, lazyLoads];
   if (focus.length === 0 && !hasHighlights) return;
   hasHighlights = focus.length > 0;
   for (const element of root.querySelectorAll('[data-part], [data-focus]')) {

@@ -3,7 +3,7 @@
 // The stage keeps its height while loading.
 //
 //     <Lazy load={() => import('../draw/HexGrid.svelte')} props={{ bytes, label }} />
-import { type Component, onMount } from 'svelte';
+import { type Component, getContext, onMount } from 'svelte';
 
 interface Props {
   load: () => Promise<{ readonly default: Component<P> }>;
@@ -13,6 +13,7 @@ let { load, props }: Props = $props();
 
 let Loaded: Component<P> | undefined = $state.raw();
 let failed = $state(false);
+const onload = getContext<(() => void) | undefined>('lazy-load');
 
 onMount(fetchCode);
 
@@ -20,6 +21,7 @@ async function fetchCode(): Promise<void> {
   failed = false;
   try {
     Loaded = (await load()).default;
+    onload?.();
   } catch {
     failed = true;
   }
