@@ -42,7 +42,7 @@ function outcome(term: TermView): string {
 }
 </script>
 
-<ol class="tape" aria-label="Terms">
+<ol class="tape" class:short={shown <= 4} aria-label="Terms">
   {#each tape as term (term.term)}
     <li data-node={term.leader || undefined} data-led={term.leader ? '' : undefined}>
       <span class="number ui-small">term {term.term}</span>
@@ -115,6 +115,32 @@ li[data-led] {
     font-size: var(--text-min);
     letter-spacing: -0.02em;
     white-space: nowrap;
+  }
+}
+
+/* In the margin and in a sheet (beside.css), a short tape has one row for each term. */
+:global(:is([data-beside]:not([data-code], [data-full-screen]), [data-sheet])) .short {
+  flex-direction: column;
+  height: calc(4 * 1.5rem);
+
+  li {
+    flex: 0 0 calc(1.5rem - 2px);
+    display: flex;
+    gap: 0.35rem;
+    align-items: center;
+    min-height: 0;
+    padding: 0 0.3rem;
+    border-block-start: 0;
+    white-space: nowrap;
+  }
+
+  .who {
+    flex-wrap: nowrap;
+    gap: 1px;
+  }
+
+  .votes {
+    display: none;
   }
 }
 </style>

@@ -43,6 +43,7 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
 .ring {
   --link: var(--line);
   --server-height: 4.2em;
+  --scene-height-wide: clamp(16rem, var(--stage-room, 100rem) - 2.75rem, 21rem);
 
   max-width: 34rem;
 }

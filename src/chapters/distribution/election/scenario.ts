@@ -47,9 +47,9 @@ export const equalTimeouts = clusterScenario({
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
   script: [{ do: 'run', ticks: ms(700) }],
   opening: 'All five servers time out after 150 to 151 milliseconds. Which one becomes leader?',
-  prompt: ({ terms }) => [
-    `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
-  ],
+  /** Opens before the first timeout, so that the figure does not answer the prediction. */
+  poster: (entries) => entries.findIndex(({ timeTicks }) => timeTicks >= ms(150)),
+  prompt: () => equalTimeouts.opening,
   buttons: [
     'run',
     { do: 'pause', node: 2, forTicks: ms(400) },
@@ -59,7 +59,7 @@ export const equalTimeouts = clusterScenario({
 
 const RETURNS = 2;
 /** B is partitioned for a while and then reconnects. */
-const ABSENCE: readonly ClusterAction[] = [
+export const ABSENCE: readonly ClusterAction[] = [
   { do: 'run', ticks: ms(500) },
   { do: 'isolate', node: RETURNS, forTicks: ms(1500) },
   { do: 'heal', forTicks: ms(700) },

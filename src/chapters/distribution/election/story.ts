@@ -36,8 +36,8 @@ export function votersOf({ terms }: ClusterState, { id, term }: NodeView): numbe
 }
 
 export function narrate(passage: ClusterPassage): StepDrafts {
-  const failover = failoverSteps(passage);
-  const steps = failover ?? eventSteps(passage);
+  const stages = electionSteps(passage);
+  const steps = stages ?? eventSteps(passage);
   const trouble = troubleOf(passage.after);
   if (trouble) return [...steps, trouble];
   const { id } = leadersOf(passage.after)[0] as NodeView;
@@ -47,16 +47,18 @@ export function narrate(passage: ClusterPassage): StepDrafts {
       ? `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`
       : `${letterOf(id)} must now send heartbeats before another server times out.`;
   const result = { caption, until: passage.end, focus: partsOf([id]) };
-  return [...steps, failover ? { ...result, motionMs: HEARTBEATS_MS } : result];
+  const isFailover = stages && passage.action.do === 'crash';
+  return [...steps, isFailover ? { ...result, motionMs: HEARTBEATS_MS } : result];
 }
 
-/** Tells how a crashed leader was replaced, if that took only one candidate and one term. */
-function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
+/** Narrates the first election or a failover, if it took only one candidate and one term. */
+function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
   const crash = passage.find('node.crash');
   const [ran, rival] = passage.all('raft.role').filter(({ event }) => event.role === 'candidate');
   const won = passage.find('raft.role', ({ event }) => event.role === 'leader');
-  const wasLeader = crash?.node === leadersOf(passage.before)[0]?.id;
-  if (!crash || !wasLeader || !ran || rival || won?.node !== ran.node) return undefined;
+  const isFirst = passage.action.do === 'run' && passage.before.terms.length === 0;
+  const isFailover = crash && crash.node === leadersOf(passage.before)[0]?.id;
+  if (!(isFirst || isFailover) || !ran || rival || won?.node !== ran.node) return undefined;
   const name = letterOf(won.node);
   const focus = partsOf([won.node]);
   // Each step runs up to the first message that the next sentence describes.
@@ -66,9 +68,11 @@ function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
   const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
   return [
     {
-      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so nothing resets the other servers’ election timers.`,
+      caption: crash
+        ? `${letterOf(crash.node)} crashes and its heartbeats stop, so nothing resets the other servers’ election timers.`
+        : 'With no leader, the election timers run down. The first server to time out becomes a candidate.',
       until: firstSent('vote'),
-      focus: partsOf([crash.node]),
+      focus: partsOf([(crash ?? ran).node]),
     },
     {
       caption: `${name} has timed out first, so it starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
@@ -84,7 +88,7 @@ function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
       caption: [
         `${name} has received ${votes} of the 5 votes, a majority, so it becomes the `,
         { concept: 'leader' },
-        `, ${msText(won.timeTicks - crash.timeTicks)} after the crash.`,
+        crash ? `, ${msText(won.timeTicks - crash.timeTicks)} after the crash.` : '.',
       ],
       at: won,
       focus: [...focus, 'tally'],

@@ -83,8 +83,12 @@ const LABELS: Readonly<Record<TabId, string>> = {
   bytes: 'Bytes',
 };
 
-// svelte-ignore state_referenced_locally (where the reader begins)
-let selected: Selection | undefined = $state.raw(pick ? { kind: 'node', id: pick } : undefined);
+/** Each cue starts a root branch, which resets the selection. The reader's actions keep it. */
+const rootId = $derived(player.branches.list.findLast(({ parent }) => parent < 0)?.id);
+let selected = $derived.by((): Selection | undefined => {
+  void rootId;
+  return pick ? { kind: 'node', id: pick } : undefined;
+});
 /** The server whose files are shown: the selected server, or else the initial one. */
 const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
 
@@ -241,5 +245,22 @@ const otherTabs = $derived(
     display: flex;
     flex-direction: column-reverse;
   }
+}
+
+/* In the margin and in a sheet (beside.css), the ring shrinks to fit the window. */
+:global([data-beside]:not([data-code], [data-full-screen])) .ring-and-words {
+  --scene-height-wide: clamp(18rem, var(--stage-room) - 1rem, 21rem);
+
+  grid-template-columns: minmax(0, 1fr) 15.5rem;
+  gap: var(--space-3);
+
+  .beside {
+    display: grid;
+    gap: var(--space-2);
+  }
+}
+
+:global([data-sheet]) .ring-and-words {
+  --scene-height: clamp(14.5rem, var(--stage-room) - 10rem, 19rem);
 }
 </style>

@@ -44,7 +44,7 @@ const termOf = (player: PairPlayer, side: number) =>
 
 <Figure {player} {question} stageLabel="Side by side" {stageHeight}>
   {#snippet stage(player)}
-    <div class="ui-columns" style:--gap="var(--space-3) 3rem">
+    <div class="pair ui-columns">
       {#each SIDES as side (side)}
         {@const state = player.state.sides[side]}
         <section class="ui-stack" aria-label={names[side]}>
@@ -75,6 +75,10 @@ const termOf = (player: PairPlayer, side: number) =>
 {/snippet}
 
 <style>
+.pair {
+  --gap: var(--space-3) 3rem;
+}
+
 section {
   --link: var(--line);
   --scene-height-wide: 19rem;
@@ -86,5 +90,37 @@ section > :global(.scene) {
 
 .broken {
   min-height: 4.8rem;
+}
+
+/* In the margin and in a sheet (beside.css), two smaller rings remain side by side. */
+:global(:is([data-beside]:not([data-code], [data-full-screen]), [data-sheet])) .pair {
+  --gap: var(--space-4);
+  --column: 40%;
+
+  section {
+    --gap: var(--space-1);
+    --scene-height: clamp(13rem, var(--stage-room) - 11rem, 19rem);
+    --scene-height-wide: var(--scene-height);
+    --server-width: min(5.9em, 31cqw);
+    --server-height: 4.9em;
+  }
+
+  section > :global(.scene) {
+    --machine-text: var(--text-min);
+
+    margin: 0 4% var(--space-1);
+    font-size: var(--text-min);
+  }
+
+  /* A server has room only for its term. The crown and the question mark still show its role. */
+  @container figure (width < 32rem) {
+    section {
+      --server-height: 3.9em;
+    }
+
+    section :global(.status > span + span) {
+      display: none;
+    }
+  }
 }
 </style>

@@ -71,4 +71,9 @@ const fate = $derived(
   padding-block-start: var(--space-2);
   border-block-start: 1px solid var(--line);
 }
+
+/* A sheet (beside.css) has no room for the panel until something is selected. */
+:global([data-sheet]) .picked:has(> .ui-note) {
+  display: none;
+}
 </style>

@@ -95,6 +95,18 @@ test('a line across the ring partitions the servers on either side', async ({ pa
   await expect(ring.locator('.wall')).toHaveCount(1);
 });
 
+test('a cue shows two leaders in the ring, and clears the selection', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  await figure.locator('.server[data-node="2"]').click();
+  await expect(figure.locator('.picked .node')).toHaveText('B');
+  await page.getByRole('button', { name: 'consider themselves leader' }).click();
+  await expect(figure.locator('.picked .node')).toHaveCount(0);
+  await toTheEnd(figure);
+  await expect(figure.locator('.server[data-role="leader"]')).toHaveCount(2);
+});
+
 test('by keys alone a server is picked, crashed and restarted, and a vote is split', async ({
   page,
 }) => {

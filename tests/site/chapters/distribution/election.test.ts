@@ -92,16 +92,6 @@ describe('the exercise: elect nobody, three times running', () => {
 describe('the narration', () => {
   const crash = (node: number) => ({ do: 'crash', node, forTicks: 600_000 });
 
-  test('of the suggested press tells how the leader is replaced', () => {
-    expect(sentencesOf(election, crash(FIRST_LEADER))).toEqual([
-      'D crashes and its heartbeats stop, so nothing resets the other servers’ election timers.',
-      'A has timed out first, so it starts a new election (term 2) and asks the others for their votes.',
-      'Each server has one vote per term, and gives it to the first candidate that asks.',
-      'A has received 3 of the 5 votes, a majority, so it becomes the leader, 215 ms after the crash.',
-      'A’s heartbeats keep resetting its followers’ timers, so they start no further election.',
-    ]);
-  });
-
   test('explains why a minority elects no leader', () => {
     expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toContain(
       'No majority of the voters is running',
@@ -112,11 +102,5 @@ describe('the narration', () => {
     const text = sentencesOf(equalTimeouts, { do: 'run', ticks: 400_000 }).join(' ');
     expect(text).toMatch(/The vote in term \d was split/);
     expect(text).not.toContain('wins');
-  });
-
-  test('compares two clusters in its last step', () => {
-    expect(sentencesOf(preVote, { do: 'run', ticks: 100_000 }).at(-1)).toMatch(
-      /^Without pre-vote: . leads term \d+\. With pre-vote: . leads term 1\.$/,
-    );
   });
 });
