@@ -13,7 +13,7 @@
 export const hasMargin = matchMedia('screen and (min-width: 80rem) and (min-height: 32rem)');
 
 /** The reading line, as a fraction of the window's height. */
-const READING_LINE = 0.45;
+const READING_LINE = 0.5;
 /** A held figure stays through this much scrolling. */
 const HOLD_PX = 120;
 /** The top of an exercise has only its task, which is as narrow as the text. */
