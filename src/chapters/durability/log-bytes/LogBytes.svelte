@@ -5,6 +5,7 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 import LogStage from './LogStage.svelte';
+import ModesStage from './ModesStage.svelte';
 import RecordsStage from './RecordsStage.svelte';
 import { APPEND, flipOf, logBytes, TEXT_LENGTH_MAX } from './scenario.ts';
 import { WRITES } from './world.ts';
@@ -19,9 +20,12 @@ let value: string = $state(APPEND.value);
 
 const log = $derived((player.state.append ?? player.state).log);
 const changedAt = $derived(player.state.changedAt);
+/** Each cue starts a branch, which resets the selection. */
+const branch = $derived(player.branches.currentId);
 
 /** The index of the selected record. A change to the log selects the record that it affects. */
 let chosen = $derived.by(() => {
+  void branch;
   if (changedAt === undefined) return FIRST_SELECTED;
   return Math.max(
     untrack(() => log.records).findLastIndex(({ offset }) => offset <= changedAt),
@@ -48,7 +52,10 @@ function onsubmit(event: SubmitEvent): void {
   stageLabel="Records"
   stageHeight="20rem"
   actions="none"
-  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  tabs={[
+    { id: 'bytes', label: 'Bytes', body: bytes },
+    { id: 'modes', label: 'Modes', body: modes },
+  ]}
 >
   {#snippet stage({ state })}
     <RecordsStage {state} {selected} onselect={(index) => (chosen = index)} />
@@ -83,4 +90,5 @@ function onsubmit(event: SubmitEvent): void {
   {/snippet}
 </Figure>
 
-{#snippet bytes()}<LogStage {player} start={changedAt ?? LAST_BYTE} />{/snippet}
+{#snippet bytes()}<LogStage {player} start={changedAt ?? LAST_BYTE} isCompact />{/snippet}
+{#snippet modes()}<ModesStage {player} />{/snippet}

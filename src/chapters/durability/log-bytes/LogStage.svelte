@@ -1,6 +1,6 @@
 <script lang="ts">
-// The Bytes tab of the log figure: a hex editor for one log, above the result of recovering it.
-// It shows the default recovery mode, or all four modes on request.
+// A hex editor for one log. In the exercises, it is followed by the result of recovery in the
+// default mode, or in all four modes on request.
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../../kit/draw/hex-grid.ts';
 import type { RecoveryMode } from '../../../kit/engine.ts';
@@ -17,12 +17,14 @@ interface Props {
   player: PlayerOf<typeof logBytes>;
   /** The offset of the initially selected byte. */
   start?: number;
+  /** Omits the result of recovery, so that the editor fits beside the text. */
+  isCompact?: boolean;
 }
-let { player, start = 0 }: Props = $props();
+let { player, start = 0, isCompact = false }: Props = $props();
 
 /** The number of rows of bytes that are shown without scrolling. */
 const ROWS = 7;
-const ROWS_NARROW = 6;
+const rowsNarrow = $derived(isCompact ? 5 : 6);
 
 // svelte-ignore state_referenced_locally (where the reader begins)
 let selected = $state(start);
@@ -30,6 +32,7 @@ let chosen: RecoveryMode = $state(DEFAULT_MODE);
 let isComparing = $state(false);
 let widthPx = $state(960);
 
+const rowsMax = $derived(widthPx < 640 ? rowsNarrow : ROWS);
 const log = $derived(player.state.log);
 const recoveries = $derived(
   isComparing ? player.state.recoveries.toReversed() : [recoveryOf(player.state, DEFAULT_MODE)],
@@ -42,19 +45,26 @@ const row = $derived(rowsOf(log).find(({ offset, size }) => at >= offset && at <
 const isRecord = $derived(row?.key.startsWith('record') ?? false);
 const isWhole = $derived(player.buttons[0]?.unavailable !== undefined);
 
-/** The byte range that the current event refers to. */
+/** The byte range that the current event refers to, or else the copy that was just appended. */
 const current = $derived.by(() => {
   const event = player.entry?.event;
   if (event?.type === 'file.append') return { offset: event.offset, size: event.bytes.length };
   if (event?.type === 'wal.append' || event?.type === 'wal.replay.record') return event;
   if (event?.type === 'wal.replay.bad') return { offset: event.offset, size: 1 };
-  return undefined;
+  return rowsOf(log).find(({ key, offset }) => key === 'copy' && offset === player.state.changedAt);
+});
+
+/** The run after the last edit made here. Any other run, such as a cue's, resets the selection. */
+let edited: unknown;
+$effect(() => {
+  if (isCompact && player.run !== edited) selected = start;
 });
 
 /** Applies the action and skips to its result. The scrubber keeps the intermediate steps. */
 function change(action: LogAction): void {
   player.act(action);
   player.seek(player.length);
+  edited = player.run;
 }
 
 function write(offset: number, value: number): void {
@@ -76,8 +86,8 @@ const conceptAt = (offset: number) =>
 
 <div
   class="ui-stack stage"
-  style:--rows={ROWS}
-  style:--rows-narrow={ROWS_NARROW}
+  style:--rows={rowsMax}
+  style:--rows-narrow={rowsNarrow}
   bind:clientWidth={widthPx}
 >
   <HexGrid
@@ -86,24 +96,26 @@ const conceptAt = (offset: number) =>
     {conceptAt}
     {current}
     label="the log"
-    rowsMax={widthPx < 640 ? ROWS_NARROW : ROWS}
+    {rowsMax}
     onwrite={write}
     bind:selected
   />
   <p class="ui-note" role="note">
     {#if field}<b class="ui-mono">{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
   </p>
-  <div class="outcome" data-part="verdicts outcome">
-    <Verdicts
-      {log}
-      {recoveries}
-      {chosen}
-      selected={at}
-      onchoose={(mode) => (chosen = mode)}
-      onselect={(offset) => (selected = offset)}
-    />
-    <Result {log} recovery={recoveryOf(player.state, chosen)} />
-  </div>
+  {#if !isCompact}
+    <div class="outcome" data-part="verdicts outcome">
+      <Verdicts
+        {log}
+        {recoveries}
+        {chosen}
+        selected={at}
+        onchoose={(mode) => (chosen = mode)}
+        onselect={(offset) => (selected = offset)}
+      />
+      <Result {log} recovery={recoveryOf(player.state, chosen)} />
+    </div>
+  {/if}
   <div class="ui-row full-rows" role="group" aria-label="Changes to the file">
     <button
       class="action"
@@ -126,9 +138,11 @@ const conceptAt = (offset: number) =>
     <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}>
       Restore all bytes
     </button>
-    <button class="action" type="button" aria-pressed={isComparing} onclick={compare}>
-      Compare four recovery modes
-    </button>
+    {#if !isCompact}
+      <button class="action" type="button" aria-pressed={isComparing} onclick={compare}>
+        Compare four recovery modes
+      </button>
+    {/if}
   </div>
 </div>
 
@@ -146,6 +160,13 @@ const conceptAt = (offset: number) =>
   grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
   gap: var(--space-4);
   min-height: 17.5rem;
+}
+
+/* In the margin, a row has eight bytes, which leaves room for the field list beside them. */
+@container hex (600px <= width < 640px) {
+  .stage :global(.hex .body[data-fields]) {
+    grid-template-columns: 42ch minmax(0, 1fr);
+  }
 }
 
 @container figure (width < 40rem) {

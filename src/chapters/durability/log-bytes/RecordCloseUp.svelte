@@ -44,7 +44,7 @@ const hexOf = (bytes: FieldView['bytes']) =>
 
 <div class="close-up ui-stack" role="group" aria-label="Record {number} in detail">
   <div class="record ui-columns">
-    <div class="ui-equal">
+    <div class="ui-equal" data-part="frame">
       {#each fields.slice(0, FRAME_NAMES.length) as one}{@render field(one)}{/each}
     </div>
     <div class="cells" data-part="payload">
@@ -73,7 +73,8 @@ const hexOf = (bytes: FieldView['bytes']) =>
 
 <style>
 .close-up {
-  padding: var(--space-2);
+  gap: 2px;
+  padding: 2px var(--space-2);
   border: 1px solid var(--line-strong);
 }
 

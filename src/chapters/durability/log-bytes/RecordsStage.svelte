@@ -198,6 +198,10 @@ button {
 }
 
 @container figure (width < 40rem) {
+  .tape {
+    grid-template-rows: 4.75rem;
+  }
+
   button {
     font-size: var(--text-min);
   }

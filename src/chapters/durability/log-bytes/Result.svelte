@@ -32,13 +32,13 @@ const verb = $derived(recovery.phase === 'refused' ? 'refuses' : 'recovers');
 
 <style>
 .result {
-  min-height: 9rem;
+  min-height: var(--result-height, 9rem);
   font-size: var(--text-label);
 }
 
 dl {
   display: grid;
   grid-template-columns: auto 1fr;
-  gap: var(--space-2) var(--space-3);
+  gap: 2px var(--space-3);
 }
 </style>

@@ -12,11 +12,12 @@ interface Props {
   recoveries: readonly RecoveryState[];
   chosen: RecoveryMode;
   /** Offset of the selected byte. */
-  selected: number;
+  selected?: number;
   onchoose: (mode: RecoveryMode) => void;
-  onselect: (offset: number) => void;
+  /** Makes the rows selectable. */
+  onselect?: (offset: number) => void;
 }
-let { log, recoveries, chosen, selected, onchoose, onselect }: Props = $props();
+let { log, recoveries, chosen, selected = -1, onchoose, onselect }: Props = $props();
 
 let head: HTMLElement | undefined = $state();
 let body: HTMLElement | undefined = $state();
@@ -48,18 +49,19 @@ const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
   </thead>
   <tbody bind:this={body}>
     {#each rows as row, index (row.key)}
+      {@const label = index === 0 || row.key === 'copy' ? row.label : `${index} ${row.label}`}
       <tr aria-current={holdsSelected(row) ? 'step' : undefined}>
-        <th scope="row" class="ui-mono">
-          <button
-            class="ui-pressable ui-break"
-            type="button"
-            tabindex={index === tabStop ? 0 : -1}
-            onkeydown={(event) => rove(event, body, 'column')}
-            onclick={() => onselect(row.offset)}
-          >
-            {index === 0 || row.key === 'copy' ? '' : index}
-            {row.label}
-          </button>
+        <th scope="row" class="ui-mono ui-break">
+          {#if onselect}
+            <button
+              class="ui-pressable ui-break"
+              type="button"
+              tabindex={index === tabStop ? 0 : -1}
+              onkeydown={(event) => rove(event, body, 'column')}
+              onclick={() => onselect(row.offset)}
+            >
+              {label}
+            </button>{:else}{label}{/if}
         </th>
         {#each recoveries as recovery (recovery.mode)}
           {@const fate = fateOf(recovery, log, row)}
@@ -95,6 +97,10 @@ table {
 th {
   padding: 0;
   font-weight: 400;
+}
+
+td {
+  padding-block: 2px;
 }
 
 thead td {
@@ -133,7 +139,7 @@ tfoot span {
 }
 
 @container figure (width < 40rem) {
-  :is(td, button, .concept) {
+  :is(td, th:not(:has(button)), button, .concept) {
     padding-inline: 2px;
     font-size: var(--text-min);
   }

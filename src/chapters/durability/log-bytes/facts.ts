@@ -1,4 +1,4 @@
-// Numbers and tables for the log bytes page, taken from the engine and from the figure's log.
+// Numbers, tables and cue actions for the log bytes page, taken from the engine and from the figure's log.
 
 import {
   BatchHeader,
@@ -12,10 +12,11 @@ import {
 } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { WrittenRecord } from './projection.ts';
-import { logBytes, SCRIPT } from './scenario.ts';
+import { flipOf, logBytes, SCRIPT } from './scenario.ts';
 
 const log = resultOfRun(logBytes, SCRIPT).state.log;
 const first = log.records[0] as WrittenRecord;
+const second = log.records[1] as WrittenRecord;
 const last = log.records.at(-1) as WrittenRecord;
 
 /** The layout tables that the page prints. */
@@ -45,6 +46,22 @@ export const LENGTH_BYTES = spaced(
 );
 
 export const MODES = Object.entries(RECOVERY_MODES);
+
+/** Returns the action that flips a bit of a record. Records count from 1. */
+export const flip = (record: number) => flipOf({ log }, record - 1);
+
+export const COPY_SECOND = { do: 'copy', offset: second.offset, size: second.size } as const;
+export const TEAR_LAST = { do: 'truncate', size: last.offset + FRAME_BYTES + 4 } as const;
+export const DROP_LAST = { do: 'truncate', size: last.offset } as const;
+
+/** Returns a cue that shows what skip-corrupt recovers after a bit of a record flips. */
+export function skipping(record: number) {
+  const given = [...SCRIPT, flip(record)];
+  const index = resultOfRun(logBytes, given).entries.findLastIndex(
+    ({ event }) => event.type === 'log.outcome' && event.case === 'skip-corrupt',
+  );
+  return { of: logBytes, tab: 'modes', given, at: index + 1 };
+}
 
 /** Formats the varint encoding of a number: `ac 02`. */
 export function varintText(value: number): string {

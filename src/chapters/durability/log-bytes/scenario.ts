@@ -6,7 +6,7 @@ import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { keptWrites, writeText } from './outcome.ts';
+import { entriesText, keptWrites, writeText } from './outcome.ts';
 import {
   EMPTY_LOG,
   type LogBytesState,
@@ -67,11 +67,11 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
       sentence`Write ${write + 1} is ${code(writeText(WRITES[write]!))}, with sync ${code(sync)}.`,
     'log.change': (change, { state }) => describeChange(change, state.log),
     'log.open': (event) => sentence`The engine opens a store on this log with ${code(event.case)}.`,
-    'log.outcome'({ case: mode, error }, { state }) {
+    'log.outcome'({ case: mode, entries, error }, { state }) {
       const kept = keptWrites(recoveryOf(state, mode), state.log);
       const result = error
         ? 'refuses to open'
-        : `opens with ${kept} of ${state.log.records.length} writes`;
+        : `opens with ${kept} of ${state.log.records.length} writes, and holds ${entriesText(entries)}`;
       return sentence`With ${code(mode)}, the store ${result}.`;
     },
   },

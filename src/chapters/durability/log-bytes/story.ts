@@ -133,6 +133,8 @@ function resultOf(recovery: RecoveryState, log: LogState): string {
       ? `A later record shows that record ${number} was durable, so the store refuses to open rather than lose it or return wrong data.`
       : 'A power cut cannot explain this damage, so the store refuses to open.';
   if (first === undefined) return `Every record in the file matches its checksum, so ${opens}`;
+  if (first.offset >= log.written.length)
+    return `The copy is invalid at this offset, so recovery discards it as a torn tail: ${opens}`;
   const part = number > 0 ? `record ${number}` : 'that part';
   return `No later record shows that ${part} was durable, so it counts as a torn tail: ${opens}`;
 }

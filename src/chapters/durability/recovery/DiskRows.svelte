@@ -68,9 +68,24 @@ table {
   table-layout: fixed;
 }
 
+/* The rows shrink so that eight files fit beside the text. */
+tr {
+  --row: clamp(1.5rem, (var(--stage-room, 100rem) - 11rem) / 8, 2.375rem);
+  height: var(--row);
+}
+
+tr > *,
+.ui-cell {
+  padding-block: 0;
+}
+
+.ui-cell {
+  min-width: 1.5rem;
+  min-height: calc(var(--row) * 0.8);
+}
+
 th {
   width: 6.75rem;
-  height: 2.375rem;
   padding-inline: var(--space-1) 0;
   font-weight: 400;
 }

@@ -21,6 +21,7 @@ let { label, pairs }: Props = $props();
 
 <style>
 p {
+  row-gap: 0;
   align-content: start;
   min-height: 3.25rem;
 }

@@ -170,6 +170,16 @@ b {
 }
 
 @container figure (width < 48rem) {
+  .ui-cell span {
+    font: var(--text-min) / 1.2 var(--font-ui);
+  }
+
+  .verdict {
+    min-height: 2lh;
+  }
+}
+
+@container figure (width < 40rem) {
   .stage {
     --write: 2.75rem;
   }
@@ -181,10 +191,6 @@ b {
   .brackets,
   .verdict {
     font-size: var(--text-min);
-  }
-
-  .verdict {
-    min-height: 2lh;
   }
 }
 </style>

@@ -12,12 +12,12 @@ import { RECOVERY_PHASES, type RecoveryPhase } from './projection.ts';
 let { player }: { player: CrashPlayer } = $props();
 
 const PHASE_LABELS: Record<RecoveryPhase, string> = {
-  list: 'list the files',
+  list: 'list files',
   superblocks: 'superblocks',
   manifest: 'manifest',
   tables: 'tables',
-  replay: 'replay logs',
-  sync: 'sync files',
+  replay: 'replay',
+  sync: 'sync',
   open: 'open',
 };
 
@@ -48,34 +48,32 @@ const outcomes = $derived(now.outcomes.slice(1));
       </li>
     {/each}
   </ol>
-  <div class="ui-columns" style:--column="22rem">
+  <div class="media">
     <DiskRows rows={diskRows(now, names)} current={placeOf(event)} />
-    <div class="ui-stack">
-      <Medium kind="memory" isOff={now.store.files.power === 'off'}>
-        <Pairs
-          label="memtable"
-          pairs={now.store.memtable.map(({ key, value }) => [key, value] as const)}
-        />
-        <Pairs label="recovered data" pairs={now.scanned ?? []} />
-      </Medium>
-      <ol class="recoveries ui-note" aria-label="Recoveries so far">
-        {#each outcomes as { records, lastSequence }, index (index)}
-          <li>
-            Recovery {index + 1} replayed {plural(records, 'record')}, up to sequence number {lastSequence}.
-          </li>
-        {/each}
-        {#if now.interruptions > 0}
-          <li>Interrupted by another power cut: {plural(now.interruptions, 'time')}.</li>
-        {/if}
-      </ol>
-    </div>
+    <Medium kind="memory" isOff={now.store.files.power === 'off'}>
+      <Pairs
+        label="memtable"
+        pairs={now.store.memtable.map(({ key, value }) => [key, value] as const)}
+      />
+      {#if now.scanned}<Pairs label="recovered data" pairs={now.scanned} />{/if}
+    </Medium>
   </div>
+  <ol class="recoveries ui-note" aria-label="Recoveries so far">
+    {#each outcomes as { records }, index (index)}
+      <li>
+        Recovery {index + 1} replayed {plural(records, 'record')}.
+      </li>
+    {/each}
+    {#if now.interruptions > 0}
+      <li>Interrupted by another power cut: {plural(now.interruptions, 'time')}.</li>
+    {/if}
+  </ol>
 </div>
 
 <style>
 .steps li {
   flex: 1 0 auto;
-  padding: var(--space-1) var(--space-2);
+  padding: 2px;
   border-block-start: 3px solid var(--line);
 }
 
@@ -90,7 +88,26 @@ const outcomes = $derived(now.outcomes.slice(1));
   color: var(--ink);
 }
 
+.media {
+  display: grid;
+  grid-template-columns: minmax(15rem, 1fr) minmax(0, 1fr);
+  gap: var(--space-2);
+}
+
+.media :global(.medium > p) {
+  flex-wrap: wrap;
+}
+
+@container figure (width < 22rem) {
+  .media {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+
 .recoveries {
-  min-height: 2.75rem;
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: var(--space-2);
+  min-height: 2lh;
 }
 </style>

@@ -1,10 +1,12 @@
-// Numbers and link targets for the recovery page, computed at build time by running the scenarios.
+// Numbers and cue actions for the recovery page, computed at build time by running the scenarios.
 
-import { run, scriptOf } from '../../../kit/play/history.ts';
-import type { LsmEvent } from '../../../kit/worlds/lsm/world.ts';
+import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import type { LsmAction, LsmEvent } from '../../../kit/worlds/lsm/world.ts';
 import { flushCrash } from './flush-scenario.ts';
-import { crashAnywhere, recoverySteps } from './scenario.ts';
-import type { CrashAction } from './world.ts';
+import { restartAt } from './outcome.ts';
+import { crashAnywhere } from './scenario.ts';
+import { type CrashAction, type DiskChoice, HONEST_DISK } from './world.ts';
 
 const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 
@@ -15,57 +17,50 @@ export const WRITES = entries.filter(({ event }) => event.type === 'client.write
 /** The number of crash points that the long tier tries. A unit test keeps it current. */
 export const CRASH_POINTS = '10,000';
 
-const flushEvents = run(flushCrash, scriptOf(flushCrash)).entries.map(({ event }) => event);
+/** The cursor just after write 6 is acknowledged without a sync. */
+const SIXTH_WRITE = crashAnywhere.poster?.(entries) ?? 0;
 
-/** Returns the cursor just after the flush figure's last event of this type on this kind of file. */
-function after(type: string, extension = ''): number {
-  const isOnFile = (event: LsmEvent) => !('file' in event) || event.file.endsWith(extension);
-  return flushEvents.findLastIndex((event) => event.type === type && isOnFile(event)) + 1;
+/** Returns a cue that cuts the power at `cursor` on the given disk, and plays the recovery. */
+export function crashWith(change: Partial<DiskChoice>, cursor = SIXTH_WRITE) {
+  const disk = { do: 'disk', ...HONEST_DISK, ...change } as const;
+  const actions = crashAnywhere.script.with(0, disk);
+  const whole = run(crashAnywhere, { ...scriptOf(crashAnywhere), actions });
+  const given = actionsAt(whole, cursor, { do: 'cut' } as CrashAction);
+  return { of: crashAnywhere, given, play: restartAt(cursor, disk) };
 }
 
-/** The cursor at each step of the flush, in order. */
-export const FLUSH = {
-  tableWritten: after('file.append', '.sst'),
-  tableSynced: after('directory.durable'),
-  editAppended: after('file.append', '.man'),
-  editDurable: after('manifest.edit'),
-  logDeleted: after('file.delete', '.wal'),
-} as const;
+/** The cursor at which write 6 is in the log, but has not been acknowledged. */
+export const SIXTH_LOGGED = SIXTH_WRITE - 2;
 
-/** A write that is acknowledged as written and then lost by a disk that keeps no unsynced data. */
-export const ACKNOWLEDGED_WRITTEN = {
-  actions: [
-    { do: 'disk', keeps: 'nothing', roll: 0, lies: false },
-    ...crashAnywhere.script.slice(1),
-  ] as readonly CrashAction[],
-  cursor: crashAnywhere.poster?.(entries) ?? 0,
-};
-
-/** A write that is logged but not yet acknowledged, on a disk that keeps all unsynced data. */
-export const UNACKNOWLEDGED = {
-  actions: [
-    { do: 'disk', keeps: 'everything', roll: 0, lies: false },
-    ...crashAnywhere.script.slice(1),
-  ] as readonly CrashAction[],
-  cursor: ACKNOWLEDGED_WRITTEN.cursor - 2,
-};
-
-/** The complete script on a lying disk. */
-export const LIED_TO: readonly CrashAction[] = [
-  { do: 'disk', keeps: 'nothing', roll: 0, lies: true },
-  ...crashAnywhere.script.slice(1),
-];
+export const RESTART: CrashAction = { do: 'restart', survive: 'torn' };
 
 /** One more write after a torn tail, and a third recovery. */
-export const WRITE_AFTER_TORN_TAIL: readonly CrashAction[] = [
-  ...recoverySteps.script,
+export const WRITE_AND_CRASH: readonly CrashAction[] = [
   { do: 'write', operations: [['flo', '60']], sync: 'full' },
   { do: 'cut' },
   { do: 'restart', survive: 'nothing' },
 ];
 
-/** Returns the cursor just after power is last restored in a `recoverySteps` history. */
-export function lastRestart(actions: readonly CrashAction[]): number {
-  const lived = run(recoverySteps, { ...scriptOf(recoverySteps), actions });
-  return lived.entries.findLastIndex(({ event }) => event.type === 'power.restored') + 1;
+const flush = run(flushCrash, scriptOf(flushCrash));
+const flushEvents = flush.entries.slice(flush.spans.at(-1)?.first).map(({ event }) => event);
+
+/** Returns a flush that is cut after its last event of this type and kind of file, and a restart. */
+function cutAfter(type: string, extension = ''): LsmAction[] {
+  const isOnFile = (event: LsmEvent) => !('file' in event) || event.file.endsWith(extension);
+  const after = flushEvents.findLastIndex((event) => event.type === type && isOnFile(event)) + 1;
+  return [{ do: 'flush' }, { do: 'cut', after }, { do: 'restart' }];
 }
+
+export const CUT_AFTER = {
+  tableWritten: cutAfter('file.append', '.sst'),
+  tableSynced: cutAfter('directory.durable'),
+  editAppended: cutAfter('file.append', '.man'),
+  editDurable: cutAfter('manifest.edit'),
+  logDeleted: cutAfter('file.delete', '.wal'),
+} as const;
+
+/** The run that answers the prediction. */
+export const IGNORED_LOG_LINK = linkToRun(flushCrash.id, {
+  ...flush.history,
+  actions: [...flushCrash.script.slice(0, -1), ...CUT_AFTER.editDurable],
+});

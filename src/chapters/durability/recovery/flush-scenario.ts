@@ -12,6 +12,12 @@ export const flushCrash: LsmScenario = {
     { do: 'flush' },
   ],
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.request'),
+  narrate(passage) {
+    const steps = storageLab.narrate(passage);
+    if (passage.action.do !== 'flush' || passage.after.manifest.isSynced) return steps;
+    const caption = 'The store appends an edit to the manifest, but has not synced it yet.';
+    return [...steps, { caption, focus: 'manifest' }];
+  },
   prompt:
     'Three writes are in memory and in the log. Start the flush, and cut the power at any of its steps.',
 };

@@ -103,8 +103,12 @@ function buttons({ store }: CrashState): ActionButton<CrashAction>[] {
   const off = store.files.power === 'off' ? 'The machine has no power.' : undefined;
   const running = off ? undefined : 'The machine is running.';
   return [
-    { action: write('full', [READERS_KEY, String((count + 1) * 10)]), unavailable: cannotWrite },
-    { action: { do: 'flush' }, unavailable: cannotWrite },
+    {
+      action: write('full', [READERS_KEY, String((count + 1) * 10)]),
+      label: 'Write',
+      unavailable: cannotWrite,
+    },
+    { action: { do: 'flush' }, label: 'Flush', unavailable: cannotWrite },
     { action: { do: 'cut' }, kind: 'fault', unavailable: off },
     { action: { do: 'restart', survive: 'torn' }, unavailable: running },
     { action: { do: 'restart', survive: 'everything' }, unavailable: running },

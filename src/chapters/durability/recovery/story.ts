@@ -45,23 +45,36 @@ export function narrateFiles(passage: CrashPassage): StepDrafts {
   const records = passage.all('wal.replay.record');
   const bad = passage.all('wal.replay.bad').at(-1);
   const isLast = bad && records.every(({ index }) => index < bad.index);
+  const ends = passage.all('wal.replay.end').map(({ event }) => event);
+  const isTorn = ends.at(-1)?.verdict === 'torn tail';
+  const closed = ends.find(({ verdict }) => verdict === 'ended by decree');
+  const opened = passage.find('store.open.end');
   return [
     loaded && {
       caption: `Recovery reads the manifest, which lists ${plural(loaded.event.tables.length, 'table')} and the first log to replay.`,
-      at: loaded,
+      at: loaded.index,
       focus: 'man',
     },
     records.length > 0 && {
-      caption: `It replays ${plural(records.length, 'valid record')} from the log into memory.`,
-      until: records.at(-1),
+      caption: `Recovery replays ${plural(records.length, 'valid record')} from the log into memory.`,
+      until: passage.all('memtable.insert').at(-1) ?? records.at(-1),
       focus: ['wal', 'memory'],
     },
     isLast && {
-      caption: `Replay stops at byte ${bad.event.offset}, where the record is invalid.`,
+      caption: `Replay stops at byte ${bad.event.offset}, where the record is invalid.${isTorn ? ' No later record shows that it was durable, so it is a torn tail.' : ''}`,
       at: bad,
       focus: 'wal',
     },
-    { caption: resultOf(passage), focus: 'memory' },
+    closed &&
+      opened && {
+        caption: `The torn tail is still in log ${closed.log}. Recovery has ignored it, because the next log’s header records where log ${closed.log} ended.`,
+        at: opened,
+        focus: 'wal',
+      },
+    {
+      caption: [...(opened ? ['Recovery syncs the files. '] : []), ...resultOf(passage)],
+      focus: 'memory',
+    },
   ];
 }
 
@@ -78,9 +91,13 @@ function resultOf(passage: CrashPassage): Caption {
     const why = before.disk.lies ? ', because the disk lied about its syncs' : '';
     return sentence`The guarantee is broken: recovery lost ${plural(promised - survived, 'write')} that had been acknowledged as ${DURABLE}${why}.`;
   }
+  const last = livingWrites(before).at(-1);
+  if (survived === asked && last?.stage === 'cut short')
+    return [
+      `The store opens with every write, even write ${last.id + 1}, which it had not acknowledged.`,
+    ];
   if (survived === asked)
     return [`The store opens with every write: ${survived} of ${asked} reached the disk in time.`];
-  const last = livingWrites(before).at(-1);
   const rest = last && asked - survived === 1 ? `write ${last.id + 1}` : 'the rest';
   return sentence`The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged ${rest} as ${DURABLE}.`;
 }

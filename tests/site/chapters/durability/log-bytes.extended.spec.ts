@@ -67,11 +67,10 @@ test('flipping a bit with the pointer changes the verdict at once, and every byt
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
-  const log = await startFigure(page, 'log-bytes');
-  await log.getByRole('tab', { name: 'Bytes' }).click();
+  const log = await startFigure(page, 'log-bytes-exercise');
   await expect(usual(log)).toContainText('opens intact');
 
-  // The reader finds the value of the last record selected.
+  await press(log.getByRole('button', { name: '5 put ray = 42' }), hasTouch);
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
   await expect(usual(log)).toContainText('opens torn tail');
 
@@ -97,7 +96,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await log.getByRole('tab', { name: 'Bytes' }).click();
   await log.getByRole('listbox', { name: 'Bytes of the log' }).focus();
   await page.keyboard.type('ff');
-  await expect(usual(log)).toContainText('opens torn tail');
+  await expect(log.getByRole('group', { name: 'Byte 244' })).toBeVisible();
   await expect(log.locator('.figure-caption')).toContainText('opens with 4 of 5 writes');
 
   await page.keyboard.press('ArrowUp');
@@ -105,6 +104,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.type('00');
+  await log.getByRole('tab', { name: 'Modes' }).click();
   await expect(usual(log)).not.toContainText('intact');
 
   // Back through the steps of recovery, without leaving the keys.
@@ -133,6 +133,26 @@ test('a share link shows the same damage in a fresh profile', async ({ page, bro
   expect(await stateOf(there)).toBe(state);
   await expect(there.getByRole('button', { pressed: true, name: /^Record/ })).toContainText('ray');
   await fresh.close();
+});
+
+test('a cue resets the selected record, byte and mode', async ({ page }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const cue = (name: string) => page.locator('.cue', { hasText: name });
+  const selected = log.locator('.figure-stage').getByRole('button', { pressed: true });
+  await log.getByRole('button', { name: /^Record 4/ }).click();
+  await cue('the original log').click();
+  await expect(selected).toHaveAccessibleName(/^Record 2/);
+
+  await log.getByRole('tab', { name: 'Bytes' }).click();
+  await log.getByRole('listbox', { name: 'Bytes of the log' }).press('ArrowUp');
+  await cue('Copy record 2').click();
+  await expect(log.getByRole('group', { name: 'Byte 245' })).toBeVisible();
+
+  await cue('damage record 3').click();
+  await log.getByRole('button', { name: 'absolute' }).click();
+  await cue('damage record 3').click();
+  await expect(selected).toHaveText('skip-corrupt');
 });
 
 test('a prediction is answered by the figure', async ({ page, hasTouch }) => {

@@ -9,7 +9,6 @@ import {
   LOADS,
   loadUnder,
 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
-import { flipOf, logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { crash, rerun } from '../../../../src/chapters/durability/recovery/commands.ts';
 import { crashAnywhere } from '../../../../src/chapters/durability/recovery/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
@@ -62,16 +61,6 @@ test('durability/acknowledged-writes: the sync mode explains why an acknowledged
   ]);
 });
 
-test('durability/log-bytes: a flipped bit fails a checksum', () => {
-  const player = new Player(logBytes);
-  player.act(flipOf(player.state, 1));
-  expect(sentences(player)).toEqual([
-    'One bit of record 2 flips on disk, which turns 7 into 6.',
-    'Recovery computes the checksum of record 2, and it doesn’t match the stored one.',
-    'A later record shows that record 2 was durable, so the store refuses to open rather than lose it or return wrong data.',
-  ]);
-});
-
 test('durability/group-commit: group commit keeps the wait short as the load grows', () => {
   const player = new Player(groupCommit);
   player.actInstead(loadUnder({}, {}));
@@ -88,20 +77,12 @@ test('durability/group-commit: group commit keeps the wait short as the load gro
   );
 });
 
-test('durability/recovery: recovery keeps a prefix unless the disk lies, and the cut can be undone', () => {
+test('durability/recovery: a cut can be repeated on a lying disk, and undone', () => {
   const player = new Player(crashAnywhere);
   const { cursor, run } = player;
   crash(player);
-  expect(sentences(player)).toEqual([
-    'The power fails. Of 6 writes, the store had acknowledged 5 as durable.',
-    'The store restarts with nothing in memory, so recovery reads the disk.',
-    'Recovery restores the writes in order, until the log ends or breaks off.',
-    'The store opens with the first 5 of 6 writes, and no gap. It had not acknowledged write 6 as durable.',
-  ]);
   crash(player, { lies: true });
-  expect(sentences(player).at(-1)).toBe(
-    'The guarantee is broken: recovery lost 5 writes that had been acknowledged as durable, because the disk lied about its syncs.',
-  );
+  expect(sentences(player).at(-1)).toContain('the disk lied');
   rerun(player, { lies: false });
   expect([player.cursor, player.run.hash]).toEqual([cursor, run.hash]);
 });

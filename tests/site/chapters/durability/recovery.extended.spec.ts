@@ -97,13 +97,14 @@ test('an interrupted recovery gives the same result when retried', {
   await expect(steps.getByText('Recovery 2 replayed 2 records')).toBeVisible();
 });
 
-test('the prediction leads to the moment between the edit and the deletion', async ({ page }) => {
+test('the prediction shows the recovery that ignores the old log', async ({ page }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'recovery/edit-then-cut');
   const verdict = await predict(prediction, 'It ignores the log.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  const crash = await startFigure(page, 'crash-anywhere');
-  await expect(crash.locator('[data-kind="table"]')).toContainText('read from a table');
+  await expect(page.locator('[data-figure="flush-crash"] .figure-caption')).toContainText(
+    'ignores the leftover log 2',
+  );
 });
 
 test('the exercise: the starter code fails and the solution passes', async ({ page }) => {
