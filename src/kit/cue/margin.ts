@@ -95,8 +95,9 @@ function currentMention(): HTMLElement | undefined {
 
 function wouldCoverExercise({ offsetHeight }: HTMLElement): boolean {
   const headerPx = document.querySelector('header')?.offsetHeight ?? 0;
-  return all('.exercise').some((exercise) => {
+  return all('.exercise, .figure:not(.figure-slot *)').some((exercise) => {
     const { top, bottom } = exercise.getBoundingClientRect();
-    return top + TASK_PX < headerPx + offsetHeight && bottom > headerPx;
+    const taskPx = exercise.matches('.exercise') ? TASK_PX : 0;
+    return top + taskPx < headerPx + offsetHeight && bottom > headerPx;
   });
 }

@@ -55,7 +55,8 @@ function renamed(branch: Branch<AnyAction>, { scenario }: AnyPlayer): Branch<Any
 export function isShowing(player: AnyPlayer, plan: CuePlan, isStage: boolean): boolean {
   const { step, cursor, scenario } = player;
   const { actions } = player.run.history;
-  if (player.isEdited || plan.isName) return false;
+  const isUntouched = player.isPrompting && !cued.has(player.run.history);
+  if (player.isEdited || plan.isName || isUntouched) return false;
   if (plan.steps.length === 0)
     return cursor === plan.cursor && isSame(actions, plan.history.actions);
   return plan.steps.some(({ action, index, count }) => {
