@@ -45,13 +45,14 @@ function commit({ currentTarget: button }: { currentTarget: HTMLElement }): void
     return;
   }
   onsee?.();
+  if (!see) return;
   // A page that has cues shows the answer itself (src/kit/cue/page.ts).
   const request = new CustomEvent('prediction-see', {
     bubbles: true,
     cancelable: true,
     detail: see,
   });
-  if (!see || !button.dispatchEvent(request)) return;
+  if (!button.dispatchEvent(request)) return;
   if (typeof see === 'string') followLink(see);
   else void showMoment(see.figure, see.cursor);
 }
