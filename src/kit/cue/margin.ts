@@ -3,7 +3,7 @@
 // 1. A figure's place in the text and each cue are *mentions* of a figure. The margin shows the last
 //    mention above the reading line in the current section, or else the first one below it.
 // 2. A figure that follows a prediction waits until the reader has passed that prediction.
-// 3. The margin is empty in a section without a mention nearby, and beside an exercise, which needs
+// 3. The margin is empty in a section without a mention nearby, and beside an exercise that needs
 //    the page's whole width.
 // 4. A figure that the reader uses or calls stays until they scroll on.
 //
@@ -51,8 +51,27 @@ export function followReader(): void {
     content.addEventListener(type, holdTarget);
   for (const type of ['scroll', 'resize']) addEventListener(type, update, { passive: true });
   content.addEventListener('toggle', update, true);
+  keepPlace();
   update();
   content.dataset['follows'] = '';
+}
+
+/** Keeps the reader at the same paragraph when a resize moves the figures into or out of the text. */
+function keepPlace(): void {
+  let place: { readonly block: Element; readonly top: number } | undefined;
+  let widthPx = innerWidth;
+  const remember = (): void => {
+    if (innerWidth !== widthPx) return;
+    const block = all(':scope > :is(p, ol, ul, details, .sl-heading-wrapper)').find(
+      (one) => topOf(one) > 0,
+    );
+    place = block && scrollY > 0 ? { block, top: topOf(block) } : undefined;
+  };
+  addEventListener('scroll', remember, { passive: true });
+  addEventListener('resize', () => {
+    if (place && innerWidth !== widthPx) scrollBy(0, topOf(place.block) - place.top);
+    widthPx = innerWidth;
+  });
 }
 
 function update(): void {
@@ -95,7 +114,7 @@ function currentMention(): HTMLElement | undefined {
 
 function wouldCoverExercise({ offsetHeight }: HTMLElement): boolean {
   const headerPx = document.querySelector('header')?.offsetHeight ?? 0;
-  return all('.exercise, .figure:not(.figure-slot *)').some((exercise) => {
+  return all(':is(.exercise, .figure):not(.figure-slot *)').some((exercise) => {
     const { top, bottom } = exercise.getBoundingClientRect();
     const taskPx = exercise.matches('.exercise') ? TASK_PX : 0;
     return top + taskPx < headerPx + offsetHeight && bottom > headerPx;

@@ -7,7 +7,7 @@ import type { AnyPlayer } from '../play/player.svelte.ts';
 import { startedPlayer } from '../play/started-player.ts';
 import type { CuePlan } from './cue.ts';
 import { figureNamed, followReader, hasMargin, holdInMargin } from './margin.ts';
-import { isShowing, playCue } from './play-cue.ts';
+import { isShowing, ownBranch, playCue } from './play-cue.ts';
 import { openSheet } from './sheet.ts';
 
 const plans = new Map<HTMLElement, CuePlan>();
@@ -105,6 +105,15 @@ function scrollWithinFigure(part: Element | null | undefined): void {
   view.scrollBy(0, Math.min(belowPx, inner.top - 8 - outer.top));
 }
 
+/** Lets the keyboard scroll a drawing for as long as it is taller than its room. */
+function watchOverflow(view: HTMLElement): void {
+  const observer = new ResizeObserver(() => {
+    if (view.scrollHeight > view.clientHeight) view.tabIndex = 0;
+    else view.removeAttribute('tabindex');
+  });
+  for (const box of [view, ...view.children]) observer.observe(box);
+}
+
 function followStep({ target, detail: player }: CustomEvent<AnyPlayer>): void {
   const figure = target as HTMLElement;
   const own = [...plans].filter(([, plan]) => plan.figure === figure.dataset['figure']);
@@ -120,6 +129,22 @@ function followStep({ target, detail: player }: CustomEvent<AnyPlayer>): void {
     );
   }
   scrollWithinFigure(figure.querySelector('[data-focus]'));
+  offerOwnRun(figure, player);
+}
+
+/** Shows a button beside the playback controls while a cue has set the reader's run aside. */
+function offerOwnRun(figure: HTMLElement, player: AnyPlayer): void {
+  const id = ownBranch(player);
+  const button = figure.querySelector<HTMLElement>('.own-run') ?? document.createElement('button');
+  if (id === undefined) button.remove();
+  else if (!button.isConnected) {
+    const onclick = (): void => {
+      figure.focus({ preventScroll: true });
+      player.switchTo(id);
+    };
+    Object.assign(button, { className: 'own-run', textContent: 'Return to your run', onclick });
+    figure.querySelector('.figure-controls')?.append(button);
+  }
 }
 
 function connect(cue: HTMLElement): void {
@@ -147,5 +172,11 @@ if (document.documentElement.hasAttribute('data-cues')) {
   document.addEventListener('figure-step', (event) => followStep(event as CustomEvent));
   document.addEventListener('prediction-see', (event) => showAnswer(event as CustomEvent));
   document.addEventListener('pointerdown', () => point());
+  document.querySelectorAll<HTMLElement>('.figure-slot .figure-view').forEach(watchOverflow);
+  // A figure in the margin must not contradict the verdict, but a sheet would cover the verdict.
+  document.addEventListener(
+    'prediction-answer',
+    (event) => hasMargin.matches && showAnswer(event as CustomEvent),
+  );
   followReader();
 }

@@ -7,8 +7,11 @@ import type { CuePlan } from './cue.ts';
 
 const CUE_BRANCH = 'from the text';
 
-/** The histories that cues have set. Extending one yields another, which belongs to the reader. */
-const cued = new WeakSet<object>();
+/**
+ * The histories that cues have set, each with the ID of the branch that the reader had made, if any.
+ * Extending such a history yields another, which belongs to the reader.
+ */
+const cued = new WeakMap<object, number | undefined>();
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -33,10 +36,20 @@ export async function playCue(
       history: { ...history },
       cursor,
     };
-    cued.add(branch.history);
+    const isOwn = !cued.has(player.run.history) && !isScript(player);
+    cued.set(branch.history, isOwn ? player.branches.currentId : ownBranch(player));
     player.restore({ branches: { list: [...kept, branch], currentId: id }, cursor });
     if (steps[0]) player.playSteps(steps[0], steps.length);
   });
+}
+
+/** Returns the ID of the reader's branch that the cue on display has set aside, if there is one. */
+export function ownBranch({ run }: AnyPlayer): number | undefined {
+  return cued.get(run.history);
+}
+
+function isScript({ run, scenario }: AnyPlayer): boolean {
+  return isSame(run.history.actions, scenario.script);
 }
 
 /** Names a branch that the reader has extended after its last action. */
@@ -55,7 +68,8 @@ function renamed(branch: Branch<AnyAction>, { scenario }: AnyPlayer): Branch<Any
 export function isShowing(player: AnyPlayer, plan: CuePlan, isStage: boolean): boolean {
   const { step, cursor, scenario } = player;
   const { actions } = player.run.history;
-  const isUntouched = player.isPrompting && !cued.has(player.run.history);
+  const isUntouched =
+    !cued.has(player.run.history) && isScript(player) && cursor === player.posterCursor;
   if (player.isEdited || plan.isName || isUntouched) return false;
   if (plan.steps.length === 0)
     return cursor === plan.cursor && isSame(actions, plan.history.actions);

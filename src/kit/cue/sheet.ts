@@ -9,6 +9,7 @@ import { hasMargin, pause } from './margin.ts';
 export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
   const slot = figure.closest<HTMLElement>('.figure-slot');
   if (!slot || figure.hasAttribute('data-sheet')) return;
+  const { top } = opener.getBoundingClientRect();
   const listeners = new AbortController();
   const { signal } = listeners;
   let isLeaving = false;
@@ -29,7 +30,10 @@ export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
   figure.append(button);
   const uncover = coverPage(figure);
   figure.focus({ preventScroll: true });
+  // The figure may return with another height, so the old scroll position must not be restored.
+  history.scrollRestoration = 'manual';
   history.pushState(history.state, '');
+  history.scrollRestoration = 'auto';
 
   const close = (): void => {
     listeners.abort();
@@ -38,12 +42,12 @@ export function openSheet(figure: HTMLElement, opener: HTMLElement): void {
     button.remove();
     for (const name of ['data-sheet', 'role']) figure.removeAttribute(name);
     delete slot.dataset['vacant'];
-    // The figure may have another height now, and the browser restores the old scroll position.
     requestAnimationFrame(() => {
-      const { top } = opener.getBoundingClientRect();
       slot.style.height = '';
-      scrollBy(0, opener.getBoundingClientRect().top - top);
+      const isInWindow = top < innerHeight - opener.offsetHeight; // unless the phone was rotated
+      scrollBy(0, opener.getBoundingClientRect().top - (isInWindow ? top : innerHeight / 2));
       opener.focus({ preventScroll: true });
+      history.scrollRestoration = 'auto';
     });
   };
   addEventListener('popstate', close, { signal });

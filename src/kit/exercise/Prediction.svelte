@@ -40,19 +40,18 @@ onMount(() => {
 });
 
 function commit({ currentTarget: button }: { currentTarget: HTMLElement }): void {
+  // A page that has cues shows the answer itself, and cancels the event (src/kit/cue/page.ts).
+  const announce = (type: string) =>
+    see &&
+    button.dispatchEvent(new CustomEvent(type, { bubbles: true, cancelable: true, detail: see }));
   if (!committed) {
-    if (picked) progress.answer(id, picked);
+    if (!picked) return;
+    progress.answer(id, picked);
+    announce('prediction-answer');
     return;
   }
   onsee?.();
-  if (!see) return;
-  // A page that has cues shows the answer itself (src/kit/cue/page.ts).
-  const request = new CustomEvent('prediction-see', {
-    bubbles: true,
-    cancelable: true,
-    detail: see,
-  });
-  if (!button.dispatchEvent(request)) return;
+  if (!see || !announce('prediction-see')) return;
   if (typeof see === 'string') followLink(see);
   else void showMoment(see.figure, see.cursor);
 }

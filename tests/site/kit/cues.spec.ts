@@ -3,13 +3,7 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { faultsOfCues, PAGES_WITH_CUES } from '../../support/browser/cues.ts';
-import {
-  captionOf,
-  moment,
-  openTools,
-  startFigure,
-  toTheEnd,
-} from '../../support/browser/figure.ts';
+import { captionOf, moment, startFigure, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
 
 const LAPTOP = { width: 1280, height: 650 };
@@ -81,8 +75,8 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     await expect(page.locator('[data-current-stage]')).toContainText('Freeze.');
     await figure.getByRole('button', { name: 'Step forward' }).click();
     await expect(page.locator('[data-current-stage]')).toContainText('Flush.');
-    await openTools(figure);
-    await figure.getByRole('button', { name: /^Delete eel at/ }).click();
+    await cue(page, 'Switch.').click();
+    await figure.getByRole('button', { name: 'Return to your run' }).click();
     expect(await moment(figure)).toEqual(own);
   });
 
@@ -109,9 +103,32 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
       .locator('.predict')
       .first()
       .evaluate((one) => one.scrollIntoView({ block: 'center' }));
-    await expect(page.locator('[data-beside]')).toHaveCount(0);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await expect(later.locator('[data-beside]')).toHaveCount(0);
     await later.evaluate((slot) => slot.scrollIntoView());
     await expect(later.locator('[data-beside]')).toBeInViewport({ ratio: 1 });
+  });
+
+  test('shows the answer to a prediction with its verdict', async ({ page }) => {
+    await page.goto('durability/log-bytes/');
+    const prediction = page.locator('.predict').first();
+    await prediction.locator('.choice').first().click();
+    await prediction.getByRole('button', { name: 'See what happens' }).click();
+    await expect(captionOf(page.locator('[data-beside]'))).toContainText('refuses to open');
+  });
+
+  test('keeps the reader’s place through a resize, also under a sheet', async ({ page }) => {
+    await page.goto('distribution/election/');
+    const words = cue(page, 'forces a healthy leader');
+    await words.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await page.setViewportSize({ width: 1024, height: 800 });
+    await expect(page.locator('#pre-vote')).toBeInViewport();
+    await words.click();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.setViewportSize(LAPTOP);
+    await expect(words).toBeFocused();
+    await expect(words).toBeInViewport();
   });
 
   test('keeps the reader’s edited code', async ({ page }) => {

@@ -8,8 +8,11 @@ import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import { losesNothing, losesTheLastTwo, raisesTheDead, SOLUTIONS } from './checks.ts';
 import LogStage from './LogStage.svelte';
+import ModesStage from './ModesStage.svelte';
+import { rowsOf } from './outcome.ts';
 import type { LogBytesState } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';
 import type { LogAction, LogEvent } from './world.ts';
@@ -71,7 +74,11 @@ const TASKS: readonly Task[] = [
 /** One label per task. */
 let { label1, label2, label3 }: Record<`label${1 | 2 | 3}`, string> = $props();
 
-const player = new Player(logBytes);
+const player = new Player({
+  ...logBytes,
+  prompt: 'Select a byte and change it. The Modes tab shows what each recovery mode then does.',
+});
+let selected = $state(0);
 const exercises: ReturnType<typeof Exercise<Submission>>[] = [];
 
 // All three verdicts depend on the log's contents, so any change resets them.
@@ -98,13 +105,28 @@ function showSolution(name: Task['name']): void {
   {player}
   id="log-bytes-exercise"
   question="Can you damage this log to get each outcome?"
-  stageHeight="40rem"
+  stageHeight="20rem"
+  stageLabel="Bytes"
+  tabs={[{ id: 'modes', label: 'Modes', body: modes }]}
   actions="none"
 >
   {#snippet stage()}
-    <LogStage {player} start={64} />
+    <LogStage {player} start={player.state.changedAt ?? 64} bind:selected />
+  {/snippet}
+  {#snippet controls(_, tab)}
+    {@const rows = rowsOf(player.state.log)}
+    {#if tab === 'stage' && rows.length > 0}
+      <SelectField
+        label="Go to"
+        options={rows.map(({ key }) => key)}
+        value={rows.findLast(({ offset }) => offset <= selected)?.key ?? ''}
+        onchoose={(chosen) => (selected = rows.find(({ key }) => key === chosen)?.offset ?? 0)}
+      />
+    {/if}
   {/snippet}
 </Figure>
+
+{#snippet modes()}<ModesStage {player} />{/snippet}
 
 {#each TASKS as { name, id, title, task, check, hints, message }, index (id)}
   <Exercise
@@ -118,13 +140,13 @@ function showSolution(name: Task['name']): void {
     <p>{task}</p>
     {#snippet arena(judge)}
       <button class="action" type="button" onclick={() => judge(submission())}>
-        Check the log above
+        Check the log
       </button>
     {/snippet}
     {#snippet solution()}
       <p>{message}</p>
       <button class="action" type="button" onclick={() => showSolution(name)}>
-        Show it in the log above
+        Show it in the log
       </button>
     {/snippet}
   </Exercise>

@@ -90,5 +90,5 @@ function onsubmit(event: SubmitEvent): void {
   {/snippet}
 </Figure>
 
-{#snippet bytes()}<LogStage {player} start={changedAt ?? LAST_BYTE} isCompact />{/snippet}
+{#snippet bytes()}<LogStage {player} start={changedAt ?? LAST_BYTE} />{/snippet}
 {#snippet modes()}<ModesStage {player} />{/snippet}

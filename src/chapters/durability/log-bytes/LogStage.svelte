@@ -1,42 +1,29 @@
 <script lang="ts">
-// A hex editor for one log. In the exercises, it is followed by the result of recovery in the
-// default mode, or in all four modes on request.
+// A hex editor for one log.
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../../kit/draw/hex-grid.ts';
-import type { RecoveryMode } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rowsOf } from './outcome.ts';
-import { recoveryOf } from './projection.ts';
-import Result from './Result.svelte';
 import type { logBytes } from './scenario.ts';
 import { spansOf } from './spans.ts';
-import Verdicts from './Verdicts.svelte';
-import { DEFAULT_MODE, type LogAction } from './world.ts';
+import type { LogAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof logBytes>;
   /** The offset of the initially selected byte. */
   start?: number;
-  /** Omits the result of recovery, so that the editor fits beside the text. */
-  isCompact?: boolean;
+  selected?: number;
 }
-let { player, start = 0, isCompact = false }: Props = $props();
+let { player, start = 0, selected = $bindable(start) }: Props = $props();
 
 /** The number of rows of bytes that are shown without scrolling. */
 const ROWS = 7;
-const rowsNarrow = $derived(isCompact ? 5 : 6);
+const ROWS_NARROW = 5;
 
-// svelte-ignore state_referenced_locally (where the reader begins)
-let selected = $state(start);
-let chosen: RecoveryMode = $state(DEFAULT_MODE);
-let isComparing = $state(false);
 let widthPx = $state(960);
 
-const rowsMax = $derived(widthPx < 640 ? rowsNarrow : ROWS);
+const rowsMax = $derived(widthPx < 640 ? ROWS_NARROW : ROWS);
 const log = $derived(player.state.log);
-const recoveries = $derived(
-  isComparing ? player.state.recoveries.toReversed() : [recoveryOf(player.state, DEFAULT_MODE)],
-);
 const spans = $derived(spansOf(log));
 const leaves = $derived(leavesOf(spans));
 const at = $derived(Math.min(selected, Math.max(log.bytes.length - 1, 0)));
@@ -57,7 +44,7 @@ const current = $derived.by(() => {
 /** The run after the last edit made here. Any other run, such as a cue's, resets the selection. */
 let edited: unknown;
 $effect(() => {
-  if (isCompact && player.run !== edited) selected = start;
+  if (player.run !== edited) selected = start;
 });
 
 /** Applies the action and skips to its result. The scrubber keeps the intermediate steps. */
@@ -71,11 +58,6 @@ function write(offset: number, value: number): void {
   change({ do: 'set', offset, value });
 }
 
-function compare(): void {
-  isComparing = !isComparing;
-  chosen = DEFAULT_MODE;
-}
-
 function copyRecord(): void {
   if (row) change({ do: 'copy', offset: row.offset, size: row.size });
 }
@@ -87,7 +69,7 @@ const conceptAt = (offset: number) =>
 <div
   class="ui-stack stage"
   style:--rows={rowsMax}
-  style:--rows-narrow={rowsNarrow}
+  style:--rows-narrow={ROWS_NARROW}
   bind:clientWidth={widthPx}
 >
   <HexGrid
@@ -103,19 +85,6 @@ const conceptAt = (offset: number) =>
   <p class="ui-note" role="note">
     {#if field}<b class="ui-mono">{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
   </p>
-  {#if !isCompact}
-    <div class="outcome" data-part="verdicts outcome">
-      <Verdicts
-        {log}
-        {recoveries}
-        {chosen}
-        selected={at}
-        onchoose={(mode) => (chosen = mode)}
-        onselect={(offset) => (selected = offset)}
-      />
-      <Result {log} recovery={recoveryOf(player.state, chosen)} />
-    </div>
-  {/if}
   <div class="ui-row full-rows" role="group" aria-label="Changes to the file">
     <button
       class="action"
@@ -138,11 +107,6 @@ const conceptAt = (offset: number) =>
     <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}>
       Restore all bytes
     </button>
-    {#if !isCompact}
-      <button class="action" type="button" aria-pressed={isComparing} onclick={compare}>
-        Compare four recovery modes
-      </button>
-    {/if}
   </div>
 </div>
 
@@ -153,13 +117,6 @@ const conceptAt = (offset: number) =>
    */
 .stage :global(.hex) {
   min-height: calc(var(--rows) * 28px + 60px);
-}
-
-.outcome {
-  display: grid;
-  grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
-  gap: var(--space-4);
-  min-height: 17.5rem;
 }
 
 /* In the margin, a row has eight bytes, which leaves room for the field list beside them. */
@@ -180,11 +137,6 @@ const conceptAt = (offset: number) =>
   /* Override the wide layout's height, which applies until a script measures the screen. */
   .stage :global(.hex .grid) {
     max-height: calc(var(--rows-narrow) * 28px) !important;
-  }
-  .outcome {
-    grid-template-columns: minmax(0, 1fr);
-    align-content: start;
-    min-height: 22rem;
   }
 }
 </style>

@@ -1,33 +1,25 @@
 <script lang="ts">
 // A table of recovery outcomes, with a row per part of the log and a column per mode. Selecting a
-// column shows the recovered data, and selecting a row selects its bytes. The columns form one tab
-// tabStop and the rows another; arrow keys move within each.
+// column shows the recovered data. The columns form one tab stop, in which the arrow keys move.
 import { rove } from '../../../kit/draw/roving.ts';
 import type { RecoveryMode } from '../../../kit/engine.ts';
-import { FATE_CONCEPTS, fateOf, type Row, rowsOf, verdictText } from './outcome.ts';
+import { FATE_CONCEPTS, fateOf, rowsOf, verdictText } from './outcome.ts';
 import type { LogState, RecoveryState } from './projection.ts';
 
 interface Props {
   log: LogState;
   recoveries: readonly RecoveryState[];
   chosen: RecoveryMode;
-  /** Offset of the selected byte. */
-  selected?: number;
   onchoose: (mode: RecoveryMode) => void;
-  /** Makes the rows selectable. */
-  onselect?: (offset: number) => void;
 }
-let { log, recoveries, chosen, selected = -1, onchoose, onselect }: Props = $props();
+let { log, recoveries, chosen, onchoose }: Props = $props();
 
 let head: HTMLElement | undefined = $state();
-let body: HTMLElement | undefined = $state();
 
 const rows = $derived(rowsOf(log));
-const holdsSelected = ({ offset, size }: Row) => selected >= offset && selected < offset + size;
-const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
 </script>
 
-<table class="ui-table" data-alone={recoveries.length === 1 ? '' : undefined}>
+<table class="ui-table">
   <thead bind:this={head}>
     <tr>
       <td></td>
@@ -41,28 +33,17 @@ const tabStop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
             onkeydown={(event) => rove(event, head, 'row')}
             onclick={() => onchoose(recovery.mode)}
           >
-            {recoveries.length === 1 ? 'what recovery finds' : recovery.mode}
+            {recovery.mode}
           </button>
         </th>
       {/each}
     </tr>
   </thead>
-  <tbody bind:this={body}>
+  <tbody>
     {#each rows as row, index (row.key)}
       {@const label = index === 0 || row.key === 'copy' ? row.label : `${index} ${row.label}`}
-      <tr aria-current={holdsSelected(row) ? 'step' : undefined}>
-        <th scope="row" class="ui-mono ui-break">
-          {#if onselect}
-            <button
-              class="ui-pressable ui-break"
-              type="button"
-              tabindex={index === tabStop ? 0 : -1}
-              onkeydown={(event) => rove(event, body, 'column')}
-              onclick={() => onselect(row.offset)}
-            >
-              {label}
-            </button>{:else}{label}{/if}
-        </th>
+      <tr>
+        <th scope="row" class="ui-mono ui-break">{label}</th>
         {#each recoveries as recovery (recovery.mode)}
           {@const fate = fateOf(recovery, log, row)}
           {@const concept = fate && FATE_CONCEPTS[fate]}
@@ -120,10 +101,6 @@ button {
   color: var(--ink);
 }
 
-[aria-current] th {
-  box-shadow: inset 3px 0 var(--c-current);
-}
-
 tfoot td {
   height: 2.75rem;
 }
@@ -144,7 +121,7 @@ tfoot span {
     font-size: var(--text-min);
   }
 
-  table:not([data-alone]) thead td {
+  thead td {
     width: 7rem;
   }
 }

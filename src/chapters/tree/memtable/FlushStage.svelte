@@ -78,7 +78,7 @@ const at = (column: number, shelf: number) =>
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
-  style:--height="min({heightRem}rem, var(--stage-room, 100rem) - 7.25rem)"
+  style:--height="min({heightRem}rem, var(--stage-room, 100rem) + var(--extra-room, 0rem) - 7.25rem)"
   style:--columns={widthOf(0, columns.length)}
 >
   <Medium kind="memory" isOff={now.isOff} />
@@ -240,10 +240,13 @@ const at = (column: number, shelf: number) =>
 
 @container (width < 30rem) {
   .roomy .card {
-    flex-direction: column;
+    flex-flow: column nowrap;
+    font-size: clamp(var(--text-min), var(--card) / 2.3, 3.7cqw);
     align-items: center;
   }
+}
 
+@container (width < 52rem) {
   /* The shape of a tombstone identifies it where the word does not fit. */
   .dense .card[data-kind='tombstone'] span {
     display: none;

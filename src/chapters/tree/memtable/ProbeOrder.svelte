@@ -65,7 +65,11 @@ function show(): void {
       question="Which sources does a get check, and in what order?"
       stageHeight="28rem"
     >
-      {#snippet stage()}<FlushStage now={player.state} heightRem={21} />{/snippet}
+      {#snippet stage()}<FlushStage
+          now={player.state}
+          heightRem={21}
+          --extra-room="4rem"
+        />{/snippet}
     </Figure>
     <form
       class="ui-stack not-content"
@@ -101,8 +105,13 @@ function show(): void {
 </Exercise>
 
 <style>
+fieldset {
+  --gap: var(--space-1);
+}
+
 fieldset .action {
-  padding-inline: var(--space-2);
+  gap: var(--space-1);
+  padding-inline: 6px;
 }
 
 .turn {

@@ -22,7 +22,7 @@ export const deleteInTable: PredictionDeclaration = {
     {
       id: 'nothing',
       text: 'Nothing.',
-      why: 'The delete is a separate entry in a newer table. A lookup finds that entry first and stops.',
+      why: 'The delete is a separate entry in a newer table. A lookup finds that entry first and stops. The figure strikes out the hidden value, but its file is unchanged.',
     },
   ],
   answer: isTableChanged() ? 'removed' : 'nothing',

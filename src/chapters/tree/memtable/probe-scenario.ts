@@ -43,7 +43,7 @@ export const probeOrder: typeof memtable = {
   opening: 'A store is about to be filled.',
   buttons: () => [],
   poster: (entries) => entries.length,
-  prompt: 'The store is ready. Predict the lookups below, and the figure will play one.',
+  prompt: 'The store is ready. Predict the lookups, and the figure will play one.',
 };
 
 /** The reader's probe order for each key. */

@@ -79,15 +79,17 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
   const dropped = entries - rows.length;
   const old = frozen.find((row) => rows.every(({ sequence }) => sequence !== row.sequence));
   const droppedText =
-    dropped === 1 && old?.value
-      ? sentence`the old ${code(`${old.key} = ${old.value}`)}, which`
-      : `${dropped} that`;
+    dropped !== 1 || !old
+      ? `${dropped} that no reader can see`
+      : old.value
+        ? sentence`the old ${code(`${old.key} = ${old.value}`)}, which no reader can see`
+        : sentence`the tombstone for ${code(old.key)}, which no read needs`;
   const focus = `table-${table}`;
   return [
     {
       caption:
         dropped > 0
-          ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText} no reader can see.`
+          ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText}.`
           : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
       at: written,
       motionMs: 400,
@@ -143,16 +145,18 @@ function getSteps(passage: MemtablePassage): StepDrafts {
   return [
     ...misses.map((ask) => passage.stepAt(ask, partAt(ask))),
     read && {
-      caption: resultText(passage.after, read.event.key),
+      caption: resultText(passage, read.event.key),
       at: read,
       focus: partAt(asks.at(-1)),
     },
   ];
 }
 
-function resultText({ lookup }: MemtableState, key: string): Caption {
+function resultText({ action, after: { lookup } }: MemtablePassage, key: string): Caption {
   const last = lookup?.asked.at(-1);
   if (!last?.ends) return sentence`The get finds no entry, so ${code(key)} does not exist.`;
+  if (lookup?.value && 'old' in action)
+    return sentence`At the snapshot, ${code(key)} is ${lookup.value}. That version is still in ${last.place}, whatever was written later.`;
   if (lookup?.value)
     return sentence`${code(key)} is ${lookup.value}. The get stopped at its newest entry, in ${last.place}.`;
   const marker = last.answer === 'delete' ? 'tombstone' : 'range delete';

@@ -6,6 +6,7 @@ import { tablesText } from '../../events/store.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
 import { capitalize, grouped } from '../../ui/format.ts';
 import Lazy from '../../ui/Lazy.svelte';
+import { rovingStop } from '../../ui/roving-stop.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
 import {
   type Entry,
@@ -135,6 +136,7 @@ function noteOf(place: Place): readonly string[] {
         class={['file ui-pressable', place.kind]}
         class:dense={shown.size < place.entries.length}
         type="button"
+        tabindex="-1"
         data-part={partOf(place)}
         data-concept={CONCEPTS[statusOf(place)]}
         data-verdict={verdicts[partOf(place)]}
@@ -163,7 +165,7 @@ function noteOf(place: Place): readonly string[] {
 {/snippet}
 
 <div class="store" bind:this={root} bind:clientWidth={widthPx}>
-  <div class="parts" inert={selection !== undefined}>
+  <div class="parts" inert={selection !== undefined} {@attach rovingStop}>
     <ClientRow {now} />
     <Medium kind="memory" isOff={now.phase === 'off'}>
       <div class="memtables">
@@ -197,6 +199,7 @@ function noteOf(place: Place): readonly string[] {
         <button
           class="manifest ui-pressable ui-ellipsis"
           type="button"
+          tabindex="-1"
           data-part="manifest"
           data-concept={manifest.isSynced ? 'durable' : 'volatile'}
           onclick={select}

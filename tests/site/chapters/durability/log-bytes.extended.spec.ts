@@ -1,8 +1,9 @@
 // Tests the page on the log's bytes: each way to change a byte, the immediate recovery verdict,
 // share links and the exercises.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import {
+  captionOf,
   predict,
   press,
   startFigure,
@@ -13,9 +14,6 @@ import {
 import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'durability/log-bytes/';
-
-/** The table footer's verdict for the default mode. */
-const usual = (log: Locator) => log.locator('tfoot td').first();
 
 test('Enter appends the reader’s record, and damage is suggested next', { tag: '@phone' }, async ({
   page,
@@ -68,21 +66,20 @@ test('flipping a bit with the pointer changes the verdict at once, and every byt
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes-exercise');
-  await expect(usual(log)).toContainText('opens intact');
 
-  await press(log.getByRole('button', { name: '5 put ray = 42' }), hasTouch);
+  await log.getByLabel('Go to').selectOption('record 5');
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
-  await expect(usual(log)).toContainText('opens torn tail');
+  await expect(captionOf(log)).toContainText('torn tail');
 
   await press(log.getByRole('button', { name: 'Restore all bytes' }), hasTouch);
-  await expect(usual(log)).toContainText('opens intact');
+  await expect(captionOf(log)).toContainText('all 5 writes');
 
-  await press(log.getByRole('button', { name: '2 put eel = 7' }), hasTouch);
+  await log.getByLabel('Go to').selectOption('record 2');
   await press(log.getByRole('button', { name: /^Flip bit 7/ }), hasTouch);
-  await expect(usual(log)).toContainText('refuses corrupt');
+  await expect(captionOf(log)).toContainText('refuses to open');
+  await press(log.getByRole('tab', { name: 'Modes' }), hasTouch);
   await expect(log.locator('.result')).toContainText('has an invalid record at byte 102');
 
-  await press(log.getByRole('button', { name: 'Compare four recovery modes' }), hasTouch);
   await press(log.getByRole('button', { name: 'skip-corrupt' }), hasTouch);
   await expect(log.locator('.result')).toContainText('crab');
   expect(trouble).toEqual([]);
@@ -105,7 +102,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await page.keyboard.press('ArrowUp');
   await page.keyboard.type('00');
   await log.getByRole('tab', { name: 'Modes' }).click();
-  await expect(usual(log)).not.toContainText('intact');
+  await expect(captionOf(log)).not.toContainText('intact');
 
   // Back through the steps of recovery, without leaving the keys.
   const before = await stateOf(log);
@@ -172,15 +169,15 @@ test('an exercise is solved by changing two bytes', { tag: '@phone' }, async ({
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes-exercise');
   const exercise = page.locator('[data-exercise="log-bytes/loses-the-last-two"]');
-  const check = exercise.getByRole('button', { name: 'Check the log above' });
+  const check = exercise.getByRole('button', { name: 'Check the log' });
   const verdict = exercise.locator('.verdict');
 
-  await press(log.getByRole('button', { name: '4 delete eel' }), hasTouch);
+  await log.getByLabel('Go to').selectOption('record 4');
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
   await press(check, hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
 
-  await press(log.getByRole('button', { name: '5 put ray = 42' }), hasTouch);
+  await log.getByLabel('Go to').selectOption('record 5');
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
   await press(check, hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
