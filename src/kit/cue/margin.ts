@@ -1,4 +1,4 @@
-// Chooses the figure that stands beside the text in a wide window (beside.css).
+// Chooses the figure that appears next to the text in a wide window (beside.css).
 //
 // 1. A figure's place in the text and each cue are *mentions* of a figure. The margin shows the last
 //    mention above the reading line in the current section, or else the first one below it.
@@ -24,6 +24,7 @@ const all = (selector: string): HTMLElement[] => [
   ...content.querySelectorAll<HTMLElement>(selector),
 ];
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
+const headerPx = (): number => document.querySelector('header')?.offsetHeight ?? 0;
 
 let shown: HTMLElement | null = null;
 let heldAtPx: number | undefined;
@@ -104,6 +105,11 @@ function currentMention(): HTMLElement | undefined {
     if (details) return details.open && top > 0 && top < innerHeight;
     return top >= startPx && top < endPx;
   });
+  // In a tall window, the reader may still be in a short section above the reading line.
+  if (mentions.length === 0)
+    return all('.cue:not(details *)').findLast(
+      (cue) => topOf(cue) > headerPx() && topOf(cue) <= linePx,
+    );
   const passed = mentions.findLast((mention) => topOf(mention) <= linePx);
   const [next] = mentions;
   if (passed || !next?.matches('.figure-slot')) return passed ?? next;
@@ -113,10 +119,9 @@ function currentMention(): HTMLElement | undefined {
 }
 
 function wouldCoverExercise({ offsetHeight }: HTMLElement): boolean {
-  const headerPx = document.querySelector('header')?.offsetHeight ?? 0;
   return all(':is(.exercise, .figure):not(.figure-slot *)').some((exercise) => {
     const { top, bottom } = exercise.getBoundingClientRect();
     const taskPx = exercise.matches('.exercise') ? TASK_PX : 0;
-    return top + taskPx < headerPx + offsetHeight && bottom > headerPx;
+    return top + taskPx < headerPx() + offsetHeight && bottom > headerPx();
   });
 }

@@ -105,7 +105,9 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
       .evaluate((one) => one.scrollIntoView({ block: 'center' }));
     await page.evaluate(() => new Promise(requestAnimationFrame));
     await expect(later.locator('[data-beside]')).toHaveCount(0);
-    await later.evaluate((slot) => slot.scrollIntoView());
+    await later.evaluate((slot) =>
+      scrollBy(0, slot.getBoundingClientRect().top - innerHeight * 0.4),
+    );
     await expect(later.locator('[data-beside]')).toBeInViewport({ ratio: 1 });
   });
 
