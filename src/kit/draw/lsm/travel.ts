@@ -20,14 +20,23 @@ interface Point {
 export class Travel {
   /** The previous positions, by element and also by kind of place and sequence number. */
   #points = new Map<HTMLElement | string, Point>();
+  /** Identifies the arrangement of the tables at the previous update. */
+  #tables = '';
 
   /** Call this after every change of the drawing, even one that must not be animated. */
   update(root: HTMLElement, isAnimated: boolean): void {
     const before = this.#points;
     this.#points = new Map();
+    // Measuring hundreds of entries is slow, and those in tables rarely move.
+    const files = [...root.querySelectorAll<HTMLElement>('.table')];
+    const tables = files.map((file) => [file.offsetLeft, file.offsetTop, file.offsetWidth]).join();
+    const isSettled = tables === this.#tables;
+    this.#tables = tables;
+    const measure = (card: HTMLElement): Point =>
+      (isSettled && card.dataset['in'] === 'table' && before.get(card)) || pointOf(card, root);
     // All positions are read first, because starting an animation invalidates the styles.
     const cards = [...root.querySelectorAll<HTMLElement>('[data-in]')];
-    for (const [card, to] of cards.map((card) => [card, pointOf(card, root)] as const)) {
+    for (const [card, to] of cards.map((card) => [card, measure(card)] as const)) {
       const { in: kind = '', sequence } = card.dataset;
       this.#points.set(card, to).set(`${kind} ${sequence}`, to);
       const source = SOURCES[kind]?.map((from) => before.get(`${from} ${sequence}`)).find(Boolean);
