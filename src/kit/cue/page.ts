@@ -169,7 +169,10 @@ function connect(cue: HTMLElement): void {
 
 if (document.documentElement.hasAttribute('data-cues')) {
   for (const cue of document.querySelectorAll<HTMLElement>('.cue')) connect(cue);
-  document.addEventListener('figure-step', (event) => followStep(event as CustomEvent));
+  // The text follows after the figure has been painted, so that it never delays a press.
+  document.addEventListener('figure-step', (event) =>
+    requestAnimationFrame(() => setTimeout(followStep, 0, event)),
+  );
   document.addEventListener('prediction-see', (event) => showAnswer(event as CustomEvent));
   document.addEventListener('pointerdown', () => point());
   document.querySelectorAll<HTMLElement>('.figure-slot .figure-view').forEach(watchOverflow);

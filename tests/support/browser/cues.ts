@@ -40,6 +40,7 @@ export async function faultsOfCues(): Promise<string[]> {
     while (player.playing) player['tick'](100);
     if (plan.part) await until(() => !figure.textContent.includes('Loading this view'));
     await frame();
+    await frame(); // the text follows the figure by one frame
 
     const tab = figure.querySelector('[role="tab"][aria-selected="true"]')?.id ?? '-stage';
     check(plan.isName || tab.endsWith(`-${plan.tab ?? 'stage'}`), 'its tab is not selected');
