@@ -13,6 +13,7 @@ import { openSheet } from './sheet.ts';
 const plans = new Map<HTMLElement, CuePlan>();
 /** The last element that called a figure. An earlier call that is still waiting gives way to it. */
 let caller: HTMLElement | undefined;
+/** Outlines the parts that a figure draws while the reader points at their name. */
 let pointing: MutationObserver | undefined;
 
 /** Brings a figure into view, and returns its player unless the reader has called another since. */

@@ -46,7 +46,7 @@ for (const path of PAGES_WITH_CUES)
       await browser.resize(width, 800);
       await browser.goto(`${baseURL}${path}`);
       expect(await browser.evaluate(() => innerWidth >= 1280)).toBe(width >= 1280);
-      // Closing a sheet is a navigation, so no WebDriver script should be pending meanwhile.
+      // Closing a sheet is a navigation, so no WebDriver script should be pending during it.
       const script = `(${faultsOfCues})().catch(String).then((faults) => { self.faults = faults; })`;
       await browser.evaluate((source) => void setTimeout(source), script);
       const faults = () => browser.evaluate(() => Reflect.get(self, 'faults'));
