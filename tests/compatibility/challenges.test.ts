@@ -5,9 +5,9 @@ import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import { challengeOf, progressIdOf } from '../../src/labs/challenges/challenges.ts';
 import { challengeScenario, winOf } from '../../src/labs/challenges/scenario.ts';
-import { readFixture, releasesWith } from './fixtures.ts';
+import { readFixture, releasesWithDistinct } from './fixtures.ts';
 
-describe.each(releasesWith('challenges.json'))('release %s', (release) => {
+describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) => {
   for (const { id, progressId, link, moves, balances } of readFixture(release, 'challenges.json'))
     test(`the link to ${id} wins`, () => {
       const challenge = challengeOf(id);

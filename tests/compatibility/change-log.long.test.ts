@@ -12,7 +12,7 @@ import { commitsOf } from './write-changes.ts';
 
 const POLL = { timeout: 60_000, interval: 250 };
 
-test.for(['53801935', '752fe175', '11223b8'])(
+test.for(['e2ddbb87', '53801935', '752fe175', '11223b8'])(
   'a client of %s is logged, and its scans omit the log',
   async (release, context) => {
     const released: typeof current = await importFrom(
@@ -78,40 +78,43 @@ test('servers of 752fe175 prevent retention, and get no data once it is on', asy
   await expect.poll(healthy, POLL).toHaveLength(4);
 });
 
-test('followers of both versions continue one archive through an upgrade and a rollback', async (context) => {
-  const checkout = checkOut('53801935', context);
-  const library: typeof current = await importFrom(checkout, 'package/node.ts');
-  const [data, archive] = [join(checkout, 'data'), join(checkout, 'archive')];
-  const [released, upgraded] = [new Processes(data, checkout), new Processes(data)];
-  onTestFinished(() => released.close());
-  onTestFinished(() => upgraded.close());
-  const ports = await freePorts(3);
-  await Promise.all(ports.map((port) => released.start(port, ['--cluster', ports.join()])));
-  await using db = await library.connect(ports.join(), { timeoutMs: 50_000 });
-  await expect.poll(() => db.retainChanges().then(() => 'done'), POLL).toBe('done');
-  let after = (await db.changeLog())!.newest;
+test.for(['e2ddbb87', '53801935'])(
+  'followers of %s and this version continue one archive through an upgrade and a rollback',
+  async (release, context) => {
+    const checkout = checkOut(release, context);
+    const library: typeof current = await importFrom(checkout, 'package/node.ts');
+    const [data, archive] = [join(checkout, 'data'), join(checkout, 'archive')];
+    const [released, upgraded] = [new Processes(data, checkout), new Processes(data)];
+    onTestFinished(() => released.close());
+    onTestFinished(() => upgraded.close());
+    const ports = await freePorts(3);
+    await Promise.all(ports.map((port) => released.start(port, ['--cluster', ports.join()])));
+    await using db = await library.connect(ports.join(), { timeoutMs: 50_000 });
+    await expect.poll(() => db.retainChanges().then(() => 'done'), POLL).toBe('done');
+    let after = (await db.changeLog())!.newest;
 
-  for (const [from, to] of [
-    [released, upgraded],
-    [upgraded, released],
-  ] as const)
-    for (const port of ports) {
-      await from.kill(port);
-      await to.start(port);
-      for (const { connect, writeArchive } of [library, current]) {
-        await using client = await connect(ports.join(), { timeoutMs: 50_000 });
-        await client.add('counter', 1);
-        await writeArchive(client, archive, { follow: false });
-        const commits = await commitsOf(client.changes({ after, follow: false }));
-        expect(commits).toHaveLength(1);
-        after = commits[0]!.position;
+    for (const [from, to] of [
+      [released, upgraded],
+      [upgraded, released],
+    ] as const)
+      for (const port of ports) {
+        await from.kill(port);
+        await to.start(port);
+        for (const { connect, writeArchive } of [library, current]) {
+          await using client = await connect(ports.join(), { timeoutMs: 50_000 });
+          await client.add('counter', 1);
+          await writeArchive(client, archive, { follow: false });
+          const commits = await commitsOf(client.changes({ after, follow: false }));
+          expect(commits).toHaveLength(1);
+          after = commits[0]!.position;
+        }
       }
-    }
 
-  for (const { memoryFiles, open, restoreArchive } of [library, current]) {
-    const files = memoryFiles();
-    await restoreArchive(archive, files);
-    await using restored = await open({ files });
-    expect(await restored.getNumber('counter')).toBe(12n);
-  }
-});
+    for (const { memoryFiles, open, restoreArchive } of [library, current]) {
+      const files = memoryFiles();
+      await restoreArchive(archive, files);
+      await using restored = await open({ files });
+      expect(await restored.getNumber('counter')).toBe(12n);
+    }
+  },
+);

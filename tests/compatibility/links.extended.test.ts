@@ -9,8 +9,11 @@ import { assert, expect, test } from 'vitest';
 import { canonical } from '../../engine/trace/recorder.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
-import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
+import { openLiveLink, REPLAY_IDS } from '../../src/labs/live/run/live-link.ts';
 import { LiveRun } from '../../src/labs/live/run/live-run.ts';
+import { replaySetup } from '../../src/labs/live/run/replays.ts';
+import { clusterOfSize, SIZES } from '../../src/labs/world/scenario.ts';
+import { swarmOf } from '../../src/labs/world/swarm.ts';
 import { scenarios as chapterScenarios } from '../../src/site/scenarios.ts';
 import recorded from '../fixtures/golden/hashes/links.json';
 import { expectGolden } from '../support/golden.ts';
@@ -27,6 +30,7 @@ const REJECTED =
 const REMOVED = 'This released figure is missing. Restore it, or name it in a page’s <Replaces>.';
 
 const scenarios = await scenariosIn(process.cwd());
+for (const scenario of SIZES.map(clusterOfSize)) scenarios.set(scenario.id, scenario);
 const replacements = globSync('content/docs/**/*.mdx')
   .flatMap((page) => readFileSync(page, 'utf8').match(/<Replaces [^>]*>/g) ?? [])
   .join();
@@ -41,7 +45,7 @@ function expectSameReplay(figure: string, link: string, hash: string): void {
 }
 
 function checkLink(figure: string, link: string): void {
-  const scenario = scenarios.get(figure);
+  const scenario = scenarios.get(figure) ?? swarmOf(figure);
   assert(scenario, REMOVED);
   const json = Buffer.from(link.slice(link.indexOf('.') + 1), 'base64url').toString();
   const [, version, seed, actions, cursor] = JSON.parse(json);
@@ -76,8 +80,11 @@ const liveLinks = releasesWith('live-links.json').flatMap((release) =>
 );
 
 for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.moment])))
-  test(`the link to the live cluster ${moment.history.setup}`, () => {
-    const setup = setups.find(({ id }) => id === moment.history.setup);
+  test(`the link to the live cluster ${moment.history.setup}, seed ${moment.history.seed}`, () => {
+    const { setup: id, seed } = moment.history;
+    const setup = REPLAY_IDS.includes(id)
+      ? replaySetup(id, seed)
+      : setups.find((one) => one.id === id);
     assert(setup, REMOVED);
     expect(openLiveLink(link, setup)).toEqual(moment);
     const live = new LiveRun(setup, moment.history);

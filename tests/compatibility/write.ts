@@ -25,6 +25,7 @@ import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 import { writeChanges } from './write-changes.ts';
 import { writeCluster } from './write-cluster.ts';
 import { publicNames } from './write-interface.ts';
+import { databaseLinks, raftLinks, storageLabRun } from './write-labs.ts';
 import { writeSql } from './write-sql.ts';
 import { writeSqlVersion2 } from './write-sql-version-2.ts';
 import { writeStatistics } from './write-statistics.ts';
@@ -204,7 +205,9 @@ async function writeLinks(): Promise<void> {
     }
     links[id] = encodeLink(id, { history, cursor: 3 });
   }
-  saveJson('links.json', links);
+  const storage = await storageLabRun(checkout);
+  saveJson('links.json', { ...links, ...(await raftLinks(checkout)), storage: storage.link });
+  saveJson('saved-runs.json', storage.session);
 }
 
 /** A reader who has tried every exercise, with the code of those that are answered by code. */
@@ -251,10 +254,8 @@ async function writeLiveLinks(): Promise<void> {
     history: { setup: id, seed: 7, actions },
     atTicks: 2_000_000,
   }));
-  saveJson(
-    'live-links.json',
-    moments.map((moment) => ({ moment, link: liveLink(moment) })),
-  );
+  const links = moments.map((moment) => ({ moment, link: liveLink(moment) }));
+  saveJson('live-links.json', [...links, ...(await databaseLinks(checkout))]);
 }
 
 /** For each challenge, the link to a win and the ID under which the win is saved. */

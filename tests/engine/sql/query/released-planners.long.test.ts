@@ -24,9 +24,16 @@ function attempt(db: CountingDatabase, text: string, keysMax?: number) {
   }
 }
 
-test.for(['752fe175', '53801935'])('no query is much worse than in %s', async (commit, context) => {
-  const checkout = checkOut(commit, context, ['package.json', 'engine', 'tests/sql/query']);
-  const { connect } = await importFrom(checkout, 'tests/sql/query/connect.ts');
+/** Each release, and the directory of its query tests. */
+const RELEASES = [
+  ['752fe175', 'tests/sql/query'],
+  ['53801935', 'tests/sql/query'],
+  ['e2ddbb87', 'tests/engine/sql/query'],
+] as const;
+
+test.for(RELEASES)('no query is much worse than in %s', async ([commit, tests], context) => {
+  const checkout = checkOut(commit, context, ['package.json', 'engine', tests]);
+  const { connect } = await importFrom(checkout, tests, 'connect.ts');
   const worse: string[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     const random = new Random(seed);
