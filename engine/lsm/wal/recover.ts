@@ -31,6 +31,9 @@ import {
 } from './recovery-report.ts';
 import { isCorrupt, type RecordVisitor, replayRecords } from './replay.ts';
 
+/** The number of logs that stay open during recovery. Older ones are opened for each access. */
+const OPEN_LOGS_MAX = 32;
+
 export interface RecoveryOptions {
   readonly files: Files;
   /** Logs in the directory, in any order. */
@@ -284,15 +287,17 @@ export interface LogFile {
 interface ChainLog extends LogFile {
   /** Undefined if a later header refers to this log but the file is missing. */
   readonly reader: LogReader | undefined;
-  readonly file: File | undefined;
+  readonly file: LogHandle | undefined;
   /** The error if the file is missing or its header is invalid. */
   readonly damage: FerrisError | undefined;
   /** The end offset that a later log declares for this one, if any. */
   readonly declaredEndBytes: number | undefined;
 }
 
+type LogHandle = Pick<File, 'size' | 'read' | 'sync' | 'close'>;
+
 interface OpenLog extends LogFile {
-  readonly file: File;
+  readonly file: LogHandle;
   readonly reader: LogReader;
   readonly header: HeaderValues | FerrisError;
 }
@@ -341,7 +346,7 @@ function chainLogs(files: Files, logs: readonly LogFile[], fromLog: number): Cha
 }
 
 /** Closes the logs' files. */
-function closeLogs(logs: readonly { readonly file: File | undefined }[]): void {
+function closeLogs(logs: readonly { readonly file: LogHandle | undefined }[]): void {
   for (const log of logs) log.file?.close();
 }
 
@@ -351,7 +356,11 @@ function openLogs(files: Files, logs: readonly LogFile[], fromLog: number): Open
   wanted.sort((a, b) => b.fileNumber - a.fileNumber);
   const open: OpenLog[] = [];
   try {
-    for (const log of wanted) open.push(openLog(files, log));
+    for (const log of wanted) {
+      const { fileName } = log;
+      const file = open.length < OPEN_LOGS_MAX ? files.open(fileName) : onDemand(files, fileName);
+      open.push(openLog(file, log));
+    }
   } catch (error) {
     closeLogs(open);
     throw error;
@@ -359,8 +368,25 @@ function openLogs(files: Files, logs: readonly LogFile[], fromLog: number): Open
   return open;
 }
 
-function openLog(files: Files, log: LogFile): OpenLog {
-  const file = files.open(log.fileName);
+/** Returns a handle that keeps its file open only during a call. */
+function onDemand(files: Files, fileName: string): LogHandle {
+  const withFile = <T>(use: (file: File) => T): T => {
+    const file = files.open(fileName);
+    try {
+      return use(file);
+    } finally {
+      file.close();
+    }
+  };
+  return {
+    size: withFile((file) => file.size),
+    read: (offset, into) => withFile((file) => file.read(offset, into)),
+    sync: () => withFile((file) => file.sync()),
+    close: () => {},
+  };
+}
+
+function openLog(file: LogHandle, log: LogFile): OpenLog {
   try {
     const reader = new LogReader(file, log.fileNumber);
     return { ...log, file, reader, header: headerOf(reader, log) };
