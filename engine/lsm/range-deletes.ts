@@ -1,22 +1,26 @@
 // An index of range deletes (range tombstones) that finds the newest one covering a key.
 //
-// Range deletes can overlap arbitrarily. For lookups, they are split into disjoint pieces, and each
-// piece lists the sequence numbers of the deletes that cover it, newest first:
+// Range deletes can overlap arbitrarily. Their *skyline* is a sorted list of disjoint ranges, each
+// with the newest delete that covers it, so a reader of the latest state needs one binary search:
 //
-//     written                              pieces
+//     written                              skyline
 //
-//     a-------------m         seq 3        a--f   f--------m   m-----t
-//           f--------------t  seq 9        [3]    [9, 3]       [9]
+//     a-------------m         seq 3        a-----f--------------t
+//           f--------------t  seq 9           3         9
 //
-// 1. Pieces are disjoint, sorted and non-empty. Adjacent pieces with the same sequence numbers are
-//    merged.
-// 2. Checking a key takes one binary search. In a scan, a key usually falls in the same piece or
-//    gap as the previous key, so that position is checked first.
-// 3. A range delete hides entries with lower sequence numbers than its own.
+// A reader at sequence number 5 needs the part of delete 3 that this skyline omits. The deletes are
+// therefore the leaves of a binary tree, ordered by sequence number, and each node has the skyline
+// of its leaves. A search that finds a delete that is too new continues in the node's children.
 //
-// This is RocksDB's FragmentedRangeTombstoneList, where the pieces are called fragments.
+// 1. A range delete hides entries with lower sequence numbers than its own.
+// 2. A skyline of n deletes has fewer than 2n ranges, so the index takes O(n log n) time and space.
+// 3. A new delete starts a tree of its own, and trees of equal size are merged.
+//
+// RocksDB instead cuts the deletes into *pieces* at every bound, and lists all deletes that cover
+// each piece. That takes quadratic space when a log is repeatedly trimmed from a fixed start.
 
-import { compareBytes } from '../base/bytes.ts';
+import { compareBytes, equalBytes } from '../base/bytes.ts';
+import { SEQUENCE_MAX } from './entry.ts';
 
 /** Deletes all versions below `sequence` of the keys from `start` to `end` (exclusive). */
 export interface RangeDelete {
@@ -25,35 +29,55 @@ export interface RangeDelete {
   readonly sequence: number;
 }
 
-/** A key range and the range deletes that cover all of it. */
-interface Piece {
-  readonly start: Uint8Array;
-  readonly end: Uint8Array;
-  /** Newest first, without duplicates. */
-  readonly sequences: readonly number[];
+/** A tree over range deletes that are consecutive in sequence order. */
+interface Tree {
+  readonly skyline: readonly RangeDelete[];
+  readonly count: number;
+  readonly oldestSequence: number;
+  /** Both are undefined in a leaf. */
+  readonly older: Tree | undefined;
+  readonly newer: Tree | undefined;
+  /** The position in `skyline` of the last search. In a scan, the next key usually has the same. */
+  position: number;
 }
-
-/** Maximum number of pieces to spread into the arguments of `splice`. */
-const SPLICE_MAX = 1024;
 
 /** A set of range deletes, searchable by key. */
 export class RangeDeletes implements Iterable<RangeDelete> {
   /** The shared empty set, which most tables use. It must not be modified. */
   static readonly EMPTY: RangeDeletes = new RangeDeletes([]);
 
-  #pieces: Piece[] = [];
-  /** The piece that the last lookup found; see `#pieceBefore`. */
-  #last = -1;
+  /** Oldest first, and so are the trees. */
+  #list: RangeDelete[] = [];
+  #trees: Tree[] = [];
+  /** The deletes that were added out of order, with which the next use rebuilds the index. */
+  #unsorted: RangeDelete[];
+  #pieces: readonly RangeDelete[] | undefined;
 
   /** @param list in any order, overlapping or not; empty ranges are skipped */
   constructor(list: Iterable<RangeDelete>) {
-    const sorted = [...list].sort((a, b) => compareBytes(a.start, b.start));
-    for (const range of sorted) this.add(range);
+    this.#unsorted = [...list].filter(({ start, end }) => compareBytes(start, end) < 0);
   }
 
-  /** Number of disjoint pieces, or 0 if nothing is deleted. */
-  get pieceCount(): number {
-    return this.#pieces.length;
+  /** The range deletes, oldest first. The parts of one delete are joined where they touch. */
+  get list(): readonly RangeDelete[] {
+    if (this.#unsorted.length > 0) this.#rebuild();
+    return this.#list;
+  }
+
+  /** Adds a range delete without copying its keys. An empty range is ignored. */
+  add({ start, end, sequence }: RangeDelete): void {
+    if (compareBytes(start, end) >= 0) return;
+    const range = { start, end, sequence };
+    this.#pieces = undefined;
+    if (sequence <= (this.#list.at(-1)?.sequence ?? 0)) {
+      this.#unsorted.push(range);
+      return;
+    }
+    this.#list.push(range);
+    let tree = treeOf([range]);
+    while (this.#trees.at(-1)?.count === tree.count)
+      tree = parentOf(this.#trees.pop() as Tree, tree);
+    this.#trees.push(tree);
   }
 
   /**
@@ -61,11 +85,22 @@ export class RangeDeletes implements Iterable<RangeDelete> {
    * `key`. Returns 0 if there is none.
    */
   covering(key: Uint8Array, sequence: number): number {
-    if (this.#pieces.length === 0) return 0;
-    const at = this.#pieceBefore(key);
-    if (at < 0) return 0;
-    const { end, sequences } = this.#pieces[at] as Piece;
-    return compareBytes(key, end) < 0 ? highestUpTo(sequences, sequence) : 0;
+    return this.list.length === 0 ? 0 : (this.find(key, sequence)?.sequence ?? 0);
+  }
+
+  /** Like `covering`, but returns the range delete, or a part of it that contains `key`. */
+  find(key: Uint8Array, sequence: number): RangeDelete | undefined {
+    if (this.#unsorted.length > 0) this.#rebuild();
+    for (let i = this.#trees.length - 1; i >= 0; i--) {
+      const range = search(this.#trees[i], key, sequence);
+      if (range !== undefined) return range;
+    }
+    return undefined;
+  }
+
+  /** Number of disjoint pieces, or 0 if nothing is deleted. */
+  get pieceCount(): number {
+    return this.#cut().length;
   }
 
   /**
@@ -74,67 +109,45 @@ export class RangeDeletes implements Iterable<RangeDelete> {
   covered(key: Uint8Array, sequence: number): RangeDelete | undefined {
     const covering = this.covering(key, sequence);
     if (covering === 0) return undefined;
-    const { start, end } = this.#pieces[this.#pieceBefore(key)] as Piece;
-    return { start, end, sequence: covering };
+    const pieces = this.#cut();
+    return { ...(pieces[positionOf(pieces, key, 0) - 1] as RangeDelete), sequence: covering };
   }
 
-  /** Adds a range delete without copying its keys. An empty range is ignored. */
-  add({ start, end, sequence }: RangeDelete): void {
-    if (compareBytes(start, end) >= 0) return;
-    const pieces = this.#pieces;
-    let from = this.#pieceBefore(start);
-    if (from < 0 || compareBytes((pieces[from] as Piece).end, start) <= 0) from++;
-    const cut: Piece[] = [];
-    let to = from;
-    let at = start;
-    for (; to < pieces.length && compareBytes((pieces[to] as Piece).start, end) < 0; to++) {
-      at = overlay(cut, pieces[to] as Piece, at, end, sequence);
-    }
-    push(cut, at, end, [sequence]);
-    this.#replace(from, to, cut);
-  }
-
-  /** Yields one range per piece and sequence number, by start ascending, then newest first. */
+  /**
+   * Yields one range per piece and sequence number, by start ascending, then newest first. Their
+   * number can be quadratic in the length of `list`.
+   */
   *[Symbol.iterator](): Generator<RangeDelete, void, void> {
-    for (const { start, end, sequences } of this.#pieces) {
-      for (const sequence of sequences) yield { start, end, sequence };
+    for (const { start, end, sequence: newest } of this.#cut()) {
+      for (let sequence = newest; sequence > 0; sequence = this.covering(start, sequence - 1))
+        yield { start, end, sequence };
     }
   }
 
-  /** Replaces the pieces `[from, to)` with `cut`, merging equal neighbors. */
-  #replace(from: number, to: number, cut: readonly Piece[]): void {
-    const pieces = this.#pieces;
-    const first = Math.max(0, from - 1);
-    const end = Math.min(pieces.length, to + 1);
-    const joined: Piece[] = [];
-    for (let i = first; i < from; i++) join(joined, pieces[i] as Piece);
-    for (const piece of cut) join(joined, piece);
-    for (let i = to; i < end; i++) join(joined, pieces[i] as Piece);
-    this.#last = -1;
-    if (joined.length <= SPLICE_MAX) pieces.splice(first, end - first, ...joined);
-    else this.#pieces = pieces.slice(0, first).concat(joined, pieces.slice(end));
+  #rebuild(): void {
+    this.#list = joinParts([...this.#list, ...this.#unsorted]);
+    this.#trees = [treeOf(this.#list)];
+    this.#unsorted = [];
   }
 
-  /** Returns the index of the last piece that starts at or before `key`, or -1. */
-  #pieceBefore(key: Uint8Array): number {
-    if (this.#isBetween(key, this.#last)) return this.#last;
-    let low = 0;
-    let high = this.#pieces.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (compareBytes((this.#pieces[middle] as Piece).start, key) <= 0) low = middle + 1;
-      else high = middle;
-    }
-    this.#last = low - 1;
-    return this.#last;
+  /** Returns the pieces in order, each with the sequence number of its newest delete. */
+  #cut(): readonly RangeDelete[] {
+    this.#pieces ??= this.list
+      .flatMap(({ start, end }) => [start, end])
+      .sort((a, b) => compareBytes(a, b))
+      .map((start, i, bounds) => ({
+        start,
+        end: bounds[i + 1] ?? start,
+        sequence: this.covering(start, SEQUENCE_MAX),
+      }))
+      .filter(({ start, end, sequence }) => sequence > 0 && !equalBytes(start, end));
+    return this.#pieces;
   }
+}
 
-  /** True when `at` is the last piece that starts at or before `key`. */
-  #isBetween(key: Uint8Array, at: number): boolean {
-    const pieces = this.#pieces;
-    if (at >= 0 && compareBytes((pieces[at] as Piece).start, key) > 0) return false;
-    return at + 1 >= pieces.length || compareBytes(key, (pieces[at + 1] as Piece).start) < 0;
-  }
+/** Returns the skyline of one or more range deletes, which must be ordered oldest first. */
+export function skylineOf(list: readonly RangeDelete[]): readonly RangeDelete[] {
+  return treeOf(list).skyline;
 }
 
 /**
@@ -155,63 +168,85 @@ export function clip(
   return clipped;
 }
 
-/**
- * Overlays the remainder `[at, end)` of a new range on an old piece that starts before `end`.
- * Returns the start of what then remains of the new range.
- */
-function overlay(
-  into: Piece[],
-  old: Piece,
-  at: Uint8Array,
-  end: Uint8Array,
+/** Sorts the ranges by sequence number, and joins those of one delete that overlap or touch. */
+function joinParts(ranges: RangeDelete[]): RangeDelete[] {
+  ranges.sort((a, b) => a.sequence - b.sequence || compareBytes(a.start, b.start));
+  const joined: RangeDelete[] = [];
+  for (const range of ranges) {
+    const last = joined.at(-1);
+    if (last?.sequence !== range.sequence || compareBytes(last.end, range.start) < 0)
+      joined.push(range);
+    else if (compareBytes(last.end, range.end) < 0)
+      joined[joined.length - 1] = { ...last, end: range.end };
+  }
+  return joined;
+}
+
+function treeOf(list: readonly RangeDelete[], from = 0, to = list.length): Tree {
+  const middle = (from + to) >>> 1;
+  if (middle > from) return parentOf(treeOf(list, from, middle), treeOf(list, middle, to));
+  const range = list[from] as RangeDelete;
+  return {
+    skyline: [range],
+    count: 1,
+    oldestSequence: range.sequence,
+    older: undefined,
+    newer: undefined,
+    position: 0,
+  };
+}
+
+function parentOf(older: Tree, newer: Tree): Tree {
+  const skyline = overlay(older.skyline, newer.skyline);
+  const count = older.count + newer.count;
+  return { skyline, count, oldestSequence: older.oldestSequence, older, newer, position: 0 };
+}
+
+/** Merges two skylines. The older one remains only in the gaps of the newer one. */
+function overlay(older: readonly RangeDelete[], newer: readonly RangeDelete[]): RangeDelete[] {
+  const merged: RangeDelete[] = [];
+  let at = 0;
+  let under = older[0];
+  for (const over of newer) {
+    while (under !== undefined && compareBytes(under.start, over.end) < 0) {
+      if (compareBytes(under.end, over.start) <= 0) merged.push(under);
+      else if (compareBytes(under.start, over.start) < 0)
+        merged.push({ ...under, end: over.start });
+      under = compareBytes(over.end, under.end) < 0 ? { ...under, start: over.end } : older[++at];
+    }
+    merged.push(over);
+  }
+  return under === undefined ? merged : merged.concat(under, older.slice(at + 1));
+}
+
+function search(
+  tree: Tree | undefined,
+  key: Uint8Array,
   sequence: number,
-): Uint8Array {
-  const begin = compareBytes(old.start, at) < 0 ? at : old.start;
-  const stop = compareBytes(old.end, end) < 0 ? old.end : end;
-  push(into, old.start, at, old.sequences);
-  push(into, at, old.start, [sequence]);
-  push(into, begin, stop, including(old.sequences, sequence));
-  push(into, end, old.end, old.sequences);
-  return stop;
+): RangeDelete | undefined {
+  if (tree === undefined || tree.oldestSequence > sequence) return undefined;
+  tree.position = positionOf(tree.skyline, key, tree.position);
+  if (tree.position === 0) return undefined;
+  const range = tree.skyline[tree.position - 1] as RangeDelete;
+  if (compareBytes(range.end, key) <= 0) return undefined;
+  if (range.sequence <= sequence) return range;
+  return search(tree.newer, key, sequence) ?? search(tree.older, key, sequence);
 }
 
-/** Appends a piece unless it is empty. */
-function push(into: Piece[], start: Uint8Array, end: Uint8Array, sequences: readonly number[]) {
-  if (compareBytes(start, end) < 0) into.push({ start, end, sequences });
-}
-
-/** Appends a piece, or extends the last one if they are adjacent and have the same sequences. */
-function join(into: Piece[], piece: Piece): void {
-  const last = into.at(-1);
-  if (last === undefined || compareBytes(last.end, piece.start) !== 0) into.push(piece);
-  else if (!sameNumbers(last.sequences, piece.sequences)) into.push(piece);
-  else into[into.length - 1] = { ...last, end: piece.end };
-}
-
-function sameNumbers(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((value, i) => value === b[i]);
-}
-
-/** Returns the descending list with `sequence` inserted, unless it is already present. */
-function including(sequences: readonly number[], sequence: number): readonly number[] {
-  const at = indexUpTo(sequences, sequence);
-  if (sequences[at] === sequence) return sequences;
-  return [...sequences.slice(0, at), sequence, ...sequences.slice(at)];
-}
-
-function highestUpTo(sequences: readonly number[], sequence: number): number {
-  return sequences[indexUpTo(sequences, sequence)] ?? 0;
-}
-
-/** Returns the index of the first number at or below `sequence` in a descending list. */
-function indexUpTo(sequences: readonly number[], sequence: number): number {
+/** Returns the number of sorted ranges that start at or before `key`. It tries `guess` first. */
+function positionOf(ranges: readonly RangeDelete[], key: Uint8Array, guess: number): number {
   let low = 0;
-  let high = sequences.length;
-  if (high > 0 && (sequences[0] as number) <= sequence) return 0;
+  let high = ranges.length;
+  if (guess > low && !startsAfter(ranges, guess - 1, key)) low = guess;
+  if (guess < high && startsAfter(ranges, guess, key)) high = guess;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((sequences[middle] as number) <= sequence) high = middle;
+    if (startsAfter(ranges, middle, key)) high = middle;
     else low = middle + 1;
   }
   return low;
+}
+
+function startsAfter(ranges: readonly RangeDelete[], index: number, key: Uint8Array): boolean {
+  return compareBytes((ranges[index] as RangeDelete).start, key) > 0;
 }

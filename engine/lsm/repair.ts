@@ -164,7 +164,7 @@ class Repair {
     if (table !== undefined) {
       this.#tables.push(table);
       this.#runs.push(table.cursor({ cache: false }));
-      this.#rangeDeletes.push(...table.rangeDeletes);
+      for (const range of table.rangeDeletes) this.#rangeDeletes.push(range);
       this.#noteSequence(table.properties.largestSequence);
       this.#report.push({ name, state: 'sound', read: table.properties.entries, lost: 0 });
       return;
@@ -236,7 +236,7 @@ class Repair {
     for (cursor.seekToFirst(); cursor.valid; cursor.next()) this.#noteSequence(cursor.sequence);
     for (const { sequence } of memtable.rangeDeletes) this.#noteSequence(sequence);
     this.#runs.push(cursor);
-    this.#rangeDeletes.push(...memtable.rangeDeletes);
+    for (const range of memtable.rangeDeletes) this.#rangeDeletes.push(range);
   }
 
   /** Writes all entries as one run in the bottom level, and a manifest that lists only that run. */

@@ -75,11 +75,10 @@ export class RunSet {
   readonly levels: readonly (readonly TableRun[])[];
   /** The deepest non-empty level, or -1 if there are no tables. */
   readonly deepestLevel: number;
-  /** The tables that hold range deletes. Usually empty. */
-  readonly #deleting: readonly TableRun[];
+  /** For each run of tables that has range deletes, the tables that hold them. Usually empty. */
+  readonly deleting: readonly (readonly TableRun[])[];
   /** Newest first: each table of level 0, then each deeper level that has tables. */
   readonly #sorted: readonly SortedTables<TableRun>[];
-  #deletedBelow: RangeDeletes | undefined;
   /** Number of readers that hold this set; see `Runs.pin`. */
   pins = 0;
 
@@ -92,31 +91,17 @@ export class RunSet {
     this.frozen = frozen;
     this.levels = levels;
     this.deepestLevel = levels.findLastIndex((tables) => tables.length > 0);
-    this.#sorted = levels
+    const runs = levels
       .flatMap((tables, level) => (level === 0 ? tables.map((table) => [table]) : [tables]))
-      .filter((tables) => tables.length > 0)
-      .map((tables) => new SortedTables(tables));
-    this.#deleting = levels.flat().filter(({ record }) => record.hasRangeDeletes);
+      .filter((tables) => tables.length > 0);
+    this.#sorted = runs.map((tables) => new SortedTables(tables));
+    this.deleting = runs
+      .map((tables) => tables.filter(({ record }) => record.hasRangeDeletes))
+      .filter((tables) => tables.length > 0);
   }
 
   get tables(): readonly TableRun[] {
     return this.levels.flat();
-  }
-
-  /**
-   * The range deletes of all runs below the memtable. They cannot change, so they are indexed once
-   * per set instead of once per scan. @throws FERRIS_CORRUPTION, FERRIS_IO
-   */
-  get deletedBelow(): RangeDeletes {
-    this.#deletedBelow ??= this.#cutDeletedBelow();
-    return this.#deletedBelow;
-  }
-
-  #cutDeletedBelow(): RangeDeletes {
-    const inFrozen = this.frozen?.memtable.rangeDeletes ?? [];
-    if (inFrozen.length + this.#deleting.length === 0) return RangeDeletes.EMPTY;
-    const inTables = this.#deleting.flatMap(({ handle }) => handle.rangeDeletes);
-    return new RangeDeletes([...inFrozen, ...inTables]);
   }
 
   /**

@@ -47,13 +47,13 @@ function openRuns(set: RunSet, runs: ScannedRun[] | undefined): Cursor[] {
     if (level > 0 && tables.length > 1) {
       const cursor = new LevelCursor(tables);
       cursors.push(cursor);
-      runs?.push(new ScannedTables(tables, cursor));
+      runs?.push(scannedTables(tables, cursor));
       continue;
     }
     for (const table of tables) {
       const cursor = table.cursor();
       cursors.push(cursor);
-      runs?.push(new ScannedTables([table], cursor));
+      runs?.push(scannedTables([table], cursor));
     }
   }
   return cursors;
@@ -62,39 +62,36 @@ function openRuns(set: RunSet, runs: ScannedRun[] | undefined): Cursor[] {
 function openMemtable(run: MemtableRun, cursors: Cursor[], runs: ScannedRun[] | undefined): void {
   const cursor = run.memtable.count > 0 ? run.cursor() : undefined;
   if (cursor !== undefined) cursors.push(cursor);
-  runs?.push({ cursor, covered: (key, sequence) => run.rangeDeletes.covered(key, sequence) });
+  runs?.push({ cursor, covered: (key, sequence) => run.rangeDeletes.find(key, sequence) });
 }
 
-function rangeDeletesOf({ memtable, deletedBelow }: RunSet): ScanSource['rangeDeletes'] {
-  if (memtable.memtable.rangeDeletes.length === 0) return deletedBelow;
-  const { rangeDeletes } = memtable;
-  if (deletedBelow === RangeDeletes.EMPTY) return rangeDeletes;
+function rangeDeletesOf({ memtable, frozen, deleting }: RunSet): ScanSource['rangeDeletes'] {
+  const inMemtable = memtable.rangeDeletes;
+  const inFrozen = frozen?.rangeDeletes ?? RangeDeletes.EMPTY;
+  if (inFrozen.list.length + deleting.length === 0)
+    return inMemtable.list.length === 0 ? RangeDeletes.EMPTY : inMemtable;
   return {
-    covering: (key, sequence) =>
-      Math.max(rangeDeletes.covering(key, sequence), deletedBelow.covering(key, sequence)),
+    covering(key, sequence) {
+      let newest = inMemtable.covering(key, sequence) || inFrozen.covering(key, sequence);
+      for (const tables of deleting) newest ||= deleteIn(tables, key, sequence)?.sequence ?? 0;
+      return newest;
+    },
   };
 }
 
-/** One table, or the sorted tables of a level. */
-class ScannedTables implements ScannedRun {
-  readonly cursor: Cursor;
-  readonly #tables: readonly TableRun[];
-
-  constructor(tables: readonly TableRun[], cursor: Cursor) {
-    this.cursor = cursor;
-    this.#tables = tables;
+/** Like `RangeDeletes.find`, for sorted tables. */
+function deleteIn(tables: readonly TableRun[], key: Uint8Array, sequence: number) {
+  for (let i = firstAtOrAfter(tables, key); i < tables.length; i++) {
+    const table = tables[i] as TableRun;
+    if (compareBytes(table.smallestKey, key) > 0) return undefined;
+    const range = table.rangeDeletes.find(key, sequence);
+    if (range !== undefined) return range;
   }
+  return undefined;
+}
 
-  covered(key: Uint8Array, sequence: number): RangeDelete | undefined {
-    const tables = this.#tables;
-    for (let i = firstAtOrAfter(tables, key); i < tables.length; i++) {
-      const table = tables[i] as TableRun;
-      if (compareBytes(table.smallestKey, key) > 0) return undefined;
-      const covered = table.rangeDeletes.covered(key, sequence);
-      if (covered !== undefined) return covered;
-    }
-    return undefined;
-  }
+function scannedTables(tables: readonly TableRun[], cursor: Cursor): ScannedRun {
+  return { cursor, covered: (key, sequence) => deleteIn(tables, key, sequence) };
 }
 
 /** A run as seen by one scan. */

@@ -168,10 +168,10 @@ function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number) {
   return undefined;
 }
 
-function deletedIn({ rangeDeletes }: Run, span: KeySpan, since: number) {
-  for (const range of rangeDeletes) {
-    if (range.sequence <= since || !spansMeet(range, span)) continue;
-    return compareBytes(range.start, span.start) < 0 ? span.start : range.start;
-  }
-  return undefined;
+/** Returns the first key of the span that a range delete after `since` covers. */
+function deletedIn({ rangeDeletes: { list } }: Run, span: KeySpan, since: number) {
+  let first: Uint8Array | undefined;
+  for (const range of list.slice(list.findLastIndex(({ sequence }) => sequence <= since) + 1))
+    if (spansMeet(range, span) && isBefore(range.start, first)) first = range.start;
+  return first !== undefined && compareBytes(first, span.start) < 0 ? span.start : first;
 }

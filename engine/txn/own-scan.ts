@@ -33,7 +33,7 @@ export class OwnScan {
     this.#reverse = reverse;
     const run = writes.sorted();
     this.#cursor = run.cursor();
-    this.#hasRangeDeletes = run.rangeDeletes.pieceCount > 0;
+    this.#hasRangeDeletes = run.rangeDeletes.list.length > 0;
     if (!reverse) this.#cursor.seek(span.start, SEQUENCE_MAX);
     else if (span.end === undefined) this.#cursor.seekToLast();
     else this.#cursor.seekBefore(span.end, SEQUENCE_MAX);

@@ -67,7 +67,7 @@ export class OwnWrites {
    */
   storedLimit(limit: number): number {
     if (this.count === 0) return limit;
-    const hidesMany = this.sorted().rangeDeletes.pieceCount > 0;
+    const hidesMany = this.sorted().rangeDeletes.list.length > 0;
     return hidesMany ? Number.POSITIVE_INFINITY : limit + this.count;
   }
 
@@ -113,7 +113,7 @@ export class OwnWrites {
   mayAffect(span: KeySpan): boolean {
     if (this.count === 0) return false;
     const run = this.sorted();
-    if (run.rangeDeletes.pieceCount > 0) return true;
+    if (run.rangeDeletes.list.length > 0) return true;
     const cursor = run.cursor();
     cursor.seek(span.start, SEQUENCE_MAX);
     return cursor.valid && isBefore(cursor.key, span.end);

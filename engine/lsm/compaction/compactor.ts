@@ -20,7 +20,7 @@ import { levelsOf, type Version } from '../manifest/version.ts';
 import { MergeCursor } from '../merge.ts';
 import type { ObsoleteFiles } from '../obsolete-files.ts';
 import { type Settings, writerOptions } from '../options.ts';
-import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
+import { RangeDeletes } from '../range-deletes.ts';
 import type { Runs } from '../runs.ts';
 import type { TableInfo } from '../table/writer.ts';
 import type { TableCache } from '../table-cache.ts';
@@ -286,10 +286,9 @@ export class Compactor {
   }
 
   #rangeDeletesOf(inputs: readonly TableRecord[]): RangeDeletes {
-    const all: RangeDelete[] = [];
-    for (const record of inputs) {
-      if (record.hasRangeDeletes) all.push(...this.#parts.tables.open(record.number).rangeDeletes);
-    }
+    const all = inputs
+      .filter(({ hasRangeDeletes }) => hasRangeDeletes)
+      .flatMap(({ number }) => this.#parts.tables.open(number).rangeDeletes);
     return all.length === 0 ? RangeDeletes.EMPTY : new RangeDeletes(all);
   }
 

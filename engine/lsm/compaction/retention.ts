@@ -33,7 +33,13 @@ import {
 import { isExpired } from '../expiry.ts';
 import { type KeyBounds, overlaps } from '../levels.ts';
 import { combine, fold, type UserMerge } from '../operators.ts';
-import type { RangeDelete, RangeDeletes } from '../range-deletes.ts';
+import { type RangeDelete, type RangeDeletes, skylineOf } from '../range-deletes.ts';
+
+/**
+ * Up to this many range deletes are cut into pieces, which can be dropped separately. More are left
+ * whole, because n overlapping deletes can have n² / 2 parts.
+ */
+const CUT_DELETES_MAX = 64;
 
 /** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';
@@ -120,18 +126,18 @@ export class RetentionPolicy {
     return true;
   }
 
-  /** Yields the retained range deletes, ordered by start key. */
-  *rangeDeletes(): Generator<RangeDelete, void, void> {
-    let lastStart: Uint8Array | undefined;
-    let lastTop = Number.POSITIVE_INFINITY;
-    for (const range of this.#rules.rangeDeletes) {
-      const top = this.#rules.stripes.topOf(range.sequence);
-      const isHidden = range.start === lastStart && top === lastTop;
-      lastStart = range.start;
-      lastTop = top;
-      if (isHidden || this.#isObsolete(range)) continue;
-      yield range;
+  /** Returns the retained range deletes: for each key, the newest one in each stripe. */
+  rangeDeletes(): RangeDelete[] {
+    const { rangeDeletes, stripes } = this.#rules;
+    const { list } = rangeDeletes;
+    const parts = list.length <= CUT_DELETES_MAX ? [...rangeDeletes] : list;
+    const byStripe = new Map<number, RangeDelete[]>();
+    for (const range of parts.toSorted((a, b) => a.sequence - b.sequence)) {
+      const top = stripes.topOf(range.sequence);
+      if (!byStripe.has(top)) byStripe.set(top, []);
+      byStripe.get(top)?.push(range);
     }
+    return [...byStripe.values()].flatMap(skylineOf).filter((range) => !this.#isObsolete(range));
   }
 
   #here(): Kept {

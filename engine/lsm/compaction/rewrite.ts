@@ -54,7 +54,7 @@ export class Rewrite {
 
   constructor(options: RewriteOptions) {
     this.#options = options;
-    this.#rangeDeletes = [...options.retention.rangeDeletes()];
+    this.#rangeDeletes = options.retention.rangeDeletes();
   }
 
   /** Number of entries read and written so far. */
