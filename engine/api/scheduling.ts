@@ -3,7 +3,11 @@
 import type { Clock } from '../env/clock.ts';
 
 /** The timer functions as they were on import, before a test could install fake timers. */
-const { setImmediate: initialSetImmediate, setTimeout: initialSetTimeout } = globalThis;
+const {
+  setImmediate: initialSetImmediate,
+  setTimeout: initialSetTimeout,
+  clearTimeout: initialClearTimeout,
+} = globalThis;
 
 const waiting: (() => void)[] = [];
 let channel: MessageChannel | undefined;
@@ -48,6 +52,42 @@ export function sleep(ms: number): Promise<void> {
     setTimeout(resolve, ms);
     if (hasFakeTimers()) initialSetTimeout(resolve, ms);
   });
+}
+
+/**
+ * A timer for optional work. It keeps neither the process nor its owner alive, and fake timers that
+ * are installed after import do not see it.
+ */
+export class BackgroundTimer {
+  readonly #task: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(task: () => void) {
+    this.#task = task;
+  }
+
+  get isSet(): boolean {
+    return this.#timer !== undefined;
+  }
+
+  /** Runs the task in `ms` milliseconds, instead of at any time that was set before. */
+  set(ms: number): void {
+    this.clear();
+    const self = new WeakRef(this);
+    this.#timer = initialSetTimeout(() => self.deref()?.fire(), ms);
+    (this.#timer as { unref?(): void }).unref?.();
+  }
+
+  /** Runs the task now. */
+  fire(): void {
+    this.clear();
+    this.#task();
+  }
+
+  clear(): void {
+    initialClearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
 }
 
 function once(task: () => void): () => void {

@@ -108,6 +108,11 @@ export class Flusher {
     return this.#flushedSequence() >= upTo;
   }
 
+  /** Freezes the memtable if it can, and leaves the flush to `step`. Throws like `makeRoom`. */
+  startFlush(): void {
+    if (this.#canFreeze()) this.#freeze();
+  }
+
   /** Flushes before closing to speed up the next open. On failure, the log still has the data. */
   flushLongLog(): void {
     const { runs, health, lastSequence } = this.#parts;

@@ -35,7 +35,7 @@ import type { Change } from './manifest/manifest.ts';
 import type { Segment } from './manifest/retained-log.ts';
 import { LEVELS } from './manifest/version.ts';
 import { writerOptions } from './options.ts';
-import type { IngestParts, Store } from './store.ts';
+import type { Store, StoreParts } from './store.ts';
 import { type TableInfo, TableWriter } from './table/writer.ts';
 import { TableCache } from './table-cache.ts';
 
@@ -53,7 +53,7 @@ export type Pause = 'slice' | 'until durable';
 
 export class Ingest {
   readonly #store: Store;
-  readonly #parts: IngestParts;
+  readonly #parts: StoreParts;
   /** A private table cache, used until the store owns the tables. */
   readonly #tables: TableCache;
   readonly #ahead: number;

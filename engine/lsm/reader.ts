@@ -36,6 +36,8 @@ import { scanRuns } from './scan-runs.ts';
 import { Changes, type ChangesSince } from './snapshots.ts';
 
 export class Reader implements ChangesSince {
+  /** See `ScanView`. */
+  onSkipped: ((key: Uint8Array) => void) | undefined;
   readonly #settings: Settings;
   readonly #runs: Runs;
   readonly #obsoleteFiles: ObsoleteFiles;
@@ -83,6 +85,7 @@ export class Reader implements ChangesSince {
       merge,
       lookUp: (key: Uint8Array) =>
         new Lookup({ nowMs: () => nowMs }, this.#mergeCache).resolve(set, key, sequence),
+      onSkipped: this.onSkipped,
       onClose: () => this.#unpin(set),
     };
     const scan = new Scan(view, range);

@@ -41,6 +41,8 @@ export type { ScanRange };
 
 /** Number of consecutive hidden keys after which a scan skips ahead. */
 const HIDDEN_KEYS_MIN = 16;
+/** A report costs a few lookups, which is little compared with this many steps. */
+export const SKIPS_PER_REPORT = 256;
 
 /** The inputs of a scan: its data, sequence number and time. */
 export interface ScanView extends ScanSource {
@@ -51,6 +53,8 @@ export interface ScanView extends ScanSource {
   readonly merge: UserMerge | undefined;
   /** Looks up a key in the same view. If absent, the scan resolves every key by stepping. */
   readonly lookUp?: ((key: Uint8Array) => ResolvedKey) | undefined;
+  /** Called with one in `SKIPS_PER_REPORT` of the deleted and expired keys that the scan skips. */
+  readonly onSkipped?: ((key: Uint8Array) => void) | undefined;
   /** Called once, when the runs are no longer needed. */
   readonly onClose: () => void;
 }
@@ -102,6 +106,8 @@ export class Scan {
   #onShown = false;
   /** Number of consecutive keys hidden by range deletes. */
   #hiddenKeys = 0;
+  /** Number of keys so far that had no value. */
+  #skippedKeys = 0;
   /** Number of entries so far that were too new to be visible. */
   #newerEntries = 0;
   #failure: unknown;
@@ -249,9 +255,10 @@ export class Scan {
     else entries.next();
   }
 
-  /** Seeks to the end of a deleted range once enough consecutive keys have been hidden. */
+  /** Counts a key without a value, and seeks past a deleted range that has hidden enough keys. */
   #skipDeleted(): void {
     const { skipper, sequence } = this.#view;
+    if (++this.#skippedKeys % SKIPS_PER_REPORT === 0) this.#view.onSkipped?.(this.#key);
     if (skipper === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
     this.#hiddenKeys = 0;
     if (this.#key !== this.#copy?.bytes) this.#copyKey(this.#key);

@@ -62,9 +62,13 @@ import { BlockCache } from './table/block-cache.ts';
 import { TableCache } from './table-cache.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
 
-/** The parts of a store that an ingest uses. */
-export interface IngestParts {
+/** The parts of a store that an ingest and the maintenance use. */
+export interface StoreParts {
   readonly settings: Settings;
+  readonly health: Health;
+  readonly manifest: Manifest;
+  readonly tables: TableCache;
+  readonly reader: Reader;
   readonly runs: Runs;
   readonly obsoleteFiles: ObsoleteFiles;
   readonly flusher: Flusher;
@@ -247,11 +251,15 @@ export class Store {
     return { version, files: this.#settings.files, release: this.#reader.pin() };
   }
 
-  /** Exposes internals to ingest.ts and range-size.ts. Throws if the store is not writable. */
-  parts(): IngestParts {
+  /** Exposes internals to the rest of the engine. Throws if the store is not writable. */
+  parts(): StoreParts {
     this.assertWritable();
     return {
       settings: this.#settings,
+      health: this.#health,
+      manifest: this.#manifest,
+      tables: this.#tables,
+      reader: this.#reader,
       runs: this.#runs,
       obsoleteFiles: this.#obsoleteFiles,
       flusher: this.#flusher,

@@ -13,11 +13,12 @@
 // 3. An evicted table's blocks stay in the block cache, and its range deletes stay in memory once
 //    they have been loaded.
 // 4. A failed wake leaves no state behind, so a corrupt table is retried, and throws, on every use.
+// 5. If the process runs out of file descriptors, the limit drops to half of the awake tables.
 //
 // LevelDB's equivalent is db/table_cache.cc.
 
 import { assert } from '../base/assert.ts';
-import { FerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Files } from '../env/files.ts';
 import type { Trace } from '../trace/events.ts';
 import type { KeyCursor } from './cursor.ts';
@@ -32,6 +33,8 @@ import type { TableIndex } from './table/table-index.ts';
 
 /** Default limit on the number of awake tables. */
 const OPEN_MAX = 256;
+/** With no more awake tables than this, the cache is not why file descriptors have run out. */
+const OPEN_MIN = 32;
 
 export interface TableCacheOptions {
   readonly files: Files;
@@ -57,7 +60,7 @@ export class TableCache {
   readonly files: Files;
   readonly trace: Trace | undefined;
   readonly #blockCache: BlockCache | undefined;
-  readonly #maxOpen: number;
+  #maxOpen: number;
   readonly #handles = new Map<number, TableHandle>();
   readonly #awake = new Set<TableHandle>();
   #wakes = 0;
@@ -106,14 +109,29 @@ export class TableCache {
     return ++this.#uses;
   }
 
-  /** Evicts a table if necessary, so that one more can be loaded. */
-  makeRoom(): void {
-    if (this.#awake.size >= this.#maxOpen) this.#sleepOldest();
+  /** Calls `use`, and then evicts the tables that it woke, so that they hold no file handles. */
+  briefly<T>(use: () => T): T {
+    const before = new Set(this.#awake);
+    try {
+      return use();
+    } finally {
+      for (const handle of this.#awake) if (!before.has(handle)) this.#sleep(handle);
+    }
   }
 
-  woke(handle: TableHandle): void {
-    this.#awake.add(handle);
-    this.#wakes++;
+  /** Loads the table of `handle` with `open`, after evicting other tables if necessary. */
+  wake(handle: TableHandle, open: () => Table): Table {
+    while (this.#awake.size >= this.#maxOpen) this.#sleepOldest();
+    try {
+      const table = open();
+      this.#awake.add(handle);
+      this.#wakes++;
+      return table;
+    } catch (error) {
+      if (!lacksDescriptors(error) || this.#awake.size <= OPEN_MIN) throw error;
+      this.#maxOpen = this.#awake.size >>> 1;
+      return this.wake(handle, open);
+    }
   }
 
   #sleepOldest(): void {
@@ -121,11 +139,18 @@ export class TableCache {
     for (const handle of this.#awake) {
       if (oldest === undefined || handle.lastUse < oldest.lastUse) oldest = handle;
     }
-    if (oldest === undefined) return;
-    this.#awake.delete(oldest);
-    this.#sleeps++;
-    oldest.sleep();
+    if (oldest !== undefined) this.#sleep(oldest);
   }
+
+  #sleep(handle: TableHandle): void {
+    this.#awake.delete(handle);
+    this.#sleeps++;
+    handle.sleep();
+  }
+}
+
+function lacksDescriptors(error: unknown): boolean {
+  return isFerrisError(error) && (error.cause as { code?: string } | undefined)?.code === 'EMFILE';
 }
 
 /**
@@ -206,10 +231,8 @@ export class TableHandle implements Blocks {
       throw new FerrisError('FERRIS_CLOSED', message, { file: tableName(this.number) });
     }
     const { files, trace } = this.#cache;
-    this.#cache.makeRoom();
-    const table = Table.open(files, tableName(this.number), this.number, trace, this.#cached);
-    this.#cache.woke(this);
-    this.#table = table;
-    return table;
+    const open = () => Table.open(files, tableName(this.number), this.number, trace, this.#cached);
+    this.#table = this.#cache.wake(this, open);
+    return this.#table;
   }
 }

@@ -69,9 +69,8 @@ export class LocalAdmin implements Administration {
   }
 
   async setOptions(options: TuningOptions): Promise<Tuning> {
-    const store = this.#usable();
-    store.setOptions(options);
-    return store.options;
+    this.#driver.setOptions(options);
+    return this.#usable().options;
   }
 
   async stats(): Promise<StoreStats> {
@@ -85,6 +84,7 @@ export class LocalAdmin implements Administration {
 
   async beginImport(): Promise<ImportId> {
     const store = this.#usable();
+    await this.#driver.beforeImport();
     await relievePressure(store, this.#driver);
     const ingest = new Ingest(store);
     while (!ingest.ready) await this.#driver.pause('until durable');

@@ -87,6 +87,13 @@ export class Receipts {
     }
   }
 
+  /** Keeps the file valid (3) if a flush has started a new log without a write. */
+  followLog(): void {
+    if (this.#log === this.#store.logNumber) return;
+    if (this.#file === undefined) this.#rewrite();
+    this.#appendLog();
+  }
+
   #receiptsFor(
     payloads: readonly Uint8Array[],
     tickets: readonly (Ticket | undefined)[],

@@ -22,6 +22,8 @@
 //    confirm that the storage exists. After a removal, reads fail too.
 // 8. `transactSync` cannot wait. It commits the queue and does any overdue background work itself,
 //    and then writes as a group of one. This cuts short the wait in (6), and skips the one in (7).
+// 9. The background work includes freeing dead data; store-maintenance.ts decides when. Its slices
+//    do not keep the process alive.
 //
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
@@ -30,13 +32,14 @@ import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import type { Pause } from '../../lsm/ingest.ts';
 import { closeRanges } from '../../lsm/open-ranges.ts';
-import type { SyncMode } from '../../lsm/options.ts';
+import type { SyncMode, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
-import { isYieldDue, later, soon } from '../scheduling.ts';
+import { BackgroundTimer, isYieldDue, later, soon } from '../scheduling.ts';
 import type { Latencies } from './latencies.ts';
 import type { Receipts } from './receipts.ts';
+import { StoreMaintenance } from './store-maintenance.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
 /** With sync 'normal', the log is synced once it has been idle for this long. */
@@ -56,6 +59,11 @@ export class StoreDriver {
   readonly #store: Store;
   readonly #latencies: Latencies;
   readonly #slices: WorkSlices;
+  /** Undefined if the store was opened read-only. */
+  readonly #maintenance: StoreMaintenance | undefined;
+  /** True while the background work is only what the maintenance has started. */
+  #isWorkOptional = false;
+  readonly #optionalWorkTimer = new BackgroundTimer(() => this.#pump());
   readonly #writes: WriteQueue;
   readonly #receipts: Receipts | undefined;
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
@@ -95,6 +103,8 @@ export class StoreDriver {
     this.#slices = new WorkSlices(store, latencies);
     this.#writes = new WriteQueue(latencies);
     store.onDurable = () => this.#onDurable();
+    if (volume.files.failure === undefined)
+      this.#maintenance = new StoreMaintenance(store, () => this.#pump());
     if (this.#hasWork()) this.#firstTimer = setTimeout(() => this.#pump(), FIRST_WORK_MS);
   }
 
@@ -123,6 +133,7 @@ export class StoreDriver {
     if (this.#ended) return Promise.reject(closed());
     if (this.#isExclusive)
       warnOnce('a write through db inside transactSync is not part of the transaction; use tx');
+    this.#maintenance?.beforeWrite();
     const confirmed = this.#volume.confirm?.(sync !== 'full');
     const written = new Promise<void>((resolve, reject) => {
       this.#writes.push({
@@ -150,7 +161,9 @@ export class StoreDriver {
     if (sync === 'full' && this.#volume.kind === 'idb') throw cannotSyncNow();
     this.#isExclusive = true;
     try {
-      while (this.#hasWork() && this.#slices.isWriteHeld) this.#workSlice();
+      this.#maintenance?.beforeWrite();
+      while (this.#hasWork() && (this.#slices.isWriteHeld || this.#maintenance?.hasTasks))
+        this.#workSlice();
       this.#commitAll();
       return run();
     } finally {
@@ -191,6 +204,7 @@ export class StoreDriver {
     if (this.#volume.confirm !== undefined) await this.#volume.confirm();
     await this.maintainVolume();
     while (!this.store.flush(upTo)) await this.#untilDurable();
+    this.#maintenance?.wake();
   }
 
   async compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
@@ -204,6 +218,18 @@ export class StoreDriver {
       if (!this.#hasWork()) await this.#untilDurable();
       else await this.#afterStep();
     }
+  }
+
+  /** Changes the store's options, which can give the maintenance work to do. */
+  setOptions(options: TuningOptions): void {
+    this.store.setOptions(options);
+    this.#maintenance?.wake();
+  }
+
+  /** Resolves when the maintenance that precedes the first write or import has finished. */
+  async beforeImport(): Promise<void> {
+    this.#maintenance?.beforeWrite();
+    while (this.#isFirstWriteHeld()) await this.#afterStep();
   }
 
   /** Blocks writes during `install`. @throws FERRIS_IO if the storage was removed */
@@ -241,7 +267,10 @@ export class StoreDriver {
   /** Stops accepting writes, and resolves when the queued ones have been applied. */
   async end(): Promise<void> {
     this.#ended = true;
+    this.#maintenance?.stop();
+    while (this.#isFirstWriteHeld()) await this.#afterStep();
     while (this.#pumping || this.#installs > 0) await new Promise<void>(later);
+    this.#optionalWorkTimer.clear();
     clearTimeout(this.#idleTimer);
     clearTimeout(this.#firstTimer);
   }
@@ -259,6 +288,8 @@ export class StoreDriver {
   crash(): void {
     this.#hasCrashed = true;
     this.#ended = true;
+    this.#maintenance?.stop();
+    this.#optionalWorkTimer.clear();
     clearTimeout(this.#idleTimer);
     clearTimeout(this.#firstTimer);
     // A crashed store must not be notified of syncs that complete while the volume closes.
@@ -299,18 +330,31 @@ export class StoreDriver {
   async #step(): Promise<void> {
     if (this.#volume.upkeepDue) await this.maintainVolume();
     this.#earlyCommits = 0;
-    const holdsWrites = this.#installs > 0;
-    if (!holdsWrites && (!this.#hasWork() || !this.#slices.isWriteHeld)) this.#commitQueued();
+    if (!this.#holdsWrites() && (!this.#hasWork() || !this.#slices.isWriteHeld))
+      this.#commitQueued();
     this.#workSlice();
-    if ((this.#writes.length > 0 && !holdsWrites) || this.#hasWork())
-      later(() => void this.#step());
-    else this.#pumping = false;
+    this.#maintenance?.wake();
+    this.#pumping = false;
+    const hasWrites = this.#writes.length > 0;
+    if (!this.#hasWork()) {
+      this.#isWorkOptional = false;
+      if (hasWrites && !this.#holdsWrites()) this.#pump();
+    } else if (hasWrites || !this.#isWorkOptional) this.#pump();
+    else this.#optionalWorkTimer.set(0);
+  }
+
+  #holdsWrites(): boolean {
+    return this.#installs > 0 || this.#isFirstWriteHeld();
+  }
+
+  #isFirstWriteHeld(): boolean {
+    return !this.#hasCrashed && !this.#isChanging && this.#maintenance?.holdsWrites === true;
   }
 
   /** Commits the queued group now if nothing is due before it, or else leaves it to `#step`. */
   readonly #commitEarly = (): void => {
     if (!this.#writes.mayCommitEarly || this.#earlyCommits >= EARLY_COMMITS_MAX) return;
-    if (this.#installs > 0 || this.#volume.upkeepDue || this.#hasWork()) return;
+    if (this.#holdsWrites() || this.#volume.upkeepDue || this.#hasWork()) return;
     if (isYieldDue()) return;
     this.#earlyCommits++;
     this.#commitQueued();
@@ -396,26 +440,51 @@ export class StoreDriver {
     this.#writes.durable(this.#store.durableSequence, failure);
     if (failure?.place.removed) this.onRemoved?.(failure);
     for (const wake of this.#durabilityWaiters.splice(0)) wake();
-    if (this.#hasWork()) this.#pump();
+    if (this.#hasWork() || this.#writes.length > 0) this.#pump();
   }
 
   /** If a flush fails here, the next write that needs space retries it and gets the error. */
   #workSlice(): void {
-    if (this.#ended || this.#isChanging || !this.#store.workDue) return;
+    if (!this.#isWorkDue()) return;
     this.#isChanging = true;
+    if (this.#isMaintenanceDue()) this.#maintain();
+    else this.#runSlice();
+    this.#isChanging = false;
+  }
+
+  #maintain(): void {
+    this.#isWorkOptional ||= !this.#store.workDue;
     try {
+      this.#maintenance?.step();
+      this.#receipts?.followLog();
+      this.#workFailure = undefined; // retry work that failed earlier
+    } catch {
+      this.#maintenance?.failed(); // the call that needs the same file or space reports the error
+    }
+  }
+
+  #runSlice(): void {
+    try {
+      this.#maintenance?.deleteLeftovers();
       this.#slices.run();
       this.#workFailure = undefined;
     } catch (error) {
       this.#workFailure = error;
+      this.#maintenance?.failed();
     }
-    this.#isChanging = false;
   }
 
   #hasWork(): boolean {
-    return (
-      !this.#ended && !this.#isChanging && this.#store.workDue && this.#workFailure === undefined
-    );
+    return this.#workFailure === undefined && this.#isWorkDue();
+  }
+
+  #isWorkDue(): boolean {
+    if (this.#isChanging || (this.#ended && !this.#isFirstWriteHeld())) return false;
+    return this.#store.workDue || this.#isMaintenanceDue();
+  }
+
+  #isMaintenanceDue(): boolean {
+    return this.#installs === 0 && this.#maintenance?.due === true;
   }
 
   #syncWhenIdle(): void {

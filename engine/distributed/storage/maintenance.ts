@@ -1,5 +1,6 @@
 // Runs a store's flushes, compactions and space reclamation in slices, between messages.
 
+import { Housekeeper } from '../../lsm/compaction/housekeeper.ts';
 import { Reclaimer } from '../../lsm/compaction/reclaimer.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Supervision } from './view.ts';
@@ -15,6 +16,7 @@ const IDLE_FLUSH_FILL = 1 / 32;
 export class Maintenance {
   readonly #store: Store;
   readonly #reclaimer: Reclaimer;
+  readonly #housekeeper: Housekeeper | undefined;
   readonly #report: Supervision['report'];
   readonly #windowTicks: number;
   #sliceAtTicks = Number.POSITIVE_INFINITY;
@@ -22,9 +24,11 @@ export class Maintenance {
   /** The store's last sequence number when the reclaimer last paused. */
   #pausedAtSequence = 0;
 
-  constructor(store: Store, report: Supervision['report'], windowTicks: number) {
+  /** @param isBasic see `ReclaimerOptions`; there is then no housekeeper either */
+  constructor(store: Store, report: Supervision['report'], windowTicks: number, isBasic = false) {
     this.#store = store;
-    this.#reclaimer = new Reclaimer(store);
+    this.#reclaimer = new Reclaimer(store, { isBasic });
+    this.#housekeeper = isBasic ? undefined : new Housekeeper(store);
     this.#report = report;
     this.#windowTicks = windowTicks;
   }
@@ -33,16 +37,21 @@ export class Maintenance {
   work(nowTicks: number): number {
     const store = this.#store;
     try {
-      if (nowTicks >= this.#sliceAtTicks) store.work(SLICE_ENTRIES[store.pressure]);
+      if (nowTicks >= this.#sliceAtTicks) this.#runSlice();
       if (nowTicks >= this.#reclaimAtTicks) this.#reclaim(nowTicks);
     } catch (error) {
       this.#report(error);
     }
     // Keeping an earlier deadline prevents a stream of messages from postponing the next slice.
-    if (!store.workDue) this.#sliceAtTicks = Number.POSITIVE_INFINITY;
+    if (!store.workDue && !this.#housekeeper?.due) this.#sliceAtTicks = Number.POSITIVE_INFINITY;
     else if (nowTicks >= this.#sliceAtTicks) this.#sliceAtTicks = nowTicks + SLICE_PAUSE_TICKS;
     else this.#sliceAtTicks = Math.min(this.#sliceAtTicks, nowTicks + SLICE_PAUSE_TICKS);
     return Math.min(this.#sliceAtTicks, this.#reclaimAtTicks);
+  }
+
+  #runSlice(): void {
+    if (this.#housekeeper?.due) this.#housekeeper.step();
+    else this.#store.work(SLICE_ENTRIES[this.#store.pressure]);
   }
 
   #reclaim(nowTicks: number): void {

@@ -25,15 +25,18 @@ import type { Runs } from '../runs.ts';
 import type { TableInfo } from '../table/writer.ts';
 import type { TableCache } from '../table-cache.ts';
 import { leveled } from './leveled.ts';
-import { type Choice, type CompactionPolicy, type Levels, totalBytes } from './policy.ts';
+import {
+  type Choice,
+  type CompactionPolicy,
+  type Levels,
+  OVERLAP_TABLES_MAX,
+  totalBytes,
+} from './policy.ts';
 import { DeeperTables, RetentionPolicy, type SnapshotStripes } from './retention.ts';
 import { Rewrite } from './rewrite.ts';
 import { tiered } from './tiered.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;
-
-/** Limit on an output table's overlap with the grandparent level, as a multiple of `tableBytes`. */
-const OVERLAP_TABLES_MAX = 10;
 
 export interface CompactionStats {
   readonly compactions: number;
@@ -235,7 +238,7 @@ export class Compactor {
     return OVERLAP_TABLES_MAX * this.#parts.settings.current.tableBytes;
   }
 
-  #rewrite({ inputs, outputLevel }: Choice): Rewrite {
+  #rewrite({ inputs, outputLevel, lookups }: Choice): Rewrite {
     const { settings, obsoleteFiles } = this.#parts;
     const { current } = settings;
     const chosen = new Set(inputs.map(({ number }) => number));
@@ -250,6 +253,7 @@ export class Compactor {
       filter: settings.filter,
       isDeeper: (key) => older.mayHold(key),
       isRangeDeeper: (start, end) => older.mayHoldAny(start, end),
+      ...lookups,
     });
     return new Rewrite({
       files: settings.files,

@@ -11,10 +11,10 @@
 //
 // A table that overlaps nothing in the next level is moved by a manifest edit, without being
 // rewritten. The compactor detects these trivial moves, and picking single tables makes them
-// likely. Data written in key order is never rewritten.
+// likely. Data written in key order is therefore not rewritten, even if it is dead or its tables are
+// tiny. reclaimer.ts and housekeeper.ts deal with both cases.
 //
-// The design is LevelDB's, and picking by overlap is RocksDB's kMinOverlappingRatio. LevelDB's
-// seek-triggered compactions are omitted, because they make reads cause writes.
+// The design is LevelDB's, and picking by overlap is RocksDB's kMinOverlappingRatio.
 
 import { boundsOf, overlaps } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
@@ -23,8 +23,13 @@ import {
   type CompactionPolicy,
   type CompactionSizes,
   type Levels,
+  OVERLAP_TABLES_MAX,
   totalBytes,
 } from './policy.ts';
+
+/** The number of adjacent small tables that are merged. The maximum limits the open files. */
+const SMALL_TABLES_MIN = 8;
+const SMALL_TABLES_MAX = 32;
 
 export const leveled: CompactionPolicy = {
   name: 'leveled',
@@ -96,6 +101,26 @@ function fromLevel(levels: Levels, level: number, score: number): Choice {
   const reason = `level ${level} is over its size`;
   const inputs = withOverlap(levels, [best as TableRecord], level + 1);
   return { inputs, outputLevel: level + 1, reason, score };
+}
+
+/** Picks adjacent tables of one level that together fill at most half a table. */
+export function smallTables(levels: Levels, { tableBytes }: CompactionSizes): Choice | undefined {
+  for (let level = 1; level < levels.length; level++) {
+    const tables = levels[level] as readonly TableRecord[];
+    for (let first = 0; first + SMALL_TABLES_MIN <= tables.length; first++) {
+      const inputs: TableRecord[] = [];
+      for (const table of tables.slice(first, first + SMALL_TABLES_MAX)) {
+        if (totalBytes(inputs) + table.sizeBytes > tableBytes / 2) break;
+        inputs.push(table);
+      }
+      if (inputs.length < SMALL_TABLES_MIN) continue;
+      // The output would be split again if it overlapped too much of the next level.
+      const spanned = level + 1 < levels.length ? withOverlap(levels, inputs, level + 1) : inputs;
+      if (totalBytes(spanned) <= OVERLAP_TABLES_MAX * tableBytes)
+        return { inputs, outputLevel: level, reason: 'to merge small tables', score: 0 };
+    }
+  }
+  return undefined;
 }
 
 /** Returns `tables` together with the tables of level `below` that overlap them. */

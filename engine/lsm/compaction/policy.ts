@@ -8,6 +8,10 @@
 // every run that stays above it, and newer than every run that stays below it.
 
 import type { TableRecord } from '../manifest/edit.ts';
+import type { OtherRuns } from './retention.ts';
+
+/** Limit on an output table's overlap with the grandparent level, as a multiple of `tableBytes`. */
+export const OVERLAP_TABLES_MAX = 10;
 
 /** The input tables and the output level of a compaction. */
 export interface Choice {
@@ -17,6 +21,8 @@ export interface Choice {
   readonly reason: string;
   /** Urgency as a percentage. A compaction is due at 100. */
   readonly score: number;
+  /** Lookups in the other tables (survey.ts). By default, only their key ranges are known. */
+  readonly lookups?: OtherRuns;
 }
 
 /** The options that policies use. */

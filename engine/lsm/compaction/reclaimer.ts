@@ -1,39 +1,49 @@
 // Reclaims the space of dead entries when no writes arrive to trigger compactions.
 //
-// An entry is dead if it has expired, or if a newer entry or a range delete hides it from every
-// reader. Only a compaction that includes both the dead entry and the one that hides it frees the
-// space. The reclaimer alternates between two phases:
+// The reclaimer works in rounds of two phases:
 //
-//     survey    sample each table, and credit its dead bytes to the tables that hide them
+//     survey    sample each table (survey.ts), and credit its dead bytes to the tables that hide
+//               them, or to the table itself if it is mostly dead
 //     compact   merge each table with enough credit into the next level, or rewrite it in place
-//               if it hides its own entries
+//               if the dead bytes are its own
 //
-// 1. Each round moves a delete one level closer to the entries that it hides, so a store that
-//    receives no writes eventually needs no more rounds.
+// 1. Each round frees dead entries or moves a delete one level closer to the entries that it hides,
+//    so a store that receives no writes eventually needs no more rounds.
 // 2. A compaction must free a fixed share of its input, which bounds the additional writes.
 // 3. The survey reads the tables themselves, so it needs no bookkeeping that a restart could lose.
+// 4. Before a round, adjacent small tables are merged.
 
-import { KIND_EXPIRING, KIND_MERGE, LookupResult } from '../entry.ts';
-import { isExpired } from '../expiry.ts';
-import { overlaps } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import { levelsOf } from '../manifest/version.ts';
-import type { Run, RunSet, TableRun } from '../runs.ts';
-import type { Store } from '../store.ts';
-import { withOverlap } from './leveled.ts';
+import { type RunSet, TableRun } from '../runs.ts';
+import type { Store, StoreParts } from '../store.ts';
+import type { CompactionRequest } from './compactor.ts';
+import { smallTables, withOverlap } from './leveled.ts';
 import { type Choice, type Levels, totalBytes } from './policy.ts';
+import { type DeadSample, rewriteAlone, Survey } from './survey.ts';
 
-const SAMPLES_PER_TABLE = 8;
 /** Limits one step to a few dozen block reads. */
 const TABLES_PER_STEP = 4;
 /** A compaction may read at most this many bytes for each byte that it is expected to free. */
 const COST_RATIO_MAX = 8;
 /** Dead bytes below this fraction of a memtable are ignored. */
 const GAIN_MIN_MEMTABLES = 1 / 32;
-/** Stands for the memtables and all of level 0, which is always compacted as a whole. */
+/** While changes are retained, each flush leaves a log file behind, so it must gain more. */
+const RETAINED_GAIN_MIN_MEMTABLES = 1 / 4;
+/** Overwrites seldom make this much of a table dead before the policy compacts it anyway. */
+const MOSTLY_DEAD_SHARE = 0.7;
+/** Stands for the memtables and all of level 0, which is always merged as a whole. */
 const TOP = 0;
 
-/** The dead bytes that one table hides. */
+export interface ReclaimerOptions {
+  /**
+   * Frees only hidden and expired entries, and only with ordinary compactions. Published runs of
+   * simulated clusters depend on exactly that work.
+   */
+  readonly isBasic?: boolean;
+}
+
+/** The dead bytes that compacting one table would free. */
 interface Credit {
   /** A table number, or `TOP`. */
   readonly table: number;
@@ -42,104 +52,185 @@ interface Credit {
   needsFlush: boolean;
 }
 
+/** The inputs of a round, which is not repeated until one of them changes. */
+interface Round {
+  readonly runs: RunSet;
+  readonly horizon: number;
+  readonly nowMs: number;
+  readonly isIdle: boolean;
+  nextExpiryMs: number;
+}
+
 export class Reclaimer {
   readonly #store: Store;
-  readonly #found = new LookupResult();
+  readonly #parts: StoreParts;
+  readonly #isBasic: boolean;
   readonly #credits = new Map<number, Credit>();
   #unsurveyed: number[] = [];
-  /** The inputs of the latest survey, which is not repeated until one of them changes. */
-  #surveyed: { runs: RunSet; horizon: number; nowMs: number } | undefined;
+  #round: Round | undefined;
   #hasCompacted = false;
 
-  constructor(store: Store) {
+  /** @throws if the store is not writable */
+  constructor(store: Store, { isBasic = false }: ReclaimerOptions = {}) {
     this.#store = store;
+    this.#parts = store.parts();
+    this.#isBasic = isBasic;
+  }
+
+  /** False if no round can find anything until the store is written to or reconfigured. */
+  get mayFindMore(): boolean {
+    const round = this.#round;
+    if (this.#isManual || !this.#parts.health.mayWrite) return false;
+    if (round?.runs !== this.#parts.runs.current || !round.isIdle) return true;
+    return round.horizon < this.#store.lastSequence || Number.isFinite(round.nextExpiryMs);
   }
 
   /**
    * Samples a few tables or requests one compaction, which `Store.work` then carries out. Returns
    * false when a round has found nothing to reclaim, so that the caller can pause.
+   * @param isIdle if false, a round that starts now frees only mostly dead tables
    * @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO
    */
-  step(): boolean {
+  step(isIdle = true): boolean {
+    if (this.#isManual) return false;
     if (this.#store.workDue || this.#store.compaction.busy) return true;
+    this.#store.assertWritable();
     if (this.#unsurveyed.length > 0) this.#survey(this.#unsurveyed.splice(0, TABLES_PER_STEP));
     else if (this.#credits.size > 0) this.#compactNext();
-    else return this.#startRound();
+    else return this.#startRound(isIdle);
     return this.#unsurveyed.length > 0 || this.#credits.size > 0 || this.#hasCompacted;
   }
 
-  #startRound(): boolean {
-    const { runs, settings } = this.#store.parts();
+  /** Makes the next round run even if nothing has changed, as it must after a failure. */
+  retry(): void {
+    this.#round &&= { ...this.#round, nextExpiryMs: 0 };
+  }
+
+  get #isManual(): boolean {
+    return this.#store.options.compaction === 'none';
+  }
+
+  get #levels(): Levels {
+    return levelsOf(this.#parts.manifest.version.tables);
+  }
+
+  #startRound(isIdle: boolean): boolean {
+    const runs = this.#parts.runs.current;
     const { horizon } = this.#store;
-    const nowMs = settings.clock.nowMs();
-    const last = this.#surveyed;
+    const nowMs = this.#parts.settings.clock.nowMs();
+    const last = this.#round;
     this.#hasCompacted = false;
-    if (last?.runs === runs.current && last.horizon === horizon && last.nowMs === nowMs)
-      return false;
-    this.#surveyed = { runs: runs.current, horizon, nowMs };
-    this.#unsurveyed = runs.current.tables.map(({ record }) => record.number);
+    if (last?.runs === runs && last.horizon === horizon && (last.isIdle || !isIdle)) {
+      if (this.#isBasic ? nowMs === last.nowMs : nowMs < last.nextExpiryMs) return false;
+    }
+    this.#round = { runs, horizon, nowMs, isIdle, nextExpiryMs: Number.POSITIVE_INFINITY };
+    if (!this.#isBasic && this.#prepare(this.#round)) return true;
+    const { tables } = this.#parts.manifest.version;
+    if (this.#isBasic || isWorthSampling(this.#store, tables))
+      this.#unsurveyed = tables.map(({ number }) => number);
     return this.#unsurveyed.length > 0;
   }
 
-  #survey(numbers: readonly number[]): void {
-    const set = this.#store.parts().runs.current;
-    for (const table of set.tables)
-      if (numbers.includes(table.record.number)) this.#sample(set, table);
-  }
-
-  /** Examines the first entry of evenly spaced blocks. */
-  #sample(set: RunSet, table: TableRun): void {
-    const { index } = table.handle;
-    const samples = Math.min(SAMPLES_PER_TABLE, index.count);
-    const cursor = table.handle.cursor({ cache: false });
-    const nowMs = this.#store.parts().settings.clock.nowMs();
-    const { horizon } = this.#store;
-    const newer = runsAbove(set, table);
-    for (let i = 0; i < samples; i++) {
-      const block = Math.floor(((i + 0.5) * index.count) / samples);
-      cursor.seek(index.separatorKey(block), index.separatorSequence(block));
-      const { key, sequence, kind, value } = cursor;
-      const hasExpired = kind === KIND_EXPIRING && isExpired(value, nowMs);
-      const hider = hasExpired
-        ? table
-        : [table, ...newer].find((run) => this.#hides(run, key, sequence, horizon));
-      if (hider !== undefined) this.#credit(hider, table, table.record.sizeBytes / samples);
+  /** Merges small tables, or flushes a mostly dead memtable. Returns false if neither is needed. */
+  #prepare(round: Round): boolean {
+    const store = this.#store;
+    const merge = mergeSmallTables(store);
+    if (merge(this.#levels) !== undefined) {
+      store.requestCompaction(merge);
+      return true;
     }
+    if (!round.isIdle || !isWorthFlushing(store)) return false;
+    const survey = new Survey(store);
+    const isDead = survey.deadShareOfMemtable() >= MOSTLY_DEAD_SHARE;
+    round.nextExpiryMs = survey.nextExpiryMs;
+    if (isDead) this.#flush();
+    return isDead;
   }
 
-  /** Reports whether `run` hides the entry from every reader. */
-  #hides(run: Run, key: Uint8Array, sequence: number, horizon: number): boolean {
-    if (isTable(run) && !overlaps(run, { smallestKey: key, largestKey: key })) return false;
-    if (run.rangeDeletes.covering(key, horizon) > sequence) return true;
-    const found = this.#found;
-    return run.find(key, horizon, found) && found.sequence > sequence && found.kind !== KIND_MERGE;
+  /** Starts a flush, whose table the next round surveys. */
+  #flush(): void {
+    this.retry(); // in case the flush cannot start yet
+    this.#parts.flusher.startFlush();
   }
 
-  #credit(hider: Run, victim: TableRun, bytes: number): void {
-    const table = isTable(hider) && hider.record.level > 0 ? hider.record.number : TOP;
+  #survey(numbers: readonly number[]): void {
+    const { runs, tables } = this.#parts;
+    const round = this.#round as Round;
+    const survey = new Survey(this.#store, this.#isBasic);
+    for (const table of runs.current.tables) {
+      if (!numbers.includes(table.record.number)) continue;
+      const dead = this.#isBasic
+        ? survey.sample(table)
+        : tables.briefly(() => survey.sample(table));
+      const isAlone = !this.#isBasic && isMostlyDead(this.#store, table, dead);
+      if (isAlone || round.isIdle) for (const sample of dead) this.#credit(sample, table, isAlone);
+    }
+    round.nextExpiryMs = Math.min(round.nextExpiryMs, survey.nextExpiryMs);
+  }
+
+  #credit({ hider, bytes }: DeadSample, victim: TableRun, isAlone: boolean): void {
+    const isInTable = hider instanceof TableRun;
+    const hiding = isInTable && hider.record.level > 0 ? hider.record.number : TOP;
+    const table = isAlone ? victim.record.number : hiding;
     const empty = { table, ownBytes: 0, deeperBytes: 0, needsFlush: false };
     const credit = this.#credits.get(table) ?? empty;
     this.#credits.set(table, credit);
-    if (hider === victim) credit.ownBytes += bytes;
+    if (isAlone || hider === victim) credit.ownBytes += bytes;
     else credit.deeperBytes += bytes;
-    credit.needsFlush ||= !isTable(hider);
+    credit.needsFlush ||= !isInTable;
   }
 
   #compactNext(): void {
-    const store = this.#store;
-    const gainMin = store.options.memtableBytes * GAIN_MIN_MEMTABLES;
-    const current = levelsOf(store.parts().runs.current.tables.map(({ record }) => record));
+    const levels = this.#levels;
     for (const credit of this.#credits.values()) {
       this.#credits.delete(credit.table);
-      if (credit.ownBytes + credit.deeperBytes < gainMin) continue;
-      const isFlushOnly = credit.needsFlush && current[0]?.length === 0;
-      if (!isFlushOnly && choose(current, credit) === undefined) continue;
-      if (credit.needsFlush) store.flush();
-      store.requestCompaction((levels) => choose(levels, credit));
+      if (credit.ownBytes + credit.deeperBytes < gainBytesMin(this.#store)) continue;
+      const choice = choose(levels, credit);
+      const isFlushOnly = credit.needsFlush && levels[0]?.length === 0;
+      if (!isFlushOnly && choice === undefined) continue;
+      this.#collect(credit, choice?.inputs[0]?.level === choice?.outputLevel);
       this.#hasCompacted = true;
       return;
     }
   }
+
+  #collect(credit: Credit, isInPlace: boolean): void {
+    const store = this.#store;
+    const request: CompactionRequest = (levels) => choose(levels, credit);
+    if (this.#isBasic) {
+      if (credit.needsFlush) store.flush();
+      store.requestCompaction(request);
+    } else if (credit.needsFlush) {
+      this.#credits.clear();
+      this.#flush();
+    } else store.requestCompaction(isInPlace ? rewriteAlone(store, credit.table) : request);
+  }
+}
+
+function gainBytesMin({ options }: Store): number {
+  return options.memtableBytes * GAIN_MIN_MEMTABLES;
+}
+
+/** Returns false if the tables are too small to hold enough dead bytes. */
+export function isWorthSampling(store: Store, tables: readonly TableRecord[]): boolean {
+  return totalBytes(tables) >= gainBytesMin(store) || tables.some((table) => table.hasRangeDeletes);
+}
+
+/** Reports whether a table with these dead samples is worth rewriting even in a busy store. */
+export function isMostlyDead(store: Store, table: TableRun, dead: readonly DeadSample[]): boolean {
+  const deadBytes = dead.reduce((sum, { bytes }) => sum + bytes, 0);
+  return deadBytes >= Math.max(gainBytesMin(store), table.record.sizeBytes * MOSTLY_DEAD_SHARE);
+}
+
+/** Reports whether the memtable is large enough to be flushed early for its dead entries. */
+export function isWorthFlushing(store: Store): boolean {
+  const fill = store.parts().runs.memtable.approximateBytes / store.options.memtableBytes;
+  return fill >= (store.changeLog.isOn ? RETAINED_GAIN_MIN_MEMTABLES : GAIN_MIN_MEMTABLES);
+}
+
+/** Returns a request to merge adjacent small tables, if there are any. */
+export function mergeSmallTables(store: Store): CompactionRequest {
+  return (levels) => smallTables(levels, store.options);
 }
 
 /** Returns the compaction that collects a credit, or undefined if none is worth its cost. */
@@ -149,10 +240,10 @@ function choose(levels: Levels, { table, ownBytes, deeperBytes }: Credit): Choic
     .filter(({ level, number }) => (table === TOP ? level === 0 : number === table));
   const level = sources[0]?.level;
   if (level === undefined) return undefined;
-  if (level === 0 || deeperBytes > 0) {
+  if (table === TOP || deeperBytes > 0) {
     const inputs = withOverlap(levels, sources, level + 1);
     const merge = ifWorthwhile(inputs, level + 1, ownBytes + deeperBytes);
-    if (merge !== undefined || level === 0) return merge;
+    if (merge !== undefined || table === TOP) return merge;
   }
   return ifWorthwhile(sources, level, ownBytes);
 }
@@ -164,17 +255,4 @@ function ifWorthwhile(
 ): Choice | undefined {
   if (totalBytes(inputs) > gainBytes * COST_RATIO_MAX) return undefined;
   return { inputs, outputLevel, reason: 'to reclaim space', score: 0 };
-}
-
-/** Returns the runs that may hide entries of `table`, nearest first. */
-function runsAbove(set: RunSet, table: TableRun): Run[] {
-  const above = set.levels.slice(0, Math.max(1, table.record.level)).flat();
-  const tables = above.filter((other) => other !== table && overlaps(other, table)).reverse();
-  return set.frozen === undefined
-    ? [...tables, set.memtable]
-    : [...tables, set.frozen, set.memtable];
-}
-
-function isTable(run: Run): run is TableRun {
-  return 'record' in run;
 }

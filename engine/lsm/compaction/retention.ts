@@ -40,18 +40,26 @@ import { type RangeDelete, type RangeDeletes, skylineOf } from '../range-deletes
  * whole, because n overlapping deletes can have n² / 2 parts.
  */
 const CUT_DELETES_MAX = 64;
+/** Dropping this many entries takes a few milliseconds. */
+const DROPS_PER_PAUSE = 4096;
 
 /** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';
 
 /** The inputs to retention decisions. */
-export interface RetentionRules {
+export interface RetentionRules extends OtherRuns {
   readonly stripes: SnapshotStripes;
   /** Range deletes of the inputs. */
   readonly rangeDeletes: RangeDeletes;
   readonly nowMs: number;
   readonly merge: UserMerge | undefined;
   readonly filter: CompactionFilter | undefined;
+}
+
+/** What a flush or compaction knows about the runs that are not among its inputs. */
+export interface OtherRuns {
+  /** Returns true if a newer table hides this version of `key` from every reader. */
+  readonly isHidden?: (key: Uint8Array, sequence: number) => boolean;
   /** Returns true if a run older than the output may hold `key`. Called in ascending key order. */
   readonly isDeeper: (key: Uint8Array) => boolean;
   /** Like `isDeeper`, for any key from `start` (inclusive) to `end` (exclusive). */
@@ -114,16 +122,21 @@ export class RetentionPolicy {
     return this.#here().value;
   }
 
-  /** Moves to the next retained entry, or returns false. @throws FERRIS_CORRUPTION, FERRIS_IO */
-  next(): boolean {
+  /**
+   * Moves to the next retained entry. Returns 'paused' after dropping many entries in a row, so that
+   * the caller can yield. @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
+  next(): 'entry' | 'paused' | 'end' {
+    const takenMax = this.#taken + DROPS_PER_PAUSE;
     this.#at++;
     while (this.#at >= this.#keptCount) {
-      if (!this.#input.valid) return false;
+      if (!this.#input.valid) return 'end';
+      if (this.#taken >= takenMax) return 'paused';
       this.#keptCount = 0;
       this.#at = 0;
       this.#takeStripe();
     }
-    return true;
+    return 'entry';
   }
 
   /** Returns the retained range deletes: for each key, the newest one in each stripe. */
@@ -173,7 +186,7 @@ export class RetentionPolicy {
   /** Processes one entry. Returns true if it hides the rest of the stripe. */
   #take(bottom: number, covered: number): boolean {
     const { sequence, kind, value } = this.#input;
-    if (sequence < covered) {
+    if (sequence < covered || this.#rules.isHidden?.(this.key, sequence)) {
       this.#endChain(true);
       return true;
     }

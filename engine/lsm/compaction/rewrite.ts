@@ -70,8 +70,9 @@ export class Rewrite {
     const { retention } = this.#options;
     const end = retention.taken + entriesMax;
     while (retention.taken < end) {
-      if (!retention.next()) return this.#finish();
-      this.#add(retention);
+      const found = retention.next();
+      if (found === 'end') return this.#finish();
+      if (found === 'entry') this.#add(retention);
     }
     return undefined;
   }

@@ -5,7 +5,8 @@
 // 1. Each edit is one record, and is synced before anything depends on it. A flush or compaction
 //    commits at the moment that its record is complete.
 // 2. The first edit after each open starts a new manifest, whose first record is the full version.
-//    This discards the old history, and avoids appending after a torn tail.
+//    This discards the old history, and avoids appending after a torn tail. The housekeeper
+//    (compaction/housekeeper.ts) also starts one when the history has grown long.
 // 3. Opening writes nothing, so a database that is only read is never modified.
 // 4. Files are deleted only once the edit that made them obsolete is durable (`settled`), because a
 //    deletion can reach the disk at any time.
@@ -38,6 +39,9 @@ export const MANIFEST_FORMAT: FileFormat = {
   links: ['zero', 'zero'],
 };
 
+/** A manifest is long once its edits exceed its first record by this much. */
+const HISTORY_BYTES_MAX = 32 << 10;
+
 /** The caller's part of an edit. The manifest fills in the remaining numbers. */
 export interface Change {
   readonly added?: readonly TableRecord[];
@@ -46,6 +50,8 @@ export interface Change {
   readonly lastSequence?: number;
   /** The new state of the change log. Turn it on or off only while the manifest is `settled`. */
   readonly changeLog?: RetainedLog | 'off' | undefined;
+  /** Starts a new manifest. Set it only while the manifest is `settled`. */
+  readonly startsManifest?: boolean;
 }
 
 export interface ManifestOptions {
@@ -61,6 +67,8 @@ export class Manifest {
   #superblock: Superblock | undefined;
   #damagedSlots: readonly number[];
   #writer: LogWriter | undefined;
+  /** The size of the manifest file when it held only its first record. */
+  #initialBytes = 0;
   /** The current superblock and its manifest, kept open while they may not be durable. */
   #pendingFiles: readonly File[];
   #isSettled = false;
@@ -117,6 +125,11 @@ export class Manifest {
     return this.#damagedSlots;
   }
 
+  /** True if a new manifest would be much shorter than the one that is being written. */
+  get isLong(): boolean {
+    return (this.#writer?.size ?? 0) > 2 * this.#initialBytes + HISTORY_BYTES_MAX;
+  }
+
   /** Allocates an unused file number. */
   takeFileNumber(): number {
     return this.#nextFileNumber++;
@@ -145,7 +158,7 @@ export class Manifest {
     const before = change.changeLog === 'off' ? withoutChangeLog(this.#version) : this.#version;
     const version = applyEdit(before, edit);
     const isNewFormat = formatOf(version) !== formatOf(this.#version);
-    if (this.#writer === undefined || isNewFormat) this.#begin(version);
+    if (this.#writer === undefined || isNewFormat || change.startsManifest) this.#begin(version);
     else {
       this.#writer.append(encodeEdit(edit));
       this.#writer.sync();
@@ -223,6 +236,7 @@ export class Manifest {
     for (const old of this.#pendingFiles) old.close();
     this.#writer?.close();
     this.#writer = writer;
+    this.#initialBytes = writer.size;
     this.#superblock = superblock;
     this.#pendingFiles = [file];
     this.#damagedSlots = [];

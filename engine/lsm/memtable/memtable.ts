@@ -31,7 +31,7 @@ const CAPACITY_BYTES = 64 << 10;
 const CAPACITY_BYTES_MAX = 1 << 20;
 
 /** Approximate bytes per range delete beyond its keys: an object, two arrays and references. */
-const RANGE_DELETE_BYTES = 256;
+export const RANGE_DELETE_BYTES = 256;
 
 export interface MemtableOptions {
   /** The memtable's number within its store, starting at 1. Trace events include it. */

@@ -1,0 +1,118 @@
+// Decides when the driver of a local store runs its housekeeper and its reclaimer.
+//
+// 1. Opening starts nothing. Maintenance starts with the first write, with scans that waste time on
+//    dead keys, or after a second.
+// 2. The first write waits for the housekeeper's tasks, because a program that closes or exits right
+//    after its writes would never let them finish. Most opens have none.
+// 3. A timer paces the reclaimer's rounds. It keeps neither the process nor the database alive, and
+//    it stops when only a write could produce more dead entries.
+// 4. A failure, such as a full disk, releases the first write and postpones the next round.
+
+import { Housekeeper } from '../../lsm/compaction/housekeeper.ts';
+import { Reclaimer } from '../../lsm/compaction/reclaimer.ts';
+import type { Store, StoreParts } from '../../lsm/store.ts';
+import { BackgroundTimer } from '../scheduling.ts';
+
+const STEP_PAUSE_MS = 5;
+/** The pause between rounds grows with the store, so that surveys take about 1% of the time. */
+const ROUND_PAUSE_MS_MIN = 1000;
+const ROUND_PAUSE_MS_PER_TABLE = 50;
+const FAILURE_PAUSE_MS = 60_000;
+
+export class StoreMaintenance {
+  readonly #store: Store;
+  readonly #parts: StoreParts;
+  readonly #housekeeper: Housekeeper;
+  readonly #reclaimer: Reclaimer;
+  readonly #timer: BackgroundTimer;
+  #isStarted = false;
+  #isStopped = false;
+  #firstWrite: 'not yet' | 'waiting' | 'released' = 'not yet';
+  #isReclaimerDue = false;
+  /** The store is idle if this is still its last sequence number after a pause. */
+  #pausedAtSequence = 0;
+
+  /** @param onDue asks the driver to call `step`. @throws if the store is not writable */
+  constructor(store: Store, onDue: () => void) {
+    const start = (): void => {
+      this.#isStarted = true;
+      onDue();
+    };
+    this.#store = store;
+    this.#parts = store.parts();
+    this.#reclaimer = new Reclaimer(store);
+    this.#housekeeper = new Housekeeper(store);
+    this.#housekeeper.onDue = start;
+    this.#timer = new BackgroundTimer(() => {
+      this.#isReclaimerDue = true;
+      start();
+    });
+    this.#pause(ROUND_PAUSE_MS_MIN);
+  }
+
+  /** True when `step` can make progress. */
+  get due(): boolean {
+    return this.#isStarted && (this.#isReclaimerDue || this.#housekeeper.due);
+  }
+
+  /** True while the housekeeper has tasks, which a caller that never yields must run itself. */
+  get hasTasks(): boolean {
+    return this.#housekeeper.busy;
+  }
+
+  /** True while the first write must wait (2). */
+  get holdsWrites(): boolean {
+    if (this.#firstWrite === 'waiting' && !this.#housekeeper.busy) this.#firstWrite = 'released';
+    return this.#firstWrite === 'waiting';
+  }
+
+  /** Call it before every write or import. */
+  beforeWrite(): void {
+    if (this.#firstWrite !== 'not yet') return;
+    this.#isStarted = true;
+    this.#firstWrite = this.#housekeeper.busy ? 'waiting' : 'released';
+  }
+
+  /** Schedules a round, if none is scheduled. Call it when the store may have changed. */
+  wake(): void {
+    if (this.#timer.isSet || this.#isReclaimerDue || !this.#reclaimer.mayFindMore) return;
+    this.#pause(this.#parts.manifest.version.tables.length * ROUND_PAUSE_MS_PER_TABLE);
+  }
+
+  /** @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO; then call `failed` */
+  step(): void {
+    if (this.#housekeeper.due) {
+      this.#housekeeper.step();
+      return;
+    }
+    this.#isReclaimerDue = false;
+    this.deleteLeftovers();
+    const isIdle = this.#store.lastSequence === this.#pausedAtSequence;
+    if (this.#reclaimer.step(isIdle)) this.#timer.set(STEP_PAUSE_MS);
+  }
+
+  /** Deletes the output of work that an earlier process did not finish, before it is repeated. */
+  deleteLeftovers(): void {
+    if (this.#parts.health.mayWrite) this.#parts.obsoleteFiles.purge();
+  }
+
+  /** Reports that a step, a flush or a compaction has failed (4). */
+  failed(): void {
+    if (this.#firstWrite === 'waiting') this.#firstWrite = 'released';
+    this.#reclaimer.retry();
+    this.#pause(FAILURE_PAUSE_MS);
+  }
+
+  /** Ends the rounds. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#isReclaimerDue = false;
+    this.#timer.clear();
+  }
+
+  #pause(ms: number): void {
+    this.#isReclaimerDue = false;
+    this.#pausedAtSequence = this.#store.lastSequence;
+    if (!this.#isStopped) this.#timer.set(Math.max(ms, ROUND_PAUSE_MS_MIN));
+  }
+}
