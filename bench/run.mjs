@@ -12,6 +12,7 @@
 //                                      machine; not for published results)
 //   --long                             only the long run: millions of overwrites
 //   --overwrites N                     overwrites in the long run (5 million in Node, else 1 million)
+//   --aging                            only the aging patterns (aging/main.ts)
 //   --cluster                          only the comparison with etcd (cluster/main.ts)
 //   --sql                              only the SQL benchmarks (sql/main.ts)
 //   --record                           save each part for the site as it finishes. Without --only,
@@ -35,7 +36,7 @@ if (!process.features.typescript) {
 }
 
 const args = process.argv.slice(2);
-const suite = ['cluster', 'sql'].find((name) => args.includes(`--${name}`));
+const suite = ['aging', 'cluster', 'sql'].find((name) => args.includes(`--${name}`));
 
 parseArguments({ strict: false }); // handles --help
 if (suite === undefined) {

@@ -1,7 +1,7 @@
 // Types for the parts of better-sqlite3 used here. The package includes none.
 
 declare module 'better-sqlite3' {
-  type Value = Uint8Array | number | undefined;
+  type Value = Uint8Array | number | string | undefined;
 
   export interface Statement {
     run(...values: Value[]): unknown;
