@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareBytes, utf8 } from '../../../engine/base/bytes.ts';
+import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 import { SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { clip, type RangeDelete, RangeDeletes } from '../../../engine/lsm/range-deletes.ts';
+import { Store } from '../../../engine/lsm/store.ts';
 
 const key = fc.uint8Array({ maxLength: 3, min: 0, max: 3 });
 const sequence = fc.integer({ min: 1, max: 12 });
@@ -122,4 +125,61 @@ test('one range delete can span a very large number of fragments', () => {
   expect(built.covering(Uint8Array.of(1, 1), 4999)).toBe(258);
   expect(built.covering(Uint8Array.of(1, 1, 5), 4999)).toBe(0);
   expect(built.covering(Uint8Array.of(1, 1, 5), 5000)).toBe(5000);
+});
+
+const numbered = (n: number) => Uint8Array.of(n >> 8, n & 0xff);
+
+test.each([
+  ['from a fixed start', (n: number) => [0, n]],
+  ['to a fixed end', (n: number) => [1000 - n, 1000]],
+  ['in a sliding window', (n: number) => [n, n + 200]],
+])('overlapping deletes %s take linear space while all versions are kept', (_, boundsOf) => {
+  const store = Store.open({ files: new MemoryFiles() });
+  store.keepAfter(0);
+  for (let n = 1; n <= 400; n++) {
+    const [start, end] = boundsOf(n).map(numbered);
+    store.write(new Batch().deleteRange(start!, end!));
+  }
+  store.flush();
+  expect(store.stats().flushedBytes).toBeLessThan(400 * 16);
+});
+
+test('the fragments that earlier releases stored are joined again', () => {
+  const list = Array.from({ length: 100 }, (_, n) => ({
+    start: numbered(0),
+    end: numbered(n + 1),
+    sequence: n + 1,
+  }));
+  const fragments = [...new RangeDeletes(list)];
+  expect(fragments).toHaveLength(5050);
+  expect(new RangeDeletes(fragments).list).toEqual(list);
+});
+
+test('every snapshot reads the same after many range deletes are flushed and compacted', () => {
+  const step = fc.tuple(fc.nat(60), fc.nat(60), fc.integer({ min: 1, max: 8 }), fc.nat(20));
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 200, maxLength: 200 }), (steps) => {
+      const store = Store.open({ files: new MemoryFiles(), tableBytes: 256 });
+      const keys = new Set<number>();
+      const views = steps.flatMap(([put, start, width, chance], n) => {
+        const batch = new Batch().put(numbered(put), numbered(n));
+        store.write(batch.deleteRange(numbered(start), numbered(start + width)));
+        keys.add(put);
+        for (let i = 0; i < width; i++) keys.delete(start + i);
+        if (n === 100) store.flush();
+        const expected = [...keys].sort((a, b) => a - b);
+        return chance === 0 || n === 199 ? [{ snapshot: store.snapshot(), expected }] : [];
+      });
+      for (const change of [() => {}, () => store.flush(), () => store.compactRange()]) {
+        change();
+        while (store.work());
+        for (const { snapshot, expected } of views) {
+          const found = [];
+          for (const scan = store.scan({}, snapshot); scan.next(); ) found.push(scan.key[1]);
+          expect(found).toEqual(expected);
+        }
+      }
+    }),
+    { numRuns: 10 },
+  );
 });

@@ -1,10 +1,12 @@
-// The reclaimer frees dead entries in an idle store, and leaves everything else alone.
+// The reclaimer and the housekeeper free dead entries, and leave everything else alone.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
+import { Housekeeper } from '../../../engine/lsm/compaction/housekeeper.ts';
 import { Reclaimer } from '../../../engine/lsm/compaction/reclaimer.ts';
+import { rewriteAlone } from '../../../engine/lsm/compaction/survey.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
 const KEYS = 400;
@@ -94,4 +96,133 @@ test('data that a snapshot can read is reclaimed once the snapshot is released',
   expect(fixture.store.get(keyOf(1), snapshot)).toEqual(VALUE);
   snapshot.release();
   expect(fixture.reclaim(reclaimer)).toBeLessThan(DATA_BYTES / 10);
+});
+
+/** Returns a store with default sizes whose one table spans the keys of the tests. */
+function spanned(): Fixture {
+  const fixture = new Fixture();
+  fixture.store.setOptions({ memtableBytes: 4 << 20, tableBytes: 4 << 20, levelBytes: 16 << 20 });
+  fixture.write((batch) => batch.put(utf8('0'), VALUE).put(utf8('z'), VALUE));
+  fixture.store.compactRange();
+  while (fixture.store.work());
+  return fixture;
+}
+
+function keepHouse({ store }: Fixture, housekeeper: Housekeeper): void {
+  while (housekeeper.busy) {
+    housekeeper.step();
+    while (store.work());
+  }
+}
+
+test.each(['point', 'range'])('%s tombstones that delete nothing are reclaimed', (kind) => {
+  const fixture = spanned();
+  const before = fixture.reclaim();
+  fixture.store.setOptions({ memtableBytes: 1 << 16 });
+  fixture.write((batch) => {
+    for (let i = 0; i < KEYS; i++)
+      if (kind === 'point') batch.delete(keyOf(i));
+      else batch.deleteRange(keyOf(i), keyOf(i + 1));
+  });
+  fixture.store.flush();
+  expect(fixture.reclaim()).toBe(before);
+});
+
+test('one large deleted value is found among many small ones', () => {
+  const fixture = spanned();
+  fixture.forEachKey((batch, key) => batch.put(key, VALUE));
+  fixture.write((batch) => batch.put(keyOf(3), new Uint8Array(2 << 20)));
+  fixture.store.flush();
+  fixture.write((batch) => batch.delete(keyOf(3)));
+  expect(fixture.reclaim()).toBeLessThan(2 * DATA_BYTES);
+});
+
+test('a memtable is flushed once its entries have expired, and then the rounds end', () => {
+  const fixture = spanned();
+  const reclaimer = new Reclaimer(fixture.store);
+  fixture.forEachKey((batch, key) => batch.putExpiring(key, VALUE, 100));
+  const before = fixture.reclaim(reclaimer);
+  expect([fixture.store.stats().memtableEntries, reclaimer.mayFindMore]).toEqual([KEYS, true]);
+  fixture.nowMs = 100;
+  expect(fixture.reclaim(reclaimer)).toBeLessThan(before + DATA_BYTES / 10);
+  expect([fixture.store.stats().memtableEntries, reclaimer.mayFindMore]).toEqual([0, false]);
+});
+
+test("with compaction 'none', nothing is rewritten", () => {
+  const fixture = filled();
+  const { store } = fixture;
+  store.setOptions({ compaction: 'none' });
+  const { compactions } = store.stats();
+  fixture.forEachKey((batch, key) => batch.putExpiring(key, VALUE, 100));
+  fixture.nowMs = 100;
+  keepHouse(fixture, new Housekeeper(store));
+  fixture.reclaim();
+  expect(store.stats()).toMatchObject({ compactions });
+});
+
+test('a survey leaves no table open', () => {
+  const fixture = filled();
+  fixture.store.close();
+  fixture.store = fixture.open();
+  fixture.reclaim();
+  expect(fixture.store.stats().tableCache).toMatchObject({ awake: 0 });
+});
+
+test('a table keeps an entry that only a write in the memtable hides', () => {
+  const { store } = spanned();
+  const tables = () => store.parts().manifest.version.tables;
+  store.write(new Batch().delete(utf8('z')), 'none');
+  store.requestCompaction(rewriteAlone(store, tables()[0]!.number));
+  while (store.work());
+  expect(tables()).toMatchObject([{ entries: 2 }]);
+});
+
+test('a flush that drops every entry still runs in slices', () => {
+  const { store } = new Fixture();
+  const batch = new Batch();
+  for (let i = 0; i < 10_000; i++) batch.delete(keyOf(i));
+  store.write(batch);
+  store.parts().flusher.startFlush();
+  expect(store.work(100)).toBe(true);
+});
+
+test.each([false, true])(
+  'polling removes the tombstones that it skips (reverse: %s)',
+  (reverse) => {
+    const fixture = spanned();
+    const { store } = fixture;
+    const housekeeper = new Housekeeper(store);
+    fixture.write((batch) => {
+      for (let i = 0; i < 5_000; i++) batch.put(keyOf(i), keyOf(i)).delete(keyOf(i));
+    });
+    const entries = () =>
+      store
+        .parts()
+        .manifest.version.tables.reduce(
+          (sum, table) => sum + table.entries,
+          store.stats().memtableEntries,
+        );
+    const counts = Array.from({ length: 60 }, () => {
+      expect(store.scan({ gt: utf8('0'), lt: utf8('z'), reverse }).next()).toBe(false);
+      keepHouse(fixture, housekeeper);
+      return entries();
+    });
+    expect([counts[2], counts.at(-1)]).toEqual([10_002, 2]);
+  },
+);
+
+test('a long manifest is replaced while the store stays open', () => {
+  const fixture = new Fixture();
+  const { store, files } = fixture;
+  const housekeeper = new Housekeeper(store);
+  for (let i = 0; i < 100; i++) {
+    fixture.write((batch) => batch.put(VALUE, keyOf(i)));
+    store.flush();
+    keepHouse(fixture, housekeeper);
+  }
+  const manifests = files.list().filter((name) => name.endsWith('.man'));
+  expect(manifests).toHaveLength(1);
+  expect(files.open(manifests[0]!).size).toBeLessThan(64 << 10);
+  store.close();
+  expect(fixture.open().get(VALUE)).toEqual(keyOf(99));
 });

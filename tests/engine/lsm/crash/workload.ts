@@ -3,7 +3,7 @@
 // The workload draws batches of all five kinds over a few keys, so that versions of the same key
 // are in the log, the memtable and tables of several levels at once. It mixes in flushes, slices of
 // background work, manual compactions, rotations, sync modes, option changes, snapshots, long-lived
-// scans and checkpoints, and an advancing clock. A seed determines everything.
+// scans, checkpoints, maintenance and an advancing clock. A seed determines everything.
 
 import { isDeepStrictEqual } from 'node:util';
 import { utf8 } from '../../../../engine/base/bytes.ts';
@@ -14,6 +14,9 @@ import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import type { FaultyFiles } from '../../../../engine/env/simulated/files-faulty.ts';
 import { checkpoint } from '../../../../engine/lsm/backup.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
+import { Housekeeper } from '../../../../engine/lsm/compaction/housekeeper.ts';
+import { Reclaimer } from '../../../../engine/lsm/compaction/reclaimer.ts';
+import { rewriteAlone } from '../../../../engine/lsm/compaction/survey.ts';
 import { OPERATORS, type OperatorName } from '../../../../engine/lsm/operators.ts';
 import type { TuningOptions } from '../../../../engine/lsm/options.ts';
 import type { Scan } from '../../../../engine/lsm/scan.ts';
@@ -139,6 +142,8 @@ class Life {
   readonly #seed: number;
   readonly #promised: Promised;
   readonly #isChecked: boolean;
+  readonly #housekeeper: Housekeeper;
+  readonly #reclaimer: Reclaimer;
   readonly #snapshots: Snapshot[] = [];
   #scan: { scan: Scan; expected: string; found: Entry[] } | undefined;
   #copying:
@@ -147,6 +152,8 @@ class Life {
 
   constructor(store: Store, disk: FaultyFiles, seed: number, promised: Promised, checked: boolean) {
     this.store = store;
+    this.#housekeeper = new Housekeeper(store);
+    this.#reclaimer = new Reclaimer(store);
     this.#disk = disk;
     this.#seed = seed;
     this.#promised = promised;
@@ -157,7 +164,7 @@ class Life {
     const { store } = this;
     // Each step of a flush or a compaction waits for the one before, so late syncs must come.
     if (random.chance(1, 3)) this.#disk.completeSync(random.below(this.#disk.syncsPending + 1));
-    const choice = random.below(30);
+    const choice = random.below(33);
     if (choice === 0) store.flush();
     else if (choice <= 4) store.work(random.between(1, 40));
     else if (choice === 5) this.#disk.completeSync();
@@ -169,6 +176,7 @@ class Life {
     else if (choice === 11) this.#readOn(random);
     else if (choice === 12) this.#promised.nowMs += random.below(30);
     else if (choice === 13) this.#copyOn();
+    else if (choice <= 16) this.#maintain(random);
     else this.#write(random);
   }
 
@@ -181,6 +189,21 @@ class Life {
     const { batch, operations } = drawBatch(random, this.#promised);
     this.#promised.batches.push(operations);
     this.store.write(batch, random.pick(['none', 'normal', 'full'] as const));
+  }
+
+  /** Besides the maintenance's own choices, it rewrites any table and replaces a short manifest. */
+  #maintain(random: Random): void {
+    const { store } = this;
+    const { manifest, flusher } = store.parts();
+    const { tables } = manifest.version;
+    if (tables.length > 0 && random.chance(1, 2))
+      store.requestCompaction(rewriteAlone(store, random.pick(tables).number));
+    else if (manifest.settled && random.chance(1, 4)) flusher.commit({ startsManifest: true });
+    for (let steps = random.below(8); steps > 0; steps--) {
+      if (store.workDue) store.work(random.between(1, 40));
+      else if (this.#housekeeper.due && random.chance(1, 2)) this.#housekeeper.step();
+      else this.#reclaimer.step();
+    }
   }
 
   #compact(random: Random): void {
