@@ -1,7 +1,7 @@
-// Parses the times that PostgreSQL's log, `date` and git print, and formats times in ISO 8601.
+// Parses ISO 8601 and the times that PostgreSQL's log, `date` and git print, and formats times.
 //
 // Input must have an unambiguous time zone, because a guess could be wrong by hours. `Date.parse`
-// guesses, so the text is first rewritten in ISO 8601.
+// guesses, so the text is first rewritten in the one form of ISO 8601 that it must accept.
 
 import { FerrisError } from '../base/errors.ts';
 
@@ -39,6 +39,11 @@ const MONTHS = 'JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC';
 const WEEKDAYS = 'SUN|MON|TUE|WED|THU|FRI|SAT';
 /** Seconds since 1970. Digits that start with 2 could be a date and an hour, so they need an @. */
 const UNIX_TIME = /^(?:@|(?=1))(\d{10})(?: [+-]\d{4})?$/;
+/** A calendar date (2027-01-05), a week date (2027-W01-2) or an ordinal date (2027-005). */
+const ISO_DATE = /^(\d{4})-?(?:(\d\d)-?(\d\d)|W(\d\d)-?([1-7])|(\d{3}))[T ]/;
+/** In ISO 8601, the colons are optional, and the last field can have a fraction. */
+const ISO_CLOCK = /^ (\d\d)(?::?(\d\d)(?::?(\d\d))?)?(?:[.,](\d+))?(?![\d:])/;
+const CLOCK = /\s(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,](\d+))?)?|(?=[+-]))/;
 
 /** Returns milliseconds since 1970, rounded down. @throws FERRIS_INVALID_ARGUMENT */
 export function parseTime(given: string | Date, alternative = ''): number {
@@ -52,7 +57,7 @@ export function parseTime(given: string | Date, alternative = ''): number {
 function parseText(text: string): number {
   const unixSeconds = UNIX_TIME.exec(text)?.[1];
   if (unixSeconds !== undefined) return Number(unixSeconds) * 1000;
-  let rest = text.toUpperCase();
+  let rest = text.toUpperCase().replace('\u2212', '-'); // the minus sign
   const take = (pattern: RegExp): (string | undefined)[] => {
     const groups = pattern.exec(rest)?.slice(1) ?? [];
     rest = rest.replace(pattern, ' ');
@@ -61,11 +66,10 @@ function parseText(text: string): number {
   const takeName = (names: string): number =>
     names.split('|').indexOf(take(new RegExp(`\\b(${names})[A-Z]*,?`))[0] ?? '');
 
-  let [date] = take(/^(\d{4}-\d\d-\d\d)[T ]/);
+  let date = ISO_DATE.test(rest) ? calendarDate(take(ISO_DATE)) : undefined;
   const [half] = take(/\s([AP]M)(?![A-Z])/);
-  const [hour, minute = ':00', seconds = ''] = take(
-    /\s(\d\d?)(?:(:\d\d)(:\d\d(?:[.,]\d+)?)?|(?=[+-]))/,
-  );
+  const isIsoClock = date !== undefined && ISO_CLOCK.test(rest);
+  const [hour, minute, second, fraction = '0'] = take(isIsoClock ? ISO_CLOCK : CLOCK);
   const weekday = takeName(WEEKDAYS);
   if (date === undefined) {
     const [year] = take(/\s(\d{4})\b/);
@@ -79,8 +83,22 @@ function parseText(text: string): number {
   if (hour === undefined || (half === 'AM' && Number(hour) > 12)) return Number.NaN;
   const hours = half ? Number(hour === '12' ? 0 : hour) + (half === 'PM' ? 12 : 0) : Number(hour);
   const offset = offsetOf(rest.trim());
-  if (offset === undefined) return Number.NaN;
-  return Date.parse(`${date}T${twoDigits(hours)}${minute}${seconds.replace(',', '.')}${offset}`);
+  if (offset === undefined || (hours === 24 && Number(fraction) > 0)) return Number.NaN;
+  const unitMs = second ? 1000n : minute ? 60_000n : 3_600_000n;
+  const fractionMs = Number((BigInt(fraction) * unitMs) / 10n ** BigInt(fraction.length));
+  const clock = `${twoDigits(hours)}:${minute ?? '00'}:${second ?? '00'}`;
+  return Date.parse(`${date}T${clock}${offset}`) + fractionMs;
+}
+
+/** Converts the groups of `ISO_DATE` to YYYY-MM-DD, or to '' if the year has no such week or day. */
+function calendarDate([year, month, day, week, weekday, ordinal]: (string | undefined)[]): string {
+  if (month !== undefined) return `${year}-${month}-${day}`;
+  const dayOfYear = (count: number): Date => new Date(Date.UTC(Number(year), 0, count));
+  // Week 1 contains January 4, and a week belongs to the year of its Thursday.
+  const daysBeforeWeek = 7 * (Number(week) - 1) + 4 - (dayOfYear(4).getUTCDay() || 7);
+  const date = dayOfYear(week ? daysBeforeWeek + Number(weekday) : Number(ordinal));
+  const actualYear = (week ? dayOfYear(daysBeforeWeek + 4) : date).getUTCFullYear();
+  return actualYear === Number(year) ? date.toISOString().slice(0, 10) : '';
 }
 
 /** @throws FERRIS_INVALID_ARGUMENT for an abbreviation that does not have exactly one offset */
