@@ -1,16 +1,18 @@
 // Plans FROM and WHERE. join-order.ts chooses the steps, and this file builds their operators.
 
-import { HashCache } from '../query/hash-cache.ts';
+import { CachedJoinOrder, HashCache } from '../query/hash-cache.ts';
 import type { HashKey } from '../query/hash-table.ts';
-import { HashJoin, LookupJoin } from '../query/join.ts';
+import { HashJoin, type Lookup, LookupJoin } from '../query/join.ts';
 import type { Estimate, Operator, PlannedExpression } from '../query/operator.ts';
 import { Scan } from '../query/scan.ts';
+import { Sort } from '../query/sort.ts';
 import { Filter, Result } from '../query/streaming.ts';
 import type { Steps } from '../requests.ts';
 import { adviseIndex } from './explain/advice.ts';
+import { heldRowsCost } from './optimize/cost.ts';
 import { Guards } from './optimize/guards.ts';
 import { cacheKeys, joinKeys, varies } from './optimize/hash-keys.ts';
-import { chooseJoinOrder, chooseRival, reliesOnLimit } from './optimize/join-order.ts';
+import { chooseJoinOrder, chooseRival, reliesOnLimit, stepsOf } from './optimize/join-order.ts';
 import { type JoinStep, ownConditions } from './optimize/join-steps.ts';
 import { type FromRequest, type Source, Sources } from './optimize/sources.ts';
 import { type Condition, testsOf } from './resolve/conditions.ts';
@@ -32,6 +34,8 @@ export interface PlannedFrom {
 
 /** The number of distinct values that is assumed for a key without statistics. */
 const GROUPS_GUESS = 100;
+/** The second plan of a subquery may sort this many rows in each run. */
+const SORTED_ROWS_MAX = 1000;
 
 /** Plans the rows that pass the conditions. Every other expression must already be resolved. */
 export function* planFrom(scope: QueryScope, request: FromRequest): Steps<PlannedFrom> {
@@ -47,7 +51,7 @@ export function* planFrom(scope: QueryScope, request: FromRequest): Steps<Planne
   }
   const sources = new Sources(scope, request);
   const chosen = yield* chooseJoinOrder(sources);
-  const planned = new JoinBuilder(sources).plan(chosen.plan);
+  const planned = new JoinBuilder(sources).plan(chosen.plan, chosen.repeated);
   if (!reliesOnLimit(sources, chosen)) return planned;
   return { ...planned, planRival: () => planRival(sources, chosen.plan) };
 }
@@ -63,6 +67,9 @@ class JoinBuilder {
   readonly #scope: QueryScope;
   readonly #request: FromRequest;
   readonly #sources: Sources;
+  /** The operators so far that read a relation. */
+  readonly #scans: Operator[] = [];
+  readonly #caches = new Map<JoinStep, HashCache>();
 
   constructor(sources: Sources) {
     this.#scope = sources.scope;
@@ -70,11 +77,11 @@ class JoinBuilder {
     this.#sources = sources;
   }
 
-  plan(last: JoinStep): PlannedFrom {
+  plan(last: JoinStep, repeated?: JoinStep): PlannedFrom {
     const { estimator } = this.#sources;
     const { isPartialOrder = false } = this.#request;
     return {
-      root: this.#build(last),
+      root: repeated ? this.#buildBoth(last, repeated) : this.#build(last),
       isOrdered: last.isOrdered && !isPartialOrder,
       isPresorted: last.isOrdered && isPartialOrder,
       countGroups: (keys) =>
@@ -82,10 +89,49 @@ class JoinBuilder {
     };
   }
 
+  /** Builds `plan`, and lets `repeated` replace it if hash caches make that plan the cheaper one. */
+  #buildBoth(plan: JoinStep, repeated: JoinStep): Operator {
+    const original = this.#build(plan);
+    const builder = new JoinBuilder(this.#sources);
+    const joined = builder.#build(repeated);
+    const replacement = plan.isOrdered && !repeated.isOrdered ? this.#sorted(joined) : joined;
+    let { cost } = repeated;
+    let viewRows = 0;
+    for (const step of stepsOf(repeated)) {
+      const { relation, source, heldRows, share } = step;
+      if (!builder.#caches.has(step)) continue;
+      if (relation.query) viewRows += source.rows;
+      cost -= heldRows ? source.cost + heldRowsCost(heldRows) : share * source.cost;
+    }
+    const caches = [...builder.#caches.values()];
+    if (!replacement || caches.length === 0 || cost >= plan.cost) return original;
+    return new CachedJoinOrder({ original, scans: this.#scans, replacement, caches, viewRows });
+  }
+
+  /** Sorts joined rows in the requested order, if they are few and its keys are columns. */
+  #sorted(input: Operator): Operator | undefined {
+    const { order = [] } = this.#request;
+    const { rows, cost } = input.estimate;
+    if (rows > SORTED_ROWS_MAX || order.some(({ expression }) => expression.slot === undefined))
+      return undefined;
+    const keys = order.map((key) => ({
+      ...key,
+      column: key.expression.slot!,
+      nullsFirst: key.nullsFirst ?? true,
+    }));
+    return new Sort(input, keys, false, this.#scope.execution).expect(rows, cost);
+  }
+
+  #scan(source: Source, conditions: readonly Condition[]): Lookup {
+    const scan = source.build(new Guards(conditions, this.#scope));
+    this.#scans.push(scan);
+    return scan;
+  }
+
   #build(step: JoinStep): Operator {
     const { previous, relation, conditions, source, fallback, joinedRows, cost } = step;
     if (previous === undefined) {
-      const scan = source.build(new Guards(conditions, this.#scope));
+      const scan = this.#scan(source, conditions);
       return this.#cached(step, this.#filter(scan, step, conditions, step), scan);
     }
     const outer = this.#build(previous);
@@ -97,7 +143,7 @@ class JoinBuilder {
       );
 
     const own = ownConditions(conditions, relation);
-    const scan = source.build(new Guards(own, this.#scope));
+    const scan = this.#scan(source, own);
     const inner = this.#filter(scan, step, own, { rows: step.heldRows!, cost: source.cost });
     const join = this.#hashJoin(outer, inner, step, own, joinKeys(conditions, relation));
     join.fallback = fallback && this.#lookupJoin(outer, step, fallback);
@@ -127,7 +173,9 @@ class JoinBuilder {
     const join = this.#hashJoin(outer ?? new Result(width), inner, step, fixed, keys);
     const filters = testsOf(fixed.filter((condition) => !whole.enforces(condition)));
     const isWider = whole.path !== source.path;
-    return new HashCache({ original, scan, join, filters, isWider }, execution);
+    const cache = new HashCache({ original, scan, join, filters, isWider }, execution);
+    this.#caches.set(step, cache);
+    return cache;
   }
 
   /** Adds a filter to an independent source, for the conditions that it does not enforce. */
@@ -171,7 +219,7 @@ class JoinBuilder {
   }
 
   #lookupJoin(outer: Operator, { relation, conditions }: JoinStep, source: Source): LookupJoin {
-    const inner = source.build(new Guards(conditions, this.#scope));
+    const inner = this.#scan(source, conditions);
     const remaining = conditions.filter((condition) => !source.enforces(condition));
     return new LookupJoin({ outer, inner, relation, conditions: testsOf(remaining) });
   }

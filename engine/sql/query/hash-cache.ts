@@ -48,6 +48,7 @@ const FREE_ROWS = 4;
 const BACKOFF = 4;
 
 export class HashCache extends Operator {
+  hasStartedBuild = false;
   readonly #step: CachedStep;
   readonly #execution: Execution;
   #table: HashTable | undefined;
@@ -56,7 +57,6 @@ export class HashCache extends Operator {
   #runs = 0;
   #rowsRead = 0;
   #threshold = ROWS_MIN;
-  #hasStartedBuild = false;
 
   constructor(step: CachedStep, execution: Execution) {
     super();
@@ -75,16 +75,33 @@ export class HashCache extends Operator {
   *run(sink: Sink, wanted: number): Steps<void> {
     const { original, scan, join } = this.#step;
     const send: Sink = (rows) => this.emit(rows, sink);
-    if (!this.#table && this.#runs >= RUNS_MIN && this.#isDue)
-      yield* this.#execution.shared(this.#tryBuilding());
+    if (!this.#table) yield* this.buildIfDue();
     if (this.#table) return yield* join.runWith(this.#table, send, wanted);
     const before = scan.rowCount;
     try {
       yield* original.run(send, wanted);
     } finally {
-      this.#runs++;
-      this.#rowsRead += Math.max(0, scan.rowCount - before - FREE_ROWS);
+      this.countRun(scan.rowCount - before);
     }
+  }
+
+  get rowsRead(): number {
+    return this.#rowsRead;
+  }
+
+  get isBuilt(): boolean {
+    return this.#table !== undefined;
+  }
+
+  /** Records a run that has read `rows` rows because there was no table. */
+  countRun(rows: number): void {
+    this.#runs++;
+    this.#rowsRead += Math.max(0, rows - FREE_ROWS);
+  }
+
+  *buildIfDue(): Steps<void> {
+    if (!this.#table && this.#runs >= RUNS_MIN && this.#isDue)
+      yield* this.#execution.shared(this.#tryBuilding());
   }
 
   /** Gives up the table for the rest of the statement. */
@@ -118,7 +135,7 @@ export class HashCache extends Operator {
     const table = new HashTable(hashing);
     const end = inputs.inner.rowCount + rowsMax;
     const add = (rows: Row[]): Steps<boolean> => this.#add(table, rows, end);
-    this.#hasStartedBuild = true;
+    this.hasStartedBuild = true;
     try {
       if (yield* runUntilStopped(inputs.inner, add, rowsMax + 1)) this.#table = table;
       if (!this.#table || this.#threshold === Infinity) this.#discard();
@@ -150,12 +167,65 @@ export class HashCache extends Operator {
 
   explain(execution: Execution): PlanNode {
     const { original, join } = this.#step;
-    if (!this.#hasStartedBuild) return original.explain(execution);
+    if (!this.hasStartedBuild) return original.explain(execution);
     const detail = formatConjunction(join.hashing.keys.map(({ condition }) => condition));
     const children = [
       overRuns(original.explain(execution), this.#runs),
       join.inputs.inner.explain(execution),
     ];
+    return { ...this.planNode(execution, { operator: 'Hash Cache', detail }), children };
+  }
+}
+
+interface JoinOrders {
+  /** The cheapest plan for a single run, and the operators in it that read relations. */
+  readonly original: Operator;
+  readonly scans: readonly Operator[];
+  /** A plan that is cheaper once all of its `caches` have been built. */
+  readonly replacement: Operator;
+  readonly caches: readonly HashCache[];
+  /** The estimated rows of the cached views, which the original plan may read only in part. */
+  readonly viewRows: number;
+}
+
+/**
+ * A join whose hash caches need another join order. A single run is cheapest if it hashes the few rows
+ * that match the outer row, but only a hash table of the other side can serve all runs.
+ */
+export class CachedJoinOrder extends Operator {
+  readonly #orders: JoinOrders;
+  #originalRuns = 0;
+
+  constructor(orders: JoinOrders) {
+    super();
+    this.#orders = orders;
+    this.estimate = orders.original.estimate;
+  }
+
+  *run(sink: Sink, wanted: number): Steps<void> {
+    const { original, replacement, caches, viewRows } = this.#orders;
+    const send: Sink = (rows) => this.emit(rows, sink);
+    for (const cache of caches) if (cache.rowsRead >= viewRows) yield* cache.buildIfDue();
+    if (caches.every(({ isBuilt }) => isBuilt)) return yield* replacement.run(send, wanted);
+    const before = this.#rowsRead;
+    try {
+      yield* original.run(send, wanted);
+    } finally {
+      this.#originalRuns++;
+      for (const cache of caches) cache.countRun(this.#rowsRead - before);
+    }
+  }
+
+  get #rowsRead(): number {
+    return this.#orders.scans.reduce((sum, { rowCount }) => sum + rowCount, 0);
+  }
+
+  explain(execution: Execution): PlanNode {
+    const { original, replacement, caches } = this.#orders;
+    const first = original.explain(execution);
+    if (!caches.some(({ hasStartedBuild }) => hasStartedBuild)) return first;
+    const detail = 'in another join order';
+    const children = [overRuns(first, this.#originalRuns), replacement.explain(execution)];
     return { ...this.planNode(execution, { operator: 'Hash Cache', detail }), children };
   }
 }

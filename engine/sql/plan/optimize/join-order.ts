@@ -16,7 +16,10 @@
 //    and no table moves across a right or full join.
 // 3. A recursive step starts with its work table. A join with a recursive query normally starts with
 //    that query, which may have no end.
-// 4. A correlated subquery normally starts with a relation that an equality links to the outer row.
+// 4. A subquery that needs one row joins only by lookups, unless that needs a sort or costs far more.
+//
+// A correlated subquery can get a second plan, which starts with a relation that an equality links to
+// the outer row. Its hash tables are larger, but they are the same in every run (query/hash-cache.ts).
 
 import type { Steps } from '../../requests.ts';
 import {
@@ -41,7 +44,9 @@ import type { Sources } from './sources.ts';
 
 /** The search considers about this many steps. That is all of them for up to seven tables. */
 const STEPS_MAX = 3000;
-/** Rule 4 saves most of the cost of later runs, so the first may cost this many times more. */
+/** Lookups find their first row without building a hash table, so rule 4 accepts this factor. */
+const LOOKUPS_FACTOR = 3;
+/** A second plan makes later runs cheap, so its first run may cost this many times more. */
 const FIRST_RUN_FACTOR = 10;
 
 /** Returns the cheapest complete plan that continues one of the plans of size 1 in `starts`. */
@@ -101,23 +106,47 @@ function isLinked({ request }: Sources, { bit, needs }: Relation, joined: Relati
 
 interface JoinOrder {
   readonly plan: JoinStep;
-  /** The plan that the last search would have chosen without LIMIT. */
+  /** The plan that the search would have chosen without LIMIT. */
   readonly unlimited: JoinStep;
+  /** The second plan of a correlated subquery. */
+  readonly repeated?: JoinStep;
 }
 
-/** Chooses the plan of a FROM clause. It repeats the search if the cheapest plan breaks rule 4. */
+/** Chooses the plan of a FROM clause. */
 export function* chooseJoinOrder(sources: Sources): Steps<JoinOrder> {
   yield* sources.gatherFacts(nextRelations(sources, NO_RELATIONS));
+  const { scope, request } = sources;
+  const best = yield* searchWithLimit(sources, firstRelations(sources));
+  if (scope.relations.length === 1) return best;
+  if (!scope.outer || !request.prefersIndexes) return yield* forSubquery(sources, best);
+  const byCost = sources.withRequest({ ...request, prefersIndexes: false });
+  const cheapest = yield* searchWithLimit(byCost, firstRelations(byCost));
+  const keepsLookups =
+    best.plan.isOrdered &&
+    stepsOf(best.plan).every(({ method }) => method !== 'hash') &&
+    best.plan.cost <= LOOKUPS_FACTOR * totalCost(byCost, cheapest.plan);
+  return yield* keepsLookups ? forSubquery(sources, best) : forSubquery(byCost, cheapest);
+}
+
+/** In a subquery, tries to hash a single row instead of a table, and searches for the second plan. */
+function* forSubquery(sources: Sources, chosen: JoinOrder): Steps<JoinOrder> {
   const candidates = firstRelations(sources);
-  const best = yield* searchWithLimit(sources, candidates);
-  if (candidates.length === 1) return best;
+  const [first, { method, relation }] = stepsOf(chosen.plan) as [JoinStep, JoinStep];
+  // A hashed table is read anyway, so it is a safe start even if its size is unknown.
+  const hasOtherStart =
+    sources.scope.outer !== undefined &&
+    method === 'hash' &&
+    sources.isPoint(first.relation) &&
+    !candidates.includes(relation) &&
+    nextRelations(sources, NO_RELATIONS).includes(relation);
+  const best = hasOtherStart ? yield* searchWithLimit(sources, [...candidates, relation]) : chosen;
   const correlated = candidates.filter(
-    (first) => cacheKeys(checkableConditions(sources, NO_RELATIONS, first), first).length > 0,
+    (each) => cacheKeys(checkableConditions(sources, NO_RELATIONS, each), each).length > 0,
   );
   if (correlated.length === 0 || correlated.includes(firstStep(best.plan).relation)) return best;
-  const other = yield* searchWithLimit(sources, correlated);
+  const { plan } = yield* searchWithLimit(sources, correlated);
   const costMax = FIRST_RUN_FACTOR * totalCost(sources, best.plan);
-  return totalCost(sources, other.plan) <= costMax ? other : { ...other, plan: best.plan };
+  return totalCost(sources, plan) <= costMax ? { ...best, repeated: plan } : best;
 }
 
 /** Returns the relations with which a plan can start, by rule 3. */
@@ -182,4 +211,9 @@ export function* chooseRival(sources: Sources, favorite: JoinStep): Steps<JoinSt
 
 function firstStep(plan: JoinStep): JoinStep {
   return plan.previous ? firstStep(plan.previous) : plan;
+}
+
+/** Returns the steps of a plan, from the first to the last. */
+export function stepsOf(plan: JoinStep): JoinStep[] {
+  return plan.previous ? [...stepsOf(plan.previous), plan] : [plan];
 }

@@ -16,6 +16,7 @@ const TABLES = `
   ${fill('orders', ROWS, "i, nullif(i * 7 % 250, 3), '0' || i, i % 2, i % 13")}
   ${fill('items', ROWS, 'i, i * 11 % 270, i % 17')}`;
 const OWN = 'FROM orders o WHERE o.user_id = u.id';
+const TEAM = 'FROM users v JOIN orders o ON o.user_id = v.boss WHERE v.id = u.id';
 const perUser = (value: string): string => `SELECT id, ${value} FROM users u`;
 
 const QUERIES = [
@@ -28,6 +29,10 @@ const QUERIES = [
     `(SELECT max(id) ${OWN} AND shop = 1)`,
     `(SELECT count(*) ${OWN} AND shop = u.id % 2)`,
     `(SELECT count(*) ${OWN} AND EXISTS (SELECT 1 FROM items WHERE order_id = o.id AND price < u.id))`,
+    `EXISTS (SELECT 1 ${TEAM})`,
+    `(SELECT sum(amount) ${TEAM})`,
+    `(SELECT max(o.id) ${TEAM})`,
+    `(SELECT group_concat(id) FROM (SELECT o.id ${TEAM} ORDER BY o.id DESC))`,
     '(SELECT count(*) FROM orders WHERE user_id IS u.boss)',
     '(SELECT count(*) FROM orders WHERE likely(user_id = u.id))',
     '(SELECT count(*) FROM orders WHERE code = u.id)',
@@ -77,12 +82,46 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
     expect(db.run(`${text} WHERE id < 6`, []).keys).toBeLessThan(40);
   });
 
+  describe('a join in a subquery hashes its small side', () => {
+    const join = 'FROM users v JOIN orders o ON o.amount = v.id % 13 WHERE v.id = u.id';
+
+    test.for([
+      `EXISTS (SELECT 1 ${join})`,
+      `EXISTS (SELECT 1 ${join.replace('u.id', '3')})`,
+      `EXISTS (SELECT 1 FROM (SELECT o.id ${join}))`,
+      `(SELECT amount ${join})`,
+    ])('and stops early in %s', (value) => {
+      const text = `${perUser(value)} WHERE id < 5`;
+      const { rows, keys } = db.run(text, []);
+      expect(rows).toEqual(sqlite.prepare(text).all());
+      expect(keys).toBeLessThan(40);
+    });
+
+    test('and works if the other side has outgrown the memory limit', () => {
+      const small = connect(TABLES + script, { limits: { memoryBytesMax: 500_000 } });
+      for (let amount = 0; amount < 13; amount++)
+        small.run(`UPDATE orders SET code = printf('%.3000c', 'x') WHERE amount = ${amount}`);
+      const { rows } = small.run(`${perUser(`(SELECT avg(length(code)) ${join})`)} WHERE id < 9`);
+      expect(rows.map(([, length]) => length)).toEqual(new Array(8).fill(3000));
+    });
+  });
+
   test('a write keeps to an index', () => {
     const text = `EXPLAIN ANALYZE DELETE FROM users AS u
       WHERE id < 20 AND EXISTS (SELECT 1 ${OWN} AND shop = u.id % 2)`;
     const { rows } = rolledBack(db.connection, () => db.connection.run(text));
     expect(rows.join()).not.toMatch(/Hash|Seq Scan/);
   });
+});
+
+test.for([
+  '(SELECT o.code FROM users v JOIN orders o ON o.shop = v.id % 2 WHERE v.id = u.id ORDER BY o.id DESC LIMIT 1)',
+  'EXISTS (SELECT 1 FROM users v JOIN (SELECT * FROM orders) ON amount = v.id WHERE v.id = u.id)',
+])('with statistics, a join stops early in %s', (value) => {
+  const text = `${perUser(value)} WHERE id < 5`;
+  const { rows, keys } = new CountingDatabase(`${TABLES} ANALYZE`).run(text, []);
+  expect(rows).toEqual(connectSqlite(TABLES).prepare(text).all());
+  expect(keys).toBeLessThan(40);
 });
 
 test('a cached plan does not keep its hash table', () => {
