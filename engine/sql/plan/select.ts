@@ -9,12 +9,15 @@
 //     ORDER BY         Sort
 //     LIMIT            Limit
 //
+// Under a LIMIT without DISTINCT, the functions and subqueries of the select list run last instead.
+//
 // All names are resolved first, because the choice of an index depends on the columns that the
 // query uses, on the order that it needs, and on the conditions of an enclosing query.
 
 import { invalid, unsupported } from '../errors.ts';
 import { isMinOrMax } from '../expression/aggregates.ts';
 import { Aggregate } from '../query/aggregate.ts';
+import { DeferredProject, isDeferrable } from '../query/deferred-project.ts';
 import type { Execution } from '../query/execution.ts';
 import {
   collationsOf,
@@ -225,15 +228,20 @@ class SimpleSelect implements ResolvedQuery {
 
   /** Plans the select list, DISTINCT, ORDER BY and LIMIT. */
   #planResult(input: PlannedFrom, reportsJson: boolean | undefined): Operator {
-    const { distinct } = this.#select;
+    const { distinct, limit } = this.#select;
     const { execution } = this.#scope;
     const needsSort = this.#sortKeys.length > 0 && !input.isOrdered;
     const results = this.#values.slice(0, this.columns.length);
     const unsorted = reportsJson ? withJsonFlag(results) : results;
 
+    const keys = needsSort ? this.#sortKeys : [];
+    if (limit && !distinct && results.some((value, at) => isDeferrable(value, at, keys)))
+      return needsSort
+        ? this.#planDeferred(input)
+        : projected(this.#limit.apply(input.root), unsorted);
+
     const { rows, cost } = input.root.estimate;
-    let root: Operator = new Project(input.root, needsSort ? this.#values : unsorted);
-    root.expect(rows, cost);
+    let root = projected(input.root, needsSort ? this.#values : unsorted);
     if (distinct) {
       root = new Distinct(root, collationsOf(results), execution);
       root.expect(Math.min(rows, input.countGroups(results)), cost + rowsCost(rows));
@@ -241,13 +249,18 @@ class SimpleSelect implements ResolvedQuery {
     if (needsSort) root = sorted(root, this.#sortKeys, this.#select, execution, input.isPresorted);
     root = this.#limit.apply(root);
     if (!needsSort || this.#values.length === results.length) return root;
-    const withoutSortKeys = this.columns.map(({ name }, at) =>
-      computed(
-        () => name,
-        (row) => row[at]!,
-      ),
+    return projected(root, this.columns.map(readResult));
+  }
+
+  /** Plans ORDER BY and LIMIT ahead of the result columns that the sort does not need. */
+  #planDeferred({ root, isPresorted = false }: PlannedFrom): Operator {
+    const { rows, cost } = root.estimate;
+    const deferred = new DeferredProject(root, this.#values, this.#sortKeys, this.#scope.execution);
+    deferred.sort.isPresorted = isPresorted;
+    return projected(
+      this.#limit.apply(deferred.sort.expect(rows, cost + heldRowsCost(rows))),
+      this.columns.map((column, at) => deferred.completion(at) ?? readResult(column, at)),
     );
-    return new Project(root, withoutSortKeys).expect(root.estimate.rows, root.estimate.cost);
   }
 
   /** Returns a condition of the enclosing query for WHERE, if it cannot change the other rows. */
@@ -339,6 +352,18 @@ class SimpleSelect implements ResolvedQuery {
       root = new Filter(root, [this.#having]).expect(count * HAVING_GUESS, root.estimate.cost);
     return { ...input, root, isOrdered: keys.length === 0 };
   }
+}
+
+function projected(input: Operator, expressions: readonly PlannedExpression[]): Operator {
+  return new Project(input, expressions).expect(input.estimate.rows, input.estimate.cost);
+}
+
+/** Returns the expression that reads a result column from a sorted row. */
+function readResult({ name }: RelationColumn, position: number): PlannedExpression {
+  return computed(
+    () => name,
+    (row) => row[position]!,
+  );
 }
 
 function* finishRival({ planRival }: PlannedFrom, finish: Finish): Steps<Operator | undefined> {

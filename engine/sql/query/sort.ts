@@ -19,6 +19,8 @@ export interface SortKey extends ColumnOrder {
 export class Sort extends Operator {
   /** True if the input is in the order of the first key. */
   isPresorted = false;
+  /** The largest number of rows that the current run can hold. */
+  heldRowsMax = Infinity;
   readonly #input: Operator;
   readonly #keys: readonly SortKey[];
   readonly #isTopN: boolean;
@@ -40,6 +42,7 @@ export class Sort extends Operator {
   *#sort(sink: Sink, wanted: number): Steps<void> {
     // A Limit never takes more rows than it asks for. Any other parent might.
     const count = this.#isTopN ? wanted : Infinity;
+    this.heldRowsMax = 2 * count;
     const compare = (a: Row, b: Row): number => compareRows(this.#keys, a, b);
     let kept: Row[] = [];
     /** The last of the best `count` rows so far. A row that does not precede it is not needed. */
@@ -55,7 +58,7 @@ export class Sort extends Operator {
         if (this.isPresorted && ++seen === count) boundary = row;
         if (cutoff !== undefined && compare(row, cutoff) >= 0) continue;
         this.#memory.add(rowBytes(row));
-        if (kept.push(row) < 2 * count) continue;
+        if (kept.push(row) < this.heldRowsMax) continue;
         kept = kept.sort(compare).slice(0, count);
         cutoff = kept[count - 1];
         this.#memory.release();

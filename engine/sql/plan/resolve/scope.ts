@@ -185,7 +185,8 @@ export class QueryScope implements FormatContext {
     const known = this.#subqueries.get(select);
     if (known !== undefined) return known;
     const references = new ExpressionScope(this, clause);
-    const query = this.resolveQuery(select, this.execution, references);
+    const limited = needsOneRow ? withFirstRowOnly(select) : select;
+    const query = this.resolveQuery(limited, this.execution, references);
     const { correlated } = query;
     const subplan = new SubPlan(correlated, this.execution);
     const prefersIndexes = needsOneRow && !query.summarizes;
@@ -396,6 +397,12 @@ export class ExpressionScope implements Scope {
     this.#subplans.push(subplan);
     return subquery;
   }
+}
+
+/** Adds LIMIT 1 to a sorted query without a LIMIT, so that it is planned for its first row. */
+function withFirstRowOnly(select: Select): Select {
+  if (select.limit || select.orderBy.length === 0) return select;
+  return { ...select, limit: { kind: 'literal', value: 1n, span: select.span } };
 }
 
 /** Returns the key for a term of ORDER BY whose value is at position `column` of the sorted rows. */
