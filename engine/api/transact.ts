@@ -151,7 +151,7 @@ export async function runAttempts<T>(
       for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
       return result;
     }
-    attempt.onConflict?.();
+    for (const callback of attempt.onConflict ?? []) callback(conflict);
     retries ??= new Retries(limits, new Xoshiro(seed ?? startedMs * 1000), startedMs);
     const pauseMs = retries.pauseMs(performance.now());
     if (pauseMs === undefined) throw tooManyConflicts(retries.tries, conflict);

@@ -69,8 +69,8 @@ export class Attempt {
   beforeCommit: Set<(attempt: Attempt) => Promise<void> | undefined> | undefined;
   /** The callbacks to call after a successful commit. */
   readonly onCommit: ((committed: Pick<CommitResult, 'versionstamp'>) => void)[] = [];
-  /** Called if the commit fails because of a conflict. */
-  onConflict: (() => void) | undefined;
+  /** The callbacks to call if the commit fails because of a conflict on `key`. */
+  onConflict: ((key: Uint8Array) => void)[] | undefined;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
   #reading = 0;

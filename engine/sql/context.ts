@@ -1,8 +1,12 @@
 // The context of a statement: where the tables are stored, the limits, and the state
 // that a connection keeps between statements.
 
+import { equalBytes } from '../base/bytes.ts';
 import { Random } from '../base/random.ts';
+import { SEQUENCE_MAX } from '../lsm/entry.ts';
+import type { OwnWrites } from '../txn/own-writes.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
+import { RaceHistory } from './query/race-history.ts';
 import type { Descriptor, ForeignKey, LoadMark, Table } from './storage/schema.ts';
 import type { Insert, Select } from './syntax/ast.ts';
 import type { Row } from './values/value.ts';
@@ -79,6 +83,9 @@ export interface SqlContext {
   readonly measuresQueries: boolean;
   /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
   readonly transaction?: SqlTransactionState | undefined;
+  /** The functions that `reportConflict` calls. Each attempt at a transaction has its own. */
+  readonly conflictListeners: ((key: Uint8Array) => void)[] | undefined;
+  readonly races: RaceHistory;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; descriptor: Descriptor }>;
   /**
@@ -105,6 +112,7 @@ export function createContext(
     env?: SqlEnv | undefined;
     isInterruptible?: boolean | undefined;
     measuresQueries?: boolean | undefined;
+    races?: RaceHistory | undefined;
   } = {},
 ): SqlContext {
   const random = new Random(1);
@@ -116,6 +124,8 @@ export function createContext(
     inTransaction: false,
     isInterruptible: options.isInterruptible ?? false,
     measuresQueries: options.measuresQueries ?? false,
+    conflictListeners: undefined,
+    races: options.races ?? new RaceHistory(),
     tables: new Map(),
     plans: new WeakMap(),
     analyses: { count: 0 },
@@ -142,5 +152,24 @@ export function transactionContext(
   const { defersForeignKeys } = context.session;
   const spareUntilMs = context.env.now() + ageMsMax / 4;
   const transaction = { defersForeignKeys, deferred: [], hasWrites, spareUntilMs };
-  return { ...context, inTransaction: true, transaction };
+  return { ...context, inTransaction: true, transaction, conflictListeners: [] };
+}
+
+/** Returns the context for one attempt at a statement that is its own transaction. */
+export function autocommitContext(context: SqlContext): SqlContext {
+  return { ...context, conflictListeners: [] };
+}
+
+/** Tells the statements of an attempt that its commit has conflicted on `key`. */
+export function reportConflict(
+  { conflictListeners = [] }: SqlContext,
+  key: Uint8Array,
+  writes: OwnWrites,
+): void {
+  if (conflictListeners.length === 0) return;
+  // Two writers of one row, such as workers that claim the same job, conflict under any plan.
+  const written = writes.sorted().cursor();
+  written.seek(key, SEQUENCE_MAX);
+  if (written.valid && equalBytes(written.key, key)) return;
+  for (const listener of conflictListeners) listener(key);
 }

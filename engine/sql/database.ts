@@ -27,6 +27,7 @@ import { SYSTEM_ENV } from './api/system-env.ts';
 import type { SqlConnection, SqlConnectOptions, SqlDatabase } from './api/types.ts';
 import { createContext } from './context.ts';
 import { checkIsolation, TransactDriver } from './drivers/transact.ts';
+import { RaceHistory } from './query/race-history.ts';
 
 export type { SqlDatabase };
 
@@ -37,6 +38,9 @@ export interface SqlOptions extends SqlConnectOptions {
 }
 
 const CONNECT_OPTIONS: KnownOptions<SqlConnectOptions> = { limits: true, transaction: true };
+/** A program may call `sqlDatabase` again for each attempt of a transaction. */
+const raceHistories = new WeakMap<object, RaceHistory>();
+
 const SQL_OPTIONS: KnownOptions<SqlOptions> = { subspace: true, limits: true, transaction: true };
 
 /** The key is a method of the interface, which is the same behind a proxy. */
@@ -63,10 +67,12 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
     throw invalidArgument("subspace must be a Subspace, such as new Subspace(['shop'])");
   const transactOptions: TransactOptions = { ...transaction };
   checkIsolation(transactOptions.isolation);
+  if (!raceHistories.has(db)) raceHistories.set(db, new RaceHistory());
   const context = createContext({
     prefix: subspace && copyOf(subspace.prefix),
     limits: limits ?? {},
     env: SYSTEM_ENV,
+    races: raceHistories.get(db),
   });
   const driver = new TransactDriver(
     db as Database<KeyEncoding, ValueEncoding>,

@@ -37,7 +37,8 @@ export class OuterWrites {
     if (!isFirst) return;
     const start = ++this.#now;
     const key = (): string => `${text};${this.#lastStatements.get(attempt)}`;
-    attempt.onConflict = () => this.#onConflict(key(), start);
+    attempt.onConflict ??= [];
+    attempt.onConflict.push(() => this.#onConflict(key(), start));
     attempt.onCommit.push(() => {
       if (attempt.state.writes.count > 0) this.#writeStart = Math.max(this.#writeStart, start);
       if (this.#streaks.size > 0) this.#streaks.delete(key());

@@ -14,7 +14,14 @@ import type { Store } from '../../lsm/store.ts';
 import type { Committer } from '../../txn/committer.ts';
 import { StoreTransaction } from '../../txn/store-transaction.ts';
 import type { Isolation } from '../../txn/transaction-state.ts';
-import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
+import {
+  autocommitContext,
+  createContext,
+  reportConflict,
+  type SqlContext,
+  type SqlEnv,
+  transactionContext,
+} from '../context.ts';
 import type { SqlLimits } from '../limits.ts';
 import { checkDeferredKeys } from '../modify/deferred-keys.ts';
 import {
@@ -73,6 +80,7 @@ type Pausing<T> = Generator<void, T, void>;
 /** A transaction, which does not exist until its first request. */
 interface Pending {
   readonly isolation: Isolation;
+  readonly context?: SqlContext;
   tx?: StoreTransaction;
 }
 
@@ -135,15 +143,16 @@ export class SqlConnection {
       open.savepoints.run(statement, this.#started(open).state.writes);
       return { columns: [], changes: 0, rows };
     }
-    const steps = executeStatement(statement, parameters, open?.context ?? this.context);
+    const context = open?.context ?? autocommitContext(this.context);
+    const steps = executeStatement(statement, parameters, context);
     const result = open
       ? yield* this.#drive(steps, open, rows)
-      : yield* this.#transact(steps, this.#newTransaction(), rows);
+      : yield* this.#transact(steps, this.#newTransaction(context), rows);
     return { ...result, rows };
   }
 
-  #newTransaction(): Pending {
-    return { isolation: this.#options.isolation ?? 'serializable' };
+  #newTransaction(context: SqlContext): Pending {
+    return { isolation: this.#options.isolation ?? 'serializable', context };
   }
 
   #started(pending: Pending): StoreTransaction {
@@ -157,13 +166,13 @@ export class SqlConnection {
     if (open === undefined) {
       const hasWrites = (): boolean => (this.#open?.tx?.writes.count ?? 0) > 0;
       const context = transactionContext(this.context, hasWrites);
-      this.#open = { ...this.#newTransaction(), context, savepoints: new Savepoints() };
+      this.#open = { ...this.#newTransaction(context), context, savepoints: new Savepoints() };
       return;
     }
     if (statement.kind === 'commit') yield* this.#drive(checkDeferredKeys(open.context), open, []);
     this.#open = undefined;
     this.context.session.defersForeignKeys = false;
-    if (statement.kind === 'commit') this.#commit(open.tx);
+    if (statement.kind === 'commit') this.#commit(open);
     else open.tx?.abandon();
   }
 
@@ -171,16 +180,18 @@ export class SqlConnection {
   *#transact<T>(steps: Steps<T>, pending: Pending, rows: Row[]): Pausing<T> {
     try {
       const result = yield* this.#drive(steps, pending, rows);
-      this.#commit(pending.tx);
+      this.#commit(pending);
       return result;
     } finally {
       pending.tx?.abandon();
     }
   }
 
-  #commit(tx: StoreTransaction | undefined): void {
+  #commit({ tx, context }: Pending): void {
     const conflict = tx?.commit(this.#options.sync);
-    if (conflict !== undefined) throw new SqlConflict(conflict);
+    if (conflict === undefined) return;
+    if (context !== undefined) reportConflict(context, conflict, tx!.state.writes);
+    throw new SqlConflict(conflict);
   }
 
   /** Answers each request of `steps` from `pending`, and appends the output to `rows`. */

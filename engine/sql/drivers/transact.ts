@@ -24,7 +24,13 @@ import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/ac
 import { InsertQueues } from '../api/insert-queues.ts';
 import { OuterWrites } from '../api/outer-writes.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
-import { createSession, type SqlContext, transactionContext } from '../context.ts';
+import {
+  autocommitContext,
+  createSession,
+  reportConflict,
+  type SqlContext,
+  transactionContext,
+} from '../context.ts';
 import { resolveLimits } from '../limits.ts';
 import { checkDeferredKeys } from '../modify/deferred-keys.ts';
 import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
@@ -276,6 +282,7 @@ export class TransactDriver {
       const ageMsMax = Math.min(attempt.limits.ageMsMax, versionWindowMs);
       context = transactionContext(this.context, () => attempt.state.writes.count > 0, ageMsMax);
       this.#transactionContexts.set(attempt, context);
+      forwardConflict(attempt, context);
     }
     return context;
   }
@@ -292,7 +299,9 @@ export class TransactDriver {
       onAttempt?.();
       attempt.checksAwaits = false; // the application has no access to this transaction
       sink.clear();
-      const steps = executeStatement(bound.statement, bound.parameters, this.context);
+      const context = autocommitContext(this.context);
+      forwardConflict(attempt, context);
+      const steps = executeStatement(bound.statement, bound.parameters, context);
       access = new AttemptAccess(attempt, true);
       const result = this.#drive(steps, access, sink);
       // With a promise, the signal can still abort the statement right after it was called.
@@ -395,6 +404,11 @@ export function checkIsolation(isolation: unknown = 'serializable'): void {
   throw invalid(
     `SQL needs serializable isolation to keep indexes and constraints correct, not ${String(isolation)}; remove the isolation option`,
   );
+}
+
+function forwardConflict(attempt: Attempt, context: SqlContext): void {
+  attempt.onConflict ??= [];
+  attempt.onConflict.push((key) => reportConflict(context, key, attempt.state.writes));
 }
 
 function ownerChanged(): FerrisError {

@@ -40,6 +40,7 @@ import { type FromRequest, type PlannedFrom, planFrom } from './joins.ts';
 import { resolveName } from './named-queries.ts';
 import { heldRowsCost, rowsCost } from './optimize/cost.ts';
 import { factsOf } from './optimize/facts.ts';
+import { isComputable, unlessFailing } from './optimize/terms.ts';
 import { Condition } from './resolve/conditions.ts';
 import { addRelations, planConditions } from './resolve/from.ts';
 import type {
@@ -223,7 +224,23 @@ class SimpleSelect implements ResolvedQuery {
     if (rival === undefined) return finish(input);
     // Each row takes an index entry, and a row of each table.
     const expected = { keysMin: wanted * (1 + relations.length), cost: input.root.estimate.cost };
-    return new Race(finish(input), rival, expected, execution);
+    return new Race(finish(input), rival, expected, () => this.#identify(), execution);
+  }
+
+  /**
+   * Names the query by its tables, its order and the values that its equalities search for. The bounds
+   * of ranges are left out, because a retry often has other ones, such as the current time.
+   */
+  #identify(): string {
+    const { relations, aggregates } = this.#scope;
+    const describe = (operand: PlannedExpression): unknown =>
+      isComputable(operand) ? unlessFailing(() => operand.compiled.evaluate([])) : operand.slot;
+    return [
+      relations.map(({ table, name }) => table?.name ?? name),
+      aggregates.map(({ call }) => call.name),
+      this.#sortKeys.map(({ expression, descending }) => [expression.slot, descending]),
+      this.#conditions.map(({ operands, test }) => operands?.map(describe) ?? test.slots),
+    ].join(';');
   }
 
   /** Plans the select list, DISTINCT, ORDER BY and LIMIT. */

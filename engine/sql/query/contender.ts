@@ -11,10 +11,12 @@ import {
   type ScanRequest,
   type SqlRequest,
   type Steps,
+  scannedRange,
 } from '../requests.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, rowBytes } from './execution.ts';
 import type { Operator } from './operator.ts';
+import type { Footprint } from './race-history.ts';
 
 type ReadRequest = Extract<SqlRequest, { kind: 'get' | 'scan' }>;
 type Output = (rows: Row[]) => Steps<boolean>;
@@ -28,13 +30,13 @@ export class Contender {
   isProbing: boolean;
   /** The keys that it has read outside its subqueries. */
   ownKeys = 0;
+  readonly footprint: Footprint = { keyCount: 0, reads: [] };
   readonly #execution: Execution;
   readonly #overhead: PlanActual;
   readonly #steps: Steps<void>;
   /** The request that the plan is waiting for, and the entries so far if it is a scan. */
   #step: IteratorResult<SqlRequest, void> | undefined;
   #entries: Entry[] = [];
-  #keys = 0;
   /** The reads that must join the read set if the plan wins. */
   #reads: ReadRequest[] = [];
   #batches: Row[][] = [];
@@ -66,7 +68,7 @@ export class Contender {
         const isShared = execution.sharedDepth > sharedDepth;
         // Besides reads, a plan yields only `PAUSE`.
         if (request.kind !== 'get' && request.kind !== 'scan') {
-          if (!isShared && this.#keys > keysMax) return false;
+          if (!isShared && this.footprint.keyCount > keysMax) return false;
           if (execution.context.isInterruptible) yield PAUSE;
         } else if (isShared || !isTracked(request.source))
           response = yield* this.#count(observable(request));
@@ -137,7 +139,7 @@ export class Contender {
 
   /** Returns the response to a request, or undefined if the budget does not allow all of it yet. */
   *#readWithin(request: ReadRequest, keysMax: number): Steps<unknown[] | undefined> {
-    const available = keysMax - this.#keys;
+    const available = keysMax - this.footprint.keyCount;
     if (available < (request.kind === 'get' ? request.keys.length : 1)) return undefined;
     // The earlier pages of a scan may have been probes.
     const mustRepeat = this.isProbing || (this.#execution.hasReadSet && this.#entries.length > 0);
@@ -169,7 +171,11 @@ export class Contender {
   /** A scan that finds nothing also takes time, so it counts as one key. */
   *#count(request: ReadRequest): Steps<unknown[]> {
     const response = (yield request) as unknown[];
-    this.#keys += Math.max(1, response.length);
+    this.footprint.keyCount += Math.max(1, response.length);
+    if (!this.#execution.hasReadSet) return response;
+    const { reads } = this.footprint;
+    if (request.kind === 'get') reads.push(request.keys);
+    else reads.push(scannedRange(request, (response as Entry[])[request.limit - 1]));
     return response;
   }
 }

@@ -16,6 +16,8 @@
 // 4. The favorite conflicts with every row that it skips, such as the finished jobs. A transaction
 //    therefore lets a small rival finish if the favorite promises little, or has missed its estimate.
 // 5. A plan that fails, for example by exceeding the memory limit, leaves the race to the other.
+// 6. The rival conflicts with every match. After such a conflict, the favorite gets a turn before
+//    rules 2 and 4 apply (race-history.ts).
 
 import { SqlError } from '../errors.ts';
 import type { PlanNode } from '../plan/explain/plan-node.ts';
@@ -48,17 +50,26 @@ export class Race extends Operator {
   readonly #plans: readonly [favorite: Operator, rival: Operator];
   readonly #headStart: number;
   readonly #expectedCost: number;
+  readonly #identify: () => string;
   readonly #execution: Execution;
   readonly #winners = new Set<Operator>();
   /** In a correlated subquery, the winner of the previous run. */
   #lastWinner: Operator | undefined;
   #hasRivalRun = false;
 
-  constructor(favorite: Operator, rival: Operator, expected: Expectation, execution: Execution) {
+  /** @param identify returns the query's name in `RaceHistory` */
+  constructor(
+    favorite: Operator,
+    rival: Operator,
+    expected: Expectation,
+    identify: () => string,
+    execution: Execution,
+  ) {
     super();
     this.#plans = [favorite, rival];
     this.#headStart = Math.min(HEAD_START_KEYS + Math.ceil(expected.keysMin), HEAD_START_KEYS_MAX);
     this.#expectedCost = expected.cost;
+    this.#identify = identify;
     this.#execution = execution;
     this.estimate = favorite.estimate;
     execution.onReset(() => {
@@ -69,8 +80,15 @@ export class Race extends Operator {
   *run(sink: Sink, wanted: number): Steps<void> {
     const favorite = new Contender(this.#plans[0], wanted, this.#execution, this.actual);
     const rival = new Contender(this.#plans[1], wanted, this.#execution, this.actual);
+    const query = this.#execution.hasReadSet ? this.#identify() : undefined;
     try {
-      const winner = yield* this.#decide(favorite, rival);
+      const winner = yield* this.#decide(favorite, rival, query);
+      if (query !== undefined) {
+        const { races, conflictListeners } = this.#execution.context;
+        const favoriteReads = winner === favorite ? favorite.footprint : undefined;
+        const rivalReads = winner === rival || !rival.isProbing ? rival.footprint : undefined;
+        conflictListeners?.push(races.listener(query, favoriteReads, rivalReads));
+      }
       (winner === favorite ? rival : favorite).abandon();
       this.#winners.add(winner.plan);
       this.#lastWinner = winner.plan;
@@ -81,9 +99,11 @@ export class Race extends Operator {
     }
   }
 
-  *#decide(favorite: Contender, rival: Contender): Steps<Contender> {
+  *#decide(favorite: Contender, rival: Contender, query: string | undefined): Steps<Contender> {
     let running = favorite;
     try {
+      const credit = query && this.#execution.context.races.find(query);
+      if (credit && (yield* credit.spendOn(favorite))) return favorite;
       for (let budget = this.#headStart; ; budget *= 2) {
         const allowance = this.#allowanceAgainstConflicts(favorite);
         // With an allowance, the rival is expected to win, so it saves the repetition of its reads.

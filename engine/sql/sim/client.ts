@@ -22,7 +22,13 @@ import type { SqlEvent } from '../../trace/events-sql.ts';
 import { DEFAULT_RETRY_LIMITS, Retries } from '../../txn/retries.ts';
 import { checkText } from '../api/statement-cache.ts';
 import { bindParameters } from '../api/values.ts';
-import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
+import {
+  autocommitContext,
+  createContext,
+  type SqlContext,
+  type SqlEnv,
+  transactionContext,
+} from '../context.ts';
 import { backoffMs, checkControl, isControl, SqlConflict } from '../drivers/common.ts';
 import { isSavepoint, outsideTransaction } from '../drivers/savepoints.ts';
 import { SqlError } from '../errors.ts';
@@ -164,7 +170,7 @@ class SimulatedConnection {
     if (statement.kind === 'commit') yield* this.#drive(checkDeferredKeys(context), tx, []);
     this.#open = undefined;
     context.session.defersForeignKeys = false;
-    if (statement.kind === 'commit') yield* tx.commit();
+    if (statement.kind === 'commit') yield* tx.commit(context);
     else tx.abandon('rolled back');
   }
 
@@ -174,9 +180,11 @@ class SimulatedConnection {
     const retries = new Retries(DEFAULT_RETRY_LIMITS, new Xoshiro(client.random.u32()), nowMs());
     for (;;) {
       const rows: Row[] = [];
-      const steps = executeStatement(statement, parameters, this.#context);
+      const context = autocommitContext(this.#context);
+      const steps = executeStatement(statement, parameters, context);
       try {
-        return { ...(yield* this.#transact(steps, this.#newTransaction('sql'), rows)), rows };
+        const tx = this.#newTransaction('sql');
+        return { ...(yield* this.#transact(steps, tx, rows, context)), rows };
       } catch (error) {
         const pauseMs = error instanceof SqlConflict ? retries.pauseMs(nowMs()) : undefined;
         if (pauseMs === undefined) throw error;
@@ -196,7 +204,12 @@ class SimulatedConnection {
   }
 
   /** Runs `steps` in `tx`, and commits it. */
-  *#transact<T>(steps: ExecutorSteps<T>, tx: SimulatedTransaction, rows: Row[]): Steps<T> {
+  *#transact<T>(
+    steps: ExecutorSteps<T>,
+    tx: SimulatedTransaction,
+    rows: Row[],
+    context = this.#context,
+  ): Steps<T> {
     let result: T;
     try {
       result = yield* this.#drive(steps, tx, rows);
@@ -204,7 +217,7 @@ class SimulatedConnection {
       tx.abandon(error instanceof FerrisError ? error.code : 'error');
       throw error;
     }
-    yield* tx.commit();
+    yield* tx.commit(context);
     return result;
   }
 

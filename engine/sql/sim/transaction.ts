@@ -9,6 +9,7 @@ import {
   TransactionFailed,
 } from '../../distributed/client/transaction.ts';
 import type { LayerHost, TracedAttempt } from '../../sim/workload/client-program.ts';
+import { reportConflict, type SqlContext } from '../context.ts';
 import { appendWrites, SqlConflict } from '../drivers/common.ts';
 import { Savepoints } from '../drivers/savepoints.ts';
 import {
@@ -74,7 +75,7 @@ export class SimulatedTransaction {
   }
 
   /** @throws SqlConflict, FERRIS_UNKNOWN_OUTCOME, FERRIS_TOO_OLD, FERRIS_NO_QUORUM */
-  *commit(): Steps<void> {
+  *commit(context: SqlContext): Steps<void> {
     const attempt = this.#attempt;
     if (attempt === undefined) return;
     const decision = yield* this.#tx.commit();
@@ -87,6 +88,7 @@ export class SimulatedTransaction {
     if (outcome === 'done') return attempt.end('committed', version, '');
     if (outcome === 'conflict') {
       attempt.end('conflict', 0, '');
+      reportConflict(context, key, this.#tx.state.writes);
       throw new SqlConflict(key);
     }
     const error = errorOf(outcome === 'too old' ? outcome : 'no answer');

@@ -165,6 +165,98 @@ describe('conflicts', () => {
   });
 });
 
+describe('after a conflict', () => {
+  const LAST = "SELECT id FROM jobs WHERE state = 'done' ORDER BY created DESC LIMIT 1";
+  const touch = (id: number): string => `UPDATE jobs SET body = body || ' ' WHERE id = ${id};`;
+  /** Returns a function that attempts a transaction while another connection commits a change. */
+  const attemptsOn = (script: string) => {
+    const db = new TestDatabase(`${script} ANALYZE`);
+    let keys = 0;
+    const client = db.connect({
+      onRequest: (_, response) => {
+        if (Array.isArray(response)) keys += response.length;
+      },
+    });
+    return (query: string, concurrent: string) => {
+      keys = 0;
+      client.exec(`BEGIN; ${query}; UPDATE states SET is_open = is_open + 1`);
+      db.sql.exec(concurrent);
+      return { commits: errorCode(() => client.run('COMMIT')) === undefined, keys };
+    };
+  };
+
+  test.for([
+    LAST,
+    LAST.replace('ORDER', 'AND created < 999$ ORDER'),
+    "SELECT max(created) FROM jobs WHERE state = 'done'",
+    "SELECT id FROM (SELECT * FROM jobs WHERE state = 'done') ORDER BY created DESC LIMIT 2",
+    `UPDATE jobs SET priority = 9 WHERE id = (${LAST})`,
+    `SELECT (${LAST.replace(' LIMIT 1', '')})`,
+    `${NEXT}; ${LAST}`,
+  ])('the favorite gets its turn, and keeps it: %s', (text) => {
+    const attempt = attemptsOn(queue(300, 30));
+    const commits = ['1', '2', '3'].map((n) => attempt(text.replace('$', n), touch(1)).commits);
+    expect(commits).toEqual([false, true, true]);
+  });
+
+  test('a favorite that skips many rows gets its turn after several conflicts', () => {
+    const attempt = attemptsOn(queue(400, 900));
+    expect(Array.from({ length: 4 }).some(() => attempt(LAST, touch(1)).commits)).toBe(true);
+  });
+
+  test('the favorite conflicts with a change of its result, and the rival then returns', () => {
+    const attempt = attemptsOn(queue(300, 30));
+    attempt(LAST, touch(1));
+    expect(attempt(LAST, "UPDATE jobs SET state = 'done' WHERE id = 310").commits).toBe(false);
+    expect(attempt(LAST, touch(320)).commits).toBe(true);
+  });
+
+  test('a conflict on another table changes no plan', () => {
+    const attempt = attemptsOn(queue(300, 30));
+    attempt(LAST, touch(1));
+    expect(attempt(LAST, 'UPDATE states SET is_open = 7').commits).toBe(false);
+    expect(attempt(LAST, touch(1)).commits).toBe(true);
+  });
+
+  test('a claim that loses its job to another worker keeps its plan', () => {
+    const attempt = attemptsOn(queue(600, 100));
+    const claim = `UPDATE jobs SET state = 'running' WHERE id = (${NEXT})`;
+    const first = attempt(claim, claim);
+    expect(first.commits).toBe(false);
+    expect(attempt(claim, claim).keys).toBeLessThan(first.keys);
+  });
+
+  test('a favorite that does not finish is rarely tried', () => {
+    const attempt = attemptsOn(queue(2500, PENDING));
+    const keys = Array.from({ length: 16 }, () => attempt(NEXT, touch(2501)).keys);
+    expect(keys.filter((count) => count > keys[0]!).length).toBeLessThanOrEqual(4);
+  });
+
+  test('a trial that the driver abandons is not repeated', () => {
+    const db = new TestDatabase(`${queue(600, 100)} ANALYZE`);
+    const client = db.connect({
+      onRequest(request) {
+        if (request.kind === 'scan' && request.source.index === 'by_created')
+          throw new Error('timeout');
+      },
+    });
+    client.exec(`BEGIN; ${NEXT}; DELETE FROM states`);
+    db.sql.exec(touch(601));
+    expect(errorCode(() => client.run('COMMIT'))).toBe('FERRIS_CONFLICT');
+    expect(() => client.exec(`BEGIN; ${NEXT}`)).toThrow('timeout');
+    expect(client.run(NEXT).rows).toEqual([[601n]]);
+  });
+
+  test('a statement that is its own transaction also changes its plan', () => {
+    const db = new TestDatabase(`${queue(300, 30)} ANALYZE`);
+    const client = db.connect({
+      onRequest: ({ kind }) => kind === 'write' && db.sql.exec(touch(1)),
+    });
+    const run = () => errorCode(() => client.run(`DELETE FROM jobs WHERE id = (${LAST})`));
+    expect([run(), run()]).toEqual(['FERRIS_CONFLICT', undefined]);
+  });
+});
+
 describe('a plan that fails leaves the race to the other', () => {
   const script = `${queue(600, 200)} UPDATE jobs SET body = '{' WHERE id = 800; ANALYZE`;
   const db = new TestDatabase(script);
@@ -178,7 +270,8 @@ describe('a plan that fails leaves the race to the other', () => {
   });
 
   test('after an error in a row that the other does not return', () => {
-    const text = 'SELECT json(body) FROM pending WHERE id <> 0 ORDER BY created DESC LIMIT 1';
+    const text =
+      'SELECT DISTINCT json(body) FROM pending WHERE id <> 0 ORDER BY created DESC LIMIT 1';
     expect(() => db.sql.run(text)).toThrow('malformed JSON');
     db.sql.run("UPDATE jobs SET state = 'new' WHERE id = 500");
     expect(db.sql.run(text.replace(' DESC', '')).rows).toEqual([['{}']]);
