@@ -7,7 +7,7 @@
 // 2. The first edit after each open starts a new manifest, whose first record is the full version.
 //    This discards the old history, and avoids appending after a torn tail. The housekeeper
 //    (compaction/housekeeper.ts) also starts one when the history has grown long.
-// 3. Opening writes nothing, so a database that is only read is never modified.
+// 3. Opening writes nothing, so a database can be read on a full or read-only disk.
 // 4. Files are deleted only once the edit that made them obsolete is durable (`settled`), because a
 //    deletion can reach the disk at any time.
 // 5. The same rule applies to recovered state. The previous process may have exited between an

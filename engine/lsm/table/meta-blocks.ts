@@ -16,7 +16,7 @@
 //    range delete:  start bytes varint | end bytes varint | tag | start | end
 //
 // Range deletes are sorted by start key, then by sequence number descending. They can overlap, so
-// readers split them into disjoint pieces (range-deletes.ts).
+// readers build an index of them (range-deletes.ts).
 //
 // Worked example, ["b", "d") deleted at sequence number 5:
 //

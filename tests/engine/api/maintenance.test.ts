@@ -161,7 +161,7 @@ test('a process exits in the middle of its maintenance', { tags: 'extended' }, (
     let nowMs = 0;
     const alive = setInterval(() => {}, 1000);
     const trace = ({ reason }) => reason === 'to reclaim space' && clearInterval(alive);
-    const options = { files: nodeFiles(process.argv[1]), memtableBytes: 1 << 14, sync: 'none', trace };
+    const options = { files: nodeFiles(process.argv[1]), memtableBytes: 1 << 14, tableBytes: 1 << 14, sync: 'none', trace };
     globalThis.db = await open({ ...options, clock: { nowMs: () => nowMs } });
     for (let n = 1000; n < 1400; n++) await db.put(String(n), 'x'.repeat(1000), { ttlMs: 1 });
     setTimeout(() => nowMs++, 500);`;
