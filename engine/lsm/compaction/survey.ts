@@ -22,7 +22,8 @@ import type { TableIndex } from '../table/table-index.ts';
 import type { CompactionRequest } from './compactor.ts';
 import type { OtherRuns } from './retention.ts';
 
-const SAMPLES_PER_RUN = 8;
+const SAMPLES_PER_TABLE = 8;
+const MEMTABLE_SAMPLES_MAX = 64;
 /** Sampling a memtable steps through its entries, so it stops after this many. */
 const MEMTABLE_STEPS_MAX = 1 << 17;
 
@@ -74,7 +75,7 @@ export class Survey {
   /** Estimates the fraction of the memtable's keys and values that is dead. */
   deadShareOfMemtable(): number {
     const run = this.#set.memtable;
-    const strideBytes = run.memtable.approximateBytes / SAMPLES_PER_RUN ** 2;
+    const strideBytes = run.memtable.approximateBytes / MEMTABLE_SAMPLES_MAX;
     const cursor = run.cursor();
     let [bytes, samples, dead] = [0, 0, 0];
     cursor.seekToFirst();
@@ -222,7 +223,7 @@ function dataBytes({ record, handle }: TableRun): number {
 
 /** Returns evenly spaced integers below `count`, one for each sample. */
 function spaced(count: number): number[] {
-  const length = Math.min(SAMPLES_PER_RUN, count);
+  const length = Math.min(SAMPLES_PER_TABLE, count);
   return Array.from({ length }, (_, i) => Math.floor(((i + 0.5) * count) / length));
 }
 
