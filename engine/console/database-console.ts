@@ -299,7 +299,7 @@ export class DatabaseConsole {
     const history = { version: DATABASE_BEHAVIOR_VERSION, seed: this.#seed, actions };
     // Point past the end, because the figure emits additional events of its own.
     const cursor = Math.max(this.#cluster.world.events, LINK_EVENTS_MAX);
-    return `${this.#siteUrl}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;
+    return `${this.#siteUrl}${PAGE}${shareLink(`console-${this.#storage}`, { ...history, cursor })}`;
   }
 
   /** Prints and returns the files on a server's disk. */

@@ -31,7 +31,7 @@
 //    one of its sectors is all zeros. (Alagappan et al., "Protocol-Aware Recovery for
 //    Consensus-Based Storage", FAST 2018, store each entry's identifier separately and repair
 //    entries from other servers. Here the server must be replaced.)
-// 7. A log that has lost its end, or all of its files, is valid by these rules. A deployed server
+// 7. A log that has lost its end, or all of its files, is valid by these rules. A coordinator
 //    therefore also keeps a watermark (log-watermark.ts).
 
 import { EMPTY_BYTES } from '../base/bytes.ts';

@@ -23,13 +23,12 @@
 import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
 import type { File } from '../env/files.ts';
-import {
-  type NodeEffects,
-  type NodeEnvironment,
-  type NodeId,
-  type NodeInput,
-  type RunningProgram,
-  TICKS_PER_MS,
+import type {
+  NodeEffects,
+  NodeEnvironment,
+  NodeId,
+  NodeInput,
+  RunningProgram,
 } from '../env/program.ts';
 import {
   mayOvertake,
@@ -55,20 +54,16 @@ export interface ServerOptions extends SnapshotOptions {
   readonly raft: Omit<RaftOptions, 'id'>;
   /** Pause between two slices of background work. Default 100. */
   readonly sliceTicks?: number | undefined;
-  /** Pause before a full disk is retried. Default: four times the longest election timeout. */
+  /**
+   * Pause before a full disk is retried. The default is 1 s for a coordinator, and otherwise four
+   * times the longest election timeout.
+   */
   readonly fullPauseTicks?: number | undefined;
-  /** Refuses to start from a log that has lost records (log-watermark.ts). Default false. */
+  /** Refuses a log that has lost records (log-watermark.ts). By default, only coordinators do. */
   readonly detectsLogLoss?: boolean | undefined;
-  /** Requests that arrive together share one log write and one append. Default false. */
+  /** Writes and sends simultaneous requests together. By default, only coordinators do. */
   readonly groupsAppends?: boolean | undefined;
 }
-
-/** The options of a server that an operator runs, whether real or simulated. */
-export const DEPLOYED_SERVER: Partial<ServerOptions> = {
-  detectsLogLoss: true,
-  groupsAppends: true,
-  fullPauseTicks: 1_000 * TICKS_PER_MS,
-};
 
 /** A read-only view of a running server. */
 export interface ServerView<S extends ReplicatedState, D = unknown> extends RunningProgram {

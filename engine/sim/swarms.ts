@@ -3,7 +3,13 @@
 import { sqlRun } from '../sql/sim/swarm.ts';
 import { drawBatches, onLogServers } from './database/batch-plan.ts';
 import { changesRun } from './database/change-scenario.ts';
-import { type DatabasePlan, drawDatabase, planReactiveDatabase } from './database/database-plan.ts';
+import {
+  type DatabasePlan,
+  drawDatabase,
+  drawSingleServer,
+  planReactiveDatabase,
+  withTcpSettings,
+} from './database/database-plan.ts';
 import { type Harness, runDatabase } from './database/database-swarm.ts';
 import { OPERATIONS_NAMES, operationsRun } from './database/operations-scenarios.ts';
 import { type RunSwarmOptions, runSwarm, type SwarmOutcome } from './run-swarm.ts';
@@ -18,10 +24,11 @@ export interface SwarmRun {
   run(options?: RunSwarmOptions): SwarmOutcome;
 }
 
-const DATABASE = 'database';
+export const DATABASE = 'database';
 export const REACTIVE_DATABASE = 'database-reactive';
 const SQL = 'sql';
-export const BATCHES = 'database-batches';
+const SINGLE = 'database-single';
+const BATCHES = 'database-batches';
 const CHANGES = 'database-changes';
 const DIRECT_NAMES = [DATABASE, REACTIVE_DATABASE, ...OPERATIONS_NAMES, SQL];
 
@@ -34,6 +41,7 @@ export const SWARM_NAMES: readonly string[] = [
   ...DIRECT_NAMES.map((name) => name + SCALED),
   BATCHES,
   CHANGES,
+  SINGLE,
 ];
 
 /** @param name one of `SWARM_NAMES` */
@@ -43,9 +51,13 @@ export function swarmRun(name: string, seed: number): SwarmRun {
     const plan = planSwarm(seed, scenario);
     return { whole: wholeOf(plan), run: (options) => runSwarm(scenario, plan, options) };
   }
-  const { plan, harness } = name.endsWith(SCALED)
-    ? databaseRun(name.slice(0, -SCALED.length), seed, onLogServers)
-    : databaseRun(name, seed, (plan) => plan);
+  const direct = name.replace(SCALED, '');
+  const { plan, harness } = databaseRun(direct, seed, (drawn) =>
+    withTcpSettings(
+      name === direct ? drawn : onLogServers(drawn),
+      OPERATIONS_NAMES.includes(direct),
+    ),
+  );
   return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options, harness) };
 }
 
@@ -54,12 +66,13 @@ function databaseRun(
   seed: number,
   adjust: (plan: DatabasePlan) => DatabasePlan,
 ): { readonly plan: DatabasePlan; readonly harness?: Harness } {
-  if (name === BATCHES) return { plan: drawBatches(seed) };
-  if (name === CHANGES) return changesRun(seed);
+  if (name === BATCHES) return { plan: adjust(drawBatches(seed)) };
+  if (name === SINGLE) return { plan: adjust(drawSingleServer(seed)) };
   if (name === DATABASE) return { plan: adjust(drawDatabase(seed)) };
   if (name === REACTIVE_DATABASE)
     return { plan: planReactiveDatabase(seed, adjust(drawDatabase(seed))) };
-  const { plan, harness } = name === SQL ? sqlRun(seed) : operationsRun(name, seed);
+  const draw = { [SQL]: sqlRun, [CHANGES]: changesRun }[name];
+  const { plan, harness } = draw?.(seed) ?? operationsRun(name, seed);
   return { plan: adjust(plan), harness };
 }
 

@@ -6,18 +6,11 @@ import { shareLink } from '../../engine/console/share-link.ts';
 import { BEHAVIOR_VERSION, DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { ClientHistory } from '../../engine/sim/client-history.ts';
 import { DatabaseHistory } from '../../engine/sim/database/database-history.ts';
-import { OPERATIONS_NAMES } from '../../engine/sim/database/operations-scenarios.ts';
 import { isFailure, type SwarmVerdict } from '../../engine/sim/run-swarm.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { type Shrunk, shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';
 import { historyOf } from '../../engine/sim/swarm.ts';
-import {
-  BATCHES,
-  REACTIVE_DATABASE,
-  SCALED,
-  type SwarmRun,
-  swarmRun,
-} from '../../engine/sim/swarms.ts';
+import { DATABASE, REACTIVE_DATABASE, type SwarmRun, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
@@ -114,13 +107,15 @@ export function linkOf(
   { scenario: name, seed, run }: StoredRun,
   page: string = pageOf(name),
 ): string {
-  if (OPERATIONS_NAMES.includes(name) || name.endsWith(SCALED) || name === BATCHES) return '';
   // The lab has this scenario's world but not its plan, so the link must list the actions.
-  if (name === REACTIVE_DATABASE)
-    return run ? linkOf({ scenario: 'database', seed, run }, page) : '';
+  if (name === REACTIVE_DATABASE) return run ? linkOf({ scenario: DATABASE, seed, run }, page) : '';
+  if (name !== DATABASE && !SWARM_SCENARIOS.has(name)) return '';
   const actions = run
     ? historyOf(run.actions, run.endTicks)
     : [{ do: 'stage' as const, stage: 'plan' }];
-  const version = SWARM_SCENARIOS.has(name) ? BEHAVIOR_VERSION : DATABASE_BEHAVIOR_VERSION;
-  return `${page}${shareLink(`swarm-${name}`, { version, seed, actions, cursor: 0 })}`;
+  const [figure, version] =
+    name === DATABASE
+      ? ['swarm-cluster', DATABASE_BEHAVIOR_VERSION]
+      : [`swarm-${name}`, BEHAVIOR_VERSION];
+  return `${page}${shareLink(figure, { version, seed, actions, cursor: 0 })}`;
 }

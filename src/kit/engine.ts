@@ -27,6 +27,7 @@ export { BackupWriter } from '../../engine/lsm/backup-stream.ts';
 export { formatPosition, type LoggedCommit, type Position } from '../../engine/lsm/change-log.ts';
 export { manifestName, parseFileName, tableName, walName } from '../../engine/lsm/file-names.ts';
 export { successor } from '../../engine/lsm/key-span.ts';
+export { withTcpSettings } from '../../engine/sim/database/database-plan.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
 export {
   type LoadResult,

@@ -36,7 +36,13 @@ const DEFAULTS: RequestHandlerOptions = {
   balances: true,
 };
 
-const SNAPSHOT_DEFAULTS = { snapshotBytesMin: 4 << 20, logBytesMax: 16 << 20 };
+const SERVER_DEFAULTS = {
+  snapshotBytesMin: 4 << 20,
+  logBytesMax: 16 << 20,
+  detectsLogLoss: true,
+  groupsAppends: true,
+  fullPauseTicks: 1_000 * TICKS_PER_MS,
+};
 
 const RAFT_DEFAULTS = {
   uncommittedBytesMax: 32 << 20,
@@ -54,7 +60,7 @@ const RAFT_DEFAULTS = {
 export function coordinator(
   options: CoordinatorOptions,
 ): (environment: NodeEnvironment) => CoordinatorView {
-  const handlerOptions = { ...DEFAULTS, ...options };
+  const handlerOptions = { ...DEFAULTS, ...SERVER_DEFAULTS, ...options };
   if (options.copies !== undefined) handlerOptions.replicationFactor = options.copies;
   const service: Service<CoordinatorMachine, DatabaseMessage, CoordinatorRequestHandler> = {
     machine: COORDINATOR_MACHINE,
@@ -64,5 +70,5 @@ export function coordinator(
       new CoordinatorRequestHandler(handlerOptions, outbox, environment),
   };
   const raft = { ...RAFT_DEFAULTS, ...options.raft };
-  return serverOf(service, { ...SNAPSHOT_DEFAULTS, ...options, raft });
+  return serverOf(service, { ...SERVER_DEFAULTS, ...options, raft });
 }

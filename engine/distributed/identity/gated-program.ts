@@ -29,7 +29,7 @@ export interface GatedOptions {
   readonly role: 'coordinator' | 'storage' | 'client';
   /**
    * A running node that drops a message of an unknown session makes the sender's program receive
-   * `unreachable`, as a TCP reset does. Default false, because share links replay runs without it.
+   * `unreachable`, as a TCP reset does. Default true.
    */
   readonly resetsConnections?: boolean | undefined;
 }
@@ -99,7 +99,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.inner = inner;
     this.#id = id;
     this.#founders = founders;
-    this.#resetsConnections = options.resetsConnections ?? false;
+    this.#resetsConnections = options.resetsConnections ?? true;
     this.#random = random;
     this.#session = random.u32();
     // As over TCP, a node's messages to itself need no handshake.

@@ -57,7 +57,7 @@ export class RangeReplicas {
   }
 
   /** Loads the descriptors from the store. Complete replicas can serve from `version` on. */
-  recover(store: Store, version: Version, sorts = false): void {
+  recover(store: Store, version: Version, sorts = true): void {
     const scan = store.scan({ prefix: COPY_PREFIX });
     const found: StoredReplica[] = [];
     while (scan.next()) found.push(decodeReplica(scan.value));

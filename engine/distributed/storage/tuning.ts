@@ -1,10 +1,9 @@
-// The settings of real storage servers.
+// The store sizes of real storage servers. The defaults are smaller, so that a cluster fits in a tab.
 
 import type { StorageOptions } from './view.ts';
 
 /** Options for a storage server that runs in its own process. */
 export const PRODUCTION_STORAGE = {
-  sortsReplicas: true,
   store: {
     memtableBytes: 8 << 20,
     logBytes: 16 << 20,

@@ -32,7 +32,7 @@ export interface StorageOptions extends DatabaseClientOptions {
   readonly isOnlyServer?: boolean;
   /**
    * Sorts the replicas at startup. Otherwise the controller can miss their loads until one of them
-   * changes. Real servers set it; the default is false so that share links replay unchanged.
+   * changes. Default true; false only reproduces the simulations of earlier releases.
    */
   readonly sortsReplicas?: boolean;
 }

@@ -15,7 +15,6 @@ import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import type { Volume } from '../../env/files.ts';
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
 import { REPLACE_SERVER_ADVICE } from '../../raft/follower.ts';
-import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { type Driven, drive } from '../driver.ts';
 import { type Address, formatAddress } from './address.ts';
@@ -212,7 +211,7 @@ export class ServerProcess {
     }
     const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
     const { isOnlyServer } = this.#endpoint;
-    const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators, isOnlyServer });
+    const program = storageServer({ store, coordinators, isOnlyServer });
     this.#run('storage', storage, this.#monitor.watchStorage(program));
   }
 
@@ -265,7 +264,6 @@ export class ServerProcess {
     const voters = foundersOf(this.#directory.state.cluster);
     const timeoutTicks = (this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) * TICKS_PER_MS;
     return coordinator({
-      ...DEPLOYED_SERVER,
       founders: Math.min(REPLICAS, voters.length),
       raft: {
         configuration: { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false },

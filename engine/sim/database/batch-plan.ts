@@ -31,15 +31,8 @@ const STRAGGLERS: NetworkOptions = {
 
 export function onLogServers(plan: DatabasePlan): DatabasePlan {
   const { setup } = plan;
-  const coordinator = {
-    ...setup.coordinator,
-    commitPath: 'log-servers',
-    groupsAppends: true,
-  } as const;
-  return {
-    ...plan,
-    setup: { ...setup, coordinator, server: { ...setup.server, sortsReplicas: true } },
-  };
+  const coordinator = { ...setup.coordinator, commitPath: 'log-servers' } as const;
+  return { ...plan, setup: { ...setup, coordinator } };
 }
 
 export function drawBatches(seed: number): DatabasePlan {

@@ -3,6 +3,7 @@
 
 import { Random } from '../../base/random.ts';
 import type { AdminCall } from '../../distributed/client/admin.ts';
+import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import {
   drawEpisodes,
@@ -34,22 +35,34 @@ const LIVENESS_TICKS = 30_000 * TICKS_PER_MS;
 export const ACCOUNTS = 6;
 export const AMOUNT = 100;
 export const REPLICATION_FACTOR = 3;
+const ONE_SERVER = { coordinators: 1, founders: 1, storage: 1 };
 
 export function drawDatabase(seed: number): DatabasePlan {
+  return drawPlan(seed, false);
+}
+
+/** Draws a plan for a cluster of one server, which must survive every fault but a damaged disk. */
+export function drawSingleServer(seed: number): DatabasePlan {
+  return drawPlan(seed, true);
+}
+
+function drawPlan(seed: number, isOnlyServer: boolean): DatabasePlan {
   const random = new Random(seed);
   // Forking advances the parent, so later additions use their own stream to keep old seeds stable.
   const since = new Random(seed).fork('since');
-  const setup = drawSetup(random.fork('setup'));
+  const setup = { ...drawSetup(random.fork('setup')), ...(isOnlyServer && ONE_SERVER) };
   const { coordinators, storage, clients } = databaseNodes(setup);
   const faults = drawFaultPlans(random.fork('faults'), FAULT_KINDS);
   const healTicks = SAFETY_TICKS;
   const servers = [...coordinators, ...storage];
   const last = storage.at(-1) as NodeId;
-  const replacement = drawReplacement(since.fork('replacement'), last, healTicks);
+  const replacement = isOnlyServer
+    ? []
+    : drawReplacement(since.fork('replacement'), last, healTicks);
   // A server with a damaged disk needs a spare to replace it. The database is only required to
   // survive one undetected disk loss, so at most one storage server's disk is damaged or replaced.
   const spare = storage.length > REPLICATION_FACTOR && replacement.length === 0 ? [last] : [];
-  const expendable = [...spare, coordinators.at(-1) as NodeId];
+  const expendable = isOnlyServer ? [] : [...spare, coordinators.at(-1) as NodeId];
   const targets = { servers, clients, expendable };
   const actions = [
     ...drawCalls(random.fork('calls'), clients, healTicks),
@@ -75,7 +88,7 @@ export function drawDatabase(seed: number): DatabasePlan {
   const endTicks = healTicks + LIVENESS_TICKS;
   // Short holds expire while a client or a server is paused.
   const holdTicks = since.fork('holds').pick([400, 2_000, 120_000]) * TICKS_PER_MS;
-  const server = { ...setup.server, holdTicks };
+  const server = { ...setup.server, holdTicks, isOnlyServer };
   return {
     seed,
     setup: { ...setup, server },
@@ -84,6 +97,23 @@ export function drawDatabase(seed: number): DatabasePlan {
     healTicks,
     endTicks,
   };
+}
+
+/**
+ * Adds the settings of the TCP driver that do not suit every run. Clients rely on at-most-once
+ * delivery unless the plan duplicates messages. Only a quarter of the seeds use the real store
+ * sizes, because a short run never fills a memtable of that size.
+ * @param keepsSizes set this if the scenario depends on its small store, for example to damage a table
+ */
+export function withTcpSettings(plan: DatabasePlan, keepsSizes = false): DatabasePlan {
+  const { seed, setup, actions } = plan;
+  const duplicates = actions.some(
+    ({ action }) => action.do === 'network' && action.options.duplicatePpm,
+  );
+  const hasRealSizes = !keepsSizes && new Random(seed).fork('store sizes').chance(1, 4);
+  const client = { ...setup.client, deliversAtMostOnce: !duplicates };
+  const server = { ...setup.server, ...(hasRealSizes && PRODUCTION_STORAGE) };
+  return { ...plan, setup: { ...setup, client, server } };
 }
 
 /** Returns the plan of the seed, with reactive faults added. */

@@ -133,7 +133,7 @@ function checkLiveness(
   return `${missing} ${(endTicks - healTicks) / TICKS_PER_MS} ms after the faults ended`;
 }
 
-/** Describes the first under-replicated range or lagging storage server, if any. */
+/** Describes the first under-replicated range, or lagging or misreporting storage server, if any. */
 function findLagging(
   world: World,
   setup: DatabaseSetup,
@@ -160,8 +160,11 @@ function findLagging(
   for (const node of storage) {
     const { error } = world.node(node);
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) continue; // it stopped on a damaged disk
-    const { applied = 0 } = programOf<StorageView>(world, node) ?? {};
+    const { applied = 0, loads = [] } = programOf<StorageView>(world, node) ?? {};
     if (applied < state.version - 20) return `storage server ${node} is at version ${applied}`;
+    // The controller finds a range's load by binary search, and cannot split a range without it.
+    if (loads.some(({ start }, i) => compareBytes(loads[i - 1]?.start ?? start, start) > 0))
+      return `storage server ${node} reports its ranges out of order`;
   }
   return undefined;
 }

@@ -14,7 +14,6 @@ import { type GatedOptions, gated, payloadOf } from '../../distributed/identity/
 import { nameDatabaseMessage } from '../../distributed/name-message.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import type { WorldAction } from '../actions.ts';
 import { FIRST_CLIENT } from '../cluster-world.ts';
@@ -75,7 +74,6 @@ export class Deployment {
     this.world = databaseWorld({
       wrap: (program, node) => gated(program, { founders, role: roleOf(node), resetsConnections }),
       ...options,
-      coordinator: { ...DEPLOYED_SERVER, ...options.coordinator },
       describe: (bytes) => {
         const payload = payloadOf(bytes);
         return payload === undefined ? HANDSHAKE : describe(payload);

@@ -16,7 +16,6 @@ import type { CoordinatorView } from '../../distributed/coordinator/coordinator.
 import type { CoordinatorState } from '../../distributed/coordinator/state.ts';
 import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import { FIRST_CLIENT } from '../cluster-world.ts';
 import { type Cost, type Prices, Processor, SERVER_PRICES } from '../processor.ts';
 import { LOAD_KEYS, loadClient, loadKey, type Workload } from '../workload/load-client.ts';
@@ -88,7 +87,7 @@ export class LoadTest {
       ...setup,
       seed,
       processors: this.#processors,
-      coordinator: { ...DEPLOYED_SERVER, balances: false, ...options.coordinator },
+      coordinator: { balances: false, ...options.coordinator },
       server: PRODUCTION_STORAGE,
       wrap: (program, node) => (node > FIRST_CLIENT ? user : program),
     });

@@ -79,7 +79,7 @@ export function operationsRun(
   return {
     plan: scenario.adjust?.(plan) ?? plan,
     harness(options) {
-      const cluster = new Deployment({ ...options, resetsConnections: true });
+      const cluster = new Deployment(options);
       const check = (): SwarmVerdict | undefined =>
         scenario.isBootstrapBlocked?.(cluster)
           ? { kind: 'ok' }

@@ -27,7 +27,7 @@ test('transfers preserve the total balance while servers crash', async () => {
     ['account/0002', ''],
   ]);
   expect(servers.filter(({ state }) => state === 'down').map(({ node }) => node)).toEqual([2, 11]);
-  expect(d.link()).toMatch(/^https:\/\/example\.org\/ferrisdb\/lab\/database\/#f=database-4\./);
+  expect(d.link()).toMatch(/^https:\/\/example\.org\/ferrisdb\/lab\/database\/#f=console-4\./);
 });
 
 test('a replica moves while transfers run', () => {
@@ -107,7 +107,7 @@ test('/system reports the range map, members and health, and the run can still b
     13: 'silent',
     14: 'serves',
   });
-  expect(d.link()).toContain('#f=database-4.');
+  expect(d.link()).toContain('#f=console-4.');
   for (const node of [1, 2]) d.crash(node);
   await expect(d.system()).rejects.toMatchObject({ code: 'FERRIS_NO_QUORUM' });
 });

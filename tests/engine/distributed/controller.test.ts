@@ -6,7 +6,6 @@ import { Random } from '../../../engine/base/random.ts';
 import { decide } from '../../../engine/distributed/coordinator/controller.ts';
 import type { Report } from '../../../engine/distributed/coordinator/health.ts';
 import { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
-import { PRODUCTION_STORAGE } from '../../../engine/distributed/storage/tuning.ts';
 import type { StorageView } from '../../../engine/distributed/storage/view.ts';
 import { TestCluster } from './test-cluster.ts';
 
@@ -152,7 +151,7 @@ test('with a commit path, idle servers get ranges while others still need splitt
 
 // The controller finds a range's load by binary search.
 test('a restarted server reports its loads in key order', () => {
-  const cluster = new TestCluster({ storage: 4, server: PRODUCTION_STORAGE });
+  const cluster = new TestCluster({ storage: 4 });
   const [, , from] = cluster.view.ranges[0]!.copies.map(({ node }) => node);
   const to = cluster.view.servers.find(({ replicas }) => replicas === 0)!.node;
   cluster.call({ admin: 'split', at: 'm' });

@@ -158,5 +158,5 @@ test('/system reports the same metrics and omits a server that is down', async (
   const after = Object.fromEntries((await d.system()).map(({ key, value }) => [key, value]));
   expect([after[keys(11)], d.metrics().storage[11]]).toEqual([undefined, undefined]);
   expect(after[keys(12)]).toBeTypeOf('number');
-  expect(d.link()).toContain('#f=database-3.');
+  expect(d.link()).toContain('#f=console-3.');
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { DatabaseConsole, drawDatabase } from '../../../engine/index.ts';
-import { runDatabase } from '../../../engine/sim/database/database-swarm.ts';
+import { swarmRun } from '../../../engine/sim/swarms.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
 import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
 import {
@@ -56,7 +56,7 @@ describe('a swarm run of the database', () => {
   function expected(seed: number, run?: Parameters<typeof linkOf>[0]['run']): string[] {
     const plan = drawDatabase(seed);
     const events: string[] = [];
-    runDatabase(plan, {
+    swarmRun('database', seed).run({
       ...(run && { run }),
       onEntry: ({ event, timeTicks }) => {
         if (timeTicks < (run?.endTicks ?? plan.healTicks))

@@ -6,7 +6,6 @@ import {
   administer,
   Batch,
   changeLog,
-  databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
   type LayerHost,
@@ -24,6 +23,7 @@ import {
   type World,
   type WorldEvent,
 } from '../../../kit/engine.ts';
+import { publishedWorld } from '../../../kit/worlds/database/published.ts';
 
 type Client = LayerHost['client'];
 type Result = Extract<WorldEvent, { type: 'sql.result' }>;
@@ -46,7 +46,7 @@ export class Cluster {
   #wallStepTicks = 0;
 
   constructor(seed: number) {
-    this.#world = databaseWorld({
+    this.#world = publishedWorld({
       seed,
       coordinators: 1,
       sql: (host) => {

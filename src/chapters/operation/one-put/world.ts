@@ -9,14 +9,9 @@
 // 2. A second client keeps writing so that memtables fill up. The memtables are small, so one
 //    second covers what would take a real server a day.
 
-import {
-  databaseWorld,
-  FIRST_CLIENT,
-  utf8,
-  type World,
-  type WorldEvent,
-} from '../../../kit/engine.ts';
+import { FIRST_CLIENT, utf8, type World, type WorldEvent } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { publishedWorld } from '../../../kit/worlds/database/published.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { type FileUse, type Phase, type Place, type PutEvent, phaseOf } from './phases.ts';
 
@@ -65,7 +60,7 @@ export class PutWorld {
 
   constructor(context: Context<PutEvent>) {
     this.#context = context;
-    this.#cluster = databaseWorld({
+    this.#cluster = publishedWorld({
       seed: context.seed,
       coordinators: 3,
       storage: 3,

@@ -11,7 +11,6 @@ import {
   type AdminCall,
   type CoordinatorView,
   type DatabaseSetup,
-  databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
   type ProgramCall,
@@ -21,6 +20,7 @@ import {
   type WorldEvent,
 } from '../../engine.ts';
 import { type KeyRange, rangeAt } from './key-range.ts';
+import { publishedWorld } from './published.ts';
 
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
 const COORDINATOR = 1;
@@ -53,7 +53,7 @@ export class SmallCluster {
   constructor({ seed, clients = 1, server, onEvent }: SmallSetup) {
     this.#operator = FIRST_CLIENT + clients;
     let speaker = 0;
-    this.simulator = databaseWorld({
+    this.simulator = publishedWorld({
       seed,
       clients: clients + 1,
       coordinators: 1,

@@ -10,7 +10,6 @@ import {
   type CoordinatorView,
   DatabaseOracle,
   databaseNodes,
-  databaseWorld,
   type DatabaseSetup as NodesSetup,
   programOf,
   Random,
@@ -24,6 +23,7 @@ import {
 import type { Context } from '../../play/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
 import type { KeyRange } from './key-range.ts';
+import { publishedWorld } from './published.ts';
 
 type KeysView = Pick<KeyRange, 'start' | 'end'>;
 
@@ -69,8 +69,8 @@ export type LookEvent =
 export type DatabaseWorldEvent = WorldEvent | LookEvent;
 
 export interface DatabaseOptions extends NodesSetup {
-  /** Creates a custom world with the same nodes. */
-  readonly make?: (options: Parameters<typeof databaseWorld>[0]) => World;
+  /** Creates the simulation. Default: `publishedWorld`. */
+  readonly make?: (options: Parameters<typeof publishedWorld>[0]) => World;
   /** Custom actions, which the `stage` action runs by name. */
   readonly stages?: Readonly<Record<string, (world: DatabaseWorld) => void>>;
   /** Creates a custom workload. It must not use the world until it is first called. */
@@ -130,7 +130,7 @@ export class DatabaseWorld {
   #transactionCount = 0;
 
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
-    const { stages = {}, make = databaseWorld, driver, ...setup } = options;
+    const { stages = {}, make = publishedWorld, driver, ...setup } = options;
     this.#checkedVersions = options.checkedVersions ?? Number.POSITIVE_INFINITY;
     this.#toleratesErrors = options.toleratesErrors ?? false;
     this.#stages = stages;

@@ -14,9 +14,17 @@ import type { LiveSetup } from './setup.ts';
 export const LINK_TICKS_MAX = 300_000_000;
 const TOO_LONG = 'A link can hold at most five minutes of simulated time.';
 
-export const SWARM_ID = 'swarm-database';
+const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8];
+
+export const SWARM_ID = 'swarm-cluster';
+/** The IDs that releases before 0.4.0 printed, whose runs need `publishedWorld`. */
+export const FORMER_IDS = ['swarm-database', ...CONSOLE_SIZES.map((size) => `database-${size}`)];
 /** The IDs in the links that `npm run sim` and the console print. See replays.ts. */
-export const REPLAY_IDS = [SWARM_ID, ...[3, 4, 5, 6, 7, 8].map((storage) => `database-${storage}`)];
+export const REPLAY_IDS = [
+  SWARM_ID,
+  ...CONSOLE_SIZES.map((size) => `console-${size}`),
+  ...FORMER_IDS,
+];
 
 export interface LiveMoment {
   readonly history: LiveHistory;

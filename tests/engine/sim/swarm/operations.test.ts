@@ -39,7 +39,7 @@ test('a run keeps its verdict if the founders met before the wipe', () => {
 
 test('a commit does not time out on a connection to the previous process of a log server', () => {
   const { setup } = onLogServers(operationsRun('database-transfers', 1).plan);
-  const cluster = new Deployment({ ...setup, seed: 1, resetsConnections: true });
+  const cluster = new Deployment({ ...setup, seed: 1 });
   const { world } = cluster;
   const write = (): number => cluster.request({ run: 'put', key: 'k', value: 'v' }).latencyMs;
   cluster.wait(1_500);
