@@ -11,6 +11,9 @@
 // Each change of version 2 emits an event that version 1 never emits at that point. A run without
 // such an event is identical in both versions, so its old links remain valid. Version 3 changes
 // the messages of every run of the database, so no older link to the database is valid.
+//
+// Never put a fix behind an option to preserve links. Raise the version instead, as
+// tests/compatibility/README.md describes.
 
 import type { WorldEvent } from '../trace/events.ts';
 import type { Recorded } from '../trace/recorder.ts';
@@ -21,9 +24,13 @@ export const BEHAVIOR_VERSION = 2;
 /** The version of links to the distributed database. Raise it also with `BEHAVIOR_VERSION`. */
 export const DATABASE_BEHAVIOR_VERSION = 3;
 
+/** The latest version whose changes `isNewSince` recognizes. A later one may change any run. */
+const RECOGNIZED_VERSION = 2;
+
 /** True for an event at which the Raft servers of an earlier `version` behaved differently. */
 export function isNewSince(version: number, { event, node }: Recorded<WorldEvent>): boolean {
   if (version >= BEHAVIOR_VERSION) return false;
+  if (BEHAVIOR_VERSION > RECOGNIZED_VERSION) return true;
   switch (event.type) {
     case 'raft.absent':
     case 'raft.amnesia':

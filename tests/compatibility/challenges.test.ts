@@ -1,11 +1,13 @@
-// A link to a win that a release shared still replays that win, and a saved win still counts.
+// A link to a win that a release shared still replays that win, unless the behavior version has
+// been raised since. A saved win always counts.
 
-import { assert, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import { challengeOf, progressIdOf } from '../../src/labs/challenges/challenges.ts';
 import { challengeScenario, winOf } from '../../src/labs/challenges/scenario.ts';
 import { readFixture, releasesWithDistinct } from './fixtures.ts';
+import { expectOutdated } from './link-version.ts';
 
 describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) => {
   for (const { id, progressId, link, moves, balances } of readFixture(release, 'challenges.json'))
@@ -14,7 +16,7 @@ describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) =
       expect(progressIdOf(challenge)).toBe(progressId);
       const scenario = challengeScenario(challenge);
       const opened = decodeLink(link, scenario);
-      if (!opened.ok) assert.fail(opened.refusal.message);
+      if (!opened.ok) return expectOutdated(link, scenario.version, opened.refusal.message);
       const { entries } = run(scenario, opened.shared.history);
       const state = entries.reduce(scenario.project, scenario.initial);
       expect(winOf(challenge, state)).toMatchObject({ moves, balances });

@@ -6,6 +6,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { assert, expect, test } from 'vitest';
+import { DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { canonical } from '../../engine/trace/recorder.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
@@ -18,15 +19,14 @@ import { scenarios as chapterScenarios } from '../../src/site/scenarios.ts';
 import recorded from '../fixtures/golden/hashes/links.json';
 import { expectGolden } from '../support/golden.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
+import { contentsOf, expectOutdated } from './link-version.ts';
 import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 
 const DIFFERENT_RUN = `A released link to this figure now replays different events. Do one of the following:
-- Restore the old behavior.
-- If the figure now shows anything different, reject the old links, so that they say why. In its \`defineScenario\` call, increment \`version\` (by default 1) and add \`keeps: () => false\`; see src/kit/play/scenario.ts. The versions of clusters are in engine/sim/behavior.ts.
+- If the change is unintended, restore the old behavior.
+- If the figure now shows anything different, reject the old links, so that they say why. In its \`defineScenario\` call, increment \`version\` (by default 1). If the servers have changed, follow "Raising a behavior version" in tests/compatibility/README.md.
 - Only if every step looks as it did, as when an event merely gains a field, delete the figure's lines from tests/fixtures/golden/hashes/links.json.
 Then use npm run record.`;
-const REJECTED =
-  'A released link to this figure no longer opens. Accept its actions again, or define `keeps` if the scenario has a new `version`.';
 const REMOVED = 'This released figure is missing. Restore it, or name it in a page’s <Replaces>.';
 
 const scenarios = await scenariosIn(process.cwd());
@@ -47,12 +47,10 @@ function expectSameReplay(figure: string, link: string, hash: string): void {
 function checkLink(figure: string, link: string): void {
   const scenario = scenarios.get(figure) ?? swarmOf(figure);
   assert(scenario, REMOVED);
-  const json = Buffer.from(link.slice(link.indexOf('.') + 1), 'base64url').toString();
-  const [, version, seed, actions, cursor] = JSON.parse(json);
+  const { seed, actions, cursor } = contentsOf(link);
   const opened = decodeLink(link, scenario);
   if (!opened.ok) {
-    assert(opened.refusal.kind === 'other version', REJECTED);
-    assert(scenario.keeps?.(version, seed, actions) === false, REJECTED);
+    expectOutdated(link, scenario.version, opened.refusal.message);
     return;
   }
   expect(opened.shared).toMatchObject({ history: { seed }, cursor });
@@ -86,7 +84,9 @@ for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.momen
       ? replaySetup(id, seed)
       : setups.find((one) => one.id === id);
     assert(setup, REMOVED);
-    expect(openLiveLink(link, setup)).toEqual(moment);
+    const opened = openLiveLink(link, setup);
+    if (typeof opened === 'string') return expectOutdated(link, DATABASE_BEHAVIOR_VERSION, opened);
+    expect(opened).toEqual(moment);
     const live = new LiveRun(setup, moment.history);
     live.advanceTo(moment.atTicks);
     expectSameReplay(setup.id, link, checksum(canonical(live.entries)));

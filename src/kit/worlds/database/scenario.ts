@@ -57,7 +57,6 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
   return defineScenario({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
-    keeps: () => false, // no run from an earlier version replays identically
     seed,
     script,
     create: (context) => new DatabaseWorld(context, options),
