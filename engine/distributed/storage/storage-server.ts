@@ -220,7 +220,8 @@ class Storage implements SupervisedServer {
     this.#restartAt(version);
     this.#durable = version;
     this.#loads = new Loads(store, report);
-    this.#maintenance = new Maintenance(store, report, this.#options.windowTicks ?? WINDOW_TICKS);
+    const { windowTicks = WINDOW_TICKS, hasBasicMaintenance } = this.#options;
+    this.#maintenance = new Maintenance(store, report, windowTicks, hasBasicMaintenance);
     const shared = {
       store,
       replicas: this.#replicas,

@@ -35,6 +35,11 @@ export interface StorageOptions extends DatabaseClientOptions {
    * changes. Default true; false only reproduces the simulations of earlier releases.
    */
   readonly sortsReplicas?: boolean;
+  /**
+   * Frees hidden and expired entries, but lets logs, small tables and tombstones accumulate. Default
+   * false; true only reproduces the simulations of earlier releases.
+   */
+  readonly hasBasicMaintenance?: boolean;
 }
 
 /** A read-only view of a storage server. */

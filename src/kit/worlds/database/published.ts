@@ -8,7 +8,7 @@ import { type Deployment, databaseWorld, type World } from '../../engine.ts';
 
 type Options = ConstructorParameters<typeof Deployment>[0];
 
-const SERVER = { sortsReplicas: false };
+const SERVER = { sortsReplicas: false, hasBasicMaintenance: true };
 const UNGROUPED = { groupsAppends: false };
 const COORDINATOR = { ...UNGROUPED, detectsLogLoss: false, fullPauseTicks: undefined };
 
