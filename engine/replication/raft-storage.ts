@@ -57,6 +57,8 @@ export const RAFT_FORMAT: FileFormat = {
 
 /** A log of at least this size is rotated at the next snapshot. */
 const ROTATE_BYTES = 1 << 14;
+/** More files than this mean that the server keeps stopping before it can delete the old ones. */
+const FILES_MAX = 4;
 
 /** A persist request that is not durable yet, and the end of its record. */
 interface PendingRequest extends LogPosition {
@@ -122,6 +124,7 @@ export class RaftStorage {
     if (!this.#files.directoryDurable) return false;
     if (file !== undefined && file.durableBytes < file.size) return false;
     file?.close();
+    if (file !== undefined && this.#oldNames.length > FILES_MAX) this.#deleteLeftovers(file.name);
     this.#isReady = true;
     return true;
   }
@@ -249,6 +252,14 @@ export class RaftStorage {
       this.#confirmedTicket = this.#tickets;
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_NO_SPACE')) throw error;
+    }
+  }
+
+  /** Keeps the recovered file, and the newest one so that its number is not used again. */
+  #deleteLeftovers(recovered: string): void {
+    for (const name of this.#oldNames.splice(0, this.#oldNames.length - 1)) {
+      if (name === recovered) this.#oldNames.unshift(name);
+      else discard(this.#files, name);
     }
   }
 

@@ -295,3 +295,16 @@ test('on a full disk the empty record is written once there is room', () => {
   log.advance();
   expect(files.open('000001.rft').size).toBe(size + 16);
 });
+
+test('a server that keeps stopping right after it starts does not accumulate logs', () => {
+  let disk = new FaultyFiles();
+  const requests = new Requests(new Random(1));
+  for (let start = 0; start < 20; start++) {
+    const storage = RaftStorage.open(disk);
+    expect(storage.ready).toBe(true);
+    expect(stateOf(storage.image)).toBe(stateOf(requests.image));
+    storage.persist(requests.next());
+    disk = disk.reopen();
+  }
+  expect(disk.list().length).toBeLessThanOrEqual(5);
+});
