@@ -61,6 +61,8 @@ export function sleep(ms: number): Promise<void> {
 export class BackgroundTimer {
   readonly #task: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The timer refers to this weakly. `clear` empties it, because a new `WeakRef` briefly pins it. */
+  readonly #slot: { fire?: (() => void) | undefined } = {};
 
   constructor(task: () => void) {
     this.#task = task;
@@ -73,21 +75,22 @@ export class BackgroundTimer {
   /** Runs the task in `ms` milliseconds, instead of at any time that was set before. */
   set(ms: number): void {
     this.clear();
-    const self = new WeakRef(this);
-    this.#timer = initialSetTimeout(() => self.deref()?.fire(), ms);
+    this.#slot.fire = this.#fire;
+    const slot = new WeakRef(this.#slot);
+    this.#timer = initialSetTimeout(() => slot.deref()?.fire?.(), ms);
     (this.#timer as { unref?(): void }).unref?.();
-  }
-
-  /** Runs the task now. */
-  fire(): void {
-    this.clear();
-    this.#task();
   }
 
   clear(): void {
     initialClearTimeout(this.#timer);
     this.#timer = undefined;
+    this.#slot.fire = undefined;
   }
+
+  readonly #fire = (): void => {
+    this.clear();
+    this.#task();
+  };
 }
 
 function once(task: () => void): () => void {

@@ -72,6 +72,7 @@ export interface StoreParts {
   readonly runs: Runs;
   readonly obsoleteFiles: ObsoleteFiles;
   readonly flusher: Flusher;
+  readonly compactor: Compactor;
   readonly logs: Logs;
   /** Sets the store's last sequence number. */
   readonly wrote: (sequence: number) => void;
@@ -262,6 +263,7 @@ export class Store {
       reader: this.#reader,
       runs: this.#runs,
       obsoleteFiles: this.#obsoleteFiles,
+      compactor: this.#background.compactor,
       flusher: this.#flusher,
       logs: this.#logs,
       wrote: (sequence) => {

@@ -1,9 +1,10 @@
 // Decides when the driver of a local store runs its housekeeper and its reclaimer.
 //
 // 1. Opening starts nothing. Maintenance starts with the first write, with scans that waste time on
-//    dead keys, or after a second.
+//    dead keys, or after half a second.
 // 2. The first write waits for the housekeeper's tasks, because a program that closes or exits right
-//    after its writes would never let them finish. Most opens have none.
+//    after its writes would never let them finish. It also waits for compactions that an earlier
+//    writer had the chance to finish and did not. Most opens have neither.
 // 3. A timer paces the reclaimer's rounds. It keeps neither the process nor the database alive, and
 //    it stops when only a write could produce more dead entries.
 // 4. A failure, such as a full disk, releases the first write and postpones the next round.
@@ -13,11 +14,14 @@ import { Reclaimer } from '../../lsm/compaction/reclaimer.ts';
 import type { Store, StoreParts } from '../../lsm/store.ts';
 import { BackgroundTimer } from '../scheduling.ts';
 
+const FIRST_PAUSE_MS = 500;
 const STEP_PAUSE_MS = 5;
 /** The pause between rounds grows with the store, so that surveys take about 1% of the time. */
 const ROUND_PAUSE_MS_MIN = 1000;
 const ROUND_PAUSE_MS_PER_TABLE = 50;
-const FAILURE_PAUSE_MS = 60_000;
+const FAILURE_PAUSE_MS = 10_000;
+/** A store that logs less than this during a pause counts as idle, despite a heartbeat or the like. */
+const IDLE_BYTES_MAX = 16 << 10;
 
 export class StoreMaintenance {
   readonly #store: Store;
@@ -29,8 +33,9 @@ export class StoreMaintenance {
   #isStopped = false;
   #firstWrite: 'not yet' | 'waiting' | 'released' = 'not yet';
   #isReclaimerDue = false;
-  /** The store is idle if this is still its last sequence number after a pause. */
-  #pausedAtSequence = 0;
+  /** The first write waits for the policy's compactions until they have read this much. */
+  #overdueBytes = 0;
+  #pausedAtLogBytes = 0;
 
   /** @param onDue asks the driver to call `step`. @throws if the store is not writable */
   constructor(store: Store, onDue: () => void) {
@@ -47,7 +52,7 @@ export class StoreMaintenance {
       this.#isReclaimerDue = true;
       start();
     });
-    this.#pause(ROUND_PAUSE_MS_MIN);
+    this.#pause(FIRST_PAUSE_MS);
   }
 
   /** True when `step` can make progress. */
@@ -55,14 +60,14 @@ export class StoreMaintenance {
     return this.#isStarted && (this.#isReclaimerDue || this.#housekeeper.due);
   }
 
-  /** True while the housekeeper has tasks, which a caller that never yields must run itself. */
+  /** True while there is work that a caller that never yields must run itself. */
   get hasTasks(): boolean {
-    return this.#housekeeper.busy;
+    return this.holdsWrites || this.#housekeeper.busy;
   }
 
   /** True while the first write must wait (2). */
   get holdsWrites(): boolean {
-    if (this.#firstWrite === 'waiting' && !this.#housekeeper.busy) this.#firstWrite = 'released';
+    if (this.#firstWrite === 'waiting' && !this.#isBehind()) this.#firstWrite = 'released';
     return this.#firstWrite === 'waiting';
   }
 
@@ -70,13 +75,20 @@ export class StoreMaintenance {
   beforeWrite(): void {
     if (this.#firstWrite !== 'not yet') return;
     this.#isStarted = true;
-    this.#firstWrite = this.#housekeeper.busy ? 'waiting' : 'released';
+    const { report, options } = this.#store;
+    const { compactor } = this.#parts;
+    const hasHadChance = report.logs.length > 1 || compactor.backlog.runs > options.level0Tables;
+    // A tiered compaction can be as large as the store.
+    if (hasHadChance && compactor.pending && options.compaction === 'leveled')
+      this.#overdueBytes = options.levelBytes;
+    this.#firstWrite = this.#isBehind() ? 'waiting' : 'released';
   }
 
   /** Schedules a round, if none is scheduled. Call it when the store may have changed. */
   wake(): void {
     if (this.#timer.isSet || this.#isReclaimerDue || !this.#reclaimer.mayFindMore) return;
-    this.#pause(this.#parts.manifest.version.tables.length * ROUND_PAUSE_MS_PER_TABLE);
+    const { tables } = this.#parts.manifest.version;
+    this.#pause(Math.max(ROUND_PAUSE_MS_MIN, tables.length * ROUND_PAUSE_MS_PER_TABLE));
   }
 
   /** @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO; then call `failed` */
@@ -87,7 +99,7 @@ export class StoreMaintenance {
     }
     this.#isReclaimerDue = false;
     this.deleteLeftovers();
-    const isIdle = this.#store.lastSequence === this.#pausedAtSequence;
+    const isIdle = this.#parts.logs.stats().logBytes < this.#pausedAtLogBytes + IDLE_BYTES_MAX;
     if (this.#reclaimer.step(isIdle)) this.#timer.set(STEP_PAUSE_MS);
   }
 
@@ -110,9 +122,16 @@ export class StoreMaintenance {
     this.#timer.clear();
   }
 
+  #isBehind(): boolean {
+    const { compactor, health } = this.#parts;
+    if (this.#housekeeper.busy) return true;
+    const isOverdue = compactor.stats.compactedBytesIn < this.#overdueBytes;
+    return isOverdue && compactor.pending && health.mayWrite;
+  }
+
   #pause(ms: number): void {
     this.#isReclaimerDue = false;
-    this.#pausedAtSequence = this.#store.lastSequence;
-    if (!this.#isStopped) this.#timer.set(Math.max(ms, ROUND_PAUSE_MS_MIN));
+    this.#pausedAtLogBytes = this.#parts.logs.stats().logBytes;
+    if (!this.#isStopped) this.#timer.set(ms);
   }
 }

@@ -93,6 +93,11 @@ export class Compactor {
     return this.#job !== undefined || (this.#requested !== undefined && this.#next() !== undefined);
   }
 
+  /** Like `busy`, but also true if the policy has chosen a compaction that has not started. */
+  get pending(): boolean {
+    return this.#job !== undefined || this.#next() !== undefined;
+  }
+
   get stats(): CompactionStats {
     return this.#stats;
   }

@@ -29,8 +29,11 @@ const LOGS_MAX = 8;
 const CHECKS_PER_TABLE = 4;
 /** Limits the checks after a large import. */
 const CHECKS_MAX = 64;
+/** A check that finds a dead table causes another check, until this many compactions are waiting. */
+const REQUESTS_MAX = 8;
 /** The cost of a flush or rewrite in skipped keys: a fixed part for its syncs, and its size. */
 const REWRITE_SKIPS = 1 << 15;
+const REWRITE_SKIPS_PER_ENTRY = 16;
 const REWRITE_SKIPS_PER_BYTE = 1 / 4;
 
 export class Housekeeper {
@@ -39,6 +42,7 @@ export class Housekeeper {
   readonly #store: Store;
   readonly #parts: StoreParts;
   readonly #random: Xoshiro;
+  readonly #openedAtSequence: number;
   #needsFlush: boolean;
   /** Tables with entries after this sequence number have not caused their checks yet. */
   #checkedSequence: number;
@@ -56,9 +60,11 @@ export class Housekeeper {
     this.#store = store;
     this.#parts = store.parts();
     this.#random = new Xoshiro(store.lastSequence);
+    this.#openedAtSequence = store.lastSequence;
     const { length: logs } = store.report.logs;
     const { lastSequence } = this.#parts.manifest.version;
-    this.#needsFlush = logs >= LOGS_MAX;
+    const isFull = this.#parts.runs.memtable.approximateBytes >= store.options.memtableBytes;
+    this.#needsFlush = logs >= LOGS_MAX || (logs > 1 && isFull);
     // With a single log, the last process that wrote also flushed, and may have ended right then.
     this.#checkedSequence = logs <= 1 ? Math.max(0, lastSequence - 1) : lastSequence;
     this.#parts.reader.onSkipped = (key) => this.#chargeSkips(key);
@@ -131,10 +137,12 @@ export class Housekeeper {
     const { tables } = this.#parts.runs.current;
     const table = tables[this.#random.u32() % tables.length];
     if (table === undefined || !isWorthSampling(store, [table.record])) return;
-    // The policy is about to merge level 0 with what it hides.
-    const isBelowLevel0 = (run: Run) => run instanceof TableRun && run.record.level > 0;
-    if (isMostlyDead(store, table, new Survey(store).sample(table, isBelowLevel0)))
-      this.#requests.push(rewriteAlone(store, table.record.number));
+    // Once writes arrive, the policy will soon merge level 0 with what it hides.
+    const levelMin = store.lastSequence > this.#openedAtSequence ? 1 : 0;
+    const mayHide = (run: Run) => run instanceof TableRun && run.record.level >= levelMin;
+    if (!isMostlyDead(store, table, new Survey(store).sample(table, mayHide))) return;
+    this.#requests.push(rewriteAlone(store, table.record.number));
+    if (this.#requests.length < REQUESTS_MAX) this.#checks++;
   }
 
   #compactNext(): void {
@@ -153,9 +161,14 @@ export class Housekeeper {
     const skips = (this.#skips.get(run) ?? 0) + SKIPS_PER_REPORT;
     this.#skips.set(run, skips);
     const { memtable } = this.#parts.runs.current;
-    const bytes =
-      run instanceof TableRun ? run.record.sizeBytes : memtable.memtable.approximateBytes;
-    if (skips < REWRITE_SKIPS + bytes * REWRITE_SKIPS_PER_BYTE) return;
+    const { count, approximateBytes } = memtable.memtable;
+    const { entries, sizeBytes } =
+      run instanceof TableRun ? run.record : { entries: count, sizeBytes: approximateBytes };
+    const sizeSkips = Math.min(
+      entries * REWRITE_SKIPS_PER_ENTRY,
+      sizeBytes * REWRITE_SKIPS_PER_BYTE,
+    );
+    if (skips < REWRITE_SKIPS + sizeSkips) return;
     if (run instanceof TableRun) this.#requests.push(rewriteAlone(this.#store, run.record.number));
     else if (run === memtable && isWorthFlushing(this.#store)) this.#needsFlush = true;
     else return;

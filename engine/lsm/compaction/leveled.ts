@@ -103,24 +103,45 @@ function fromLevel(levels: Levels, level: number, score: number): Choice {
   return { inputs, outputLevel: level + 1, reason, score };
 }
 
-/** Picks adjacent tables of one level that together fill at most half a table. */
-export function smallTables(levels: Levels, { tableBytes }: CompactionSizes): Choice | undefined {
+/** Picks small tables to merge within their level. */
+export function smallTables(levels: Levels, sizes: CompactionSizes): Choice | undefined {
+  const inputs = smallInLevel0(levels, sizes) ?? smallBelowLevel0(levels, sizes);
+  if (inputs?.[0] === undefined) return undefined;
+  return { inputs, outputLevel: inputs[0].level, reason: 'to merge small tables', score: 0 };
+}
+
+/** Finds the small flushes that would otherwise cause a much larger rewrite of level 1. */
+function smallInLevel0(levels: Levels, { level0Tables, tableBytes }: CompactionSizes) {
+  const level0 = levels[0] as readonly TableRecord[];
+  if (level0.length < level0Tables) return undefined;
+  const inputs = tablesWithin(level0, 0, tableBytes / 8);
+  const isCheaper = inputs.length > 1 && totalBytes(withOverlap(levels, level0, 1)) > tableBytes;
+  return isCheaper ? inputs : undefined;
+}
+
+/** Finds adjacent tables that together fill at most half a table. */
+function smallBelowLevel0(levels: Levels, { tableBytes }: CompactionSizes) {
   for (let level = 1; level < levels.length; level++) {
     const tables = levels[level] as readonly TableRecord[];
     for (let first = 0; first + SMALL_TABLES_MIN <= tables.length; first++) {
-      const inputs: TableRecord[] = [];
-      for (const table of tables.slice(first, first + SMALL_TABLES_MAX)) {
-        if (totalBytes(inputs) + table.sizeBytes > tableBytes / 2) break;
-        inputs.push(table);
-      }
+      const inputs = tablesWithin(tables, first, tableBytes / 2);
       if (inputs.length < SMALL_TABLES_MIN) continue;
       // The output would be split again if it overlapped too much of the next level.
       const spanned = level + 1 < levels.length ? withOverlap(levels, inputs, level + 1) : inputs;
-      if (totalBytes(spanned) <= OVERLAP_TABLES_MAX * tableBytes)
-        return { inputs, outputLevel: level, reason: 'to merge small tables', score: 0 };
+      if (totalBytes(spanned) <= OVERLAP_TABLES_MAX * tableBytes) return inputs;
     }
   }
   return undefined;
+}
+
+/** Returns as many consecutive tables from `first` on as fit in `bytesMax`. */
+function tablesWithin(tables: readonly TableRecord[], first: number, bytesMax: number) {
+  const taken: TableRecord[] = [];
+  for (const table of tables.slice(first, first + SMALL_TABLES_MAX)) {
+    if (totalBytes(taken) + table.sizeBytes > bytesMax) break;
+    taken.push(table);
+  }
+  return taken;
 }
 
 /** Returns `tables` together with the tables of level `below` that overlap them. */

@@ -11,6 +11,7 @@
 // costs more for each entry, but the work is limited to one table however large the store is.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { Xoshiro } from '../../base/xoshiro.ts';
 import type { Cursor } from '../cursor.ts';
 import { KIND_DELETE, KIND_EXPIRING, KIND_MERGE, LookupResult, SEQUENCE_MAX } from '../entry.ts';
 import { expiresMsOf } from '../expiry.ts';
@@ -24,6 +25,8 @@ import type { OtherRuns } from './retention.ts';
 
 const SAMPLES_PER_TABLE = 8;
 const MEMTABLE_SAMPLES_MAX = 64;
+/** The approximate size of an entry's lengths and tag. */
+const ENTRY_OVERHEAD_BYTES = 8;
 /** Sampling a memtable steps through its entries, so it stops after this many. */
 const MEMTABLE_STEPS_MAX = 1 << 17;
 
@@ -54,19 +57,20 @@ export class Survey {
   }
 
   /**
-   * Examines evenly spaced blocks and range deletes of a table, and returns the dead samples.
+   * Examines a few entries and range deletes of a table, and returns the dead samples.
    * @param mayHide selects the newer runs to consider
    */
   sample(table: TableRun, mayHide: (run: Run) => boolean = () => true): DeadSample[] {
     const { index } = table.handle;
-    const blocks = this.#isBasic ? spaced(index.count) : blocksByOffset(index);
-    const bytes = (this.#isBasic ? table.record.sizeBytes : dataBytes(table)) / blocks.length;
+    const places = this.#isBasic ? firstEntries(index) : randomPlaces(index, table.record.number);
+    const bytes = (this.#isBasic ? table.record.sizeBytes : dataBytes(table)) / places.length;
     const cursor = table.handle.cursor({ cache: false });
     const newer = this.#runsAbove(table).filter(mayHide);
     const dead = this.#isBasic ? [] : this.#sampleRangeDeletes(table);
-    for (const block of blocks) {
+    for (const { block, offset } of places) {
       cursor.seek(index.separatorKey(block), index.separatorSequence(block));
-      const hider = this.#hiderOf(cursor, table, newer);
+      skipBytes(cursor, offset);
+      const hider = cursor.valid ? this.#hiderOf(cursor, table, newer) : undefined;
       if (hider !== undefined) dead.push({ hider, bytes });
     }
     return dead;
@@ -80,7 +84,7 @@ export class Survey {
     let [bytes, samples, dead] = [0, 0, 0];
     cursor.seekToFirst();
     for (let steps = 0; cursor.valid && steps < MEMTABLE_STEPS_MAX; steps++, cursor.next()) {
-      bytes += cursor.key.length + cursor.value.length;
+      bytes += entryBytes(cursor);
       for (; samples * strideBytes < bytes; samples++)
         if (this.#hiderOf(cursor, run, []) !== undefined) dead++;
     }
@@ -227,12 +231,37 @@ function spaced(count: number): number[] {
   return Array.from({ length }, (_, i) => Math.floor(((i + 0.5) * count) / length));
 }
 
-/** Returns the blocks at evenly spaced offsets, so that a large value has its share of samples. */
-function blocksByOffset(index: TableIndex): number[] {
-  if (index.count === 0) return [];
+/** The position of a sample: a block's index, and an offset in that block. */
+interface Place {
+  readonly block: number;
+  readonly offset: number;
+}
+
+function firstEntries(index: TableIndex): Place[] {
+  return spaced(index.count).map((block) => ({ block, offset: 0 }));
+}
+
+/**
+ * Returns a random byte from each equal part of a table. A large value thus has its share of the
+ * samples, and a regular pattern, such as every other key, cannot avoid them all.
+ */
+function randomPlaces(index: TableIndex, seed: number): Place[] {
+  const random = new Xoshiro(seed);
+  const partBytes = Math.floor(index.dataEnd / SAMPLES_PER_TABLE);
   let block = 0;
-  return spaced(index.dataEnd).map((offset) => {
-    while (block + 1 < index.count && index.block(block + 1).offset <= offset) block++;
-    return block;
+  return Array.from({ length: index.count === 0 ? 0 : SAMPLES_PER_TABLE }, (_, part) => {
+    const at = part * partBytes + (random.u32() % partBytes);
+    while (block + 1 < index.count && index.block(block + 1).offset <= at) block++;
+    return { block, offset: at - index.block(block).offset };
   });
+}
+
+/** Advances a cursor to the entry that is about `bytes` ahead. */
+function skipBytes(cursor: Cursor, bytes: number): void {
+  for (let left = bytes; cursor.valid && left >= entryBytes(cursor); cursor.next())
+    left -= entryBytes(cursor);
+}
+
+function entryBytes({ key, value }: Cursor): number {
+  return ENTRY_OVERHEAD_BYTES + key.length + value.length;
 }

@@ -81,6 +81,41 @@ test('a write succeeds on a disk that has no room to retire the logs', async () 
   expect(await db.scan().all()).toHaveLength(18);
 });
 
+test('short visits finish a compaction instead of starting it again and again', async () => {
+  const machine = new Machine();
+  const store = Store.open({ files: machine.disk });
+  for (let tables = 0; tables < 4; tables++) {
+    const batch = new Batch();
+    for (let n = 0; n < 2000; n++) batch.put(utf8(`${n}/${tables}`), utf8('x'));
+    store.write(batch);
+    store.flush();
+  }
+  store.close();
+  let starts = 0;
+  for (let visit = 0; visit < 6; visit++) {
+    await using db = await machine.open({
+      trace: ({ type }) => {
+        if (type === 'compaction.begin') starts++;
+      },
+    });
+    await db.put('a', '1');
+  }
+  expect(starts).toBe(2);
+});
+
+test('small flushes do not rewrite level 1', async () => {
+  await using db = await new Machine().open(SMALL);
+  for (let n = 0; n < 40; n++) await db.put(`m${n}`, 'x'.repeat(1000));
+  await db.compact();
+  const before = await db.stats();
+  for (let n = 0; n < 12; n++) {
+    await db.put('a', '1');
+    await db.put('z', '1');
+    await db.flush();
+  }
+  expect((await db.stats()).compactedBytesOut - before.compactedBytesOut).toBeLessThan(10_000);
+});
+
 test('retiring logs keeps the change log', async () => {
   const machine = new Machine();
   for (let n = 0; n < 20; n++) {

@@ -226,3 +226,14 @@ test('a long manifest is replaced while the store stays open', () => {
   store.close();
   expect(fixture.open().get(VALUE)).toEqual(keyOf(99));
 });
+
+test.each([0, 1])('deleting every other key is noticed (from key %i)', (first) => {
+  const fixture = spanned();
+  fixture.forEachKey((batch, key) => batch.put(key, VALUE));
+  fixture.store.flush();
+  fixture.store.setOptions({ memtableBytes: 1 << 16 });
+  fixture.write((batch) => {
+    for (let i = first; i < KEYS; i += 2) batch.delete(keyOf(i));
+  });
+  expect(fixture.reclaim()).toBeLessThan(DATA_BYTES * 0.6);
+});
