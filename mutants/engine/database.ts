@@ -243,4 +243,14 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'isComplete(replica) && this.#wasListed(replica, version) && replica.from <= version',
     'isComplete(replica) && this.#wasListed(replica, version)',
   ]),
+  bug(
+    'recovered replicas are not sorted',
+    'the controller misses a load, and never splits the range',
+    ['storage/range-replicas.ts', 'if (sorts) found', 'if (false) found'],
+  ),
+  bug(
+    'an unanswered attempt counts as rejected',
+    'a committed transaction is reported as aborted',
+    ['client/leader-request.ts', ' && this.#rejections === this.#attempts;', ';'],
+  ),
 ];

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { isFerrisError } from '../../../engine/index.ts';
+import { BEHAVIOR_VERSION } from '../../../engine/sim/behavior.ts';
 
 const HOME = 'https://example.org/ferrisdb/';
 
@@ -90,7 +91,7 @@ describe('ferrisdb.cluster', () => {
     const [page, fragment = ''] = cluster.link().split('#f=world-3.');
     expect(page).toBe(`${HOME}lab/world/`);
     const json = JSON.parse(Buffer.from(fragment, 'base64url').toString());
-    expect(json.slice(0, 3)).toEqual([1, 2, 9]);
+    expect(json.slice(0, 3)).toEqual([1, BEHAVIOR_VERSION, 9]);
     expect(json[3]).toEqual([
       { do: 'run', ticks: 500_000 },
       { do: 'put', client: 100, key: 'a', value: '1', forTicks: expect.any(Number) },

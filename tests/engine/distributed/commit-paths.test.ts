@@ -134,7 +134,7 @@ test('log servers delete the files that every replica has persisted', { tags: 'e
 
 test.each([true, false])('groupsAppends: %s', (groupsAppends) => {
   const network = { latency: [[1, 500, 500]] } as const;
-  const cluster = new TestCluster({ network, coordinator: { groupsAppends } });
+  const cluster = new TestCluster({ network, coordinator: groupsAppends ? {} : { groupsAppends } });
   put(cluster, 'finds the leader');
   const appends = () =>
     cluster.events('net.send').filter(({ from, to }) => from < 10 && to < 10).length;
