@@ -121,7 +121,7 @@ export async function main(args: string[]): Promise<number> {
     args,
     options: {
       aging: { type: 'boolean' },
-      steps: { type: 'string', default: '10000' },
+      steps: { type: 'string', default: '5000' },
       rounds: { type: 'string', default: '3' },
     },
   });

@@ -14,7 +14,7 @@
 //
 // 1. A range delete hides entries with lower sequence numbers than its own.
 // 2. A skyline of n deletes has fewer than 2n ranges, so the index takes O(n log n) time and space.
-// 3. A new delete starts a tree of its own, and trees of equal size are merged.
+// 3. A new delete starts a separate tree, and trees of equal size are merged.
 //
 // RocksDB instead cuts the deletes into *pieces* at every bound, and lists all deletes that cover
 // each piece. That takes quadratic space when a log is repeatedly trimmed from a fixed start.

@@ -28,7 +28,7 @@
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
 
-import { FerrisError } from '../../base/errors.ts';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import type { Pause } from '../../lsm/ingest.ts';
 import { closeRanges } from '../../lsm/open-ranges.ts';
@@ -304,7 +304,8 @@ export class StoreDriver {
       this.#rejectAll(notDurable());
     } catch (error) {
       this.#rejectAll(error);
-      throw error;
+      // On IndexedDB, maintenance can exceed the quota although the application has only read.
+      if (!isFerrisError(error, 'FERRIS_NO_SPACE') || !this.#maintenance?.isOnlyWriter) throw error;
     }
   }
 

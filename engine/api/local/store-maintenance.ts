@@ -40,7 +40,8 @@ export class StoreMaintenance {
   /** @param onDue asks the driver to call `step`. @throws if the store is not writable */
   constructor(store: Store, onDue: () => void) {
     const start = (): void => {
-      this.#isStarted = true;
+      // An edit would delete the files that a damaged superblock may have referred to.
+      this.#isStarted ||= this.#parts.manifest.damagedSlots.length === 0;
       onDue();
     };
     this.#store = store;
@@ -63,6 +64,11 @@ export class StoreMaintenance {
   /** True while there is work that a caller that never yields must run itself. */
   get hasTasks(): boolean {
     return this.holdsWrites || this.#housekeeper.busy;
+  }
+
+  /** True until the application's first write or import. */
+  get isOnlyWriter(): boolean {
+    return this.#firstWrite === 'not yet';
   }
 
   /** True while the first write must wait (2). */

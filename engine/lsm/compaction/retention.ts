@@ -56,7 +56,7 @@ export interface RetentionRules extends OtherRuns {
   readonly filter: CompactionFilter | undefined;
 }
 
-/** What a flush or compaction knows about the runs that are not among its inputs. */
+/** Checks of the runs that are not among the inputs of a flush or compaction. */
 export interface OtherRuns {
   /** Returns true if a newer table hides this version of `key` from every reader. */
   readonly isHidden?: (key: Uint8Array, sequence: number) => boolean;

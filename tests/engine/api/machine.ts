@@ -21,6 +21,8 @@ export class Machine {
   /** The number of bytes read and written. */
   movedBytes = 0;
   backend: LocalBackend | undefined;
+  /** An error that the volume reports when it closes, as IndexedDB does after a failed commit. */
+  closeFailure: Error | undefined;
 
   constructor(options: FaultyOptions = {}) {
     const trace: FaultyOptions['trace'] = ({ type }) => {
@@ -53,7 +55,10 @@ export class Machine {
       files,
       upkeepDue: false,
       upkeep: async () => {},
-      close: async () => completeSyncs(),
+      close: async () => {
+        completeSyncs();
+        if (this.closeFailure) throw this.closeFailure;
+      },
     };
     const clock = { nowMs: () => this.nowMs };
     this.backend = await openLocal({ mount: async () => volume }, { ...options, clock });

@@ -8,9 +8,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
+import { FerrisError } from '../../../engine/base/errors.ts';
 import type { Files } from '../../../engine/env/files.ts';
 import { failureOf } from '../../../engine/env/node/errors.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
+import { superblockName } from '../../../engine/lsm/file-names.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import { CountedFiles } from '../../support/counted-files.ts';
 import { nextTick } from './backends.ts';
@@ -116,6 +118,15 @@ test('small flushes do not rewrite level 1', async () => {
   expect((await db.stats()).compactedBytesOut - before.compactedBytesOut).toBeLessThan(10_000);
 });
 
+test('a full quota fails `close` only if the application has written', async () => {
+  const machine = new Machine();
+  machine.closeFailure = new FerrisError('FERRIS_NO_SPACE', 'the quota is full');
+  await (await machine.open()).close();
+  const db = await machine.open();
+  await db.put('a', '1');
+  await expect(db.close()).rejects.toBe(machine.closeFailure);
+});
+
 test('retiring logs keeps the change log', async () => {
   const machine = new Machine();
   for (let n = 0; n < 20; n++) {
@@ -168,6 +179,17 @@ describe.concurrent('an idle database', { tags: 'extended' }, () => {
     await using db = await machine.open();
     await expect.poll(() => machine.disk.list().length).toBeLessThan(16);
     expect(await db.scan().all()).toHaveLength(100);
+  });
+
+  test('is left for repair if a superblock is damaged', async ({ expect }) => {
+    const [damaged, intact] = [withLogs(10), withLogs(10)];
+    const unused = [0, 1].map(superblockName).find((name) => !damaged.disk.exists(name))!;
+    damaged.disk.create(unused).append(new Uint8Array(64).fill(1));
+    const before = damaged.disk.list();
+    await using _damaged = await damaged.open();
+    await using _intact = await intact.open();
+    await expect.poll(() => logsOf(intact.disk)).toHaveLength(1);
+    expect(damaged.disk.list()).toEqual(before);
   });
 
   test.for(['at-once', 'manual'] as const)(
