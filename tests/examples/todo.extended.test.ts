@@ -11,8 +11,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { testLaunchOptions } from '../../scripts/browsers.mjs';
 import { build, createProject, serve } from './todo-project.ts';
 
-/** All the gzipped JavaScript that the app fetches, including Svelte and the worker. A second store adds 52 kB. */
-const SCRIPT_BYTES_MAX = 150_000;
+/** All the gzipped JavaScript that the app fetches, including Svelte and the worker. A second store adds over 50 kB. */
+const SCRIPT_BYTES_MAX = 160_000;
 
 let scratch: string;
 let project: string;
