@@ -74,7 +74,9 @@ export function planCue(cue: Cue): PlannedCue {
   const { entries } = result;
   const fold = new Fold(scenario.initial, scenario.project, entries);
   const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
-  const all = played.flatMap((_, nth) => narration.stepsOf(given.length + nth));
+  const all = played
+    .flatMap((_, nth) => narration.stepsOf(given.length + nth))
+    .filter(({ isDetail }) => !isDetail);
   const steps = selectSteps(all, cue.steps);
   const poster = isOpening ? scenario.poster?.(entries) : undefined;
   const cursor = steps.at(-1)?.end ?? cue.at ?? poster ?? entries.length;

@@ -72,7 +72,8 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
   for (let action = -1; action < result.spans.length; action++) {
     const drafts = narration.draftsOf(action);
     const where = `action ${action} ${JSON.stringify(result.history.actions[action])}`;
-    if (drafts.length > STEPS_MAX) fail(scenario, `${where} has ${drafts.length} steps`);
+    const played = drafts.filter(({ isDetail }) => !isDetail);
+    if (played.length > STEPS_MAX) fail(scenario, `${where} has ${played.length} steps`);
     const isLast = action === result.spans.length - 1;
     const { first = 0, end = 0 } = result.spans[action] ?? {};
     if (isLast && first < end && drafts.length === 0) fail(scenario, `${where} has no step`);

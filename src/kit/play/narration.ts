@@ -68,6 +68,12 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     return this.stepsOf(action).find(({ end }) => end > position) ?? this.firstFrom(action + 1);
   }
 
+  /** Returns this step or, if it is a detail, the next one that playback shows. */
+  playedFrom(step: Step): Step {
+    const steps = this.stepsOf(step.action).slice(step.index);
+    return (step.isDetail && steps.find(({ isDetail }) => !isDetail)) || step;
+  }
+
   /** Returns the step that precedes a step or a cursor position. */
   before(position: Step | number): Step | undefined {
     const isStep = typeof position === 'object';
@@ -106,7 +112,8 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     const declared = this.draftsOf(action);
     const last = declared.pop() ?? this.#fallback(action);
     if (!last) return [];
-    const drafts = [...declared.slice(0, STEPS_MAX - 1), last];
+    const played = declared.filter(({ isDetail }) => !isDetail).slice(0, STEPS_MAX - 1);
+    const drafts = [...declared.filter((draft) => draft.isDetail || played.includes(draft)), last];
     let reached = first;
     return drafts.map((draft, index) => {
       const named = Math.min(Math.max(endOfDraft(draft) ?? reached, reached), end);
@@ -123,6 +130,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         motionMs: draft.motionMs,
         at: draft.at,
         code: draft.code,
+        isDetail: draft.isDetail && draft !== last,
       };
     });
   }

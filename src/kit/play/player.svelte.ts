@@ -253,12 +253,12 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   stepsOf(action: number): readonly Step[] {
     return this.#narration.stepsOf(action);
   }
-  /** Returns the steps from the current position to the end of the run. */
+  /** Returns the steps that playback would show from the current position to the end of the run. */
   stepsAhead(): Step[] {
     const steps: Step[] = [];
     let step = this.#motion?.step ?? this.nextStep;
     for (; step; step = this.#narration.after(step)) steps.push(step);
-    return steps;
+    return steps.filter(({ isDetail }) => !isDetail);
   }
   sentencesAhead(): string[] {
     return this.stepsAhead().map(({ caption }) => captionText(caption));
@@ -637,7 +637,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   #startPlaying(step: Step, held?: Caption): void {
     super.play();
     this.#stepsLeft--;
-    this.#begin(step, Number.POSITIVE_INFINITY, held);
+    this.#begin(this.#narration.playedFrom(step), Number.POSITIVE_INFINITY, held);
   }
 
   #begin(step: Step, motionMsMax: number, held = this.#caption): void {

@@ -9,6 +9,7 @@
 //    it appears.
 // 3. A step with neither describes the state that the previous step left, and plays no events.
 // 4. The last step ends with the action, and appears after all of its events unless it has `until`.
+// 5. A detail is an additional step, which Step and Back visit but playback passes over.
 //
 // Steps are derived from the run and are not stored, so share links do not depend on them.
 
@@ -100,6 +101,8 @@ export interface StepDraft {
   readonly focus?: string | readonly string[] | undefined;
   /** Overrides the time in which the step's events play, at most the reading time by default. */
   readonly motionMs?: number;
+  /** Set for a step that only Step and Back visit. It does not count toward STEPS_MAX. */
+  readonly isDetail?: boolean | undefined;
   /**
    * The code that the caption is about (src/kit/code/breakpoint.ts): the name of a breakpoint, an
    * event that has one, or a name and the event that selects the call. Default: the event `at`.
@@ -114,7 +117,7 @@ export interface StepDraft {
 /** The result of `narrate`. Falsy elements are skipped, so a step can depend on an event. */
 export type StepDrafts = readonly (StepDraft | false | undefined)[];
 
-export interface Step extends Pick<StepDraft, 'at' | 'code'> {
+export interface Step extends Pick<StepDraft, 'at' | 'code' | 'isDetail'> {
   /** Index of the action in the history, or -1 for the events that precede all actions. */
   readonly action: number;
   /** The step's position among the `count` steps of its action. */

@@ -5,13 +5,16 @@ import Prose from './Prose.svelte';
 
 let { player }: { player: AnyPlayer } = $props();
 
-const { index, count } = $derived(player.step ?? { index: 0, count: 0 });
+const { step } = $derived(player);
+const played = $derived(step ? player.stepsOf(step.action).filter((one) => !one.isDetail) : []);
 </script>
 
 <div class="figure-caption" aria-live={player.isFollowing ? 'off' : 'polite'} aria-atomic="true">
-  {#if count > 1}
+  {#if step && played.length > 1}
     <span class="figure-steps" aria-hidden="true">
-      {#each { length: count }, at (at)}<i data-reached={at <= index ? '' : undefined}></i>{/each}
+      {#each played as { index } (index)}
+        <i data-reached={index <= step.index ? '' : undefined}></i>
+      {/each}
     </span>
   {/if}
   <Prose text={player.caption} />
