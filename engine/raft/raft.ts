@@ -196,6 +196,11 @@ export class Raft {
     if (settings.tellsCommits !== tellsCommits) this.#core.settings = { ...settings, tellsCommits };
   }
 
+  /** Changes the options `preVote` and `checkQuorum`. @throws FERRIS_INVALID_ARGUMENT */
+  setElectionOptions(options: Pick<RaftOptions, 'preVote' | 'checkQuorum'>): void {
+    this.#core.settings = settingsOf({ ...this.#core.settings, ...options });
+  }
+
   get role(): RaftRole {
     return this.#core.role;
   }

@@ -22,7 +22,12 @@ import { checkFiles } from './type-checker.ts';
 const SESSION = 'src/kit/code/session.ts';
 const COMPILER = 'src/kit/code/instrument.ts';
 const LINKER = resolve('src/kit/code/probes.ts');
-const LABS = ['src/labs/challenges/all-scenarios.ts', 'src/kit/worlds/lsm/scenario.ts'];
+const LABS = [
+  'src/labs/challenges/all-scenarios.ts',
+  'src/labs/world/scenario.ts',
+  'src/labs/world/swarm.ts',
+  'src/kit/worlds/lsm/scenario.ts',
+];
 
 const read = (path) => readFileSync(path, 'utf8');
 const pathOf = (id) => relative('.', id).replaceAll('\\', '/');

@@ -5,6 +5,7 @@
 //     { call: 'delete', key: 'a' }                 { call: 'add', key: 'n', value: '5' }
 //     { call: 'configure', voters: [1, 2, 4], learners: [5], how: 'joint' }
 //     { call: 'transfer', to: 2 }
+//     { call: 'get', key: 'a', via: 3 }            one attempt, on server 3
 
 import { utf8 } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -31,7 +32,10 @@ export type AdminCall =
   | ({ readonly call: 'configure' } & ConfigurationChange)
   | { readonly call: 'transfer'; readonly to: NodeId };
 
-export type ClientCall = KeyCall | AdminCall;
+export type ClientCall = (KeyCall | AdminCall) & {
+  /** The only server to contact. See client.ts. */
+  readonly via?: NodeId;
+};
 
 /** A call as it appears in trace events. */
 export interface CallView {
@@ -47,6 +51,7 @@ export function parseCall(value: unknown): ClientCall {
   const call = value as Readonly<Record<string, unknown>>;
   const isKeyed = typeof call['key'] === 'string';
   const hasValue = typeof call['value'] === 'string';
+  if (call['via'] !== undefined && !isId(call['via'])) throw invalid("'via' must be a node ID");
   switch (call['call']) {
     case 'get':
     case 'delete':

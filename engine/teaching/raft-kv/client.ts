@@ -10,6 +10,8 @@
 // 3. After `giveUpTicks`, the outcome of a call is `unknown`: it may have taken effect, or may
 //    still do so. No database client can avoid this case.
 // 4. The client starts with the server that last responded, and then tries the others in turn.
+// 5. A call with `via` shows what one server does. The client gives up on its earlier calls, sends
+//    this one once to that server, and reports a rejection as a failure.
 
 import { text } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
@@ -91,7 +93,7 @@ class Client implements RunningProgram {
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
     if (input.type === 'start') this.#start(nowTicks);
-    else if (input.type === 'command') this.#queue.push(parseCall(input.command));
+    else if (input.type === 'command') this.#submit(nowTicks, parseCall(input.command));
     else if (input.type === 'message') this.#onMessage(nowTicks, input.from, input.bytes);
     if (this.#isReady || this.#becomesReady()) this.#advance(nowTicks);
     return this.#outbox.take(this.#wakeAtTicks());
@@ -106,6 +108,14 @@ class Client implements RunningProgram {
     this.#requests = (run - 1) * RUN_REQUESTS;
     if (this.#workload !== undefined)
       this.#nextCallAtTicks = nowTicks + this.#workload.pauseTicks();
+  }
+
+  #submit(nowTicks: number, call: ClientCall): void {
+    if (call.via !== undefined) {
+      this.#queue.length = 0;
+      if (this.#current !== undefined) this.#return(nowTicks, 'unknown', null);
+    }
+    this.#queue.push(call);
   }
 
   #becomesReady(): boolean {
@@ -144,10 +154,10 @@ class Client implements RunningProgram {
     const { servers, timeoutTicks } = this.#options;
     if (current.attempts > 0 && this.#leader === 0)
       this.#serverIndex = (this.#serverIndex + 1) % servers.length;
-    const to = this.#leader === 0 ? (servers[this.#serverIndex] as NodeId) : this.#leader;
     const { request, call } = current;
+    const to = call.via ?? (this.#leader || (servers[this.#serverIndex] as NodeId));
     const attempt = ++current.attempts;
-    current.sendAtTicks = nowTicks + timeoutTicks;
+    current.sendAtTicks = call.via === undefined ? nowTicks + timeoutTicks : current.giveUpAtTicks;
     this.#environment.trace?.({ type: 'client.send', request, to, attempt });
     this.#outbox.send(to, messageOf(call, this.#environment.id, request));
     // Follow a redirect for one attempt only, without changing the rotation. Otherwise two servers
@@ -168,6 +178,10 @@ class Client implements RunningProgram {
   /** Retries at the suggested leader immediately, or at the next server after a backoff. */
   #redirect(nowTicks: number, from: NodeId, { leader }: Reply): void {
     const current = this.#current as PendingCall;
+    if (current.call.via !== undefined) {
+      this.#return(nowTicks, 'failed', null);
+      return;
+    }
     if (leader !== 0 && leader !== from) {
       this.#leader = leader;
       current.sendAtTicks = nowTicks;

@@ -1,8 +1,7 @@
 <script lang="ts">
 // A table of client requests, the servers contacted and the responses, newest first.
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import { operationText } from './log-matrix.ts';
-import { letterOf, msText } from './nodes.ts';
+import { letterOf, msText, operationText } from './nodes.ts';
 
 interface Props {
   operations: readonly OperationView[];

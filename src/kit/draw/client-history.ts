@@ -3,8 +3,7 @@
 // a run in progress.
 
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import { operationText } from './log-matrix.ts';
-import { letterOf } from './nodes.ts';
+import { letterOf, operationText } from './nodes.ts';
 
 /** The subset of the engine's `Bar` needed for layout. */
 export interface HistoryBar {

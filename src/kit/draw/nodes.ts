@@ -1,6 +1,7 @@
 // Labels and descriptions for nodes and messages, shared by all cluster drawings.
 
 import { listText } from '../ui/format.ts';
+import type { OperationView } from '../worlds/projections/cluster-clients.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../worlds/projections/cluster-node.ts';
 
@@ -68,4 +69,13 @@ export function messageText(message: MessageView): string {
     fate === 'flying' ? 'in flight' : fate === 'delivered' ? 'delivered' : `lost: ${reason}`;
   const second = message.copyOf ? 'second copy of ' : '';
   return `${second}${what}, from ${letterOf(from)} to ${letterOf(to)}, ${end}`;
+}
+
+/** `x=1` for a put, `x?` for a get, `x=1→2` for a compare and set, `voters A B` for members. */
+export function operationText({ call, key, value, expected }: OperationView): string {
+  if (call === 'configure')
+    return `voters ${(value ?? '').split(',').map(Number).map(letterOf).join(' ')}`;
+  if (expected !== null) return `${key}=${expected}→${value}`;
+  if (value !== null) return `${key}=${value}`;
+  return /get|read/.test(call) ? `${key}?` : `${call} ${key}`;
 }

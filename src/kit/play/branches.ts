@@ -84,9 +84,17 @@ export function continueBranch<A extends AnyAction, E extends AnyEvent>(
   action: A,
   shorten?: (action: A, events: number) => A | undefined,
 ): Branches<A> {
+  return withActions(branches, actionsAt(run, cursor, action, shorten), cursor);
+}
+
+/** Replaces the actions of the current branch. */
+export function withActions<A extends AnyAction>(
+  branches: Branches<A>,
+  actions: readonly A[],
+  cursor: number,
+): Branches<A> {
   const from = currentBranch(branches);
-  const history = { ...from.history, actions: actionsAt(run, cursor, action, shorten) };
-  return replace(branches, { ...from, history, cursor });
+  return replace(branches, { ...from, history: { ...from.history, actions }, cursor });
 }
 
 /** Returns a branch name such as `Cut the power at 17`, plus any action that it interrupted. */

@@ -15,6 +15,7 @@
 //    then the suggested press. Either could otherwise block a phone's main thread for a second.
 // 6. A run always terminates. After an uncaught error or EVENTS_MAX events it stops, keeps the
 //    events so far, and reports the reason.
+// 7. A scenario with `remainder` keeps its world, so that a longer history only runs its new part.
 
 import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../engine.ts';
 import { inSlices } from './idle.ts';
@@ -74,16 +75,26 @@ export function scriptOf<W, A extends AnyAction, S, E extends AnyEvent>(
   return { version, scenario: id, seed, actions: script };
 }
 
-/** Runs a history from the start. Deterministic, and never throws. */
+/**
+ * Runs a history. Deterministic, and never throws.
+ * @param earlier a run of the scenario, which is continued if `history` extends it, but not changed
+ */
 export function run<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   history: History<A>,
+  earlier?: Run<A, E>,
 ): Run<A, E> {
   const prepared = runners.get(scenario)?.get(keyOf(history)) as Runner<W, A, S, E> | undefined;
-  const runner = prepared ?? new Runner(scenario, history);
+  const open = earlier && (openRunners.get(earlier) as Runner<W, A, S, E> | undefined);
+  const runner = prepared ?? (open?.extend(history) ? open : new Runner(scenario, history));
   for (const _ of runner.steps);
-  return runner.result(history);
+  const result = runner.result(history);
+  if (scenario.remainder && !prepared) openRunners.set(result, runner);
+  return result;
 }
+
+/** The runner of each run that can be continued. */
+const openRunners = new WeakMap<object, unknown>();
 
 /** The runners that `prepare` has started, by scenario and history. */
 const runners = new WeakMap<object, Map<string, unknown>>();
@@ -116,11 +127,11 @@ export function isCut(action: AnyAction | undefined): action is Cut {
 
 class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly #scenario: Scenario<W, A, S, E>;
-  readonly #history: History<A>;
-  readonly #recorder = new Recorder<E>();
-  readonly #spans: ActionSpan[] = [];
+  #history: History<A>;
+  #recorder = new Recorder<E>();
+  #spans: ActionSpan[] = [];
   /** The remaining work. Each iteration does a part of it. */
-  readonly steps: Generator<void> = this.#steps();
+  steps: Generator<void> = this.#steps();
   #world: W | undefined;
   #error: RunError | undefined;
   /** Index of the action being applied, and its first entry. */
@@ -134,20 +145,49 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
   constructor(scenario: Scenario<W, A, S, E>, history: History<A>) {
     this.#scenario = scenario;
     this.#history = history;
-    this.#recorder.onEntry = () => this.#afterEntry();
   }
 
   *#steps(): Generator<void> {
-    const { seed, actions } = this.#history;
+    const { seed } = this.#history;
     this.#attempt(() => {
       this.#world = this.#scenario.create({ seed, trace: this.#trace, stamp: this.#stamp });
     });
     if (!this.#error) yield* this.#attemptInSteps(() => this.#scenario.setUp?.(this.#world as W));
-    for (let index = 0; index < actions.length && !this.#error; index++) {
+    yield* this.#applyFrom(0);
+    // Frees stores and disks, because a prepared run lives as long as the page.
+    if (!this.#scenario.remainder) this.#world = undefined;
+  }
+
+  *#applyFrom(first: number): Generator<void> {
+    for (let index = first; index < this.#history.actions.length && !this.#error; index++) {
       yield;
       yield* this.#apply(index);
     }
-    this.#world = undefined; // frees stores and disks: a prepared run lives as long as the page
+  }
+
+  /** Adopts a history that adds actions or prolongs the last one. Returns false for any other. */
+  extend(history: History<A>): boolean {
+    const { seed, actions } = this.#history;
+    const [last, longer] = [actions.at(-1), history.actions[actions.length - 1]];
+    const rest = last && longer && this.#scenario.remainder?.(last, longer);
+    const kept = rest ? actions.slice(0, -1) : actions;
+    const isPrefix = kept.every((action, index) => action === history.actions[index]);
+    if (!isPrefix || seed !== history.seed || this.#error) return false;
+    // The earlier result keeps its own entries, spans and hash.
+    const { entries, node, timeTicks } = this.#recorder;
+    this.#recorder = Object.assign(new Recorder<E>(), { entries: [...entries], node, timeTicks });
+    this.#spans = [...this.#spans];
+    this.#history = history;
+    this.steps = this.#continue(rest);
+    return true;
+  }
+
+  *#continue(rest: A | undefined): Generator<void> {
+    if (rest) {
+      yield* this.#attemptInSteps(() => this.#scenario.apply(this.#world as W, rest));
+      this.#spans[this.#action] = { first: this.#first, end: this.#recorder.entries.length };
+    }
+    yield* this.#applyFrom(this.#spans.length);
   }
 
   /** Returns the finished run. `history` must equal the history that was run. */
@@ -171,6 +211,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
       throw new TooManyEvents(`more than ${EVENTS_MAX} events`);
     }
     this.#recorder.trace(event);
+    this.#afterEntry();
   };
 
   readonly #stamp = (node: number, timeTicks: number): void => {

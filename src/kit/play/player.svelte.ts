@@ -12,7 +12,14 @@
 
 import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
-import { type Branches, cueBranch, currentBranch, rootBranch, switchTo } from './branches.ts';
+import {
+  type Branches,
+  cueBranch,
+  currentBranch,
+  rootBranch,
+  switchTo,
+  withActions,
+} from './branches.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
 import { type History, isPrepared, prepare, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
@@ -92,11 +99,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   #cued: Cued<A> | undefined = $state.raw();
   /** Set once a link or a cue has led into the setup of this run. */
   #showsSetup = $state(false);
+  /** The latest fold, and the list of entries that it reads. */
+  #folded: { entries: Recorded<E>[]; rules: object; fold: Fold<S, Recorded<E>> } | undefined;
 
   readonly #rules = $derived.by(() => this.#edited?.scenario ?? this.scenario);
-  readonly #fold = $derived.by(
-    () => new Fold(this.scenario.initial, this.#rules.project, this.#run.entries),
-  );
+  readonly #fold = $derived.by(() => this.#foldOf(this.#run.entries, this.#rules));
   readonly #state = $derived.by(() => this.#fold.at(this.#cursor));
   readonly #narration = $derived.by(() => {
     const fold = this.#fold;
@@ -210,6 +217,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
   get caption(): Caption {
     return this.#notice ?? this.#caption;
   }
+  /** True while a step plays, as opposed to a jump. */
+  get isMoving(): boolean {
+    return this.#motion !== undefined;
+  }
   get isPreloading(): boolean {
     return this.#pending !== undefined || this.#queued !== undefined;
   }
@@ -249,6 +260,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const position = this.#position;
     const isUnfinished = typeof position === 'object' && this.#cursor < position.end;
     return isUnfinished ? position : this.#narration.after(position);
+  }
+  /** True if Step has nothing more to show, so that Play replays. */
+  get isAtEnd(): boolean {
+    return this.nextStep === undefined;
   }
   stepsOf(action: number): readonly Step[] {
     return this.#narration.stepsOf(action);
@@ -312,7 +327,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.pause();
     this.#taken = 0;
     this.#narrate('cursor');
-    this.#moveTo(cursor, tween);
+    this.moveTo(cursor, tween);
   }
   /** Plays the next step and pauses. If a step is still in motion, it completes first. */
   forward(): void {
@@ -418,7 +433,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.beginAttempt();
     this.#refusal = undefined;
     this.replace(scriptOf(this.scenario), 'script');
-    this.#moveTo(this.posterCursor, false);
+    this.moveTo(this.posterCursor, false);
     this.#showsSetup = false;
   }
   /** Replaces all branches with one history, from a share link or an exercise. */
@@ -501,6 +516,27 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#unedited = undefined;
   }
 
+  /** Replaces the branch's actions with others that produce the same events up to the cursor. */
+  protected amend(actions: readonly A[]): void {
+    this.#branches = withActions(this.#branches, actions, this.#cursor);
+    this.#run = run(this.scenario, currentBranch(this.#branches).history, this.#run);
+  }
+
+  /** Called after a press, a link or a change of branch has replaced the run. */
+  protected onNewRun(): void {}
+
+  /** A run that continues the previous one (history.ts) also continues its fold. */
+  #foldOf(all: readonly Recorded<E>[], rules: Scenario<W, A, S, E>): Fold<S, Recorded<E>> {
+    const known = this.#folded;
+    if (known?.rules === rules && known.entries.at(-1) === all[known.entries.length - 1]) {
+      for (const entry of all.slice(known.entries.length)) known.entries.push(entry);
+      return known.fold;
+    }
+    const entries = [...all];
+    this.#folded = { entries, rules, fold: new Fold(rules.initial, rules.project, entries) };
+    return this.#folded.fold;
+  }
+
   get #position(): Step | number {
     return this.#step ?? this.#cursor;
   }
@@ -552,10 +588,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     this.#taken = 0;
     this.#branches = branches;
     this.#previous = this.#state;
-    this.#run = shown ?? run(this.scenario, history);
+    this.#run = shown ?? run(this.scenario, history, this.#run);
     this.#cursor = clamp(cursor, this.length);
     this.#showsSetup = this.#cursor < this.#setupEnd;
     this.#t = 1;
+    this.onNewRun();
   }
 
   /** Queues commands until the run arrives. Another change of branch cancels the wait. */
@@ -572,7 +609,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     for (const command of queued) command();
   }
 
-  #moveTo(cursor: number, tween: boolean): void {
+  protected moveTo(cursor: number, tween: boolean): void {
     const target = clamp(cursor, this.length);
     if (target === this.#cursor) return;
     this.#previous = this.#state;
@@ -628,7 +665,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
    * default the caption is empty, because a new sentence would be replaced before it could be read.
    */
   #playAction(action: number, held: Caption = []): void {
-    this.#moveTo(this.#run.spans[action]?.first ?? 0, false);
+    this.moveTo(this.#run.spans[action]?.first ?? 0, false);
     this.#narrate('cursor');
     const step = this.#narration.firstFrom(action);
     if (step) this.#startPlaying(step, held);
@@ -687,13 +724,13 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Playb
     const spanTicks = this.scenario.ticksPerMs ? this.#ticksAt(step.end) - fromTicks : 0;
     if (spanTicks <= 0) {
       const due = from + 1 + Math.floor(progress * (step.end - from - 1));
-      this.#moveTo(Math.min(due, step.end), true);
+      this.moveTo(Math.min(due, step.end), true);
       return;
     }
     this.#clockTicks = fromTicks + progress * spanTicks;
     let cursor = progress < 1 ? this.#cursor : step.end;
     while (cursor < step.end && this.#ticksAt(cursor + 1) <= this.#clockTicks) cursor++;
-    this.#moveTo(cursor, false);
+    this.moveTo(cursor, false);
   }
 
   #ticksAt(cursor: number): number {

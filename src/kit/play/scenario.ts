@@ -98,6 +98,11 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    */
   shorten?(action: A, events: number): A | undefined;
   /**
+   * Returns the action that, after `done`, has the effect that `longer` has alone, if there is one.
+   * With this method, a run can grow without a replay. A scenario with power cuts must omit it.
+   */
+  remainder?(done: A, longer: A): A | undefined;
+  /**
    * Reports whether the action interrupts one that is still playing, instead of waiting for it to
    * finish. A power cut always interrupts.
    */

@@ -143,7 +143,7 @@ $effect(() => {
 
 const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
-const isAtEnd = $derived(player.nextStep === undefined);
+const { isAtEnd } = $derived(player);
 const transport: TransportParts = $derived({
   back: {
     control: 'back',

@@ -3,6 +3,7 @@
 import { cutAndRestart } from '../../kit/play/crash.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Prose from '../../kit/ui/Prose.svelte';
+import Switch from '../../kit/ui/Switch.svelte';
 import TextField from '../../kit/ui/TextField.svelte';
 import { type LsmScenario, TEXT_LENGTH_MAX } from '../../kit/worlds/lsm/scenario.ts';
 import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
@@ -103,17 +104,7 @@ function onsubmit(event: SubmitEvent): void {
   {@render button('Flush', { do: 'flush' })}
   {@render button('Compact', { do: 'compact' })}
   {@render button('Write many', { do: 'many' })}
-  <button
-    class="action"
-    type="button"
-    role="switch"
-    aria-checked={isSyncing}
-    data-label="Sync"
-    style:grid-area="sync"
-    onclick={() => act({ do: 'sync', isOn: !isSyncing })}
-  >
-    Sync<i></i>
-  </button>
+  <Switch label="Sync" isOn={isSyncing} onclick={() => act({ do: 'sync', isOn: !isSyncing })} />
   {@render button('Cut the power', { do: 'cut' })}
 </form>
 
@@ -126,7 +117,7 @@ form {
     'text text text text text text text text text text text text'
     'put put put get get get delete delete delete scan scan scan'
     'flush flush flush compact compact compact compact many many many many many'
-    'sync sync sync sync sync cut cut cut cut cut cut cut';
+    'switch switch switch switch switch cut cut cut cut cut cut cut';
   grid-template-columns: repeat(12, minmax(0, 1fr));
   gap: var(--space-1);
 }
@@ -138,7 +129,7 @@ form {
       'next next next next next next next cut cut cut cut cut'
       'text text text text text text text text text text text text'
       'put put put get get get delete delete delete scan scan scan'
-      'flush flush flush compact compact compact many many many sync sync sync';
+      'flush flush flush compact compact compact many many many switch switch switch';
     gap: 3px;
   }
 }
@@ -147,7 +138,7 @@ form {
   form {
     grid-template-areas:
       'text text text text text text put get delete scan flush flush'
-      'next next next compact compact many many sync sync cut cut cut';
+      'next next next compact compact many many switch switch cut cut cut';
   }
 }
 
@@ -155,7 +146,7 @@ form[inert] {
   opacity: 0.4;
 }
 
-form .action {
+form :global(.action.action) {
   justify-content: center;
   padding-inline: 2px;
   white-space: nowrap;
@@ -192,19 +183,5 @@ form .action {
       min-width: 100%;
     }
   }
-}
-
-/* The switch is a track with a knob at one end. */
-i {
-  width: 1.9rem;
-  height: 1.1rem;
-  background: radial-gradient(circle, var(--surface) 0.4rem, transparent 0.44rem) 0 / 1.1rem
-    no-repeat var(--line-strong);
-  border-radius: 1rem;
-}
-
-[aria-checked='true'] i {
-  background-color: var(--c-durable);
-  background-position: 100%;
 }
 </style>

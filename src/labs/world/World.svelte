@@ -1,34 +1,60 @@
 <script lang="ts">
-// The Raft simulator: a cluster of a chosen size, or the swarm test run for a seed. The figure has
-// the main actions, and a panel below it has the others and the choice of cluster.
+// The Raft lab: a cluster of a chosen size, or the swarm test run for a seed. The figure has
+// the main actions, and a panel below it has the presets and the choice of cluster.
 
 import { onMount } from 'svelte';
-import { figureOfLink } from '../../kit/play/link-figure.ts';
-import { Player } from '../../kit/play/player.svelte.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import ClusterFigure from '../../kit/worlds/raft/ClusterFigure.svelte';
-import { clusterOfSize, OFFERED_SIZES, SIZES } from './scenario.ts';
+import Controls from './Controls.svelte';
+import { RaftPlayer } from './player.svelte.ts';
+import Stage from './Stage.svelte';
+import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
 
-/** The number of buttons that fit in one row on a phone. */
-const MAIN_BUTTONS = 4;
-const LINKED_IDS = [
-  ...SIZES.map((size) => `world-${size}`),
-  ...[...SWARM_TITLES.keys()].map(swarmId),
-];
+const LINKED_IDS = [...clusters.map(({ id }) => id), ...[...SWARM_TITLES.keys()].map(swarmId)];
 const first = clusterOfSize(5);
 
 let root: HTMLElement;
-let player = $state.raw(new Player(first));
+let player = $state.raw(new RaftPlayer(first));
 let chosenId = $state(first.id);
 let seed = $state(first.seed);
+let key = $state('crab');
+let value = $state('red');
+
+const write = $derived({ key: printable(key), value: printable(value) });
+const isSwarm = $derived(!clusters.some(({ id }) => id === player.scenario.id));
+const presets = $derived(
+  player.buttons.map(({ action, ...button }) => ({
+    ...button,
+    label: player.scenario.label(action),
+    action: () => {
+      player.act(action);
+      reveal(root);
+    },
+  })),
+);
+
+function printable(text: string): string {
+  return text.replace(/\p{C}/gu, '');
+}
+
+function startOver(): void {
+  clearLink();
+  player.reset();
+  reveal(root);
+}
+
+async function project(): Promise<void> {
+  const { showFullScreen } = await import('../../kit/ui/full-screen.ts');
+  await showFullScreen(root.querySelector('[data-figure]') as HTMLElement);
+}
 
 async function show(id: string): Promise<void> {
-  const size = SIZES.find((one) => id === `world-${one}`);
-  const found = size ? clusterOfSize(size) : (await import('./swarm.ts')).swarmOf(id);
+  const found = clusters.find((one) => one.id === id) ?? (await import('./swarm.ts')).swarmOf(id);
   if (!found) return;
-  player = new Player({ ...found, seed });
+  player = new RaftPlayer({ ...found, seed });
   chosenId = id;
 }
 
@@ -49,18 +75,29 @@ onMount(openLink);
       scenario={player.scenario}
       {player}
       question="Which faults can Raft survive?"
-      openingButtons={() => player.buttons.slice(0, MAIN_BUTTONS)}
-    />
+      openingLabel="Logs"
+      openingButtons={() => []}
+      tabs={['ring', 'space-time', 'clients']}
+    >
+      {#snippet opening()}<Stage {player} {write} />{/snippet}
+      {#snippet controls()}<Controls {player} {write} {isSwarm} bind:key bind:value />{/snippet}
+    </ClusterFigure>
   {/key}
-  <Panel aria-label="More actions and clusters">
-    {#if player.buttons.length > MAIN_BUTTONS}
-      <Actions {player} buttons={player.buttons.slice(MAIN_BUTTONS)} isSecondary />
-    {/if}
+  <Panel aria-label="Presets and clusters">
+    <Actions
+      {player}
+      buttons={[
+        ...presets,
+        { label: 'Start over', action: startOver },
+        { label: 'Full screen', action: project },
+      ]}
+      isSecondary
+    />
     <form
       class="ui-row"
       onsubmit={(event) => {
         event.preventDefault();
-        void show(chosenId).then(() => root.scrollIntoView());
+        void show(chosenId).then(() => reveal(root));
       }}
     >
       <select class="control" aria-label="Cluster" bind:value={chosenId}>
@@ -98,34 +135,47 @@ onMount(openLink);
   margin-block: 0 -2px;
 }
 
-/* A ring of up to five servers shrinks, to leave room for the caption and the actions. */
-.simulator :global(.scene:not(.crowded, .tall)) {
+/* The drawing takes the height that the page's bars and the figure's other parts leave. */
+.simulator :global([data-figure] .figure-stage) {
+  --map-height: calc(100svh - 16rem);
   --scene-height: clamp(14.5rem, 100svh - 30rem, 19rem);
-  --scene-height-wide: clamp(18rem, 100svh - 24rem, 21rem);
+  --scene-height-wide: clamp(16rem, 100svh - 26rem, 21rem);
+  min-height: 0;
+  padding: var(--space-2);
+}
+
+.simulator :global(:is([data-code='beside'], [data-full-screen]) .figure-stage) {
+  --map-height: min(100svh - 18rem, 24rem);
+}
+
+.simulator :global(.scene:is(.crowded, .tall)) {
+  --scene-height: initial;
+  --scene-height-wide: initial;
 }
 
 select {
   max-width: 100%;
 }
 
-/* On a phone, the first screen also has room for one row of actions for the selected server. */
-@container figure (width < 40rem) {
+@container opening (width <= 58.1rem) {
+  .simulator :global([data-figure]:not([data-code='beside']) .figure-stage) {
+    --map-height: min(100svh - 26rem, 26rem);
+    padding: var(--space-1) 6px;
+  }
+}
+
+/* On a phone, the drawing also uses the page's margins, and the tabs replace the question. */
+@media (width < 30rem) {
+  :global(html:not([data-alone])) .simulator {
+    margin-inline: calc(-1 * var(--sl-content-pad-x));
+  }
+
   .simulator :global(.figure-question) {
     display: none;
   }
 
-  .simulator :global([data-figure] .figure-stage) {
-    min-height: 0;
-    padding-block: var(--space-2) var(--space-1);
-  }
-
-  .simulator :global(.picked .figure-actions) {
-    gap: var(--space-1);
-    font-size: var(--text-label);
-  }
-
-  .simulator :global(.picked .figure-actions .action) {
-    padding-inline: var(--space-4) var(--space-1);
+  .simulator :global(.figure-side > .figure-actions) {
+    padding: 0 6px 3px;
   }
 }
 </style>

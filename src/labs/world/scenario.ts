@@ -1,31 +1,60 @@
-// Free-play cluster scenarios, for the cluster lab and for console links.
+// The scenarios of the Raft lab, which links from the console also open.
 
-import { TICKS_PER_MS } from '../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import { buttonOf, type ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { narrateLogMap } from '../../kit/worlds/raft/log-story.ts';
+import { ELECT_A } from '../../kit/worlds/raft/moves.ts';
+import {
+  type ClusterOptions,
+  type ClusterScenario,
+  clusterScenario,
+} from '../../kit/worlds/raft/scenario.ts';
+import { PRESETS } from './presets.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
 /** The sizes that the page offers. A link can request any size. */
 export const OFFERED_SIZES: readonly number[] = [3, 5, 7];
+/** A smaller cluster has no majority without its leader. */
+export const FAILOVER_SERVERS_MIN = 3;
+/** The maximum length of a key or a value in a link. */
+export const TEXT_LENGTH_MAX = 32;
+/** Play runs virtual time this many times slower than real time. */
+export const SLOWDOWN = 50;
+
+/** Returns the duration of an action that only lets a fixed time pass. */
+export function idleTicksOf(action: ClusterAction | undefined): number | undefined {
+  return action?.do === 'run' && Object.keys(action).length === 2 ? action.ticks : undefined;
+}
+
+/** Returns a scenario whose run can grow without a replay. */
+export function labScenario(options: ClusterOptions): ClusterScenario {
+  return {
+    ...clusterScenario({ narrate: narrateLogMap, ...options }),
+    remainder(done, longer) {
+      const ticks = (idleTicksOf(longer) ?? 0) - (idleTicksOf(done) ?? Infinity);
+      return ticks > 0 ? { do: 'run', ticks } : undefined;
+    },
+  };
+}
 
 /** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */
 export function clusterOfSize(servers: number): ClusterScenario {
-  return clusterScenario({
-    id: `world-${servers}`,
-    seed: 7,
-    servers,
-    script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
-    opening: 'Select a server or a message to inject a fault, or step through the run.',
-    buttons: [
-      'crash leader',
-      'put',
-      'get',
-      'run',
-      'restart',
-      'isolate leader',
-      'split vote',
-      'stale leader',
-      'divergent logs',
-      'heal',
-    ],
-  });
+  const unavailable =
+    servers < FAILOVER_SERVERS_MIN ? 'This cluster is too small to replace its leader.' : undefined;
+  return {
+    ...labScenario({
+      id: `world-${servers}`,
+      seed: 7,
+      servers,
+      stages: PRESETS,
+      script: ELECT_A,
+      opening: 'The servers are about to start.',
+      prompt:
+        'These are real Raft servers, led by A. Put a key, such as your name, or select a server to crash it, isolate it or time it out.',
+    }),
+    buttons: () =>
+      Object.keys(PRESETS).map((stage) => ({ ...buttonOf({ do: 'stage', stage }), unavailable })),
+  };
 }
+
+/** The build finds the scenarios of the Code panel here. */
+export const clusters: readonly ClusterScenario[] = SIZES.map(clusterOfSize);

@@ -11,19 +11,22 @@ import {
   type SwarmScenario,
   swarmWorld,
 } from '../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
 import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
+import { labScenario } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
+
+/** The build finds the scenarios of the Code panel here. */
+export const swarms: readonly ClusterScenario[] = [...SWARM_SCENARIOS.values()].map(figureOf);
 
 /** Returns the scenario for a swarm figure ID, or undefined if there is none. */
 export function swarmOf(id: string): ClusterScenario | undefined {
-  const scenario = [...SWARM_SCENARIOS.values()].find(({ name }) => swarmId(name) === id);
-  return scenario && figureOf(scenario);
+  return swarms.find((scenario) => scenario.id === id);
 }
 
 function figureOf(scenario: SwarmScenario): ClusterScenario {
   const { name, purpose, servers, spares, clients } = scenario;
-  return clusterScenario({
+  return labScenario({
     id: swarmId(name),
     servers,
     spares,
@@ -32,7 +35,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
     stages: { plan: (world) => follow(world, scenario) },
     script: [{ do: 'stage', stage: 'plan' }],
     opening: `${SWARM_TITLES.get(name)} (${name}): ${purpose}.`,
-    buttons: ['run', 'get', 'heal'],
+    buttons: ['heal'],
     ticksPerMs: 400,
   });
 }

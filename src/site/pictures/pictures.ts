@@ -88,9 +88,10 @@ export const LABS: readonly Picture[] = [
   {
     name: 'lab-world',
     page: 'lab/world',
-    title: 'Raft simulator',
-    text: 'Crash servers and delay messages, then rewind and try again.',
+    title: 'Raft lab',
+    text: 'Put your own key into five logs, and then crash or isolate the leader.',
     selector: '.figure-stage',
+    presses: 7,
   },
   {
     name: 'lab-tabs',

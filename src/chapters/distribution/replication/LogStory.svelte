@@ -1,18 +1,21 @@
 <script lang="ts">
-// Figures: the repair of conflicting logs, and Figure 8 of the Raft paper.
-import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
-import { layoutMatrix } from '../../../kit/draw/log-matrix.ts';
+// Figures: the repair of conflicting logs, the election restriction, and Figure 8 of the Raft paper.
+import LogMap from '../../../kit/draw/logs/LogMap.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { storyButtons } from '../../../kit/worlds/raft/story-buttons.ts';
 import {
   A_CRASHES,
   A_STAYS,
+  B_ASKS,
   DIVERGED,
+  E_ASKS,
   FAILOVER,
   figureEight,
   HEAL,
   logRepair,
   ON_A_MAJORITY,
+  oldLog,
+  TWO_BEHIND,
 } from './scenario.ts';
 
 const STORIES = {
@@ -24,6 +27,14 @@ const STORIES = {
       { label: 'Elect C and write to it', actions: DIVERGED },
       { label: 'Heal the network', actions: [...DIVERGED, HEAL] },
       { label: 'Crash C and heal', actions: [...DIVERGED, FAILOVER] },
+    ],
+  },
+  'old log': {
+    scenario: oldLog,
+    question: 'Can a server that missed a write be elected?',
+    moves: [
+      { label: 'Let E ask for votes', actions: [...TWO_BEHIND, E_ASKS] },
+      { label: 'Let B ask for votes', actions: [...TWO_BEHIND, E_ASKS, B_ASKS] },
     ],
   },
   'figure 8': {
@@ -48,5 +59,5 @@ const { scenario, question, moves } = $derived(STORIES[story]);
   stageHeight="20.5rem"
   actions={(player) => storyButtons(player, moves)}
 >
-  {#snippet stage(player)}<LogMatrix table={layoutMatrix(player.state)} />{/snippet}
+  {#snippet stage(player)}<LogMap {player} />{/snippet}
 </Figure>

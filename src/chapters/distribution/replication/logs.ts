@@ -4,7 +4,7 @@
 // A stage never sets state directly. It cuts links, drops messages, crashes servers, and advances a
 // clock so that a chosen server times out first.
 
-import { entryParts } from '../../../kit/draw/log-matrix.ts';
+import { entryParts } from '../../../kit/draw/logs/layout.ts';
 import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, majority, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';

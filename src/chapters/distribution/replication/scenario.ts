@@ -1,6 +1,8 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
+import { crash, ELECT_A, request, SETTLING } from '../../../kit/worlds/raft/moves.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrateLogs, STAGES } from './logs.ts';
@@ -58,6 +60,39 @@ export const logRepair = clusterScenario({
   script: [A_LEADS],
   prompt:
     'Each row is one server’s log. All five hold the no-op that A appended when it was elected.',
+});
+
+/** A commits a write without D and E, and crashes as they rejoin. */
+export const TWO_BEHIND: readonly ClusterAction[] = [
+  ...ELECT_A,
+  {
+    do: 'partition',
+    groups: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+  },
+  request(1, 'x', '1'),
+  crash(1),
+  { do: 'heal' },
+];
+export const E_ASKS: ClusterAction = { do: 'timeout', node: 5 };
+export const B_ASKS: ClusterAction = { do: 'timeout', node: 2, ...SETTLING };
+
+export const oldLog = clusterScenario({
+  id: 'old-log',
+  // The timeouts are long, so that only the chosen servers become candidates.
+  raft: {
+    preVote: false,
+    checkQuorum: false,
+    electionTicksMin: ms(400),
+    electionTicksMax: ms(800),
+  },
+  script: TWO_BEHIND,
+  setupCount: TWO_BEHIND.length,
+  narrate: narrateLogMap,
+  buttons: ['run'],
+  prompt: 'A has committed x = 1 with B and C, and then crashed. D and E never received the entry.',
 });
 
 /** Figure 8 of the Raft paper up to stage (c), and its two endings. */

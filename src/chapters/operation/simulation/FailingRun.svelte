@@ -1,7 +1,6 @@
 <script lang="ts">
 // Figure: a run that ends in a violation, with a button for each of the two conflicting events.
-import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
-import { layoutMatrix } from '../../../kit/draw/log-matrix.ts';
+import LogMap from '../../../kit/draw/logs/LogMap.svelte';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
@@ -26,7 +25,7 @@ function enterMargin({ firstElementChild }: Element): void {
 }
 </script>
 
-{#snippet logs()}<LogMatrix table={layoutMatrix(player.state)} />{/snippet}
+{#snippet logs()}<LogMap {player} />{/snippet}
 
 <div style:--scene-height="16rem" style:--scene-height-wide="16.5rem" {@attach enterMargin}>
   <Figure

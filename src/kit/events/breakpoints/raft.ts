@@ -65,6 +65,14 @@ export default {
       values: CAMPAIGN.values.slice(1),
     },
     { ...CAMPAIGN, for: { role: 'candidate' } },
+    {
+      for: { role: 'pre-candidate' },
+      path: CANDIDATE,
+      symbol: 'startPreVote',
+      line: 'of otherVoters(core)',
+      isNext: true,
+      values: ['message.term', 'lastIndex', 'lastTerm'],
+    },
     { ...ELECTED, for: { role: 'leader' } },
     {
       for: { reason: 'higher term' },
@@ -107,6 +115,25 @@ export default {
     path: CANDIDATE,
     symbol: 'decideVote',
     values: [server('from'), 'message.term', server('core.vote')],
+  },
+  'heard from leader': {
+    path: CANDIDATE,
+    symbol: 'hasActiveLeader',
+    values: [server('core.leader'), 'return'],
+  },
+  'log is behind': {
+    path: CANDIDATE,
+    symbol: 'decideVote',
+    values: [
+      plain('candidate’s last entry', "message.lastIndex + ' of term ' + message.lastTerm"),
+      plain('own last entry', "core.log.lastIndex + ' of term ' + core.log.lastTerm"),
+    ],
+  },
+  'raft.reject': {
+    path: FOLLOWER,
+    symbol: 'rejectAppend',
+    line: 'const conflictIndex',
+    values: ['previousIndex', 'previousTerm', labeled('last entry that may match', 'matched')],
   },
   'raft.append': {
     path: 'engine/raft/replicate.ts',

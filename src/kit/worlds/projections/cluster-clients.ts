@@ -22,6 +22,8 @@ export interface OperationView {
   readonly appliedIndex: number;
 }
 
+export type Request = Pick<OperationView, 'call' | 'key' | 'value'>;
+
 /** Number of recent operations to keep. */
 const OPERATIONS_MAX = 80;
 

@@ -5,8 +5,7 @@
 //                        |       |
 //                   applied   committed     as far as this server knows
 //
-// An entry lost to truncation or a crash remains visible as a ghost until another entry replaces
-// it. `base` is the snapshot's last index, and entries up to it are not listed.
+// `base` is the snapshot's last index, and entries up to it are not listed.
 
 export type EntryKind = 'noop' | 'command' | 'configuration';
 
@@ -16,8 +15,6 @@ export interface LogEntry {
   readonly kind: EntryKind;
   /** On this server's disk. */
   readonly persisted: boolean;
-  /** The term of the entry that this one replaced, or 0. */
-  readonly replacedTerm: number;
 }
 
 export interface LogView {
@@ -25,8 +22,6 @@ export interface LogView {
   readonly base: number;
   /** Contiguous entries, starting at `base + 1`. */
   readonly entries: readonly LogEntry[];
-  /** Lost entries that have not been replaced yet, in index order. */
-  readonly ghosts: readonly LogEntry[];
   readonly commitIndex: number;
   readonly appliedIndex: number;
 }
@@ -34,7 +29,6 @@ export interface LogView {
 export const EMPTY_LOG: LogView = {
   base: 0,
   entries: [],
-  ghosts: [],
   commitIndex: 0,
   appliedIndex: 0,
 };
@@ -55,22 +49,18 @@ export function append(
   kinds: readonly EntryKind[],
 ): LogView {
   const before = firstIndex <= lastIndex(log) ? cutOff(log, firstIndex - 1) : log;
-  const added = terms.map((term, i) => {
-    const index = firstIndex + i;
-    const replacedTerm = before.ghosts.find((ghost) => ghost.index === index)?.term ?? 0;
-    return { index, term, kind: kinds[i] ?? 'command', persisted: false, replacedTerm };
-  });
-  const last = firstIndex + terms.length - 1;
-  const ghosts = before.ghosts.filter(({ index }) => index > last);
-  return { ...before, entries: [...before.entries, ...added], ghosts };
+  const added = terms.map((term, i) => ({
+    index: firstIndex + i,
+    term,
+    kind: kinds[i] ?? 'command',
+    persisted: false,
+  }));
+  return { ...before, entries: [...before.entries, ...added] };
 }
 
 /** Truncates the log after index `last`. */
 export function cutOff(log: LogView, last: number): LogView {
-  const gone = log.entries.filter(({ index }) => index > last);
-  if (gone.length === 0) return log;
-  const ghosts = [...log.ghosts.filter(({ index }) => index <= last), ...gone];
-  return { ...log, entries: log.entries.filter(({ index }) => index <= last), ghosts };
+  return { ...log, entries: log.entries.filter(({ index }) => index <= last) };
 }
 
 /** Marks the entries up to `last` as durable. */
@@ -86,12 +76,10 @@ export function persist(log: LogView, last: number): LogView {
 export function rebase(log: LogView, base: number): LogView {
   const entries = log.entries.filter(({ index }) => index > base);
   const follows = entries[0]?.index === base + 1;
-  const ghosts = log.ghosts.filter(({ index }) => index > base);
   return {
     ...log,
     base,
     entries: follows ? entries : [],
-    ghosts,
     commitIndex: Math.max(log.commitIndex, base),
     appliedIndex: Math.max(log.appliedIndex, base),
   };
@@ -102,21 +90,15 @@ export function rebase(log: LogView, base: number): LogView {
  * @param kindOf looks up an entry's kind in the other servers' logs
  */
 export function recovered(
-  log: LogView,
   firstIndex: number,
   terms: readonly number[],
   appliedIndex: number,
   kindOf: (index: number, term: number) => EntryKind,
 ): LogView {
-  const last = firstIndex + terms.length - 1;
-  const gone = log.entries.filter(
-    ({ index, term }) => index >= firstIndex && terms[index - firstIndex] !== term,
-  );
   const entries = terms.map((term, i) => {
     const index = firstIndex + i;
-    return { index, term, kind: kindOf(index, term), persisted: true, replacedTerm: 0 };
+    return { index, term, kind: kindOf(index, term), persisted: true };
   });
   const base = firstIndex - 1;
-  const ghosts = [...log.ghosts, ...gone].filter(({ index }) => index > last);
-  return { base, entries, ghosts, commitIndex: Math.max(appliedIndex, base), appliedIndex };
+  return { base, entries, commitIndex: Math.max(appliedIndex, base), appliedIndex };
 }

@@ -7,6 +7,7 @@
 // are kept.
 
 import type { DropReason, SimEvent } from '../../engine.ts';
+import type { Request } from './cluster-clients.ts';
 
 /** The category of a message, which determines its color in every drawing. */
 export type MessageKind = 'election' | 'entries' | 'heartbeat' | 'snapshot' | 'client' | 'other';
@@ -33,6 +34,8 @@ export interface MessageView {
   readonly corrupt: boolean;
   /** ID of the message that this one duplicates, or 0. */
   readonly copyOf: number;
+  /** The call in a client's request. */
+  readonly request?: Request | undefined;
 }
 
 export interface NetworkView {
@@ -54,10 +57,13 @@ export function projectNetwork(
   event: SimEvent,
   nowTicks: number,
   entry: number,
+  request?: Request,
 ): NetworkView {
   switch (event.type) {
-    case 'net.send':
-      return { ...network, messages: trim([...network.messages, sent(event, nowTicks, entry)]) };
+    case 'net.send': {
+      const message = sent(event, nowTicks, entry, request);
+      return { ...network, messages: trim([...network.messages, message]) };
+    }
     case 'net.deliver':
       return change(network, event.message, { fate: 'delivered', endedAtTicks: nowTicks });
     case 'net.drop': {
@@ -77,9 +83,15 @@ export function projectNetwork(
   }
 }
 
+/** Returns the sender's term, and the first and last index, from the note of an `append`. */
+export function appendOf(note: string): { term: number; first: number; last: number } {
+  const [, term, first, last = first] = /^term (\d+), \w+ (\d+)(?:\.\.(\d+))?/.exec(note) ?? [];
+  return { term: Number(term), first: Number(first), last: Number(last) };
+}
+
 type Sent = Extract<SimEvent, { type: 'net.send' }>;
 
-function sent(event: Sent, nowTicks: number, entry: number): MessageView {
+function sent(event: Sent, nowTicks: number, entry: number, request?: Request): MessageView {
   const { message, from, to, name, note, sizeBytes } = event;
   return {
     id: message,
@@ -97,6 +109,7 @@ function sent(event: Sent, nowTicks: number, entry: number): MessageView {
     reason: undefined,
     corrupt: false,
     copyOf: 0,
+    request,
   };
 }
 

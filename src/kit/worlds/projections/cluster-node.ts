@@ -3,8 +3,8 @@
 // The state reflects only the server's own events. If two servers both claim leadership, both are
 // drawn as leaders.
 
-import type { ConfigurationView, ProgressState, RaftRole } from '../../engine.ts';
-import { EMPTY_LOG, type LogView } from './cluster-log.ts';
+import type { ConfigurationView, ProgressState, RaftEvent, RaftRole } from '../../engine.ts';
+import { EMPTY_LOG, type LogEntry, type LogView } from './cluster-log.ts';
 
 export type Machine = 'off' | 'up' | 'paused' | 'down';
 
@@ -38,6 +38,11 @@ export interface SavedView {
   readonly lastIndex: number;
 }
 
+/** A server's decision on a vote request, or its rejection of an append. */
+export type Verdict = Extract<RaftEvent, { type: 'raft.vote' | 'raft.reject' }> & {
+  readonly atTicks: number;
+};
+
 export interface NodeView {
   readonly id: number;
   readonly machine: Machine;
@@ -57,6 +62,10 @@ export interface NodeView {
   readonly votesNeeded: number;
   readonly timer: ElectionTimer | undefined;
   readonly log: LogView;
+  /** The entries that the latest truncation removed from the log. */
+  readonly discarded?: { readonly entries: readonly LogEntry[]; readonly atTicks: number };
+  /** The latest verdict. */
+  readonly verdict?: Verdict;
   readonly peers: readonly PeerView[];
   readonly configuration: ConfigurationView | undefined;
   /** Clock drift in parts per million. */

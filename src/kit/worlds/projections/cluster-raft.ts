@@ -30,13 +30,18 @@ export function projectRaft(
     case 'raft.timer':
       return { ...node, timer: timerOf(node, event, nowTicks) };
     case 'raft.vote':
-      return voted(node, event);
+      return { ...voted(node, event), verdict: { ...event, atTicks: nowTicks } };
+    case 'raft.reject':
+      return { ...node, verdict: { ...event, atTicks: nowTicks } };
     case 'raft.tally':
       return { ...node, votes: event.votes, votesNeeded: event.needed };
     case 'raft.append':
       return { ...node, log: append(log, event.firstIndex, event.terms, event.kinds) };
-    case 'raft.truncate':
-      return { ...node, log: cutOff(log, event.lastIndex) };
+    case 'raft.truncate': {
+      const entries = log.entries.filter(({ index }) => index > event.lastIndex);
+      const discarded = { entries, atTicks: nowTicks };
+      return { ...node, log: cutOff(log, event.lastIndex), discarded };
+    }
     case 'raft.persisted': {
       const { term, vote, lastIndex } = event;
       const votePersisted = term === node.term && vote === node.vote;
@@ -64,7 +69,7 @@ function started(
   kindOf: (index: number, term: number) => EntryKind,
 ): NodeView {
   const { term, vote, firstIndex, terms, appliedIndex, configuration } = event;
-  const log = recovered(node.log, firstIndex, terms, appliedIndex, kindOf);
+  const log = recovered(firstIndex, terms, appliedIndex, kindOf);
   return {
     ...node,
     role: 'follower',
@@ -112,6 +117,14 @@ function withPeer(peers: readonly PeerView[], event: Of<'raft.progress'>): PeerV
   const { peer, state, matchIndex, nextIndex } = event;
   const others = peers.filter((one) => one.peer !== peer);
   return [...others, { peer, state, matchIndex, nextIndex }].sort((a, b) => a.peer - b.peer);
+}
+
+/** A leader advances a follower's next index as it sends entries, which no Raft event reports. */
+export function withSent(leader: NodeView, to: number, lastIndex: number): NodeView {
+  const peers = leader.peers.map((one) =>
+    one.peer === to && one.state === 'replicate' ? { ...one, nextIndex: lastIndex + 1 } : one,
+  );
+  return { ...leader, peers };
 }
 
 /** Installs a snapshot, keeping any entries that follow on from it (Raft paper, section 7). */

@@ -1,5 +1,5 @@
 // Projects simulation events into a cluster's state: servers, network and client operations.
-// RaftCluster, SpaceTime, LogMatrix, TermTape and ClientHistory draw this state.
+// RaftCluster, SpaceTime, LogMap, TermTape and ClientHistory draw this state.
 //
 //     const { initial, project } = clusterProjection({ servers: [1, 2, 3], clients: [100] });
 //     state = project(state, entry)
@@ -10,11 +10,11 @@
 // 3. The state reflects only what nodes have reported, except that a crash clears memory.
 
 import type { RaftEvent, Recorded, ReplicaEvent, SimEvent, WorldEvent } from '../../engine.ts';
-import { type OperationView, projectClients } from './cluster-clients.ts';
+import { type OperationView, projectClients, type Request } from './cluster-clients.ts';
 import { type EntryKind, entryAt } from './cluster-log.ts';
-import { type NetworkView, projectNetwork, QUIET_NETWORK } from './cluster-network.ts';
+import { appendOf, type NetworkView, projectNetwork, QUIET_NETWORK } from './cluster-network.ts';
 import { type NodeView, newNode, withSpan } from './cluster-node.ts';
-import { projectRaft } from './cluster-raft.ts';
+import { projectRaft, withSent } from './cluster-raft.ts';
 import { campaign, enterTerm, type TermView, vote, win } from './cluster-terms.ts';
 
 /** The command in a log entry, identified by index and term. */
@@ -29,6 +29,8 @@ export interface CommandView {
   readonly request: number;
   /** Set if the command had already been applied, so this entry had no effect. */
   readonly duplicate: boolean;
+  /** The client's call, if an event has revealed it. */
+  readonly operation: Request | undefined;
 }
 
 /** A request that a server has just received, and may append to its log in the same step. */
@@ -36,6 +38,7 @@ interface Received {
   readonly node: number;
   readonly atTicks: number;
   readonly call: string;
+  readonly operation: Request | undefined;
 }
 
 export interface ViolationView {
@@ -63,7 +66,7 @@ export interface ClusterMembers {
   readonly clients?: readonly number[];
 }
 
-const COMMANDS_MAX = 120;
+export const COMMANDS_MAX = 120;
 
 /** Returns the initial state and the projection function. */
 export function clusterProjection({ servers, clients = [] }: ClusterMembers): {
@@ -127,12 +130,22 @@ function networkEvent(
   event: SimEvent,
   { timeTicks, index }: Recorded<WorldEvent>,
 ): ClusterState {
-  const network = projectNetwork(state.network, event, timeTicks, index);
+  const sent = event.type === 'net.send' ? event : undefined;
+  const request =
+    sent?.name === 'request'
+      ? state.operations.findLast(({ client }) => client === sent.from)
+      : undefined;
+  const network = projectNetwork(state.network, event, timeTicks, index, request);
+  if (sent?.name === 'append')
+    return changeNode({ ...state, network }, sent.from, timeTicks, (leader) =>
+      withSent(leader, sent.to, appendOf(sent.note).last),
+    );
   if (event.type !== 'net.deliver') return { ...state, network };
   const message = network.messages.find(({ id }) => id === event.message);
   if (message?.kind !== 'client' || message.isReply) return { ...state, network };
   const call = message.note.replace(/^term \d+, /, '');
-  return { ...state, network, received: { node: event.to, atTicks: timeTicks, call } };
+  const received = { node: event.to, atTicks: timeTicks, call, operation: message.request };
+  return { ...state, network, received };
 }
 
 function violationOf({ invariant, message, entries }: ViolationView): ViolationView {
@@ -256,7 +269,7 @@ function replicaEvent(
   if (event.type === 'replica.full')
     return changeNode(state, node, nowTicks, (one) => ({ ...one, ...FORGOTTEN }));
   if (event.type !== 'replica.apply') return state;
-  const commands = withCommand(state.commands, commandOf(event));
+  const commands = withCommand(state.commands, commandOf(event, state));
   return changeNode({ ...state, commands }, node, nowTicks, (one) =>
     applied(one, event.index, event.stateHash),
   );
@@ -276,15 +289,19 @@ function withRequestLabels(
   const { received } = state;
   if (received?.node !== id || received.atTicks !== nowTicks) return state;
   if (kinds.length !== 1 || kinds[0] !== 'command') return state;
-  const { call } = received;
+  const { call, operation } = received;
   const unapplied = { isApplied: false, client: 0, request: 0, duplicate: false };
-  const command = { index: firstIndex, term: terms[0] ?? 0, call, ...unapplied };
+  const command = { index: firstIndex, term: terms[0] ?? 0, call, operation, ...unapplied };
   return { ...state, received: undefined, commands: withCommand(state.commands, command) };
 }
 
-function commandOf(event: Extract<ReplicaEvent, { type: 'replica.apply' }>): CommandView {
+function commandOf(
+  event: Extract<ReplicaEvent, { type: 'replica.apply' }>,
+  { operations }: ClusterState,
+): CommandView {
   const { index, term, call, client, request, duplicate } = event;
-  return { index, term, call, isApplied: true, client, request, duplicate };
+  const operation = operations.findLast((one) => one.client === client && one.request === request);
+  return { index, term, call, isApplied: true, client, request, duplicate, operation };
 }
 
 /** Records a command. The details known on applying it replace those known on receipt. */

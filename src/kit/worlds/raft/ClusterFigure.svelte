@@ -18,8 +18,7 @@ export type TabId = 'ring' | 'space-time' | 'logs' | 'clients';
 import type { Snippet } from 'svelte';
 import { liveHistory } from '../../draw/client-history.ts';
 import type { Selection } from '../../draw/cluster-selection.ts';
-import LogMatrix from '../../draw/LogMatrix.svelte';
-import { layoutMatrix } from '../../draw/log-matrix.ts';
+import LogMap from '../../draw/logs/LogMap.svelte';
 import RaftCluster from '../../draw/RaftCluster.svelte';
 import TermTape from '../../draw/TermTape.svelte';
 import type { Button } from '../../ui/Actions.svelte';
@@ -50,8 +49,10 @@ interface Props {
   /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
   opening?: Snippet<[ClusterPlayer]>;
   openingLabel?: string;
-  /** Replaces the scenario's buttons beside `opening` or, without one, in every tab. */
+  /** Replaces the scenario's buttons beside `opening` or, with `controls`, in every tab. */
   openingButtons?: (state: ClusterState, player: ClusterPlayer) => readonly Button<ClusterAction>[];
+  /** Settings that follow the buttons. */
+  controls?: Snippet;
   /** Content next to the ring, above the selection. Defaults to the term tape. */
   beside?: Snippet<[ClusterPlayer]> | undefined;
 }
@@ -68,6 +69,7 @@ let {
   openingLabel = 'Overview',
   openingButtons,
   forTicks = 400_000,
+  controls,
   beside,
 }: Props = $props();
 
@@ -98,7 +100,9 @@ function act(action: ClusterAction): void {
 }
 
 function actionOf(key: string): ClusterAction | undefined {
-  const presets = player.buttons.filter(({ action }) => action.do === 'tell');
+  const presets = player.buttons.filter(
+    ({ action }) => action.do === 'tell' || action.do === 'stage',
+  );
   const button =
     presets[Number(key) - 1] ??
     buttonsFor(player.state, selected, forTicks).find((one) => one.key === key);
@@ -139,10 +143,11 @@ const otherTabs = $derived(
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={(_, tab) =>
-      (tab === 'stage' || !opening) && openingButtons
+      (tab === 'stage' || controls) && openingButtons
         ? openingButtons(player.state, player)
         : player.buttons}
     tabs={otherTabs}
+    {controls}
   />
 </div>
 
@@ -184,7 +189,7 @@ const otherTabs = $derived(
 {/snippet}
 
 {#snippet logs(player: ClusterPlayer)}
-  <LogMatrix table={layoutMatrix(player.state)} />
+  <LogMap {player} />
 {/snippet}
 
 {#snippet clients(player: ClusterPlayer)}

@@ -6,7 +6,13 @@
 // 2. Any action can be cut short (`events`), which is how a history is forked in the middle.
 
 import { letterOf } from '../../draw/nodes.ts';
-import { isLinkWord, type LatencyTable, parseWorldAction, type WorldAction } from '../../engine.ts';
+import {
+  FIRST_CLIENT,
+  isLinkWord,
+  type LatencyTable,
+  parseWorldAction,
+  type WorldAction,
+} from '../../engine.ts';
 import {
   type ActionSet,
   actionParser,
@@ -24,10 +30,12 @@ export type ClientCall =
       readonly client: number;
       readonly key: string;
       readonly value: string;
+      /** The only server to contact. By default, the client searches for the leader and retries. */
+      readonly via?: number;
       /** Ends the action as soon as a client has its response, even before `forTicks`. */
       readonly stopsAtResponse?: boolean;
     }
-  | { readonly do: 'get'; readonly client: number; readonly key: string };
+  | { readonly do: 'get'; readonly client: number; readonly key: string; readonly via?: number };
 
 /** The preset states. See presets.ts. */
 export const PRESET_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
@@ -40,14 +48,27 @@ type FigureAction =
   | { readonly do: 'run'; readonly ticks: number }
   /** Partitions a server from all other servers. Clients can still reach it. */
   | { readonly do: 'isolate'; readonly node: number }
+  /** Advances a server's clock until its election timer expires. */
+  | { readonly do: 'timeout'; readonly node: number }
+  /** Turns pre-vote and check-quorum off or on, on every server. */
+  | { readonly do: 'basic'; readonly isOn: boolean }
   | ClientCall
   | { readonly do: 'tell'; readonly state: PresetState }
   /** Runs a figure's custom action by name. See `stages` in world.ts. */
   | { readonly do: 'stage'; readonly stage: string };
 
+/**
+ * The conditions that can end an action early:
+ *
+ *     started   every server that has power has loaded its log
+ *     settled   one leader can commit, and the servers that it reaches have committed its log
+ */
+const CONDITIONS = ['started', 'settled'] as const;
+
 export interface Timed {
   /** The virtual time to run after the action. */
   readonly forTicks?: number;
+  readonly until?: (typeof CONDITIONS)[number];
   /** Stops after the step that reaches this many events. */
   readonly events?: number;
 }
@@ -56,13 +77,17 @@ export interface Timed {
 const TICKS_MAX = 60_000_000;
 
 const count = integer(0, TICKS_MAX);
+const server = integer(1, FIRST_CLIENT - 1);
+const via = optional(server);
 const word = (value: unknown): value is string => typeof value === 'string' && isLinkWord(value);
 
 const parseFigureAction = actionParser<FigureAction>({
   run: { ticks: count },
   isolate: { node: count },
-  put: { client: count, key: word, value: word, stopsAtResponse: optional(boolean) },
-  get: { client: count, key: word },
+  timeout: { node: server },
+  basic: { isOn: boolean },
+  put: { client: count, key: word, value: word, via, stopsAtResponse: optional(boolean) },
+  get: { client: count, key: word, via },
   tell: { state: oneOf(PRESET_STATES) },
   stage: { stage: word },
 });
@@ -78,11 +103,13 @@ export function parseClusterAction(given: unknown): ClusterAction | undefined {
 /** Adds the `Timed` fields of untrusted input to its action. Returns undefined if one is invalid. */
 export function withTiming<A>(action: A | undefined, given: unknown): (A & Timed) | undefined {
   if (!action) return undefined;
-  const { forTicks, events } = given as Record<string, unknown>;
+  const { forTicks, until, events } = given as Record<string, unknown>;
   if (!optional(count)(forTicks) || !optional(count)(events)) return undefined;
+  if (!optional(oneOf(CONDITIONS))(until)) return undefined;
   return {
     ...action,
     ...(forTicks !== undefined && { forTicks }),
+    ...(until !== undefined && { until }),
     ...(events !== undefined && { events }),
   };
 }
@@ -119,6 +146,7 @@ export const CLUSTER_ACTIONS: ActionSet<ClusterAction> = {
 export function clusterLabel(action: ClusterAction): string {
   switch (action.do) {
     case 'run':
+      if (action.until) return 'Wait';
       return `Run ${action.ticks / 1000} ms`;
     case 'put':
       return `Put ${action.key} = ${action.value}`;
@@ -134,6 +162,10 @@ export function clusterLabel(action: ClusterAction): string {
       return `Partition ${action.groups.map((group) => group.map(letterOf).join('')).join(' | ')}`;
     case 'isolate':
       return `Isolate ${letterOf(action.node)}`;
+    case 'timeout':
+      return `Time out ${letterOf(action.node)}`;
+    case 'basic':
+      return `Turn basic Raft ${action.isOn ? 'on' : 'off'}`;
     case 'disconnect':
       return `Disconnect ${letterOf(action.node)} from ${letterOf(action.peer)}`;
     case 'clock':

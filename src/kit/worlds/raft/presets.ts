@@ -6,6 +6,8 @@
 //     stale leader     the leader and one follower are partitioned and continue unaware, while
 //                      the others elect a new leader
 //     divergent logs   the same, and both leaders receive a write
+//
+// Only published links use the last two, so their events must not change. The Raft lab has its own.
 
 import type { RaftRole, WorldAction } from '../../engine.ts';
 import { TICKS_PER_MS } from '../../engine.ts';
@@ -47,7 +49,7 @@ function partitionLeader(cluster: ClusterControls, leader: number, writes: boole
 }
 
 /** Heals the network, restarts crashed servers, and waits for a single leader. */
-function settle(cluster: ClusterControls): number | undefined {
+export function settle(cluster: ClusterControls): number | undefined {
   cluster.act({ do: 'heal' });
   for (const node of cluster.servers) {
     cluster.act({ do: 'resume', node });

@@ -1,7 +1,14 @@
 // Converts the state of the engine's Raft cluster to the view that RaftCluster.svelte draws.
 
-import { operationText } from '../../draw/log-matrix.ts';
-import { faultText, isLearner, letterOf, messageText, nameOf, nodeText } from '../../draw/nodes.ts';
+import {
+  faultText,
+  isLearner,
+  letterOf,
+  messageText,
+  nameOf,
+  nodeText,
+  operationText,
+} from '../../draw/nodes.ts';
 import {
   type DrawnClient,
   type DrawnMessage,
@@ -51,7 +58,7 @@ export function fullView(state: ClusterState): RaftView {
 }
 
 /** The labels are short, because twenty messages may be in flight at once. */
-function shortLabel(message: MessageView, state: ClusterState): string {
+export function shortLabel(message: MessageView, state: ClusterState): string {
   const { kind, name, note, isReply } = message;
   if (kind === 'heartbeat') return '';
   if (name === 'append') return 'entry';

@@ -7,6 +7,7 @@
 import {
   clientsOf,
   clusterWorld,
+  majority,
   type RaftRole,
   type ReplicaView,
   serversOf,
@@ -18,6 +19,7 @@ import {
   type ClusterSetup as WorldSetup,
 } from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
+import { ms } from '../time.ts';
 import type { ClusterAction } from './actions.ts';
 import { type ClusterControls, producePreset } from './presets.ts';
 
@@ -40,6 +42,11 @@ type LogView = Pick<
   'lastIndex' | 'termAt'
 >;
 
+/** Longer than any election timeout. */
+const TIMEOUT_JUMP_TICKS = ms(1000);
+/** The longest round of vote requests and responses, including their syncs. */
+const BALLOT_TICKS = ms(38);
+
 export class ClusterWorld implements ClusterControls {
   readonly simulator: World;
   readonly servers: readonly number[];
@@ -54,6 +61,8 @@ export class ClusterWorld implements ClusterControls {
   #stopsAtResponse = false;
   /** Includes the calls that wait in a client's queue. */
   #callsPending = 0;
+  /** Undefined until an action overrides the servers' own options. */
+  #isBasic: boolean | undefined;
   #emitter = 0;
   #emitterTicks = 0;
 
@@ -73,7 +82,10 @@ export class ClusterWorld implements ClusterControls {
         this.#emitterTicks = timeTicks;
         stamp(node, timeTicks);
       },
-      onStep: () => this.#reportViolation(),
+      onStep: (node) => {
+        this.#configure(node);
+        this.#reportViolation();
+      },
     });
   }
 
@@ -83,22 +95,28 @@ export class ClusterWorld implements ClusterControls {
     this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     this.#stopsAtResponse = action.do === 'put' && action.stopsAtResponse === true;
     this.#do(plain as ClusterAction);
-    if (forTicks > 0) this.run(forTicks);
+    if (forTicks > 0) this.run(forTicks, () => this.#hasEnded(action));
   }
 
   #do(action: ClusterAction): void {
     switch (action.do) {
       case 'run':
-        this.run(action.ticks);
+        this.run(action.ticks, () => this.#hasEnded(action));
         break;
       case 'isolate':
         this.#isolate(action.node);
         break;
+      case 'timeout':
+        this.timeOut(action.node);
+        break;
+      case 'basic':
+        this.setBasic(action.isOn);
+        break;
       case 'put':
-        this.call(action.client, 'put', action.key, action.value);
+        this.call(action.client, 'put', action.key, action.value, action.via);
         break;
       case 'get':
-        this.call(action.client, 'get', action.key);
+        this.call(action.client, 'get', action.key, undefined, action.via);
         break;
       case 'tell':
         producePreset(this, action.state);
@@ -121,10 +139,40 @@ export class ClusterWorld implements ClusterControls {
     this.#reportViolation();
   }
 
-  call(id: number, call: 'put' | 'get', key: string, value?: string): void {
-    const command = value === undefined ? { call, key } : { call, key, value };
+  call(id: number, call: 'put' | 'get', key: string, value?: string, via?: number): void {
+    const command = { call, key, ...(value !== undefined && { value }), ...(via && { via }) };
     if (!this.isOver) this.#callsPending++;
     this.act({ do: 'command', node: id, command });
+  }
+
+  /** Expires a server's election timer, and runs its pre-vote and its election. */
+  timeOut(node: number): void {
+    this.act({ do: 'clock', node, jumpTicks: TIMEOUT_JUMP_TICKS });
+    this.run(BALLOT_TICKS, () => this.roleOf(node) === 'candidate');
+    if (this.roleOf(node) === 'candidate') this.run(BALLOT_TICKS);
+  }
+
+  /** Turns pre-vote and check-quorum off or on, on every server. */
+  setBasic(isBasic: boolean): void {
+    this.#isBasic = isBasic;
+    for (const node of this.servers) this.#configure(node);
+  }
+
+  /** See `Timed.until`. */
+  get isSettled(): boolean {
+    const [leader] = this.leaders();
+    const own = leader === undefined ? undefined : this.#statusOf(leader);
+    if (!own) return false;
+    const { severed } = this.simulator;
+    const isCut = (id: number) => severed.some(([from, to]) => from === leader && to === id);
+    const reached = own.configuration.voters.filter((id) => this.#isUp(id) && !isCut(id));
+    const hasCaughtUp = (id: number): boolean => {
+      const status = this.#statusOf(id);
+      return status?.term === own.term && status.handedIndex === own.log.lastIndex;
+    };
+    return (
+      reached.length >= majority(own.configuration.voters.length) && reached.every(hasCaughtUp)
+    );
   }
 
   run(ticks: number, done: () => boolean = () => false): void {
@@ -154,8 +202,28 @@ export class ClusterWorld implements ClusterControls {
   }
 
   #statusOf(node: number): ReturnType<NonNullable<ReplicaView['raft']>['status']> | undefined {
-    const { raft } = (this.simulator.node(node).program ?? {}) as Partial<ReplicaView>;
-    return raft?.status();
+    return this.#raftOf(node)?.status();
+  }
+
+  #raftOf(node: number): ReplicaView['raft'] {
+    return (this.simulator.node(node).program as Partial<ReplicaView> | undefined)?.raft;
+  }
+
+  #isUp(node: number): boolean {
+    return this.servers.includes(node) && this.simulator.node(node).state === 'up';
+  }
+
+  #hasEnded({ do: verb, until }: ClusterAction): boolean {
+    if (until === 'started') return this.servers.every((id) => !this.#isUp(id) || this.#raftOf(id));
+    const awaitsResponse = (verb === 'put' || verb === 'get') && this.#callsPending > 0;
+    return until === 'settled' && !awaitsResponse && this.isSettled;
+  }
+
+  /** Called after each step, because a restarted server returns to its own options. */
+  #configure(node: number): void {
+    if (this.#isBasic === undefined || !this.servers.includes(node)) return;
+    const isOn = !this.#isBasic;
+    this.#raftOf(node)?.setElectionOptions({ preVote: isOn, checkQuorum: isOn });
   }
 
   #isolate(node: number): void {

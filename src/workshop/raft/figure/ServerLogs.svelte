@@ -1,8 +1,8 @@
 <script lang="ts">
 // The table of the reader's servers, with the saved states that a replay needs and a legend.
-import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Servers, ServerView } from './frames.ts';
+import LogMatrix from './LogMatrix.svelte';
 import { indexesOf, logTableOf, statusLines } from './log-table.ts';
 import SavedState from './SavedState.svelte';
 
@@ -45,7 +45,6 @@ const hasStatus = $derived(all.some((one) => one.isUp && statusLines(one).some(B
   <div class="ui-note">
     <LogMatrix
       table={logTableOf(servers, indexes, isDense)}
-      isCompact
       corner={moment}
       below={showsSaved ? saved : undefined}
     />

@@ -1,9 +1,41 @@
 // Lays out the reader's servers for LogMatrix.svelte. Any of a server's variables may be unknown.
 
-import type { LogCell, LogTable } from '../../../kit/draw/log-matrix.ts';
 import { clipped, entryText, nodeName } from '../judge/explain/text.ts';
 import type { Request } from '../solutions/api.ts';
 import { isLeader, type LogEntry, type Servers, type ServerView } from './frames.ts';
+
+export interface LogCell {
+  /** A `ghost` is an entry that has been deleted. `none`: the log has nothing here. */
+  readonly kind: 'entry' | 'ghost' | 'none';
+  readonly term?: number | undefined;
+  readonly reach?: 'committed' | 'appended';
+  /** The entry's content: `x=1` or `no-op`. */
+  readonly label?: string;
+  /** The term of the entry that this one replaced. */
+  readonly replacedTerm?: number | undefined;
+  /** The text for screen readers and the tooltip. */
+  readonly description?: string;
+}
+
+interface LogRow {
+  readonly id: number;
+  readonly name: string;
+  readonly isDown: boolean;
+  readonly isLeader: boolean;
+  /** The lines of text beside the name. */
+  readonly status: readonly string[];
+  /** One for each column. */
+  readonly cells: readonly LogCell[];
+}
+
+export interface LogTable {
+  readonly columns: readonly number[];
+  readonly rows: readonly LogRow[];
+  /** The index that stays in view if the columns have to scroll. */
+  readonly notableIndex: number | undefined;
+  /** Set if a narrow table should show only the terms, so that more columns are in view. */
+  readonly isDense: boolean;
+}
 
 /** Leaves room for the value, which usually identifies the request. */
 const KEY_CHARACTERS_MAX = 4;

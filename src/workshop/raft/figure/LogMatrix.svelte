@@ -1,36 +1,19 @@
 <script lang="ts">
-// An accessible table of all servers' Raft logs. A cell names an entry's command, term and state,
-// and has the color of that term's leader.
-//
-//     <LogMatrix table={layoutMatrix(player.state)} />
-import '../styles/cluster.css';
+// An accessible table of the logs of the reader's servers. A cell names an entry's command and term.
+import '../../../kit/styles/cluster.css';
 import type { Snippet } from 'svelte';
-import { entryParts, type LogCell, type LogTable } from './log-matrix.ts';
+import type { LogCell, LogTable } from './log-table.ts';
 
 interface Props {
   table: LogTable;
-  /** Draws low rows that don't name each entry's state. */
-  isCompact?: boolean;
   /** A note in the top left corner. */
   corner?: string | undefined;
   /** Content below each server's log. */
   below?: Snippet<[server: number]> | undefined;
 }
-let { table, isCompact = false, corner, below }: Props = $props();
+let { table, corner, below }: Props = $props();
 
-const { columns, rows, notableIndex, isDense, partitionAfter } = $derived(table);
-
-function stateOf({ kind, reach, isVolatile }: LogCell): string {
-  if (kind === 'ghost') return 'discarded';
-  if (isVolatile) return 'in memory';
-  return reach === 'committed' ? reach : 'on disk';
-}
-
-function descriptionOf(cell: LogCell): string {
-  if (cell.description) return cell.description;
-  if (cell.kind === 'snapshot') return 'in the snapshot';
-  return [cell.label, `term ${cell.term}`, stateOf(cell)].filter(Boolean).join(', ');
-}
+const { columns, rows, notableIndex, isDense } = $derived(table);
 
 /** Scrolls until the notable column is the last but one in view. */
 function followNotable(scroller: HTMLElement): void {
@@ -46,27 +29,13 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 }
 </script>
 
-{#snippet entry(cell: LogCell, part: string | undefined)}
-  <span
-    class="entry"
-    class:no-op={cell.label === 'no-op'}
-    data-part={part}
-    data-kind={cell.kind}
-    data-reach={cell.reach}
-    data-node={cell.author || undefined}
-    data-volatile={cell.isVolatile ? '' : undefined}
-    title={descriptionOf(cell)}
-  >
-    {#if cell.kind !== 'snapshot'}
-      {#if cell.term !== undefined}<b aria-hidden="true">
-          <span class="word">term&nbsp;</span>{cell.term}
-        </b>{/if}
-      <small class="label ui-ellipsis" aria-hidden="true">{cell.label}</small>
-      {#if !isCompact}<small class="state" aria-hidden="true">{stateOf(cell)}</small>{/if}
-    {:else}
-      <small class="ui-ellipsis" aria-hidden="true">snapshot</small>
-    {/if}
-    <span class="sr-only">{descriptionOf(cell)}</span>
+{#snippet entry(cell: LogCell)}
+  <span class="entry" data-kind={cell.kind} data-reach={cell.reach} title={cell.description}>
+    {#if cell.term !== undefined}<b aria-hidden="true">
+        <span class="word">term&nbsp;</span>{cell.term}
+      </b>{/if}
+    <small class="label ui-ellipsis" aria-hidden="true">{cell.label}</small>
+    <span class="sr-only">{cell.description}</span>
     {#if cell.replacedTerm}<i title="replaced an entry from term {cell.replacedTerm}">
         {cell.replacedTerm}
       </i>{/if}
@@ -84,7 +53,6 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 >
   <table
     class="matrix"
-    class:compact={isCompact}
     class:dense={isDense}
     class:empty={columns.length === 0}
     style:--columns={columns.length}
@@ -107,18 +75,10 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
           </th>
           {#each cells as cell, i (columns[i])}
             <td>
-              {#if cell.kind !== 'none'}{@render entry(
-                  cell,
-                  entryParts([id], columns[i] ?? 0)[0],
-                )}{/if}
+              {#if cell.kind !== 'none'}{@render entry(cell)}{/if}
             </td>
           {/each}
         </tr>
-        {#if id === partitionAfter}
-          <tr>
-            <td class="partition" colspan={columns.length + 1}><b>network partition</b></td>
-          </tr>
-        {/if}
         {#if below}
           <tr>
             <td colspan={columns.length + 1}><div class="below">{@render below(id)}</div></td>
@@ -140,14 +100,16 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 }
 
 .matrix {
-  --head-width: 6.2rem;
+  --head-width: 8rem;
+  --c-lost: var(--wrong);
   --column-width: 6.8rem;
 
   width: calc(var(--head-width) + var(--columns) * var(--column-width));
   table-layout: fixed;
   border-collapse: separate;
-  border-spacing: 4px 6px;
+  border-spacing: 2px;
   font-size: var(--text-min);
+  line-height: 1.05;
 }
 
 th,
@@ -178,13 +140,14 @@ tbody th {
   gap: var(--space-1);
   align-items: center;
   padding-inline-start: 3px;
+  overflow: hidden;
   font-weight: 400;
 }
 
 tbody th,
+tbody td:not([colspan]),
 .entry {
-  height: 2.85rem;
-  line-height: 1.1;
+  height: 1.8rem;
 }
 
 .node {
@@ -199,7 +162,7 @@ tbody th,
   color: var(--ink-soft);
 }
 
-:is(.leader, .compact) .role::first-line {
+.role::first-line {
   font-weight: 700;
   color: var(--ink);
 }
@@ -209,42 +172,12 @@ tbody th,
   display: grid;
   padding-inline-start: 4px;
   align-content: center;
-  background: color-mix(in srgb, var(--tone, var(--ink-soft)) 14%, var(--surface));
-  border: var(--stroke) solid var(--tone, var(--ink-soft));
+  background: color-mix(in srgb, var(--s-committed) 14%, var(--surface));
+  border: var(--stroke) solid var(--s-committed);
 }
 
 .entry small {
   font-size: inherit;
-}
-
-.matrix:not(.compact) {
-  b {
-    font-weight: 400;
-  }
-
-  .label {
-    order: -1;
-    font-size: var(--text-label);
-    font-weight: 700;
-  }
-
-  .no-op {
-    background: none;
-  }
-
-  .no-op .label {
-    font-weight: 400;
-  }
-}
-
-.state {
-  letter-spacing: -0.03em;
-  white-space: nowrap;
-}
-
-.entry[data-volatile] {
-  border-style: dashed;
-  background: var(--surface);
 }
 
 .entry[data-reach='committed']::before {
@@ -280,29 +213,7 @@ tbody th,
   color: var(--ink-soft);
 }
 
-.entry[data-kind='snapshot'] {
-  background: repeating-linear-gradient(-45deg, var(--line-strong) 0 1px, var(--surface) 1px 5px);
-  border-color: var(--line-strong);
-}
-
-.partition {
-  position: relative;
-  border-block-start: 2px dashed var(--c-corrupt);
-  line-height: 1;
-}
-
-.partition b {
-  position: relative;
-  top: -0.6em;
-  display: block;
-  width: fit-content;
-  margin: 0 auto -0.7em;
-  padding-inline: var(--space-1);
-  background: var(--surface);
-  color: var(--c-corrupt);
-}
-
-.matrix.compact .down .entry {
+.matrix .down .entry {
   background: var(--surface);
 }
 
@@ -321,64 +232,28 @@ tbody th,
 
   .dense {
     --column-width: 1.65rem;
-
-    border-spacing: 1px 6px;
   }
 }
 
-/* Up to four columns fit a phone. */
-@container logs (width < 34rem) {
-  .matrix:not(.dense, .compact) {
-    --head-width: 5.1rem;
-    --column-width: max(4.1rem, (100cqw - var(--head-width)) / clamp(3, var(--columns), 4));
-
-    border-spacing: 3px 6px;
-  }
+.matrix:not(.dense) {
+  --column-width: 3.85rem;
 }
 
-.matrix.compact {
-  --head-width: 8rem;
-  --c-lost: var(--wrong);
+.empty {
+  --head-width: calc(100cqw - 4px);
+}
 
-  width: calc(var(--head-width) + var(--columns) * var(--column-width));
-  border-spacing: 2px 2px;
+.word {
+  font-weight: 400;
+}
 
-  &:not(.dense) {
-    --column-width: 3.85rem;
-  }
-
-  &.empty {
-    --head-width: calc(100cqw - 4px);
-  }
-
-  :is(tbody th, td, .entry) {
-    line-height: 1.05;
-  }
-
-  .word {
-    font-weight: 400;
-  }
-
-  tbody th {
-    overflow: hidden;
-  }
-
-  :is(tbody th, tbody td:not([colspan]), .entry) {
-    height: 1.8rem;
-  }
-
-  .entry:not([data-kind='ghost']) {
-    --tone: var(--s-committed);
-  }
-
-  .entry[data-kind='entry'][data-reach='appended'] {
-    background: none;
-    border-color: var(--line-strong);
-  }
+.entry[data-kind='entry'][data-reach='appended'] {
+  background: none;
+  border-color: var(--line-strong);
 }
 
 /* The outline stays inside its cell, so that it never touches a neighbor's. */
-.scroller .matrix :is(th, .entry):global(:is([data-focus], [data-pointed])) {
+.scroller .matrix th:global(:is([data-focus], [data-pointed])) {
   outline-offset: -2px;
 }
 </style>

@@ -1,0 +1,237 @@
+<script lang="ts">
+// One log of LogMap.svelte. A band above the entries names their term. The prefix that the server
+// knows to be committed has solid bands and a bar below. A discarded entry lies after the log.
+import { untrack } from 'svelte';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import { type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
+import type { NodeView, PeerView } from '../../worlds/projections/cluster-node.ts';
+import Card from '../lsm/Card.svelte';
+import { letterOf } from '../nodes.ts';
+import {
+  colorOfTerm,
+  contentsOf,
+  entryParts,
+  mainEntry,
+  recentlyDiscarded,
+  recentVerdict,
+  type Stretch,
+  stretchesOf,
+} from './layout.ts';
+
+interface Props {
+  now: ClusterState;
+  node: NodeView;
+  /** The index of the first column. */
+  firstIndex: number;
+  /** The selected leader's view of this log. */
+  progress: PeerView | undefined;
+  isAnimated: boolean;
+}
+let { now, node, firstIndex, progress, isAnimated }: Props = $props();
+
+const SLIDE_MS = 250;
+
+const { id, log } = $derived(node);
+const entries = $derived(log.entries.filter(({ index }) => index >= firstIndex));
+const terms = $derived([
+  ...termsOf(entries.filter(({ index }) => index <= log.commitIndex)),
+  ...termsOf(entries.filter(({ index }) => index > log.commitIndex)),
+]);
+const discarded = $derived(recentlyDiscarded(now, node));
+const lost = $derived(mainEntry(discarded));
+const verdict = $derived(recentVerdict(node, now.nowTicks));
+
+function termsOf(part: readonly LogEntry[]): Stretch[] {
+  const values = part.map(({ term }) => term);
+  return stretchesOf(values, part[0]?.index);
+}
+
+function columns(first: number, last = first): string {
+  return `${Math.max(first - firstIndex, 0) + 1} / ${Math.max(last - firstIndex, 0) + 2}`;
+}
+
+/** A new entry slides from its server to its index. */
+function slideIn(cell: HTMLElement): void {
+  if (!untrack(() => isAnimated)) return;
+  const translate = [`${-cell.offsetLeft - cell.offsetWidth}px`, '0'];
+  cell.animate({ translate, zIndex: [2, 2] }, { duration: SLIDE_MS, easing: 'ease-out' });
+}
+</script>
+
+{#snippet card(entry: LogEntry, record?: 'volatile' | 'lost')}
+  {@const contents = contentsOf(now, entry)}
+  {#if typeof contents === 'object'}
+    <Card entry={{ ...contents, ...(record && { record }) }} />
+  {:else}
+    <span class="word ui-center" data-concept={record}>{contents}</span>
+  {/if}
+{/snippet}
+
+<div
+  class="log"
+  class:down={node.machine === 'down'}
+  role="group"
+  aria-label="Log of {letterOf(id)}, committed to index {log.commitIndex}"
+>
+  {#if log.commitIndex >= firstIndex}
+    <i class="committed" style:grid-column={columns(firstIndex, log.commitIndex)}></i>
+  {/if}
+  {#if log.base >= firstIndex}
+    <span class="snapshot" style:grid-column={columns(firstIndex, log.base)}><b>snapshot</b></span>
+  {/if}
+  {#each terms as { value, first, last } (first)}
+    <span
+      class="term"
+      aria-hidden="true"
+      style:grid-column={columns(first, last)}
+      style:--term={colorOfTerm(value)}
+      class:open={last > log.commitIndex}
+    >
+      <b>{value > 9 && first === last ? value : `term ${value}`}</b>
+    </span>
+  {/each}
+  {#each entries as entry (`${entry.index} ${entry.term}`)}
+    <span
+      class="cell"
+      data-part={entryParts([id], entry.index)[0]}
+      style:grid-column={columns(entry.index)}
+      {@attach slideIn}
+    >
+      <span class="sr-only">Entry {entry.index}, term {entry.term}:</span>
+      {@render card(entry, entry.persisted ? undefined : 'volatile')}
+    </span>
+  {/each}
+  {#if verdict?.type === 'raft.reject' && verdict.previousIndex > lastIndex(log)}
+    <b class="missing ui-center" style:grid-column={columns(verdict.previousIndex)}>?</b>
+  {/if}
+  {#if lost}
+    <span class="discarded" data-part="discarded-{id}">
+      <b>{discarded.length > 1 ? `${discarded.length} ` : ''}discarded</b>
+      {@render card(lost, 'lost')}
+    </span>
+  {/if}
+  {#if progress && progress.matchIndex >= firstIndex}
+    <b class="pointer" style:grid-column={columns(progress.matchIndex)}>●</b>
+  {/if}
+  {#if progress && progress.nextIndex >= firstIndex}
+    <b class="pointer" style:grid-column={columns(progress.nextIndex)}>▲</b>
+  {/if}
+</div>
+
+<style>
+.log {
+  position: relative;
+  display: grid;
+  grid-template: var(--band-height) var(--card-height) var(--bar-height) / var(--columns);
+  align-content: center;
+  height: var(--row);
+}
+
+.down {
+  filter: saturate(0.35);
+}
+
+.committed {
+  grid-row: 2 / 4;
+  background: color-mix(in srgb, var(--s-committed) 22%, transparent);
+  border: solid var(--s-committed);
+  border-width: 0 0 calc(var(--bar-height) - 1px);
+}
+
+.term {
+  display: flex;
+  grid-row: 1;
+  margin-inline: 1px;
+  background: var(--term);
+  border-radius: var(--radius) var(--radius) 0 0;
+  line-height: var(--band-height);
+  color: var(--on-solid);
+  white-space: nowrap;
+}
+
+.open {
+  background: color-mix(in srgb, var(--term) 10%, var(--surface));
+  box-shadow: inset 0 0 0 1px var(--term);
+  color: var(--term);
+}
+
+:is(.term, .snapshot) b {
+  position: sticky;
+  left: 0;
+  padding-inline: 2px;
+  font-weight: 600;
+}
+
+.cell,
+.snapshot,
+.missing {
+  position: relative;
+  grid-row: 2;
+  margin-inline: 1px;
+}
+
+.log :global(.entry.entry) {
+  width: 100%;
+}
+
+.word {
+  height: var(--card-height);
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  color: var(--ink-soft);
+  white-space: nowrap;
+}
+
+.word[data-concept='volatile'] {
+  border: 2px dashed var(--tone);
+}
+
+.word[data-concept='lost'] {
+  border-style: dotted;
+  text-decoration: line-through;
+}
+
+.snapshot {
+  display: flex;
+  align-items: center;
+  overflow: clip;
+  background: repeating-linear-gradient(-45deg, var(--line) 0 1px, var(--surface) 1px 5px);
+  border: 1px solid var(--line-strong);
+}
+
+.missing {
+  border: 2px dashed var(--wrong);
+  border-radius: var(--radius);
+  font-size: var(--text-ui);
+  color: var(--wrong);
+}
+
+.discarded {
+  --c-lost: var(--wrong);
+  display: grid;
+  grid-area: 1 / -2 / 3 / -1;
+  grid-template-columns: minmax(0, 1fr);
+  margin-inline: 5px 3px;
+  line-height: var(--band-height);
+  color: var(--wrong);
+  white-space: nowrap;
+  rotate: 4deg;
+}
+
+.pointer {
+  z-index: 2;
+  grid-row: 3;
+  place-self: end center;
+  margin-bottom: -2px;
+  font-size: var(--text-ui);
+  line-height: 0.8;
+  color: var(--c-current);
+}
+
+/* The outline stays inside its cell, so that it never covers a neighbor. */
+.log .cell:global(:is([data-focus], [data-pointed])) {
+  z-index: 1;
+  outline-offset: -1px;
+}
+</style>

@@ -1,0 +1,137 @@
+// The logs of LogMap.svelte: a row for each server, and a column for each index. A row shows only
+// what its server knows, so a follower's committed prefix can be shorter than the leader's.
+
+import { plural } from '../../ui/format.ts';
+import { type ClusterState, COMMANDS_MAX } from '../../worlds/projections/cluster.ts';
+import type { Request } from '../../worlds/projections/cluster-clients.ts';
+import { entryAt, type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
+import type { NodeView, Verdict } from '../../worlds/projections/cluster-node.ts';
+import type { Row } from '../../worlds/store/tables.ts';
+import { ms } from '../../worlds/time.ts';
+import { letterOf } from '../nodes.ts';
+import { groupsOf } from '../raft-layout.ts';
+
+/** The contents of an entry: a write, or else a word such as `no-op`. */
+export type Contents = Row | string;
+
+/** Consecutive elements of a list that have the same value, from `first` to `last` inclusive. */
+export interface Stretch {
+  readonly value: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+const COLUMNS_MAX = 24;
+/** A verdict outlasts its round of messages, so that a whole ballot is visible at once. */
+const VERDICT_TICKS = ms(60);
+const DISCARDED_TICKS = ms(300);
+/** Neighboring terms differ widely, and none has the green of a committed entry. */
+const TERM_HUES = [115, 295, 65, 245, 355];
+
+/** Returns the names by which a step highlights these servers' entries at an index. */
+export function entryParts(servers: readonly number[], index: number): string[] {
+  return servers.map((id) => `entry-${id}-${index}`);
+}
+
+export function colorOfTerm(term: number): string {
+  return `oklch(var(--term-lightness) 0.12 ${TERM_HUES[term % TERM_HUES.length]})`;
+}
+
+/** Returns the newest indexes of any log. A column is wide if it has a command. */
+export function columnsOf({ nodes }: ClusterState): { index: number; isWide: boolean }[] {
+  const last = Math.max(1, ...nodes.map(({ log }) => lastIndex(log)));
+  const length = Math.min(last, COLUMNS_MAX);
+  return Array.from({ length }, (_, at) => last - length + 1 + at).map((index) => ({
+    index,
+    isWide: nodes.some(({ log }) => entryAt(log, index)?.kind === 'command'),
+  }));
+}
+
+export function stretchesOf(values: readonly number[], firstPosition = 0): Stretch[] {
+  const starts = [...values.keys()].filter((at) => values[at] !== values[at - 1]);
+  return starts.map((start, nth) => ({
+    value: values[start] as number,
+    first: firstPosition + start,
+    last: firstPosition + (starts[nth + 1] ?? values.length) - 1,
+  }));
+}
+
+export function contentsOfRequest({ call, key, value }: Request): Contents {
+  return call === 'put' || call === 'delete' ? { key, value, sequence: 0 } : call;
+}
+
+export function contentsOf({ commands }: ClusterState, { index, term, kind }: LogEntry): Contents {
+  if (kind !== 'command') return kind === 'noop' ? 'no-op' : 'config';
+  const { operation } = commands.findLast((one) => one.index === index && one.term === term) ?? {};
+  return operation ? contentsOfRequest(operation) : 'entry';
+}
+
+/** Returns the entry that stands for several: the last command, if there is one. */
+export function mainEntry(entries: readonly LogEntry[]): LogEntry | undefined {
+  return entries.findLast(({ kind }) => kind === 'command') ?? entries.at(-1);
+}
+
+/** Returns the write that a server has applied last to a key, or its applied index if unknown. */
+export function appliedOn({ commands }: ClusterState, { log }: NodeView, key: string): Contents {
+  const latest = commands
+    .filter((one) => one.isApplied && !one.duplicate && one.index <= log.appliedIndex)
+    .findLast(({ call, operation }) => call !== 'get' && (operation?.key ?? key) === key);
+  if (!latest && commands.length < COMMANDS_MAX) return 'none';
+  const contents = latest?.operation && contentsOfRequest(latest.operation);
+  return typeof contents === 'object' ? contents : `to ${log.appliedIndex}`;
+}
+
+export function recentVerdict(
+  { verdict, machine }: NodeView,
+  nowTicks: number,
+): Verdict | undefined {
+  const isRecent = verdict && nowTicks < verdict.atTicks + VERDICT_TICKS;
+  return isRecent && machine !== 'down' ? verdict : undefined;
+}
+
+/** Discarded entries stay in view for a while, or until the next request. */
+export function recentlyDiscarded(
+  { nowTicks, operations }: ClusterState,
+  { discarded }: NodeView,
+): readonly LogEntry[] {
+  const sinceTicks = Math.max(nowTicks - DISCARDED_TICKS, operations.at(-1)?.invokedAtTicks ?? 0);
+  return discarded && discarded.atTicks > sinceTicks ? discarded.entries : [];
+}
+
+/** Returns the note beside a server: a candidate's tally, or its recent verdict. */
+export function noteOf(
+  node: NodeView,
+  nowTicks: number,
+): { text: string; isRefusal?: boolean } | undefined {
+  const { role, votes, votesNeeded } = node;
+  if (role.endsWith('candidate') && votesNeeded > 0)
+    return {
+      text: `${plural(votes, role === 'candidate' ? 'vote' : 'pre-vote')}, needs ${votesNeeded}`,
+    };
+  const verdict = recentVerdict(node, nowTicks);
+  if (verdict?.type !== 'raft.vote')
+    return verdict && { text: `no match at ${verdict.previousIndex}`, isRefusal: true };
+  const candidate = letterOf(verdict.candidate);
+  const texts = {
+    granted: `${verdict.pre ? 'would vote' : 'votes'} for ${candidate}`,
+    'old term': `no: ${candidate}’s term is old`,
+    'voted already': 'no: vote taken',
+    'log is behind': `no: ${candidate}’s log is behind`,
+    'heard from leader': 'no: leader is alive',
+  };
+  return { text: texts[verdict.reason], isRefusal: !verdict.granted };
+}
+
+/** Returns the sides of a partition, largest first. A whole network has one. */
+export function sidesOf({ nodes, network }: ClusterState): number[][] {
+  const ids = nodes.map(({ id }) => id);
+  return groupsOf(ids, network.severed).sort((a, b) => b.length - a.length);
+}
+
+/** Returns the stretches of rows whose running servers are cut off from the largest side. */
+export function cutOffRows(state: ClusterState): Stretch[] {
+  const sides = sidesOf(state);
+  return stretchesOf(state.nodes.map(({ id }) => sides.findIndex((side) => side.includes(id))))
+    .filter(({ value }) => value > 0)
+    .filter(({ first, last }) => last > first || state.nodes[first]?.machine !== 'down');
+}

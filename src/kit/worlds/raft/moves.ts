@@ -1,0 +1,78 @@
+// The actions of the figures that LogMap.svelte draws. A fault ends almost at once, so that the
+// reader decides what happens next, and a request runs until it has had its whole effect.
+
+import { sidesOf } from '../../draw/logs/layout.ts';
+import { FIRST_CLIENT } from '../../engine.ts';
+import { type ClusterState, leadersOf } from '../projections/cluster.ts';
+import { lastIndex } from '../projections/cluster-log.ts';
+import type { NodeView } from '../projections/cluster-node.ts';
+import { ms } from '../time.ts';
+import type { ClusterAction } from './actions.ts';
+import { reachOf } from './situation.ts';
+
+/** Enough for several elections. */
+const SETTLE_TICKS_MAX = ms(1500);
+const ROUND_TRIP_TICKS = ms(29);
+
+export const SETTLING = { forTicks: SETTLE_TICKS_MAX, until: 'settled' } as const;
+export const WAIT: ClusterAction = { do: 'run', ticks: SETTLE_TICKS_MAX, until: 'settled' };
+
+/** Starts a cluster, and makes A its first leader. */
+export const ELECT_A: readonly ClusterAction[] = [
+  { do: 'run', ticks: ms(50), until: 'started' },
+  { do: 'timeout', node: 1, forTicks: ms(100) },
+];
+
+/** Returns a put or, without a value, a get that a working leader can complete. */
+export function request(via: number, key: string, value?: string): ClusterAction {
+  const client = FIRST_CLIENT;
+  return value === undefined
+    ? { do: 'get', client, key, via, ...SETTLING }
+    : { do: 'put', client, key, value, via, ...SETTLING };
+}
+
+/** Like `request`, for any server. If it is not a working leader, time stops after a round trip. */
+export function requestIn(
+  state: ClusterState,
+  via: number,
+  key: string,
+  value?: string,
+): ClusterAction {
+  const action = request(via, key, value);
+  if (workingLeader(state)?.id === via) return action;
+  const { until: _, ...brief } = action;
+  return { ...brief, forTicks: ROUND_TRIP_TICKS };
+}
+
+export function crash(node: number): ClusterAction {
+  return { do: 'crash', node, forTicks: ROUND_TRIP_TICKS / 2 };
+}
+
+export function restart(node: number): ClusterAction {
+  return { do: 'restart', node, forTicks: ms(50), until: 'started' };
+}
+
+/** Moves a server to the side of a partition that has `peer`, or else to a side of its own. */
+export function moveServer(state: ClusterState, node: number, peer?: number): ClusterAction {
+  const sides = sidesOf(state).map((side) => side.filter((id) => id !== node));
+  const groups = (
+    peer ? sides.map((side) => (side.includes(peer) ? [...side, node] : side)) : [[node], ...sides]
+  ).filter((side) => side.length > 0);
+  return groups.length > 1 ? { do: 'partition', groups } : { do: 'heal' };
+}
+
+/** Returns the leader of the newest term that has had one, if it can reach a majority. */
+export function workingLeader(state: ClusterState): NodeView | undefined {
+  const [leader] = leadersOf(state);
+  const isNewest = leader?.term === state.terms.findLast((term) => term.leader)?.term;
+  return leader?.machine === 'up' && isNewest && reachOf(state, leader).hasQuorum
+    ? leader
+    : undefined;
+}
+
+/** Reports whether a server's log is less up to date than another's (Raft paper, 5.4.1). */
+export function isBehind(one: NodeView, other: NodeView): boolean {
+  const [own = 0, others = 0] = [one, other].map(({ log }) => log.entries.at(-1)?.term);
+  const isTermDecisive = own > 0 && others > 0 && own !== others;
+  return isTermDecisive ? own < others : lastIndex(one.log) < lastIndex(other.log);
+}

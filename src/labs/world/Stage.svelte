@@ -1,0 +1,194 @@
+<script lang="ts">
+// The lab's drawing, with a menu at the selected server or message. Time stops while a menu is open.
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import LogMap from '../../kit/draw/logs/LogMap.svelte';
+import { sidesOf } from '../../kit/draw/logs/layout.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
+import type { ActionButton } from '../../kit/play/scenario.ts';
+import Actions from '../../kit/ui/Actions.svelte';
+import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
+import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
+import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { crash, moveServer, requestIn, restart } from '../../kit/worlds/raft/moves.ts';
+import { buttonsFor } from '../../kit/worlds/raft/selection-buttons.ts';
+import { fieldsOf, titleOf } from './messages.ts';
+import type { RaftPlayer } from './player.svelte.ts';
+import type { Write } from './suggestion.ts';
+
+let { player, write }: { player: RaftPlayer; write: Write } = $props();
+
+let root: HTMLElement;
+let selected: Selection | undefined = $state.raw();
+let isOpen = $state(false);
+let wasRunning = false;
+
+const now = $derived(player.state);
+const node = $derived(selected?.kind === 'node' ? nodeOf(now, selected.id) : undefined);
+const message = $derived(
+  selected?.kind === 'message' && now.network.messages.find(({ id }) => id === selected?.id),
+);
+const buttons = $derived(node ? serverButtons(node) : buttonsFor(now, selected, 0));
+
+// The menu closes when time moves. A leader stays selected, so that its indexes can be watched.
+$effect(() => {
+  void [player.cursor, player.run];
+  isOpen = false;
+});
+
+function serverButtons({ id, machine, role }: NodeView): ActionButton<ClusterAction>[] {
+  const sides = sidesOf(now);
+  const [largest = [], minority] = sides;
+  const peer = sides.find((side) => !side.includes(id))?.[0];
+  const isCutOff = sides.length > 1 && (!largest.includes(id) || largest.length === 1);
+  const link: ActionButton<ClusterAction> = isCutOff
+    ? { key: 'o', label: 'Reconnect', action: moveServer(now, id, peer) }
+    : { key: 'o', label: 'Isolate', action: moveServer(now, id) };
+  if (machine === 'down') return [{ key: 'c', label: 'Restart', action: restart(id) }, link];
+  const join = { label: `Join ${letterOf(peer ?? 0)}`, action: moveServer(now, id, peer) };
+  return [
+    { key: 'c', label: 'Crash', action: crash(id) },
+    link,
+    ...(minority && !isCutOff ? [join] : []),
+    {
+      key: 't',
+      label: 'Time out',
+      action: { do: 'timeout', node: id },
+      unavailable: role === 'leader' ? 'A leader has no election timer.' : undefined,
+    },
+    { label: 'Put here', action: requestIn(now, id, write.key, write.value) },
+    { label: 'Get here', action: requestIn(now, id, write.key) },
+  ];
+}
+
+function select(next: Selection): void {
+  if (isOpen && next.kind === selected?.kind && next.id === selected.id) {
+    close();
+    return;
+  }
+  if (!isOpen) wasRunning = player.isRunning;
+  player.hold();
+  selected = next;
+  isOpen = true;
+}
+
+function close(action?: ClusterAction): void {
+  const opener = `[data-machine="${node?.id ?? 1}"]`;
+  root.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true });
+  if (isOpen && wasRunning) player.play();
+  selected = undefined;
+  isOpen = false;
+  if (action) player.act(action);
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  if (!selected || event.ctrlKey || event.altKey || event.metaKey) return;
+  const button = buttons.find(({ key, unavailable }) => key === event.key && !unavailable);
+  if (!button && event.key !== 'Escape') return;
+  event.stopPropagation(); // Escape would also leave full screen
+  close(button?.action);
+}
+
+function onclick({ target }: MouseEvent): void {
+  if (selected && !(target as Element).closest('button, .menu')) close();
+}
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions (closes the menu, and hears its shortcuts) -->
+<div bind:this={root} {onkeydown} {onclick}>
+  <LogMap {player} {selected} onselect={select}>
+    {#if isOpen && (node || message)}
+      {#key selected}
+        <div
+          class={['menu', node ? 'of-server' : 'of-message']}
+          role="group"
+          aria-label={message ? titleOf(message) : `Server ${letterOf(node?.id ?? 0)}`}
+          tabindex="-1"
+          style:--at={node?.id}
+          style:--buttons={buttons.length}
+          {@attach (menu) => menu.focus({ preventScroll: true })}
+        >
+          {#if message}
+            <b>{titleOf(message)}</b>
+            <dl class="ui-mono ui-break">
+              {#each fieldsOf(player, message) as [name, text] (name)}
+                <dt class="ui-soft">{name}</dt>
+                <dd>{text}</dd>
+              {/each}
+            </dl>
+          {/if}
+          <Actions
+            {player}
+            buttons={[
+              ...buttons.map((one) => ({
+                ...one,
+                action: () => close(one.action),
+                unavailable: player.ended ?? one.unavailable,
+              })),
+              ...(message ? [{ label: 'Close', action: () => close() }] : []),
+            ]}
+            isSecondary
+          />
+        </div>
+      {/key}
+    {/if}
+  </LogMap>
+</div>
+
+<style>
+.menu {
+  position: absolute;
+  z-index: 5;
+  background: var(--surface);
+  border: 2px solid var(--c-current);
+  border-radius: 6px;
+  outline: 0;
+  font-size: var(--text-ui);
+}
+
+/* A server's menu covers the network, and a message's covers the logs. */
+.of-server {
+  --height: calc(var(--buttons) * var(--target) + 4px);
+  top: clamp(
+    0px,
+    (var(--head-rows) + var(--at) - 0.5) * var(--row) - var(--height) / 2,
+    100% - var(--height)
+  );
+  right: calc(100% - var(--network-width) + 3px);
+  width: min(var(--network-width), 8rem);
+  overflow: hidden;
+}
+
+.of-server :global {
+  .figure-actions.figure-actions {
+    display: grid;
+    gap: 0;
+    padding: 0;
+  }
+
+  .figure-actions .action {
+    justify-content: center;
+    padding: 0;
+    border: 0;
+    border-radius: 0;
+    outline-offset: -3px;
+    box-shadow: 0 -1px var(--line);
+  }
+}
+
+.of-message {
+  inset: 0 0 auto auto;
+  width: min(100% - var(--network-width), 19rem);
+  padding: var(--space-2);
+}
+
+.of-message :global(.action) {
+  flex: 1 0 40%;
+}
+
+dl {
+  display: grid;
+  grid-template-columns: max-content 1fr;
+  gap: 3px var(--space-3);
+  margin-top: var(--space-2);
+}
+</style>
