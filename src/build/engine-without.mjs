@@ -2,15 +2,17 @@
 //
 //     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
 //     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
+//     import { LsmWorld } from 'virtual:store-without/a-write-counts-as-durable-without-a-sync';
 //
-// Each copy is one module: a bundle of the source files, edited as mutants.ts
-// specifies. It shares no classes with the unmodified engine. The default export of
+// Each copy is one module: a bundle of the source files, edited as the mutant specifies, which also
+// exports those `edits`. It shares no classes with the unmodified engine. The default export of
 // `virtual:mutant-count` is the number of mutants.
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
+import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
 import { checks } from './target.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -18,8 +20,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const ENTRIES = {
   'virtual:engine-without': 'engine/sim/swarm-world.ts',
   'virtual:database-without': 'engine/sim/database/deployment.ts',
+  'virtual:store-without': 'src/kit/worlds/lsm/world.ts',
 };
-const filter = { id: /virtual:((engine|database)-without\/|mutant-count)/ };
+const filter = { id: /virtual:((engine|database|store)-without\/|mutant-count)/ };
 
 /** @returns {import('vite').Plugin} */
 export function engineWithout() {
@@ -44,7 +47,9 @@ export function engineWithout() {
  * @returns {Promise<import('rolldown').OutputChunk>}
  */
 async function bundle(entry, name) {
-  const mutant = MUTANTS.find((one) => one.name.replaceAll(' ', '-') === name);
+  const mutant = [...MUTANTS, ...STORAGE_MUTANTS].find(
+    (one) => one.name.replaceAll(' ', '-') === name,
+  );
   if (!mutant) throw new Error(`mutant "${name}" not found in mutants/engine`);
   const { output } = await build({
     checks,
@@ -53,7 +58,10 @@ async function bundle(entry, name) {
     write: false,
     external: /^[\w@-]+(\/|$)/, // packages
     treeshake: { moduleSideEffects: false },
-    output: { comments: { jsdoc: false } },
+    output: {
+      comments: { jsdoc: false },
+      footer: `export const edits = ${JSON.stringify(mutant.edits)};`,
+    },
     plugins: mutant.edits.map(({ file, find, replace }) => ({
       name: 'edit',
       transform: {

@@ -3,14 +3,14 @@
 import { raftSteps } from '../workshop/raft/steps.ts';
 import { workshopSteps } from '../workshop/steps.ts';
 import { sourceOf } from './title-of.ts';
-import type { Stop } from './tour.ts';
+import { stops } from './tour/stops.ts';
 
 /** Slower than ordinary reading, because the text is technical. */
 export const WORDS_PER_MINUTE = 180;
 /** The time for each of these, in addition to its text. */
 export const MINUTES = {
   figure: 2,
-  /** A prediction, a listing, or the single press of a tour stop. */
+  /** A prediction, a listing, or a stop of the tour. */
   shortTask: 1,
   exercise: 10,
   workshopStep: 30,
@@ -63,10 +63,7 @@ export function durationOf(pages: readonly string[]): Duration {
   };
 }
 
-export function tourMinutes(stops: readonly Stop[]): number {
-  const texts = stops.map(({ title, text, result }) => `${title} ${text} ${result}`);
-  return sum(texts.map(readingMinutes)) + stops.length * MINUTES.shortTask;
-}
+export const TOUR_MINUTES = stops.length * MINUTES.shortTask;
 
 /** Rounds to five minutes, to half an hour from 90 minutes, and to an hour from five hours. */
 export function durationText(minutes: number): string {

@@ -7,7 +7,6 @@ import { raftSteps } from '../workshop/raft/steps.ts';
 import { workshopSteps } from '../workshop/steps.ts';
 import { conclusion, type NumberedChapter, parts, raftInDepth } from './contents.ts';
 import { LABS } from './pictures/pictures.ts';
-import { addressOf, stops } from './tour.ts';
 
 const numbered = (number: number, slug: string) => ({
   slug,
@@ -17,7 +16,7 @@ const numbered = (number: number, slug: string) => ({
 const chapterEntry = ({ number, slug }: NumberedChapter) => numbered(number, slug);
 
 export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
-  { label: 'Take the tour', link: addressOf(stops[0]) },
+  { label: 'Take the tour', link: 'tour/' },
   {
     label: 'Book',
     items: [

@@ -1,9 +1,8 @@
-// Shows one figure without its page, for an embed (`?embed`), a stop of the tour (`?tour=3`) or a
-// symptom (`?symptom=ID`). The figure is the one that the URL's fragment names, or else the first.
+// Shows one figure without its page, for an embed (`?embed`) or a symptom (`?symptom=ID`, with the
+// banner of src/site/SymptomBanner.astro). The URL's fragment names the figure, or else it is the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
 import { figureOfLink, replacementNotice } from './link-figure.ts';
-import type { AnyPlayer } from './player.svelte.ts';
 
 export function showAlone(): void {
   const page = document.documentElement;
@@ -23,10 +22,11 @@ export function showAlone(): void {
     if (outer instanceof HTMLDetailsElement) outer.open = true;
   }
   replacementNotice()?.setAttribute('data-shown', '');
-  const banner = bannerOf(query);
+  const banner = [...document.querySelectorAll('template')].find(
+    ({ dataset }) => dataset.symptom === query.get('symptom'),
+  );
   if (banner) document.body.prepend(banner.content.cloneNode(true));
   else document.body.append(sourceLink());
-  if (banner?.dataset.tourStop) followTourStop(figure);
   // A point of a sweep links to a run in another figure, which is hidden.
   addEventListener('hashchange', () => linkedFigure() !== figure && location.reload());
   page.dataset.alone = 'ready';
@@ -80,31 +80,4 @@ function sourceLink(): HTMLElement {
   });
   link.dataset.shown = '';
   return link;
-}
-
-/**
- * Finds the banner of a symptom (src/site/SymptomBanner.astro) or of a stop (TourStop.astro). An
- * outdated number selects the page's first stop, so that a link keeps working when the tour changes.
- */
-function bannerOf(query: URLSearchParams): HTMLTemplateElement | undefined {
-  const templates = [...document.querySelectorAll('template')];
-  if (!query.has('tour'))
-    return templates.find(({ dataset }) => dataset.symptom === query.get('symptom'));
-  const stops = templates.filter(({ dataset }) => dataset.tourStop);
-  return stops.find(({ dataset }) => dataset.tourStop === query.get('tour')) ?? stops[0];
-}
-
-/** Shows a stop's result once the press that its banner names has played to the last step. */
-function followTourStop(figure: HTMLElement): void {
-  document.documentElement.dataset.tour = '';
-  const story = document.querySelector('.tour-story') as HTMLElement;
-  figure.addEventListener('click', ({ target }) => {
-    if ((target as Element).closest('button')?.dataset.label === story.dataset.press)
-      story.dataset.pressed = '';
-  });
-  figure.addEventListener('figure-step', (event) => {
-    const { step, run } = (event as CustomEvent<AnyPlayer>).detail;
-    const isLast = step?.action === run.spans.length - 1 && step.index === step.count - 1;
-    if ('pressed' in story.dataset && isLast) story.dataset.played = '';
-  });
 }

@@ -1,7 +1,7 @@
 // The script that runs on every page before any figure hydrates. It:
 //
 // - scrolls to the figure named by a share link, or to the figure or page that replaces it;
-// - shows one figure without its page, for an embed or a stop of the tour;
+// - shows one figure without its page, for an embed or a symptom;
 // - acknowledges clicks on figures that are still loading, and replays them after hydration or
 //   reports a failed download;
 // - opens the Code panel for a link to `#edit-code`, and its editor for a `data-opens-code` button;

@@ -112,6 +112,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     this.play();
     this.#unseenFrom = this.cursor;
     this.#ticks = this.#nextTicks();
+    if (this.scenario.atOnce?.(action)) this.#remarkOn(this.stepsOf(this.run.spans.length - 1)[0]);
   }
 
   /** Returns to the start of an action, and repeats that action after another one. */
@@ -209,6 +210,10 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
       )
       .filter(({ action, at }) => at || !idleTicksOf(run.history.actions[action]))
       .findLast(({ end, describesMotion }) => from < end && (end <= cursor || describesMotion));
+    this.#remarkOn(step);
+  }
+
+  #remarkOn(step: Step | undefined): void {
     const caption = step?.caption ?? captionOf(standingOf(this.state).caption);
     if (JSON.stringify(caption) !== JSON.stringify(this.caption))
       this.#remark = { caption, ...(step && { step }) };

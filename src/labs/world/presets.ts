@@ -3,7 +3,7 @@
 // Raft, because pre-vote prevents most split votes, and check-quorum soon deposes a stale leader.
 
 import { FIRST_CLIENT, majority } from '../../kit/engine.ts';
-import { producePreset, settle } from '../../kit/worlds/raft/presets.ts';
+import { settle } from '../../kit/worlds/raft/presets.ts';
 import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
 import { ms } from '../../kit/worlds/time.ts';
 
@@ -11,8 +11,14 @@ const WAIT_TICKS = ms(1500);
 
 export const PRESETS = {
   'Split vote'(world) {
-    repair(world);
-    producePreset(world, 'split vote');
+    const leader = repair(world);
+    if (leader === undefined) return;
+    world.act({ do: 'crash', node: leader });
+    const others = world.servers.filter((id) => id !== leader);
+    const half = others.splice(0, others.length / 2);
+    world.act({ do: 'partition', groups: [[leader, ...half], others] });
+    for (const [first] of [half, others]) if (first) world.timeOut(first);
+    world.act({ do: 'heal' });
   },
   'Stale leader': (world) => void replaceLeader(world),
   'Divergent logs'(world) {
@@ -24,16 +30,17 @@ export const PRESETS = {
   },
 } satisfies Record<string, (world: ClusterWorld) => void>;
 
-function repair(world: ClusterWorld): void {
+/** Returns the leader. */
+function repair(world: ClusterWorld): number | undefined {
   world.setBasic(true);
   settle(world);
   world.run(WAIT_TICKS, () => world.isSettled);
+  return world.leaders()[0];
 }
 
 /** Leaves the leader with a minority and optionally a write, and returns its successor. */
 function replaceLeader(world: ClusterWorld, value?: string): number | undefined {
-  repair(world);
-  const [leader] = world.leaders();
+  const leader = repair(world);
   const { servers } = world;
   const others = servers.filter((id) => id !== leader).slice(-majority(servers.length));
   if (leader === undefined || others.length < majority(servers.length)) return undefined;

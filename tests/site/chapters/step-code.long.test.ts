@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { type AnyScenario, scenariosIn } from '../../../src/kit/play/scenario.ts';
 import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { scenarios as challenges } from '../../../src/labs/challenges/all-scenarios.ts';
+import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { listingsIn, pageOf, QUOTING_CHAPTERS } from '../pages/listings.ts';
 import { checkStepCode } from './step-code.ts';
 
@@ -47,6 +48,10 @@ for (const slug of RUNNING_CHAPTERS)
 
 test('lab/storage: each step names its code', async () => {
   expect(await checkStepCode('lab/storage', storageLab)).not.toEqual([]);
+});
+
+test('lab/world: each step names its code', async () => {
+  expect(await checkStepCode('lab/world', clusterOfSize(5))).toContain('decideVote');
 });
 
 for (const scenario of challenges)

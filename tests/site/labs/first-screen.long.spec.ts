@@ -21,7 +21,7 @@ const LABS: readonly Lab[] = [
     text: /has crashed/,
   },
   { path: 'lab/sql/', action: 'Run a slow query', result: '.upper table', text: /customer_id/ },
-  { path: 'lab/world/', action: 'Crash E', result: '.figure-caption', text: /term 2/ },
+  { path: 'lab/world/', action: 'Put crab = red', result: '.figure-caption', text: /crab/ },
   { path: 'lab/tabs/', action: 'Make this tab a server', result: '.servers', text: /term \d/ },
   {
     path: 'lab/workbench/',
@@ -70,13 +70,12 @@ for (const viewport of SIZES) {
       });
     }
 
-    test('lab/world/ keeps its buttons on the screen when a server is selected', async ({
-      page,
-    }) => {
+    test('lab/world/ keeps the menu on the screen when a server is selected', async ({ page }) => {
       const figure = (await arrive(page, 'lab/world/')).locator('[data-figure]');
       await figure.locator('.server[data-node="2"]').click();
-      await expect(figure.locator('.picked .action')).toHaveCount(4);
-      for (const button of await figure.locator('.action').all()) await expectOnFirstScreen(button);
+      await expect(figure.locator('.menu .action')).toHaveCount(5);
+      for (const button of await figure.locator('.menu .action').all())
+        await expectOnFirstScreen(button);
     });
   });
 }

@@ -6,8 +6,15 @@ import { ClusterConsole } from '../../../engine/index.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
-import { moment, press, share, startFigure, toTheEnd } from '../../support/browser/figure.ts';
-import { overflowPx, watchForTrouble } from '../../support/browser/pages.ts';
+import {
+  captionOf,
+  moment,
+  press,
+  share,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
 
 const PAGE = 'lab/world/';
 const ELSEWHERE = 'contribute/look/';
@@ -27,7 +34,7 @@ test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, a
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   await show(page, 'world-3', 11, hasTouch === true);
-  await expect(page.locator('[data-figure="world-3"] .scene')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('[data-figure="world-3"] .log-map')).toBeInViewport({ ratio: 0.99 });
   const figure = await startFigure(page, 'world-3');
   await expect(figure.locator('.server')).toHaveCount(3);
   const world = clusterOfSize(3);
@@ -97,3 +104,55 @@ async function hashOf(browser: Browser, link: string): Promise<string> {
   await context.close();
   return hash;
 }
+
+test('a reader commits a key, loses a write and is refused a vote, with the servers’ menus', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'world-5');
+  const use = async (name: string) => {
+    await press(figure.getByRole('button', { name, exact: true }), hasTouch);
+    await toTheEnd(figure);
+  };
+  const select = (node: number) => press(figure.locator(`[data-machine="${node}"]`), hasTouch);
+  const choose = (node: number, name: string) => select(node).then(() => use(name));
+
+  await figure.getByLabel('Key').fill('<b>Zoë');
+  await use('Put');
+  await expect(figure.locator('.applied [title="<b>Zoë = red"]')).toHaveCount(5);
+  await select(1);
+  await expect(figure.locator('.progress').first()).toHaveText(/match 2.*next 3/s);
+  expect(await violations(page)).toEqual([]);
+
+  await use('Isolate');
+  await figure.getByLabel('Value').fill('blue');
+  await choose(1, 'Put here');
+  await use('Wait for an election');
+  await use('Heal the network');
+  await expect(figure.locator('.discarded')).toHaveText(/discarded.*blue/s);
+
+  await choose(1, 'Crash');
+  await use('Put');
+  await choose(1, 'Restart');
+  await choose(1, 'Time out');
+  await expect(captionOf(figure)).toHaveText(/pre-vote rejects A/);
+  await use('Retry in basic Raft');
+  await expect(figure.getByRole('switch', { name: 'Basic Raft' })).toBeChecked();
+  await expect(figure.getByText('no: A’s log is behind')).toHaveCount(4);
+  expect(await overflowPx(page)).toBe(0);
+  expect(trouble).toEqual([]);
+});
+
+test('a message is inspected and dropped with the keyboard', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'world-5');
+  await figure.getByRole('button', { name: 'Next message' }).press('Enter');
+  await expect(captionOf(figure)).toHaveText(/from . to ./);
+  await figure.locator('[data-machine="2"]').press('ArrowLeft');
+  await page.keyboard.press('Enter');
+  await expect(figure.locator('.menu dt').first()).toHaveText('term');
+  await page.keyboard.press('d');
+  await expect(captionOf(figure)).toHaveText(/dropped on purpose/);
+  await expect(figure.locator('.cross')).toHaveCount(1);
+});

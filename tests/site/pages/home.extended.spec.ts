@@ -2,7 +2,6 @@
 
 import { expect, type Locator, test } from '@playwright/test';
 import { LABS, SUBJECTS } from '../../../src/site/pictures/pictures.ts';
-import { addressOf, stops } from '../../../src/site/tour.ts';
 import { captionOf, press } from '../../support/browser/figure.ts';
 import { ignoreIdlePointer, saveData, start, useTheme } from '../../support/browser/pages.ts';
 
@@ -38,7 +37,7 @@ test('the first screen has the call to action and a cluster that runs on arrival
   await press(cluster.getByRole('button', { name: 'Restart A' }), hasTouch);
   await expect(cluster.locator('.machine.down')).toHaveCount(0);
   await press(action, hasTouch);
-  await expect(page).toHaveURL(addressOf(stops[0]!));
+  await expect(page).toHaveURL('tour/');
 });
 
 for (const [path, pictures] of [

@@ -7,10 +7,9 @@ import {
   durationOfSource,
   durationText,
   MINUTES,
-  tourMinutes,
+  TOUR_MINUTES,
   WORDS_PER_MINUTE,
 } from '../../../src/site/reading-time.ts';
-import { stops } from '../../../src/site/tour.ts';
 import { raftSteps } from '../../../src/workshop/raft/steps.ts';
 
 const MINUTE_OF_TEXT = 'word '.repeat(WORDS_PER_MINUTE);
@@ -53,5 +52,5 @@ test('longer times are rounded more coarsely', () => {
 });
 
 test('the tour takes about ten minutes', () => {
-  expect(durationText(tourMinutes(stops))).toBe('10 minutes');
+  expect(durationText(TOUR_MINUTES)).toBe('10 minutes');
 });

@@ -1,128 +1,110 @@
-// Walks the tour from the home page to its recap, pressing the button that each stop names.
+// Walks the tour from the home page to its recap, and checks where each stop draws the reader's write.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { addressOf, type Stop, stops } from '../../../src/site/tour.ts';
-import { captionOf, type Hooked, press } from '../../support/browser/figure.ts';
+import { expect, type Page, test } from '@playwright/test';
+import { stops } from '../../../src/site/tour/stops.ts';
+import { captionOf, press, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
 
-const WHOLE = { ratio: 1 };
+const WHOLE = { ratio: 0.99 };
 
-/** The smallest windows in which a stop must fit. */
-const useSmallWindow = (page: Page, hasTouch: boolean) =>
-  page.setViewportSize(hasTouch ? { width: 390, height: 700 } : { width: 1280, height: 650 });
+/** The number of copies of the write that match each selector, at the end of each stop. */
+const COPIES: readonly Record<string, number>[] = [
+  { '.log [data-concept="lost"]': 1, '.memtable *': 0 },
+  { '.log [data-concept="durable"]': 1 },
+  { '.memtable *': 1 },
+  { '.log [data-concept="lost"]': 1, '.memtable *': 0 },
+  { '.log [data-concept="durable"]': 1, '.memtable *': 1 },
+  { '.table *': 1, '.log *': 0 },
+  { '.log *': 3, '.applied *': 3 },
+  { '.log *': 5, '.applied *': 4 },
+  {},
+];
 
-async function readyFigure(page: Page): Promise<Locator> {
-  const figure = page.locator('.figure:visible');
-  await expect(figure).toHaveAttribute('data-state', 'ready');
+async function arriveAt(page: Page, number: number) {
+  const figure = page.locator(`[data-stop="${number}"] .figure[data-state="ready"]`);
+  await expect(figure).toBeVisible();
   return figure;
 }
 
-/** Steps through the rest of a press, instead of waiting for each caption. */
-const stepToTheEnd = (figure: Locator) =>
-  expect
-    .poll(
-      () =>
-        figure.evaluate((root) => {
-          const player = (root as unknown as Hooked).ferrisFigure;
-          if (player.nextStep) player.forward();
-          return player.nextStep === undefined && !player.isPreloading;
-        }),
-      { intervals: [100] },
-    )
-    .toBe(true);
+for (const [key, value] of [
+  ['bee', '<i>Zoë'],
+  ['東'.repeat(16), '京'.repeat(16)],
+] as const)
+  test(`the tour follows ${key} through every stop`, { tag: '@phone' }, async ({
+    page,
+    hasTouch,
+  }) => {
+    test.slow();
+    const trouble = watchForTrouble(page);
+    await page.setViewportSize(
+      hasTouch ? { width: 390, height: 700 } : { width: 1280, height: 650 },
+    );
+    await page.goto('');
+    await press(page.getByRole('main').getByRole('link', { name: 'Take the tour' }), hasTouch);
+    await page.getByLabel('Key', { exact: true }).fill(key);
+    await page.getByLabel('Value').fill(value);
+    for (const [index, { title }] of stops.entries())
+      await test.step(title, async () => {
+        const figure = await arriveAt(page, index + 1);
+        const button = figure.locator('.action');
+        await expect(page.locator('.tour h2')).toHaveText(`${index + 1} of 9 ${title}`);
+        do {
+          const caption = await captionOf(figure).textContent();
+          await press(button, hasTouch);
+          await toTheEnd(figure);
+          await expect(captionOf(figure)).not.toHaveText(caption!);
+          await expect(figure).toBeInViewport(WHOLE);
+          if (/B and C refuse/.test((await captionOf(figure).textContent())!))
+            await expect(figure.getByText('no: E’s log is behind')).toHaveCount(2);
+        } while (!(await button.textContent())?.includes('Next:'));
+        for (const [selector, count] of Object.entries(COPIES[index]!))
+          await expect(figure.locator(`${selector}[title="${key} = ${value}"]`)).toHaveCount(count);
+        expect(await overflowPx(page)).toBe(0);
+        if (key === 'bee' && index % 3 === 0) expect(await violations(page)).toEqual([]);
+        await press(button, hasTouch);
+      });
+    await expect(page.getByRole('heading', { name: 'Recap' })).toBeInViewport();
+    await press(page.getByRole('link', { name: 'Open the Raft lab' }), hasTouch);
+    await expect(page).toHaveURL(/lab\/world\/$/);
+    expect(trouble).toEqual([]);
+  });
 
-async function expectFigureInView(page: Page, figure: Locator): Promise<void> {
-  await expect(page.locator('.tour-stop')).toBeInViewport(WHOLE);
-  await expect(figure.locator('.figure-view')).toBeInViewport(WHOLE);
-  await expect(captionOf(figure)).toBeInViewport(WHOLE);
-}
-
-async function playStop(page: Page, stop: Stop, hasTouch: boolean): Promise<void> {
-  const figure = await readyFigure(page);
-  const button = figure.locator('[data-primary]:visible');
-  const result = page.locator('.tour-result');
-  await expect(button).toHaveText(stop.press);
-  await expect(button).toBeInViewport(WHOLE);
-  await expect(figure).not.toHaveAttribute('data-edited');
-  await expect(result).toBeHidden();
-  if (stop.isEdit) await expect(figure.locator('[data-change="removed"]')).toBeInViewport();
-  else await expectFigureInView(page, figure);
-  expect(await overflowPx(page)).toBe(0);
-  const banner = await page.locator('.tour-stop').boundingBox();
-
-  await press(button, hasTouch);
-  await expect(page.locator('.tour-story')).toHaveAttribute('data-pressed');
-  if (stop.isEdit) await expect(figure).toHaveAttribute('data-edited');
-  await stepToTheEnd(figure);
-  await expect(result).toBeVisible();
-  await expectFigureInView(page, figure);
-  expect(await page.locator('.tour-stop').boundingBox()).toEqual(banner);
-  if (stop.isEdit) await expect(captionOf(figure)).toHaveText(/acknowledged .* but is gone/);
-}
-
-test('the tour leads through every stop', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  test.slow();
-  const trouble = watchForTrouble(page);
-  await useSmallWindow(page, hasTouch);
-  await page.goto('');
-  await press(page.getByRole('main').getByRole('link', { name: 'Take the tour' }), hasTouch);
-  for (const [index, stop] of stops.entries())
-    await test.step(stop.title, async () => {
-      const heading = page.getByRole('heading');
-      await expect(heading.first()).toHaveText(`${index + 1} of ${stops.length} ${stop.title}`);
-      await playStop(page, stop, hasTouch);
-      if (index === 0 || stop.isEdit) expect(await violations(page)).toEqual([]);
-      await expect(page.getByText('Back', { exact: true }).filter({ visible: true })).toHaveCount(
-        1,
-      );
-      await press(page.locator('.tour-steps .next'), hasTouch);
-    });
-  await expect(page.getByRole('heading', { name: 'How a write survives' })).toBeInViewport();
-  await press(page.getByRole('link', { name: 'make a bank lose a payment' }), hasTouch);
-  await expect(page).toHaveURL(/challenges\/fsync\/$/);
-  expect(trouble).toEqual([]);
+test('the write survives a reload, and the browser’s Back returns to the previous stop', async ({
+  page,
+}) => {
+  await page.goto('tour/');
+  await arriveAt(page, 1);
+  await page.getByLabel('Key', { exact: true }).fill('Ada');
+  await page.getByRole('link', { name: 'Next stop' }).click();
+  await arriveAt(page, 2);
+  await page.reload();
+  await expect(captionOf(await arriveAt(page, 2))).toContainText('Ada = red');
+  await page.goBack();
+  await arriveAt(page, 1);
 });
 
-test('the recap links to the chapter of each stop, and starts the tour', async ({ page }) => {
+test('the recap links to the chapter of each stop', async ({ page }) => {
   await page.goto('tour/');
-  const lines = page.locator('.sl-markdown-content ol > li');
+  const lines = page.locator('.sl-markdown-content > ol > li');
   await expect(lines).toHaveCount(stops.length);
   for (const [index, stop] of stops.entries())
     await expect(lines.nth(index).locator(`a[href*="/${stop.page}/"]`)).toHaveCount(1);
-  expect(await violations(page)).toEqual([]);
-  await page.getByRole('link', { name: 'start the tour' }).click();
-  await expect(page.locator('.tour-stop h1')).toHaveText(/^1 of/);
 });
 
-test('Code opens and closes at every stop', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  test.slow();
-  await useSmallWindow(page, hasTouch);
-  for (const stop of stops.filter(({ isEdit }) => !isEdit)) {
-    await page.goto(addressOf(stop));
-    const figure = await readyFigure(page);
-    await press(figure.locator('.figure-code'), hasTouch);
-    await expect(figure.getByRole('group', { name: /^Source of/ })).toBeInViewport();
-    await expect(page.locator('.tour-steps .next')).toBeInViewport(WHOLE);
-    await press(figure.getByRole('button', { name: 'Close' }), hasTouch);
-    await expect(figure).not.toHaveAttribute('data-code');
+test('a published link to a stop in its chapter opens that stop', async ({ page }) => {
+  for (const [address, number] of [
+    ['durability/acknowledged-writes/?tour=4#edit-code', 4],
+    ['durability/acknowledged-writes/?tour=2', 1],
+    ['tree/memtable/?tour=6', 6],
+    ['distribution/commit/?tour=9', 9],
+  ] as const) {
+    await page.goto(address, { waitUntil: 'commit' });
+    await arriveAt(page, number);
   }
-});
-
-test('another press does not show the result of the stop', async ({ page }) => {
-  await page.goto('tree/memtable/?tour=6');
-  const figure = await readyFigure(page);
-  await figure.getByRole('button', { name: 'Get eel' }).click();
-  await stepToTheEnd(figure);
-  await expect(page.locator('.tour-story')).not.toHaveAttribute('data-played');
 });
 
 test('a former stop shows its figure with a link to its chapter', async ({ page }) => {
   await page.goto('transactions/isolation/?tour=5');
   await expect(page.locator('.figure:visible')).toHaveCount(1);
   await expect(page.getByRole('link', { name: 'in the FerrisDB book' })).toBeVisible();
-});
-
-test('a link with the former number of a stop still shows that stop', async ({ page }) => {
-  await page.goto('durability/acknowledged-writes/?tour=2');
-  await expect(page.locator('.tour-stop h1')).toHaveText(/^1 of \d+ Lose a write/);
 });

@@ -2,7 +2,6 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { AnyPlayer } from '../../../src/kit/play/player.svelte.ts';
-import { stops } from '../../../src/site/tour.ts';
 import { builtPages, start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
 import { translate } from '../../support/browser/translator.ts';
 
@@ -81,10 +80,11 @@ test('the first cue of a figure plays, although the figure was translated before
   await expect(page.locator('[data-beside]')).toBeVisible();
 });
 
-test('a stop of the tour recognizes its translated button', async ({ page }) => {
-  await page.goto(`${stops[0]!.page}/?tour=1`);
-  await expect(page.locator('.tour-story')).toBeVisible();
+test('the tour’s button and title change on a translated page', async ({ page }) => {
+  await page.goto('tour/#stop-2');
+  await expect(page.locator('[data-stop="2"]')).toBeVisible();
   await translate(page);
-  await page.getByRole('button', { name: `«${stops[0]!.press}»` }).click();
-  await expect(page.locator('.tour-story')).toHaveAttribute('data-pressed');
+  await page.getByRole('button', { name: '«Put it with a sync»' }).click();
+  await page.getByRole('button', { name: 'Next: Survive a power cut' }).click();
+  await expect(page.locator('.tour h2')).toHaveText(/3 of 9.*Survive a power cut/);
 });

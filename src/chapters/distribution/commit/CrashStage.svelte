@@ -10,7 +10,11 @@ import { drawnState, HOP_TICKS } from './crash-projection.ts';
 import type { crashTransfer } from './crash-scenario.ts';
 import { HOP_MS } from './crash-story.ts';
 
-let { player }: { player: PlayerOf<typeof crashTransfer> } = $props();
+interface Props {
+  player: PlayerOf<typeof crashTransfer>;
+  isReadOnly?: boolean;
+}
+let { player, isReadOnly = false }: Props = $props();
 
 const now = $derived(player.state);
 const database = $derived(drawnState(now, player.stateAt(Math.max(player.cursor - 1, 0))));
@@ -43,6 +47,6 @@ function toggle(node: number): void {
   nowTicks={progress.current * HOP_TICKS}
   attempts={now.requests}
   carries={({ id }) => now.coins.find(({ message }) => message === id)?.label}
-  onselect={toggle}
+  onselect={isReadOnly ? undefined : toggle}
   isClientDown={now.isClientDown}
 />

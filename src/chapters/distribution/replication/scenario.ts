@@ -2,7 +2,13 @@
 
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
-import { crash, ELECT_A, request, SETTLING } from '../../../kit/worlds/raft/moves.ts';
+import {
+  CHOSEN_CANDIDATES,
+  crash,
+  request,
+  SETTLING,
+  WITHOUT_D_AND_E,
+} from '../../../kit/worlds/raft/moves.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrateLogs, STAGES } from './logs.ts';
@@ -64,14 +70,7 @@ export const logRepair = clusterScenario({
 
 /** A commits a write without D and E, and crashes as they rejoin. */
 export const TWO_BEHIND: readonly ClusterAction[] = [
-  ...ELECT_A,
-  {
-    do: 'partition',
-    groups: [
-      [1, 2, 3],
-      [4, 5],
-    ],
-  },
+  ...WITHOUT_D_AND_E,
   request(1, 'x', '1'),
   crash(1),
   { do: 'heal' },
@@ -81,13 +80,7 @@ export const B_ASKS: ClusterAction = { do: 'timeout', node: 2, ...SETTLING };
 
 export const oldLog = clusterScenario({
   id: 'old-log',
-  // The timeouts are long, so that only the chosen servers become candidates.
-  raft: {
-    preVote: false,
-    checkQuorum: false,
-    electionTicksMin: ms(400),
-    electionTicksMax: ms(800),
-  },
+  raft: CHOSEN_CANDIDATES,
   script: TWO_BEHIND,
   setupCount: TWO_BEHIND.length,
   narrate: narrateLogMap,

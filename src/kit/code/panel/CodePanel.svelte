@@ -24,9 +24,6 @@ const props: Props = $props();
 const { player, figure, onclose } = untrack(() => props);
 
 const hasRoomBeside = new MediaQuery('(width >= 64rem) and (height >= 32rem)');
-/** The tour's banner stays in view and in use above the figure. */
-const isInTour = new URLSearchParams(location.search).has('tour');
-const isProposing = isInTour && location.hash === '#edit-code';
 const editRequests = $derived(props.editRequests);
 
 let engine: CodeEngine | undefined = $state.raw();
@@ -37,7 +34,7 @@ $effect(() => {
   const { scrollY } = window;
   const opener = document.activeElement as HTMLElement | null;
   figure.dataset['code'] = hasRoomBeside.current ? 'beside' : 'below';
-  const uncover = hasRoomBeside.current && !isInTour ? coverPage(figure) : undefined;
+  const uncover = hasRoomBeside.current ? coverPage(figure) : undefined;
   if (uncover && !figure.contains(opener)) figure.focus();
   return () => {
     delete figure.dataset['code'];
@@ -84,8 +81,7 @@ function reveal(selector: string, block: ScrollLogicalPosition): void {
 }
 
 function showFailure(): void {
-  if (isInTour) scrollTo({ top: 0 });
-  else if (!hasRoomBeside.current) reveal('.figure-controls', 'end');
+  if (!hasRoomBeside.current) reveal('.figure-controls', 'end');
 }
 
 function onkeydown({ key, defaultPrevented }: KeyboardEvent): void {
@@ -98,7 +94,7 @@ function onkeydown({ key, defaultPrevented }: KeyboardEvent): void {
 
 <section class="code-panel" aria-label="Code">
   {#if engine}
-    <Workbench {player} {engine} {editRequests} {isProposing} onfailure={showFailure} />
+    <Workbench {player} {engine} {editRequests} onfailure={showFailure} />
   {:else if problem}
     <div class="code-view message ui-stack" role="alert">
       {problem}

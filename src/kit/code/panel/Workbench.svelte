@@ -24,8 +24,6 @@ interface Props {
   player: AnyPlayer;
   engine: CodeEngine;
   editRequests: number;
-  /** Shows the first experiment's changes before it is applied, and suggests its button. */
-  isProposing: boolean;
   /** Called when the figure starts to play a failure. */
   onfailure: () => void;
 }
@@ -41,8 +39,6 @@ let root: HTMLElement;
 let isEditorOpen = $state(false);
 let draft = $state(drafts.get(id) ?? editable?.text ?? '');
 
-const proposal = $derived(props.isProposing ? editable?.experiments[0]?.text : undefined);
-const editedText = $derived(editing.text ?? proposal);
 const isSearching = $derived(editing.report?.kind === 'searching');
 /** True once the code on display comes from the engine that the figure runs on. */
 const isCurrent = $derived(stepCalls.engine === (editing.applied?.engine ?? engine));
@@ -120,11 +116,11 @@ function onEditorKey(event: KeyboardEvent): void {
           }}
         />
       </div>
-    {:else if editable && editedText !== undefined && !(editing.applied && isCurrent)}
+    {:else if editable && editing.text !== undefined && !(editing.applied && isCurrent)}
       <CallView
         scenario={player.scenario}
         shown={{
-          source: { ...editable, text: editedText },
+          source: { ...editable, text: editing.text },
           note: 'The edit changes these lines.',
         }}
         isStale={false}
@@ -159,10 +155,7 @@ function onEditorKey(event: KeyboardEvent): void {
             {#if editing.text === text}
               {@render button('Restore the original', restore)}
             {:else}
-              {@render button(label, () => apply(text), {
-                'data-kind': 'fault',
-                'data-primary': text === proposal ? '' : undefined,
-              })}
+              {@render button(label, () => apply(text), { 'data-kind': 'fault' })}
             {/if}
           {/each}
           {@render button('Edit', openEditor, { class: 'action edit' })}

@@ -67,7 +67,7 @@ interface Props {
   picked?: ReplicaName | undefined;
   /** Drawn over the map, next to the selected machine or the picked replica's server. */
   menu?: Snippet<[place: Place]>;
-  onselect?: (node: number) => void;
+  onselect?: ((node: number) => void) | undefined;
   onpick?: (replica: ReplicaName | undefined) => void;
   onplace?: (node: number) => void;
   oncable?: (between: readonly [number, number], isCut: boolean) => void;

@@ -247,8 +247,16 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 .key {
   position: absolute;
   inset: 0 auto auto 0;
-  border-bottom: 4px solid;
   color: var(--s-committed);
+}
+
+.key::before {
+  display: inline-block;
+  width: 1em;
+  height: 5px;
+  margin-inline-end: 3px;
+  background: currentColor;
+  content: '';
 }
 
 .servers {

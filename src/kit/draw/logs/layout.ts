@@ -26,7 +26,7 @@ const COLUMNS_MAX = 24;
 const VERDICT_TICKS = ms(60);
 const DISCARDED_TICKS = ms(300);
 /** Neighboring terms differ widely, and none has the green of a committed entry. */
-const TERM_HUES = [115, 295, 65, 245, 355];
+const TERM_HUES = [120, 265, 60, 335];
 
 /** Returns the names by which a step highlights these servers' entries at an index. */
 export function entryParts(servers: readonly number[], index: number): string[] {

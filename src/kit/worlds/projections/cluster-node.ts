@@ -64,8 +64,8 @@ export interface NodeView {
   readonly log: LogView;
   /** The entries that the latest truncation removed from the log. */
   readonly discarded?: { readonly entries: readonly LogEntry[]; readonly atTicks: number };
-  /** The latest verdict. */
-  readonly verdict?: Verdict;
+  /** The latest verdict, until the log next grows. */
+  readonly verdict?: Verdict | undefined;
   readonly peers: readonly PeerView[];
   readonly configuration: ConfigurationView | undefined;
   /** Clock drift in parts per million. */

@@ -36,7 +36,11 @@ export function projectRaft(
     case 'raft.tally':
       return { ...node, votes: event.votes, votesNeeded: event.needed };
     case 'raft.append':
-      return { ...node, log: append(log, event.firstIndex, event.terms, event.kinds) };
+      return {
+        ...node,
+        verdict: undefined,
+        log: append(log, event.firstIndex, event.terms, event.kinds),
+      };
     case 'raft.truncate': {
       const entries = log.entries.filter(({ index }) => index > event.lastIndex);
       const discarded = { entries, atTicks: nowTicks };

@@ -23,6 +23,27 @@ export const ELECT_A: readonly ClusterAction[] = [
   { do: 'timeout', node: 1, forTicks: ms(100) },
 ];
 
+/** Leaves A with the smallest majority of five servers. */
+export const WITHOUT_D_AND_E: readonly ClusterAction[] = [
+  ...ELECT_A,
+  {
+    do: 'partition',
+    groups: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+    forTicks: ROUND_TRIP_TICKS,
+  },
+];
+
+/** Basic Raft with long timeouts, for a story in which only the chosen servers time out. */
+export const CHOSEN_CANDIDATES = {
+  preVote: false,
+  checkQuorum: false,
+  electionTicksMin: ms(400),
+  electionTicksMax: ms(800),
+} as const;
+
 /** Returns a put or, without a value, a get that a working leader can complete. */
 export function request(via: number, key: string, value?: string): ClusterAction {
   const client = FIRST_CLIENT;

@@ -52,7 +52,7 @@ test('a write in the middle of the run starts a new branch', { tag: '@phone' }, 
   await act(figure, /^Put x = /, hasTouch);
   expect((await moment(figure)).hash).not.toBe(hash);
   await press(figure.getByRole('tab', { name: 'Logs' }), hasTouch);
-  await expect(figure.locator('table')).toContainText('x=2');
+  await expect(figure.locator('.log [title="x = 2"]').first()).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -64,10 +64,8 @@ test('diverged logs are reconciled, by keyboard', async ({ page }) => {
     await figure.getByRole('button', { name }).press('Enter');
     await toTheEnd(figure);
   }
-  const rows = await figure.locator('.matrix tbody tr').all();
-  const logs = await Promise.all(
-    rows.map((row) => row.locator('[data-kind="entry"] b').allTextContents()),
-  );
+  const rows = await figure.locator('.log').all();
+  const logs = await Promise.all(rows.map((row) => row.locator('.cell').allTextContents()));
   expect(logs[0]?.length).toBeGreaterThan(2);
   expect(new Set(logs.map(String)).size).toBe(1);
   expect(trouble).toEqual([]);

@@ -12,7 +12,7 @@ import {
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import { put } from '../../../../src/chapters/distribution/replication/story.ts';
-import { layoutMatrix } from '../../../../src/kit/draw/log-matrix.ts';
+import { contentsOf, cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
@@ -62,18 +62,23 @@ describe('the figures of the page on replication', () => {
   });
 
   test('the two sides of the partition hold different writes until it heals', () => {
-    const labels = (actions: readonly ClusterAction[]) =>
-      layoutMatrix(resultOfRun(logRepair, actions).state).rows.map(({ cells }) =>
-        cells.flatMap(({ label }) => label ?? []).join(' '),
+    const labels = (actions: readonly ClusterAction[]) => {
+      const { state } = resultOfRun(logRepair, actions);
+      return state.nodes.map(({ log }) =>
+        log.entries
+          .map((entry) => contentsOf(state, entry))
+          .map((one) => (typeof one === 'string' ? one : `${one.key}=${one.value}`))
+          .join(' '),
       );
+    };
     const [old, fresh] = ['no-op x=old', 'no-op no-op x=new'];
     expect(labels(DIVERGED)).toEqual([old, old, fresh, fresh, fresh]);
     expect(labels([...DIVERGED, HEAL])).toEqual(Array(5).fill(fresh));
   });
 
-  test('a follower that still reaches the old leader is not labeled as cut off', () => {
-    const { rows } = layoutMatrix(resultOfRun(logRepair, DIVERGED).state);
-    expect(rows[1]?.status).toEqual(['follower', 'term 1']);
+  test('the old leader and its follower are drawn as cut off together', () => {
+    const { state } = resultOfRun(logRepair, DIVERGED);
+    expect(cutOffRows(state)).toMatchObject([{ first: 0, last: 1 }]);
   });
 
   test('figure 8 loses a command', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { layoutBars, liveHistory } from '../../../../src/kit/draw/client-history.ts';
-import { layoutMatrix, operationText } from '../../../../src/kit/draw/log-matrix.ts';
+import { operationText } from '../../../../src/kit/draw/nodes.ts';
 import {
   groupsOf,
   partitionByLine,
@@ -136,31 +136,6 @@ describe('space-time', () => {
   test('a ruler has round times', () => {
     expect(ticksOf(sheet, 0, 60_000)).toEqual([0, 20_000, 40_000, 60_000]);
   });
-});
-
-test('the matrix shows committed entries, their effects, and the leader', () => {
-  const { columns, rows } = layoutMatrix(state);
-  expect(columns).toEqual([1, 2, 3]);
-  for (const { cells } of rows) {
-    expect(cells[0]).toMatchObject({ kind: 'entry', reach: 'committed', label: 'no-op' });
-    expect(cells[1]).toMatchObject({ label: 'x=1', isVolatile: false, reach: 'committed' });
-    expect(cells[2]?.kind).toBe('none');
-  }
-  expect(rows.filter(({ status }) => status[0] === 'follower')).toHaveLength(4);
-});
-
-test('the matrix shows which servers are cut off from the leader', () => {
-  const leader = state.nodes.find(({ role }) => role === 'leader')!.id;
-  const away = servers.find((id) => id !== leader)!;
-  const network = {
-    ...state.network,
-    severed: apart(
-      [away],
-      servers.filter((id) => id !== away),
-    ),
-  };
-  const { rows } = layoutMatrix({ ...state, network });
-  expect(rows.filter(({ status }) => status[0] === 'cut off').map(({ id }) => id)).toEqual([away]);
 });
 
 test('a client’s bar extends from its request to its response', () => {

@@ -247,3 +247,24 @@ test('the default narration keeps a rare event that many others follow', () => {
     'last',
   ]);
 });
+
+test('playback passes over details, and Step visits any number of them', () => {
+  const player = new Player({
+    ...ledger,
+    narrate: (passage) => [
+      ...passage.entries.slice(0, 8).map((at) => ({ caption: 'A detail.', at, isDetail: true })),
+      { caption: 'The result.' },
+    ],
+  });
+  const start = player.length;
+  player.act({ do: 'write', count: 20 });
+  expect(watch(player).map(({ text }) => text)).not.toContain('A detail.');
+  player.seek(start);
+  const visited = [];
+  while (player.nextStep) {
+    player.forward();
+    watch(player);
+    visited.push(textOf(player));
+  }
+  expect(visited).toEqual([...Array(8).fill('A detail.'), 'The result.']);
+});

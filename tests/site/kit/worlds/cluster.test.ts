@@ -56,7 +56,7 @@ describe('a cluster in a figure', () => {
     expect(down?.timeTicks).toBe(whole.entries[at - 1]?.timeTicks);
   });
 
-  test('only durable entries survive a crash; the rest become ghosts or disappear', () => {
+  test('only durable entries survive a crash', () => {
     const actions: ClusterAction[] = [
       ...script,
       { do: 'crash', node: 2, survive: 'nothing', forTicks: 100_000 },

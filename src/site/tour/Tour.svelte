@@ -1,0 +1,289 @@
+<script lang="ts">
+// The tour: one stop at a time, selected by the URL's fragment. A stop has one button, which makes
+// each of its presses and then leads to the next stop.
+import { onMount, tick } from 'svelte';
+import Card from '../../kit/draw/lsm/Card.svelte';
+import { whenIdle } from '../../kit/play/idle.ts';
+import { showLoadFailure } from '../../kit/play/load-failure.ts';
+import Figure from '../../kit/ui/Figure.svelte';
+import Icon from '../../kit/ui/Icon.svelte';
+import Prose from '../../kit/ui/Prose.svelte';
+import TextField from '../../kit/ui/TextField.svelte';
+import { DEFAULT_WRITE, TEXT_LENGTH_MAX } from './scene.ts';
+import { SCENES } from './scenes.ts';
+import { anchorOf, stops } from './stops.ts';
+import { loseWrite } from './store-scenes.ts';
+
+const STORAGE_KEY = 'ferrisdb:tour';
+
+let root: HTMLElement;
+let key = $state(DEFAULT_WRITE.key);
+let value = $state(DEFAULT_WRITE.value);
+let index = $state(0);
+let scene = $state.raw(loseWrite());
+let pressCount = $state(0);
+/** The stop that the URL names, which may still be loading. */
+let wanted = 0;
+
+const write = $derived({
+  key: key.trim() || DEFAULT_WRITE.key,
+  value: value.trim() || DEFAULT_WRITE.value,
+});
+const { player, presses, Drawing, props: drawingProps } = $derived(scene);
+const title = $derived(stops[index]?.title ?? '');
+/** A press that only plays the script has also been made if the reader has used Play or Step. */
+const press = $derived(
+  pressCount === 0 && player.cursor > player.posterCursor ? undefined : presses[pressCount],
+);
+const label = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
+
+onMount(() => {
+  if (key === DEFAULT_WRITE.key && value === DEFAULT_WRITE.value) restoreWrite();
+  void followAddress();
+});
+
+$effect(() => {
+  const text = JSON.stringify([write.key, write.value]);
+  try {
+    sessionStorage.setItem(STORAGE_KEY, text);
+  } catch {
+    // Storage is blocked or full, so the write lasts until a reload.
+  }
+});
+
+function restoreWrite(): void {
+  try {
+    const saved: string[] = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
+    [key = key, value = value] = saved.map((text) => String(text).slice(0, TEXT_LENGTH_MAX));
+  } catch {
+    // No write has been saved.
+  }
+}
+
+async function followAddress(): Promise<void> {
+  const anchor = location.hash.slice(1) || anchorOf(0);
+  const next = stops.findIndex((_, at) => anchorOf(at) === anchor);
+  wanted = next;
+  if (next < 0 || next === index) return;
+  const sceneOf = await Promise.resolve(SCENES[next]?.()).catch(showLoadFailure);
+  if (!sceneOf || wanted !== next) return;
+  [index, scene, pressCount] = [next, sceneOf(write), 0];
+  await tick();
+  root.querySelector('h2')?.focus({ preventScroll: true });
+}
+
+function advance(event: SubmitEvent): void {
+  event.preventDefault();
+  if (!press) {
+    location.hash = anchorOf(index + 1);
+    return;
+  }
+  root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
+  player.seek(pressCount > 0 ? player.length : player.posterCursor);
+  press.perform(player, write);
+  pressCount++;
+  // The next stop loads while the reader reads. If that fails, opening the stop reports it.
+  void whenIdle()
+    .then(SCENES[index + 1])
+    .catch(() => {});
+}
+</script>
+
+<svelte:window onhashchange={followAddress} />
+
+<div class="tour not-content ui-text" data-stop={index + 1} bind:this={root}>
+  <!-- The target of the URL covers the previous stop until its own has loaded, even before hydration. -->
+  {#each stops as stop, at (at)}
+    <p id={anchorOf(at)} class="target" class:absent={at !== index} data-pagefind-ignore>
+      <span>Loading stop {at + 1}: {stop.title}…</span>
+    </p>
+  {/each}
+  <div class="stop">
+    <nav aria-label="Tour stops">
+      <a href="#{anchorOf(Math.max(index - 1, 0))}" aria-label="Previous stop" inert={index === 0}>
+        <Icon name="previous" size={20} />
+      </a>
+      <h2 tabindex="-1"><span>{index + 1} of {stops.length}</span> <Prose text={title} /></h2>
+      {#if index < stops.length - 1}
+        <span class="own ui-note">Your write</span>
+        <Card entry={{ ...write, sequence: 0 }} />
+      {/if}
+      <a href="#{anchorOf(index + 1)}" aria-label="Next stop"><Icon name="next" size={20} /></a>
+    </nav>
+    {#key scene}
+      <Figure {player} question={title} stageHeight="0" actions="none" isRecording>
+        {#snippet stage()}<Drawing {player} {...drawingProps} />{/snippet}
+        {#snippet controls()}
+          <form class="ui-row" onsubmit={advance}>
+            {#if index === 0}
+              <fieldset class="ui-equal" disabled={pressCount > 0}>
+                <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
+                <TextField label="Value" maxlength={TEXT_LENGTH_MAX} bind:value />
+              </fieldset>
+            {/if}
+            <button
+              class="action"
+              data-label={label}
+              data-kind={press?.kind}
+              data-primary={player.playing ? undefined : ''}
+            >
+              <Prose text={label} />
+            </button>
+          </form>
+        {/snippet}
+      </Figure>
+    {/key}
+  </div>
+</div>
+
+<style>
+/* The stop's title takes the place of the page's, and the recap starts below the window. */
+:global(main:has(> * > * > * > astro-island > .tour) > .content-panel:first-child) {
+  position: absolute;
+  clip-path: inset(50%);
+}
+
+.tour {
+  --store-height: clamp(20rem, 100svh - 14rem, 36rem);
+  --map-height: min(100svh - 21rem, 26rem);
+  position: relative;
+  max-width: 52rem;
+  min-height: calc(100svh - var(--sl-nav-height));
+  margin-top: 0;
+}
+
+.target {
+  position: absolute;
+  inset: 0 0 auto;
+  padding-top: var(--space-16);
+  text-align: center;
+  visibility: hidden;
+}
+
+.absent:target {
+  visibility: visible;
+}
+
+.absent:target ~ .stop {
+  visibility: hidden;
+}
+
+nav {
+  --card-height: 2.125rem;
+  --card-width: 3.5rem;
+  --card-text: var(--text-label);
+  display: flex;
+  align-items: center;
+  min-height: 3rem;
+}
+
+nav a {
+  display: grid;
+  flex: none;
+  place-content: center;
+  width: var(--target);
+  height: var(--target);
+  color: var(--ink);
+}
+
+nav [inert] {
+  color: var(--line);
+}
+
+h2 {
+  flex: 1 0 auto;
+  margin: 0 var(--space-2) 0 0;
+  outline: 0;
+  font: 600 var(--text-question) / var(--leading-tight) var(--font-prose);
+  color: var(--ink);
+}
+
+h2 > span:first-child {
+  margin-inline-end: 0.2em;
+  font-weight: 400;
+  color: var(--accent);
+}
+
+.own {
+  margin-inline-end: var(--space-2);
+}
+
+.stop :global {
+  .figure {
+    margin: 0;
+  }
+
+  /* The tour does not explain the manifest. */
+  :is(.figure-head, .manifest) {
+    display: none;
+  }
+
+  .figure .figure-stage {
+    padding-block: var(--space-2);
+  }
+
+  .figure .figure-caption {
+    min-height: calc(var(--lines, 2) * 1lh + 2 * var(--space-2) + 1px);
+    padding-block: var(--space-2);
+  }
+
+  input.control {
+    flex: 1;
+    font-family: var(--font-ui);
+  }
+}
+
+form {
+  flex: 1;
+}
+
+fieldset {
+  flex: 2 1 20rem;
+  gap: var(--space-2);
+}
+
+fieldset:disabled :global(input) {
+  border-color: var(--line);
+}
+
+form .action {
+  min-width: min(16rem, 100%);
+  justify-content: center;
+}
+
+/* The recap's links to the labs. */
+:global(a.action.tour-end) {
+  background: var(--accent);
+  border-color: var(--accent);
+  color: var(--on-solid);
+  text-decoration: none;
+}
+
+@media (width < 52rem) {
+  .tour {
+    --lines: 3;
+  }
+}
+
+/* On a phone, the drawing also uses the page's margins. */
+@media (width < 30rem) {
+  .tour {
+    --lines: 4;
+    --text-question: 1.0625rem;
+    --store-height: 25rem;
+    margin-inline: calc(-1 * var(--sl-content-pad-x));
+  }
+
+  .own {
+    display: none;
+  }
+
+  h2 {
+    flex: 1 1 auto;
+  }
+
+  .stop :global(.figure .figure-stage) {
+    padding-inline: 6px;
+  }
+}
+</style>

@@ -1,0 +1,136 @@
+// The stops of the tour that show a Raft cluster. Two of its five servers are cut off during the
+// write, so the reader sees that a majority suffices, and why the next leader still has the write.
+
+import LogMap from '../../kit/draw/logs/LogMap.svelte';
+import { entryParts } from '../../kit/draw/logs/layout.ts';
+import { FIRST_CLIENT } from '../../kit/engine.ts';
+import type { CaptionSource } from '../../kit/play/caption.ts';
+import { scriptOf } from '../../kit/play/history.ts';
+import { Player } from '../../kit/play/player.svelte.ts';
+import { sentence } from '../../kit/play/sentence.ts';
+import type { StepDrafts } from '../../kit/play/steps.ts';
+import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import {
+  CHOSEN_CANDIDATES,
+  request,
+  SETTLING,
+  WITHOUT_D_AND_E,
+} from '../../kit/worlds/raft/moves.ts';
+import type { ClusterPassage } from '../../kit/worlds/raft/narrate.ts';
+import { clusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import { partsOf } from '../../kit/worlds/raft/situation.ts';
+import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
+import { type Press, type Scene, type Write, writeText } from './scene.ts';
+
+const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
+/** The write follows the first leader's no-op. */
+const INDEX = 2;
+
+interface Move extends Omit<Press, 'perform'> {
+  readonly action: ClusterAction;
+  steps(passage: ClusterPassage): StepDrafts;
+}
+
+function failOver(world: ClusterWorld): void {
+  world.act({ do: 'crash', node: A });
+  world.act({ do: 'heal' });
+  world.timeOut(E);
+}
+
+function clusterScene(
+  script: readonly ClusterAction[],
+  prompt: CaptionSource,
+  moves: readonly Move[],
+): Scene {
+  const scenario = clusterScenario({
+    id: 'tour',
+    raft: CHOSEN_CANDIDATES,
+    stages: { 'Crash the leader': failOver },
+    script,
+    setupCount: script.length,
+    prompt,
+    narrate: (passage) =>
+      moves.find(({ action }) => action === passage.action)?.steps(passage) ?? [
+        { caption: prompt },
+      ],
+  });
+  const player = new Player(scenario);
+  void player.prepare({ ...scriptOf(scenario), actions: [...script, (moves[0] as Move).action] });
+  const presses = moves.map((move) => ({ ...move, perform: () => player.act(move.action) }));
+  return { player, presses, Drawing: LogMap };
+}
+
+export function replicateWrite(write: Write): Scene {
+  const prompt =
+    'To survive the loss of a server, five servers each keep a log. One of them, the leader, copies its entries to the others. Here, a network fault has cut off D and E.';
+  const steps = (passage: ClusterPassage): StepDrafts => [
+    {
+      caption: sentence`The client sends ${writeText(write)} to the leader, A, which appends it to its log.`,
+      until: passage.find('raft.append'),
+      focus: entryParts([A], INDEX),
+    },
+    {
+      caption: 'A sends the entry to the others. B and C sync it to their disks, and confirm it.',
+      until: passage.find('raft.commit')?.index,
+      focus: entryParts([B, C], INDEX),
+    },
+    {
+      caption: sentence`Three of five servers are a majority, so the write is ${{ concept: 'committed' }}, and A acknowledges it without waiting for D and E. If any two servers are lost, a copy remains.`,
+      focus: [...entryParts([A, B, C], INDEX), ...partsOf([FIRST_CLIENT])],
+    },
+  ];
+  const action = request(A, write.key, write.value);
+  return clusterScene(WITHOUT_D_AND_E, prompt, [{ label: 'Send it to the leader', action, steps }]);
+}
+
+export function outliveLeader(write: Write): Scene {
+  const prompt = sentence`If the leader fails, the others elect a new one, whose log then overrules theirs. D and E don’t have ${writeText(write)}. What if one of them wins?`;
+  return clusterScene([...WITHOUT_D_AND_E, request(A, write.key, write.value)], prompt, [
+    {
+      label: 'Crash the leader',
+      kind: 'fault',
+      action: { do: 'stage', stage: 'Crash the leader' },
+      steps: (passage) => [
+        {
+          caption:
+            'A crashes, and the network heals. Suppose that E’s timer is the first to expire.',
+          at: passage.find('net.links'),
+          motionMs: 0,
+          focus: partsOf([A, E]),
+        },
+        {
+          caption:
+            'E starts a new round of voting, called a term, and asks the others for their votes.',
+          until: passage.end,
+          focus: partsOf([E]),
+        },
+        {
+          caption:
+            'B and C refuse, because E’s log is behind theirs. E needs three votes, and any three servers include one that has your write, so E can’t win.',
+          focus: entryParts([B, C], INDEX),
+        },
+      ],
+    },
+    {
+      label: 'Let B ask for votes',
+      action: { do: 'timeout', node: B, ...SETTLING },
+      steps: (passage) => [
+        {
+          caption: 'No log is ahead of B’s, so the others vote for B.',
+          until: passage.find('raft.append'),
+          focus: partsOf([B]),
+        },
+        {
+          caption:
+            'The new leader starts its term with an empty entry, a no-op, and sends D and E what they missed.',
+          until: passage.end,
+          focus: entryParts([D, E], INDEX),
+        },
+        {
+          caption: sentence`${writeText(write)} has outlived its leader, and is on every server. These rules for logs and votes are the Raft algorithm.`,
+          focus: entryParts([B, C, D, E], INDEX),
+        },
+      ],
+    },
+  ]);
+}

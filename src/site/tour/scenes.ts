@@ -1,0 +1,18 @@
+// The scene of each stop (stops.ts). Those that need more than a store load on demand.
+
+import type { Scene, Write } from './scene.ts';
+import { flushWrite, loseWrite, recoverWrite, sortWrite, syncWrite } from './store-scenes.ts';
+
+type SceneOf = (write: Write) => Scene;
+
+export const SCENES: readonly (() => SceneOf | Promise<SceneOf>)[] = [
+  () => loseWrite,
+  () => syncWrite,
+  () => recoverWrite,
+  async () => (await import('./edit-scene.ts')).removeSync,
+  () => sortWrite,
+  () => flushWrite,
+  async () => (await import('./cluster-scenes.ts')).replicateWrite,
+  async () => (await import('./cluster-scenes.ts')).outliveLeader,
+  async () => (await import('./bank-scene.ts')).transferMoney,
+];

@@ -1,0 +1,212 @@
+// The stops of the tour that show one store. They run the storage lab's scenario, with their own text.
+
+import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+import type { CaptionSource } from '../../kit/play/caption.ts';
+import { DURABLE, LOST } from '../../kit/play/concepts.ts';
+import { cutAndRestart } from '../../kit/play/crash.ts';
+import { Player } from '../../kit/play/player.svelte.ts';
+import { sentence } from '../../kit/play/sentence.ts';
+import type { StepDraft, StepDrafts } from '../../kit/play/steps.ts';
+import type { LsmPassage } from '../../kit/worlds/lsm/background-story.ts';
+import { type LsmScenario, storageLab } from '../../kit/worlds/lsm/scenario.ts';
+import { allPlaces, type LsmState, type Place, partOf } from '../../kit/worlds/lsm/state.ts';
+import { word } from '../../kit/worlds/lsm/words.ts';
+import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+import { type Press, type Scene, type Write, writeText } from './scene.ts';
+
+interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'setupCount'>> {
+  readonly script: readonly LsmAction[];
+  readonly prompt: CaptionSource;
+  readonly presses: readonly Press[];
+  /** The steps of each kind of action, after the setup. */
+  readonly steps: Partial<Record<LsmAction['do'], (passage: LsmPassage) => StepDrafts>>;
+}
+
+const put = (write: Write): LsmAction => ({ do: 'put', ...write });
+
+/** Earlier writes, which are synced and not in key order. */
+const OTHERS = [
+  put({ key: 'yak', value: '4' }),
+  put({ key: 'bee', value: '6' }),
+  put({ key: 'jay', value: '2' }),
+];
+
+export const putPress = (label: string): Press => ({
+  label,
+  perform: (player, write) => player.act(put(write)),
+});
+export const CUT: Press = {
+  label: 'Cut the power',
+  kind: 'fault',
+  perform: (player) => cutAndRestart(player, { do: 'restart' }),
+};
+
+export function storeScene({ presses, steps, ...stop }: StoreStop, levels = 0): Scene {
+  const { script, prompt, setupCount = script.length } = stop;
+  const player = new Player({
+    ...storageLab,
+    ...stop,
+    id: 'tour',
+    setupCount,
+    prologue: () => [{ caption: prompt }],
+    narrate: (passage) =>
+      script.slice(0, setupCount).includes(passage.action)
+        ? [{ caption: prompt }]
+        : (steps[passage.action.do]?.(passage) ?? []),
+  });
+  return { player, presses, Drawing: StoreMap, props: { levels } };
+}
+
+/** Returns the names of the copies of the latest write in one kind of place. */
+function copiesIn(kind: Place['kind'], state: LsmState): string[] {
+  return allPlaces(state)
+    .filter((place) => place.kind === kind)
+    .flatMap((place) =>
+      place.entries
+        .filter(({ sequence }) => sequence === state.lastSequence)
+        .map((entry) => partOf(place, entry)),
+    );
+}
+
+export function appendStep(passage: LsmPassage): StepDraft {
+  return {
+    caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The dashed record is still only in the operating system’s cache.`,
+    from: passage.find('client.write'),
+    until: passage.find('wal.append'),
+    motionMs: 500,
+    focus: copiesIn('log', passage.after),
+  };
+}
+
+export function outageStep(passage: LsmPassage, caption: CaptionSource): StepDraft {
+  return { caption, at: passage.find('power.restored')?.index, motionMs: 0, focus: 'memory' };
+}
+
+export function loseWrite(): Scene {
+  return storeScene({
+    script: [...OTHERS, { do: 'sync', isOn: false }],
+    prompt:
+      'This is a real key-value store with three entries. Type a write of your own, such as your name, or keep ours. The tour follows it from here to a cluster.',
+    presses: [putPress('Put it in the store'), CUT],
+    steps: {
+      put: (passage) => [
+        appendStep(passage),
+        {
+          caption:
+            'The store keeps a copy in memory, and acknowledges the write without waiting for the disk. The client now believes that the write is safe.',
+          focus: 'client',
+          motionMs: 400,
+        },
+      ],
+      restart: (passage) => [
+        outageStep(
+          passage,
+          'The power cut erases the memory, including the operating system’s cache.',
+        ),
+        {
+          caption: sentence`The store restarts, and ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
+          focus: 'client',
+        },
+      ],
+    },
+  });
+}
+
+export function syncWrite(write: Write): Scene {
+  return storeScene({
+    script: OTHERS,
+    prompt: sentence`A sync (fsync) makes the operating system write a file’s bytes to the disk, and waits until they are there. Send ${writeText(write)} again, this time with a sync.`,
+    presses: [putPress('Put it with a sync')],
+    steps: {
+      put: (passage) => [
+        appendStep(passage),
+        {
+          caption: sentence`The store syncs the log while the client waits. The record is now ${DURABLE}.`,
+          at: passage.all('file.durable').at(-1),
+          motionMs: 0,
+          focus: copiesIn('log', passage.after),
+        },
+        {
+          caption:
+            'The store updates its memory and acknowledges the write only after the sync. Because the log is written first, it is called a write-ahead log.',
+          focus: 'client',
+          motionMs: 400,
+        },
+      ],
+    },
+  });
+}
+
+export function recoverWrite(write: Write): Scene {
+  return storeScene({
+    script: [...OTHERS, put(write)],
+    prompt: sentence`Reads use the copy of ${writeText(write)} in memory, and a power cut will still erase that copy. But this time, the log has a synced record.`,
+    presses: [CUT],
+    steps: {
+      restart: (passage) => [
+        outageStep(passage, 'The memory is erased, but every record of the log is on the disk.'),
+        {
+          caption: 'On restart, the store reads its log and repeats each write. This is recovery.',
+          from: passage.find('memtable.insert'),
+          until: passage.all('memtable.insert').at(-1),
+        },
+        {
+          caption: sentence`${writeText(write)} is back. The store acknowledges only what the log has on disk, so recovery restores every acknowledged write.`,
+          focus: copiesIn('memtable', passage.after),
+          motionMs: 0,
+        },
+      ],
+    },
+  });
+}
+
+export function sortWrite(write: Write): Scene {
+  const prompt = sentence`With the original code, ${word(write.key)} is safe in the log again. But the log is in order of arrival, so finding a key there would mean reading all of it.`;
+  return storeScene({
+    script: [...OTHERS, put(write)],
+    setupCount: OTHERS.length,
+    poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'file.durable') + 1,
+    prompt,
+    presses: [{ label: 'Insert it in key order', perform: (player) => player.play() }],
+    steps: {
+      put: (passage) => [
+        { caption: prompt, at: passage.all('file.durable').at(-1) },
+        {
+          caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, which is sorted by the bytes of the keys (capitals first).`,
+          at: passage.find('memtable.insert'),
+          motionMs: 0,
+          focus: copiesIn('memtable', passage.after),
+        },
+        {
+          caption:
+            'The memtable is a skip list: some entries have towers of links that jump over others. A search follows the highest links first, so it skips most of a long list.',
+          focus: partOf(passage.after.memtable),
+          motionMs: 0,
+        },
+      ],
+    },
+  });
+}
+
+export function flushWrite(write: Write): Scene {
+  const flush = (passage: LsmPassage): StepDrafts => [
+    {
+      caption: 'The store writes the entries to the table in key order, and syncs the file.',
+      from: passage.find('memtable.freeze'),
+      until: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
+      focus: passage.after.tables.map((table) => partOf(table)),
+    },
+    {
+      caption: sentence`The store deletes the old log only after the table is durable, so ${word(write.key)} was on disk at every moment. But that disk belongs to a single server.`,
+      focus: copiesIn('table', passage.after),
+    },
+  ];
+  const stop: StoreStop = {
+    script: [...OTHERS, put(write)],
+    prompt:
+      'Memory is limited, and a long log makes recovery slow. So when the memtable fills up, a flush saves it as a sorted file, called a table or SSTable.',
+    presses: [{ label: 'Flush to a table', perform: (player) => player.act({ do: 'flush' }) }],
+    steps: { flush },
+  };
+  return storeScene(stop, 1);
+}

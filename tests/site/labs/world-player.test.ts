@@ -1,0 +1,133 @@
+// Tests the Raft lab's clock, by playing it frame by frame.
+
+import { beforeEach, expect, test, vi } from 'vitest';
+import { captionText } from '../../../src/kit/play/caption.ts';
+import { EVENTS_MAX, run } from '../../../src/kit/play/history.ts';
+import { decodeLink } from '../../../src/kit/play/link.ts';
+import { crash, request, restart } from '../../../src/kit/worlds/raft/moves.ts';
+import { fieldsOf } from '../../../src/labs/world/messages.ts';
+import { RaftPlayer } from '../../../src/labs/world/player.svelte.ts';
+import { clusterOfSize, SLOWDOWN } from '../../../src/labs/world/scenario.ts';
+
+const FRAME_MS = 100;
+const five = clusterOfSize(5);
+let nowMs = 0;
+let pending: ((nowMs: number) => void) | undefined;
+
+beforeEach(() => {
+  pending = undefined;
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.stubGlobal('requestAnimationFrame', (callback: typeof pending) => (pending = callback));
+  return () => vi.restoreAllMocks();
+});
+
+function frames(forMs: number, onframe = () => {}): void {
+  for (let ms = 0; pending && ms < forMs; ms += FRAME_MS) {
+    const frame = pending;
+    pending = undefined;
+    frame((nowMs += FRAME_MS));
+    onframe();
+  }
+}
+
+function expectLinkToReplay(player: RaftPlayer): void {
+  const opened = decodeLink(player.share(five.id), five);
+  expect(opened.ok && run(five, opened.shared.history).hash).toBe(player.hash);
+}
+
+test('Play runs for five minutes at one rate, and computes each event once', () => {
+  const create = vi.fn(five.create);
+  let projections = 0;
+  const project: typeof five.project = (state, entry) => {
+    projections++;
+    return five.project(state, entry);
+  };
+  const player = new RaftPlayer({ ...five, create, project });
+  const first = player.run;
+  const advances = new Set<number>();
+  let ticks = player.nowTicks;
+  player.play();
+  frames(300_000, () => {
+    advances.add(player.nowTicks - ticks);
+    ticks = player.nowTicks;
+  });
+  expect([...advances]).toEqual([(FRAME_MS * 1000) / SLOWDOWN]);
+  expect(player.playing).toBe(true);
+  expect(create).toHaveBeenCalledOnce();
+  expect(projections, 'a look back repeats a few').toBeLessThan(20 * player.length);
+  expect(first.hash, 'the earlier run is unchanged').toBe(run(five, first.history).hash);
+  expectLinkToReplay(player);
+});
+
+test('presses during Play keep the clock running, and are narrated on one branch', () => {
+  const player = new RaftPlayer(five);
+  const captions = new Set<string>();
+  player.play();
+  for (const action of [request(1, 'Ada', '1'), { do: 'basic', isOn: true } as const, crash(1)]) {
+    frames(3300);
+    player.act(action);
+    frames(25_000, () => captions.add(captionText(player.caption)));
+  }
+  expect([...captions].join('\n')).toMatch(/sends Ada = 1.*basic Raft.*A loses power.*term 2/s);
+  expect(player.isRunning).toBe(true);
+  expect(player.branches.list).toHaveLength(1);
+  expectLinkToReplay(player);
+});
+
+test('a press after a rewind keeps the run that was played as a branch', () => {
+  const player = new RaftPlayer(five);
+  player.play();
+  frames(20_000);
+  const { hash } = player;
+  player.seek(player.cursor - 50);
+  player.act(crash(2));
+  player.switchTo(0);
+  expect(player.hash).toBe(hash);
+});
+
+test('Next message delivers one message at a time, also past the end of the run', () => {
+  const player = new RaftPlayer(five);
+  for (let count = 0; count < 30; count++) {
+    const { cursor } = player;
+    player.nextMessage();
+    frames(2000);
+    const passed = player.entries.slice(cursor, player.cursor);
+    expect(passed.filter(({ event }) => event.type === 'net.deliver')).toHaveLength(1);
+    expect(captionText(player.caption)).toMatch(/^(Heartbeat|Append response) from . to .\./);
+  }
+});
+
+test('a message shows the fields that its event omits', () => {
+  const player = new RaftPlayer(five);
+  player.act(request(1, 'a', '1'));
+  player.seek(player.length);
+  const append = player.state.network.messages.findLast(({ name }) => name === 'append')!;
+  expect(Object.fromEntries(fieldsOf(player, append))).toMatchObject({
+    previousIndex: '1',
+    previousTerm: '1',
+    entries: '2',
+  });
+});
+
+test('the clock stops when every server is down, and continues after a restart', () => {
+  const player = new RaftPlayer(clusterOfSize(1));
+  player.play();
+  player.act(crash(1));
+  frames(5000);
+  expect(player.playing).toBe(false);
+  player.act(restart(1));
+  player.play();
+  frames(30_000);
+  expect(player.state.nodes[0]?.role).toBe('leader');
+});
+
+test('at the limit, the player says so and keeps the run', { tags: 'extended' }, () => {
+  const player = new RaftPlayer(five);
+  const startMs = nowMs;
+  player.play();
+  frames(Infinity);
+  expect(Math.round((nowMs - startMs) / 600_000) * 10, 'the minutes in the manual').toBe(40);
+  expect(player.cursor).toBe(EVENTS_MAX);
+  expect(player.ended).toMatch(/limit/);
+  expectLinkToReplay(player);
+});
