@@ -46,7 +46,7 @@ const PARTS = {
     directory: 'dist',
   },
   code: {
-    inputs: [...FIGURE_INPUTS, 'src/labs/challenges', 'content/recorded/vacuum'],
+    inputs: [...FIGURE_INPUTS, 'src/labs/challenges', 'src/labs/world', 'content/recorded/vacuum'],
     command: ['src/build/build-code.mjs'],
     directory: 'dist',
   },

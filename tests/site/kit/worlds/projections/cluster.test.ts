@@ -68,15 +68,14 @@ describe('the log of a server', () => {
     expect(log(before, 1).entries[0]?.persisted).toBe(false);
   });
 
-  test('a truncated entry remains as a ghost until another entry replaces it', () => {
+  test('a truncated entry is remembered after another entry has replaced it', () => {
     const cut = fold([
       [0, 1, append(1, [1, 1, 1])],
       [1, 1, { type: 'raft.truncate', lastIndex: 1, removed: 2 }],
     ]);
-    expect(log(cut, 1).ghosts.map(({ index }) => index)).toEqual([2, 3]);
     const replaced = fold([[2, 1, append(2, [2])]], cut);
-    expect(entryAt(log(replaced, 1), 2)).toMatchObject({ term: 2, replacedTerm: 1 });
-    expect(log(replaced, 1).ghosts.map(({ index }) => index)).toEqual([3]);
+    expect(entryAt(log(replaced, 1), 2)).toMatchObject({ term: 2 });
+    expect(replaced.nodes[0]?.discarded?.entries).toMatchObject([{ index: 2 }, { index: 3 }]);
   });
 
   test('a restart reveals the entries lost in the crash, and other servers supply the types of the rest', () => {
@@ -88,7 +87,6 @@ describe('the log of a server', () => {
     ]);
     expect(lastIndex(log(state, 2))).toBe(2);
     expect(log(state, 2).entries.map(({ kind }) => kind)).toEqual(['noop', 'command']);
-    expect(log(state, 2).ghosts).toMatchObject([{ index: 3, term: 1 }]);
   });
 
   test('a snapshot replaces the entries before it', () => {
