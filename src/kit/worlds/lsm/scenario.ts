@@ -23,15 +23,15 @@ export const storageLab: LsmScenario = defineScenario<LsmWorld, LsmAction, LsmSt
   id: 'storage',
   seed: 30, // gives the first memtable towers of several heights
   script: [
-    { do: 'put', key: 'owl', value: 'gray' },
-    { do: 'put', key: 'ant', value: 'black' },
-    { do: 'put', key: 'fox', value: 'rust' },
-    { do: 'put', key: 'pig', value: 'pink' },
+    { do: 'put', key: 'owl', value: 'barn' },
+    { do: 'put', key: 'ant', value: 'trail' },
+    { do: 'put', key: 'fox', value: 'lair' },
+    { do: 'put', key: 'pig', value: 'farm' },
     { do: 'compact' },
-    { do: 'put', key: 'yak', value: 'tan' },
-    { do: 'put', key: 'bee', value: 'gold' },
-    { do: 'put', key: 'jay', value: 'blue' },
-    { do: 'put', key: 'ram', value: 'white' },
+    { do: 'put', key: 'yak', value: 'zoo' },
+    { do: 'put', key: 'bee', value: 'hive' },
+    { do: 'put', key: 'jay', value: 'nest' },
+    { do: 'put', key: 'ram', value: 'field' },
   ],
   actions: {
     put: {
