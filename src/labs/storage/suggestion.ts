@@ -11,17 +11,21 @@ export interface Suggestion {
   readonly action: LsmAction;
   /** Defaults to the scenario's label. */
   readonly label?: string;
+  /** Set if the next step has no point without this one. */
+  readonly isRequired?: boolean;
 }
 
 function lessonOf(put: Put): Suggestion[] {
   const { key } = put;
-  const value = put.value === 'green' ? 'red' : 'green';
+  const value = put.value === 'beach' ? 'reef' : 'beach';
   return [
     { action: put },
     { action: { do: 'flush' } },
     { action: { do: 'put', key, value }, label: `Overwrite ${short(key)}` },
     { action: { do: 'delete', key } },
-    { action: { do: 'compact' } },
+    { action: { do: 'compact' }, isRequired: true },
+    { action: { do: 'cut' }, label: 'Cut the power and restart', isRequired: true },
+    { action: { do: 'compact' }, label: 'Compact again' },
     { action: put, label: `Put ${short(key)} again` },
     { action: { do: 'sync', isOn: false } },
     { action: { do: 'put', key, value }, label: 'Overwrite without a sync' },
@@ -46,7 +50,7 @@ export function suggest(actions: readonly LsmAction[], typed: Put): Suggestion |
   let next = 0;
   for (const action of own) {
     // A reader who has started the lesson may skip one of its steps.
-    const expected = lesson.slice(next, next === 0 ? 1 : next + 2);
+    const expected = lesson.slice(next, next + (next === 0 || lesson[next]?.isRequired ? 1 : 2));
     next += expected.findIndex((step) => isLike(step.action, action)) + 1;
   }
   return lesson[next];

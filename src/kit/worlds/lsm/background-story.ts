@@ -6,9 +6,9 @@ import { tablesText } from '../../events/store.ts';
 import { DURABLE, VOLATILE } from '../../play/concepts.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
-import { capitalize, listText, plural } from '../../ui/format.ts';
-import { allPlaces, copiesOf, type LsmState, partOf } from './state.ts';
-import { entriesText, word } from './words.ts';
+import { capitalize, grouped, listText, plural } from '../../ui/format.ts';
+import { allPlaces, copiesOf, type LsmState, overlapping, partOf } from './state.ts';
+import { entriesText } from './words.ts';
 import type { LsmAction, LsmEvent } from './world.ts';
 
 export type LsmPassage = Passage<LsmAction, LsmState, LsmEvent>;
@@ -98,16 +98,74 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
   return { caption, from, until: passage.end, code, focus: tablePart(table) };
 }
 
+/** Divides a compaction's inputs into those that it picked and those already in its output level. */
+function inputsOf(passage: LsmPassage): [picked: number[], below: number[]] {
+  const { inputs, outputLevel } = passage.find('compaction.begin')!.event;
+  const isBelow = (input: number) =>
+    passage.before.tables.some(({ number, level }) => number === input && level === outputLevel);
+  return [inputs.filter((input) => !isBelow(input)), inputs.filter(isBelow)];
+}
+
+function compactionText(passage: LsmPassage): string {
+  const { inputs, outputLevel, reason } = passage.find('compaction.begin')!.event;
+  const isRequested = reason === 'asked for';
+  const subject = isRequested ? 'A compaction' : `${capitalize(reason)}, so a compaction`;
+  if (passage.find('compaction.move'))
+    return `${subject} moves ${tablesText(inputs)} to level ${outputLevel}. Nothing there overlaps it, so it is not rewritten.`;
+  const [picked, below] = inputsOf(passage);
+  if (isRequested || below.length === 0)
+    return `${subject} ${inputs.length > 1 ? 'merges' : 'rewrites'} ${tablesText(inputs)} into level ${outputLevel}.`;
+  const end = passage.find('compaction.end');
+  const cost = end ? ` It writes ${grouped(end.event.bytesOut)} bytes.` : '';
+  return `${subject} merges ${outputLevel === 1 ? 'them' : tablesText(picked)} with the overlapping ${tablesText(below)} of level ${outputLevel}.${cost}`;
+}
+
 /** Returns one step for a whole compaction. */
 export function compactionSummary(passage: LsmPassage): StepDraft {
   const begun = passage.find('compaction.begin')!;
-  const moved = passage.find('compaction.move');
-  const { inputs, outputLevel, reason } = begun.event;
-  const subject = reason === 'asked for' ? 'A' : `${capitalize(reason)}, so a`;
-  const caption = moved
-    ? `${subject} compaction moves ${tablesText(inputs)} to level ${outputLevel}. Nothing there overlaps it, so it is not rewritten.`
-    : `${subject} compaction merges ${tablesText(inputs)} into level ${outputLevel}.`;
-  return { caption, until: passage.end, focus: inputs.map(tablePart), code: moved ?? begun };
+  const outputs = passage.find('compaction.end')?.event.outputs ?? [];
+  const focus = [...begun.event.inputs, ...outputs].map(tablePart);
+  const code = passage.find('compaction.move') ?? begun;
+  return { caption: compactionText(passage), until: passage.end, focus, code };
+}
+
+/** Explains the inputs that the policy chose (engine/lsm/compaction/leveled.ts). */
+function choiceText(passage: LsmPassage): string {
+  const { outputLevel, score } = passage.find('compaction.begin')!.event;
+  const [picked, below] = inputsOf(passage);
+  const overlap =
+    below.length > 0
+      ? `the fewest bytes of level ${outputLevel} for its size`
+      : `nothing in level ${outputLevel}`;
+  if (outputLevel > 1)
+    return `Level ${outputLevel - 1} is at ${score}% of its limit. The store picks table ${picked[0]}, because it overlaps ${overlap}.`;
+  return picked.length === 1
+    ? `Level 0 is full. Table ${picked[0]} is its oldest, and overlaps no table in level 0 or 1, so it can go down alone.`
+    : `Level 0 is full, and is compacted as a whole because its tables can overlap. Their range overlaps ${tablesText(below)} in level 1.`;
+}
+
+/** Returns a detail that shows the inputs of an automatic compaction before they change. */
+export function choiceDetail(passage: LsmPassage): StepDraft {
+  const at = passage.find('compaction.begin')!;
+  return {
+    caption: choiceText(passage),
+    at,
+    focus: at.event.inputs.map(tablePart),
+    isDetail: true,
+  };
+}
+
+/** Returns a detail for each flush that a full memtable causes. */
+export function flushDetails(passage: LsmPassage): StepDraft[] {
+  return passage.all('store.flush.end').map((end) => {
+    const at = passage.find('client.write', ({ index }) => index > end.index)?.index ?? passage.end;
+    const state = passage.stateAfter(end);
+    const table = state.tables.find(({ number }) => number === end.event.table);
+    const caption = table
+      ? `The memtable is full, so the store flushes ${entriesText(table.entries.length)} to table ${table.number}. Its key range overlaps ${tablesText(overlapping(state, table))}.`
+      : 'The full memtable holds only deleted keys that no table has, so its flush writes no table.';
+    return { caption, at, code: end, focus: table && partOf(table), isDetail: true };
+  });
 }
 
 export function compactionSteps(passage: LsmPassage): StepDrafts {
@@ -160,7 +218,6 @@ function mergeCode(passage: LsmPassage): string {
 }
 
 function compactionResult(passage: LsmPassage): StepDraft['caption'] {
-  const { after } = passage;
   const dropped = droppedBy(passage);
   if (dropped.length === 0) return 'The old tables are deleted. The merge kept all their entries.';
   const tombstones = dropped.filter(({ value }) => value === null);
@@ -168,13 +225,5 @@ function compactionResult(passage: LsmPassage): StepDraft['caption'] {
     plural(dropped.length - tombstones.length, 'old value'),
     plural(tombstones.length, 'tombstone'),
   ].filter((count) => !count.startsWith('0'));
-  const start = 'The old tables are deleted, and with them';
-  const gone = tombstones
-    .sort((a, b) => b.sequence - a.sequence)
-    .find(({ key }) => copiesOf(allPlaces(after), key).length === 0);
-  if (!gone) return `${start} ${listText(counts)}.`;
-  const rest = after.manifest.keys.includes(gone.key)
-    ? 'Select the manifest to see why it still names the key.'
-    : 'The key is gone from the disk.';
-  return sentence`${start} every version of ${word(gone.key)}. ${rest}`;
+  return `The old tables are deleted, and with them ${listText(counts)}.`;
 }

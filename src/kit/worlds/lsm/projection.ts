@@ -3,7 +3,14 @@
 // The engine's events lack two details, which are derived here. A table's entries are decoded from
 // the bytes of its file, and a table that a get passes without an event was ruled out by its range.
 
-import { type EventOf, MemoryFiles, parseFileName, type Recorded, text } from '../../engine.ts';
+import {
+  type EventOf,
+  MemoryFiles,
+  parseFileName,
+  type Recorded,
+  text,
+  utf8,
+} from '../../engine.ts';
 import { type Row, readRows } from '../store/tables.ts';
 import {
   compareKeys,
@@ -34,6 +41,9 @@ export const EMPTY_STORE: LsmState = {
   tables: [],
   manifest: { number: 0, firstLog: 0, keys: [], isSynced: true },
   fileBytes: {},
+  putBytes: 0,
+  writtenBytes: 0,
+  deletedKey: undefined,
   outputLevel: 0,
   lastSequence: 0,
   unflushed: [],
@@ -57,12 +67,19 @@ function changeRequest(state: LsmState, event: LsmEvent): Change {
         ...log,
         entries: log.entries.filter(({ record }) => record !== 'lost'),
       }));
-      return { ...NO_REQUEST, request, isSyncing, logs };
+      const deletedKey = request.do === 'delete' ? request.key : state.deletedKey;
+      return { ...NO_REQUEST, request, isSyncing, logs, deletedKey };
     }
     case 'client.write': {
       const [key, value] = event.operations[0]!;
       const write = { key, value, sequence: state.lastSequence + 1, isAcknowledged: false };
-      return { write, lastSequence: write.sequence, unflushed: [...state.unflushed, write] };
+      const putBytes = state.putBytes + utf8(key + (value ?? '')).length;
+      return {
+        write,
+        putBytes,
+        lastSequence: write.sequence,
+        unflushed: [...state.unflushed, write],
+      };
     }
     case 'store.write.acknowledge': {
       const write = { ...state.write!, isAcknowledged: true };
@@ -170,10 +187,11 @@ function list(
 function changeFile(state: LsmState, event: FileEvent): Change {
   if (event.type === 'file.read' || event.type === 'file.sync') return undefined;
   const { kind, number = 0 } = parseFileName(event.file) ?? {};
-  const fileBytes = resize(state.fileBytes, event);
-  if (kind === 'wal') return { fileBytes, logs: changeLogs(state, number, event) };
-  if (kind === 'table') return { fileBytes, tables: changeTables(state, number, event) };
-  return { fileBytes, manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
+  const writtenBytes = state.writtenBytes + (event.type === 'file.append' ? event.bytes.length : 0);
+  const sizes = { fileBytes: resize(state.fileBytes, event), writtenBytes };
+  if (kind === 'wal') return { ...sizes, logs: changeLogs(state, number, event) };
+  if (kind === 'table') return { ...sizes, tables: changeTables(state, number, event) };
+  return { ...sizes, manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
 }
 
 function resize(sizes: LsmState['fileBytes'], event: FileEvent): LsmState['fileBytes'] {

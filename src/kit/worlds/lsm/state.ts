@@ -49,6 +49,11 @@ export interface LsmState {
   };
   /** The size of each file, by name. */
   readonly fileBytes: Readonly<Record<string, number>>;
+  /** The total size of the client's keys and values, and of all appends to files. */
+  readonly putBytes: number;
+  readonly writtenBytes: number;
+  /** The key of the reader's latest delete. */
+  readonly deletedKey: string | undefined;
   /** The level to which the running flush or compaction writes. */
   readonly outputLevel: number;
   readonly lastSequence: number;
@@ -83,6 +88,20 @@ export function liveTables({ tables }: LsmState): TablePlace[] {
   return tables
     .filter(({ status }) => status === 'live')
     .sort((a, b) => a.level - b.level || b.number - a.number);
+}
+
+/** Returns the numbers of the other live tables whose key ranges overlap that of a table. */
+export function overlapping(state: LsmState, table: Place): number[] {
+  const precedes = (a: Place, b: Place) =>
+    compareKeys(a.entries.at(-1)!.key, b.entries[0]!.key) < 0;
+  return liveTables(state)
+    .filter((other) => other !== table && !precedes(other, table) && !precedes(table, other))
+    .map(({ number }) => number);
+}
+
+/** Returns the bytes written to files for each byte of the client's keys and values. */
+export function writeAmplification({ writtenBytes, putBytes }: LsmState): string {
+  return (writtenBytes / Math.max(putBytes, 1)).toFixed(1);
 }
 
 /** Returns the places that a read uses, newest first. */

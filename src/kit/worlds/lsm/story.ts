@@ -9,8 +9,10 @@ import { sentence } from '../../play/sentence.ts';
 import { STEPS_MAX, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { capitalize, grouped, plural } from '../../ui/format.ts';
 import {
+  choiceDetail,
   compactionSteps,
   compactionSummary,
+  flushDetails,
   flushSteps,
   flushSummary,
   freezeStep,
@@ -18,6 +20,7 @@ import {
   splitAtCompactions,
 } from './background-story.ts';
 import {
+  allPlaces,
   compareKeys,
   copiesOf,
   type LsmState,
@@ -26,8 +29,9 @@ import {
   partOf,
   readPlaces,
   type Verdict,
+  writeAmplification,
 } from './state.ts';
-import { entriesText, word, writesText } from './words.ts';
+import { entriesText, looksUnsorted, word, writesText } from './words.ts';
 import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
 
 const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
@@ -69,8 +73,9 @@ function stepsOf(passage: LsmPassage): StepDrafts {
     case 'many':
       return many(passage);
     case 'flush':
-    case 'compact':
       return maintenance(passage);
+    case 'compact':
+      return withErasure(passage, maintenance(passage));
     default:
       return write(passage);
   }
@@ -92,6 +97,28 @@ function maintenance(passage: LsmPassage): StepDrafts {
   return tables.length === 0
     ? say('There are no tables to compact. Put a key first.', 'nothing', 'disk')
     : [];
+}
+
+/** Returns what is left of the key that the reader deleted last. */
+function remainsOf(state: LsmState): 'entries' | 'manifest' | undefined {
+  const { deletedKey, manifest } = state;
+  if (!deletedKey) return undefined;
+  if (copiesOf(allPlaces(state), deletedKey).length > 0) return 'entries';
+  return manifest.keys.includes(deletedKey) ? 'manifest' : undefined;
+}
+
+/** Ends a requested compaction by saying whether it has erased the deleted key from the files. */
+function withErasure(passage: LsmPassage, steps: StepDrafts): StepDrafts {
+  const { before, after } = passage;
+  const remains = remainsOf(after);
+  if (!passage.find('compaction.end') || !remainsOf(before) || remains === 'entries') return steps;
+  const key = word(after.deletedKey!);
+  const deleted = remainsOf(before) === 'manifest' ? 'the old manifest' : 'the old files';
+  const caption = remains
+    ? sentence`No table has ${key} now, but the manifest still names it in an old key range. For a new manifest, cut the power and compact.`
+    : sentence`The store has deleted ${deleted}. No file contains the key ${key} any more.`;
+  const last = steps.at(-1) || undefined;
+  return steps.with(-1, { ...last, caption, until: undefined, focus: 'search' });
 }
 
 /** Returns one step for the flush and for each compaction, of which the last covers any excess. */
@@ -132,8 +159,12 @@ function write(passage: LsmPassage): StepDrafts {
       code: 'wal.sync',
       focus: record,
     };
+  const order =
+    entry.value !== null && looksUnsorted(memtable.entries, entry)
+      ? 'where capitals sort first'
+      : 'in key order';
   const insert = inserted && {
-    caption: sentence`The store inserts ${subject} into the skip list, in key order. Its tower of links gets a random height, here ${inserted.event.height}.`,
+    caption: sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${inserted.event.height}.`,
     from: inserted,
     at: inserted,
     code: 'tower',
@@ -259,9 +290,12 @@ function scan({ after, end }: LsmPassage, from: string): StepDrafts {
 
 function many(passage: LsmPassage): StepDrafts {
   const [writes, ...compactions] = splitAtCompactions(passage);
-  const [first] = compactions;
   const frozen = writes.find('memtable.freeze');
-  const compacted = first?.find('compaction.end') ?? first?.find('compaction.move');
+  const cycles = compactions.flatMap((cycle, nth) => {
+    const until = cycle.find('client.write')?.index ?? cycle.end;
+    const summary = { ...compactionSummary(cycle), until, isDetail: nth > 0 };
+    return [choiceDetail(cycle), summary, ...flushDetails(cycle)];
+  });
   const counts = [
     plural(passage.all('client.write').length, 'write'),
     plural(passage.all('store.flush.end').length, 'flush', 'flushes'),
@@ -269,15 +303,21 @@ function many(passage: LsmPassage): StepDrafts {
   ];
   return [
     {
-      caption: `The client sends ${MANY_WRITES} random writes. Whenever the memtable is full, the store flushes it to a new table in level 0.`,
-      until: writes.end,
-      code: frozen
-        ? { name: 'memtableFull', at: frozen }
-        : (writes.find('wal.append') ?? 'interrupted'),
+      caption: `The client sends ${MANY_WRITES} random writes.`,
+      until: frozen?.index ?? writes.end,
+      code: 'summary',
       focus: 'client',
     },
-    first && { ...compactionSummary(first), until: compacted ?? first.end },
-    compacted && {
+    ...flushDetails(writes),
+    frozen && {
+      caption:
+        'Whenever the memtable is full, the store flushes it to a new table in level 0. A narrow stripe is one entry.',
+      until: writes.end,
+      code: { name: 'memtableFull', at: frozen },
+      focus: 'client',
+    },
+    ...cycles,
+    compactions.some((cycle) => cycle.find('client.write')) && {
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
       until: passage.end,
       motionMs: 7000,
@@ -285,7 +325,7 @@ function many(passage: LsmPassage): StepDrafts {
       focus: 'client',
     },
     ...say(
-      `${counts[0]} caused ${counts[1]} and ${counts[2]}. A narrow stripe is one entry.`,
+      `${counts[0]} caused ${counts[1]} and ${counts[2]}, which “Back” revisits. So far, the store has written ${writeAmplification(passage.after)} bytes for each byte put.`,
       'summary',
       'disk',
     ),
@@ -293,7 +333,7 @@ function many(passage: LsmPassage): StepDrafts {
 }
 
 function recovery(passage: LsmPassage): StepDrafts {
-  const { tables, logs, manifest, memtable } = passage.after;
+  const { tables, logs, manifest, memtable, lost, deletedKey } = passage.after;
   const loaded = passage.find('manifest.load');
   const replayed = passage.all('memtable.insert');
   const ignored = tables.filter(({ status }) => status === 'obsolete');
@@ -330,9 +370,17 @@ function recovery(passage: LsmPassage): StepDrafts {
     opened && {
       caption: losses(passage.after, ignoring),
       from: opened,
-      code: passage.after.lost.length > 0 ? { name: 'writesLost', at: opened } : opened,
+      at: passage.end,
+      code: lost.length > 0 ? { name: 'writesLost', at: opened } : opened,
       focus: 'client',
     },
+    opened &&
+      lost.length === 0 &&
+      remainsOf(passage.after) === 'manifest' && {
+        caption: sentence`The manifest still names ${word(deletedKey!)}. The first flush or compaction after a restart writes a new manifest, so press “Compact”.`,
+        code: 'summary',
+        focus: 'search',
+      },
   ];
 }
 

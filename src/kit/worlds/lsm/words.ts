@@ -23,6 +23,11 @@ export function word(text: string, lengthMax?: number): CaptionPart {
   return code(short(text, lengthMax));
 }
 
+/** Reports whether a capital puts an entry before another that precedes it in the alphabet. */
+export function looksUnsorted(entries: readonly Row[], { key }: Row): boolean {
+  return entries.some((other) => key < other.key && other.key.toLowerCase() < key.toLowerCase());
+}
+
 export function entryText({ key, value }: Row): string {
   return value === null ? `tombstone for ${visible(key)}` : `${visible(key)} = ${visible(value)}`;
 }

@@ -29,6 +29,7 @@ export default function histories(): LsmAction[][] {
     [{ do: 'scan', key: 'bee' }, { do: 'scan', key: 'ram' }, RESTART],
     [FLUSH, FLUSH, { do: 'delete', key: 'zebu' }, FLUSH],
     [{ do: 'sync', isOn: false }, put('cat'), { do: 'cut' }, get('cat'), RESTART, COMPACT],
+    [put('Maria'), FLUSH, { do: 'delete', key: 'Maria' }, COMPACT, { do: 'cut' }, RESTART, COMPACT],
     [MANY, MANY, MANY, get('fox'), COMPACT],
     ...[put('cat'), FLUSH, COMPACT].flatMap(cutsIn),
   ];
