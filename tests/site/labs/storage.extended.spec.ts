@@ -42,12 +42,43 @@ test('a name is stored, found in a table, deleted, compacted away and lost', {
   await page.keyboard.press('Escape');
   await expect(lab.locator('[data-part="table-6"]')).toBeFocused();
   await act(lab, 'Compact');
-  await expect(lab.locator('.store')).not.toContainText('李雷');
+  await expect(lab.locator('[data-in]', { hasText: '李雷' })).toHaveCount(0);
   await lab.getByRole('switch').click();
   await act(lab, 'Put');
   await act(lab, 'Cut the power');
   await expect(captionOf(lab)).toContainText('lost 李雷 = red, acknowledged');
   expect(trouble).toEqual([]);
+});
+
+test('the suggested presses erase a name from every file', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const lab = await open(page);
+  const search = lab.getByRole('group', { name: 'Files that contain the key' });
+  const files = search.getByRole('button');
+  const details = lab.getByRole('region', { name: 'Details' });
+  await keyField(lab).fill('Maria');
+  await act(lab, 'Put', 'Flush', 'Delete');
+  await expect(files).toHaveText(['Manifest', 'Log 5', 'Table 6']);
+  await press(files.last(), hasTouch);
+  await expect(details).toContainText('4d 61 72 69 61');
+  await page.keyboard.press('Escape');
+  await expect(files.last()).toBeFocused();
+
+  await act(lab, 'Compact');
+  await expect(files).toHaveText(['Manifest']);
+  expect(await violations(page)).toEqual([]);
+  await files.press('Enter');
+  await expect(details.getByText('"Maria"').first()).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await act(lab, 'Cut the power and restart', 'Compact again');
+  await expect(search).toHaveText('No file contains the key Maria.');
+  await expect(captionOf(lab)).toContainText('No file contains the key Maria');
+
+  await keyField(lab).fill('hive');
+  await press(files, hasTouch);
+  await expect(details).toContainText('doesn’t store the key hive');
 });
 
 test('quick input is never dropped, markup stays text, and long text is refused', async ({

@@ -3,16 +3,34 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { nodesOf, stepsOf } from '../../../engine/lsm/memtable/picture.ts';
-import { labeled, searchLevels } from '../../../src/kit/draw/lsm/layout.ts';
+import { labeled, rangesOf, searchLevels, tableWidths } from '../../../src/kit/draw/lsm/layout.ts';
 import { entrySpans } from '../../../src/kit/draw/lsm/selection.ts';
-import { describeFile, Random, tableName, text, utf8, walName } from '../../../src/kit/engine.ts';
+import {
+  describeFile,
+  manifestName,
+  Random,
+  tableName,
+  text,
+  utf8,
+  walName,
+} from '../../../src/kit/engine.ts';
 import { rootBranch } from '../../../src/kit/play/branches.ts';
+import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { Player } from '../../../src/kit/play/player.svelte.ts';
 import { savedRun, saveRun } from '../../../src/kit/play/saved-run.ts';
 import { filesAt } from '../../../src/kit/worlds/lsm/files.ts';
+import { findKey } from '../../../src/kit/worlds/lsm/find-key.ts';
 import { storageLab, TEXT_LENGTH_MAX } from '../../../src/kit/worlds/lsm/scenario.ts';
-import { compareKeys, liveTables, partOf, readPlaces } from '../../../src/kit/worlds/lsm/state.ts';
+import {
+  compareKeys,
+  copiesOf,
+  liveTables,
+  overlapping,
+  partOf,
+  readPlaces,
+} from '../../../src/kit/worlds/lsm/state.ts';
 import { type LsmAction, LsmWorld } from '../../../src/kit/worlds/lsm/world.ts';
 import { bytesOf } from '../../../src/kit/worlds/projections/files.ts';
 import { expectedAfter } from '../../../src/kit/worlds/store/expected.ts';
@@ -21,6 +39,7 @@ import { suggest } from '../../../src/labs/storage/suggestion.ts';
 import { sentencesAfter } from '../chapters/sentences.ts';
 
 const put = (key: string, value = 'v') => ({ do: 'put', key, value }) as const;
+const remove = (key: string) => ({ do: 'delete', key }) as const;
 const FLUSH = { do: 'flush' } as const;
 const COMPACT = { do: 'compact' } as const;
 const MANY = { do: 'many' } as const;
@@ -58,6 +77,17 @@ type Played = ReturnType<typeof play>;
 
 const sentences = (...own: LsmAction[]) =>
   sentencesAfter(storageLab, (player) => player.actInstead([...storageLab.script, ...own]));
+
+/** Returns the kind of match and the marked text in each file that has the key's bytes. */
+function search(key: string, ...own: LsmAction[]): string[] {
+  const { entries } = play(own).result;
+  return filesAt(entries, entries.length).flatMap((file) => {
+    const match = findKey(file, key);
+    if (!match) return [];
+    const marked = bytesOf(file).subarray(match.offset, match.offset + match.size);
+    return `${file.name} ${match.kind} ${text(marked)}`;
+  });
+}
 
 function expectSameMemory({ state, store }: Played): void {
   const { memtable, frozen } = store!.parts().runs;
@@ -141,11 +171,28 @@ function expectTrueVerdicts({ state }: Played): void {
   }
 }
 
+/** The captions rely on the state and the search on the bytes, so the two must agree. */
+function expectTrueSearch({ state, result: { entries } }: Played): void {
+  const files = filesAt(entries, entries.length);
+  for (const key of KEYS.slice(1)) {
+    const found = files
+      .filter((file) => findKey(file, key)?.kind === 'key')
+      .map(({ name }) => name);
+    const copies = copiesOf([...state.logs, ...state.tables], key);
+    const numbers = found.filter((name) => !name.endsWith('.man')).map(Number.parseFloat);
+    expect(new Set(numbers)).toEqual(new Set(copies.map(({ place }) => place.number)));
+    expect(found.includes(manifestName(state.manifest.number))).toBe(
+      state.manifest.keys.includes(key),
+    );
+  }
+}
+
 function expectTrueDrawing(own: readonly LsmAction[], script?: LsmAction[]): void {
   const played = play(own, script);
   expect(played.result.error).toBeUndefined();
   expect(played.result.entries.filter(({ event }) => event.type === 'client.refused')).toEqual([]);
   checkSteps(storageLab, played.result);
+  expectTrueSearch(played);
   for (const check of [expectSameMemory, expectSameDisk, expectSameLosses, expectTrueVerdicts])
     check(played);
 }
@@ -215,6 +262,11 @@ describe('the narration', () => {
     expect(sentences(NO_SYNC, put('Ada'), ...crash()).at(-1)).toMatch(/lost Ada = v, acknowledged/);
   });
 
+  test('explains the position of a capital only if it looks unsorted', () => {
+    expect(sentences(put('Maria'))[2]).toContain('capitals sort first');
+    for (const key of ['maria', 'Ada']) expect(sentences(put(key))[2]).not.toContain('capitals');
+  });
+
   test('reports the limit of a run', { tags: 'extended' }, () => {
     expect(sentences(...Array(40).fill(MANY))).toEqual([expect.stringContaining('its limit')]);
   });
@@ -222,35 +274,121 @@ describe('the narration', () => {
 
 test('the suggested presses follow the reader’s key until a crash loses it', () => {
   const own: LsmAction[] = [];
-  while (own.length < 9)
-    own.push(suggest([...storageLab.script, ...own], put('Ada', 'secret'))!.action);
+  while (own.length < 13) {
+    const { action } = suggest([...storageLab.script, ...own], put('Ada', 'secret'))!;
+    own.push(...(action.do === 'cut' ? crash() : [action]));
+  }
   expect(own.map((action) => action.do).join(' ')).toBe(
-    'put flush put delete compact put sync put cut',
+    'put flush put delete compact cut restart compact put sync put cut restart',
   );
   const isOnDisk = (count: number) => {
     const { entries } = play(own.slice(0, count)).result;
     return filesAt(entries, entries.length).some((file) => text(bytesOf(file)).includes('secret'));
   };
   expect([isOnDisk(4), isOnDisk(5)]).toEqual([true, false]);
-  expect(play([...own, { do: 'restart' }]).state.lost).toMatchObject([
-    { key: 'Ada', isAcknowledged: true },
-  ]);
+  expect(play(own).state.lost).toMatchObject([{ key: 'Ada', isAcknowledged: true }]);
 });
 
-test('a compaction says whether the manifest still names a deleted key', () => {
-  const filesWithKey = (own: LsmAction[]) => {
-    const { entries } = play(own).result;
-    const files = filesAt(entries, entries.length);
-    return files.filter((file) => text(bytesOf(file)).includes('marta')).map(({ name }) => name);
-  };
-  const deleted: LsmAction[] = [put('marta'), FLUSH, { do: 'delete', key: 'marta' }];
-  expect(sentences(...deleted, COMPACT).at(-1)).toContain('still names the key');
-  expect(filesWithKey([...deleted, COMPACT])).toEqual(['000001.man']);
-  expect(filesWithKey([...deleted, COMPACT, ...crash(), COMPACT])).toEqual([]);
+describe('erasing a key', () => {
+  const compacted = [put('Maria'), FLUSH, remove('Maria'), COMPACT];
 
-  const between = [...deleted, put('a'), put('z'), COMPACT];
-  expect(sentences(...between).at(-1)).toContain('gone from the disk');
-  expect(filesWithKey(between)).toEqual([]);
+  test('the captions lead to a disk without the key', () => {
+    expect(search('Maria', ...compacted)).toEqual(['000001.man key Maria']);
+    expect(sentences(...compacted).at(-1)).toContain('cut the power and compact');
+    expect(sentences(...compacted, ...crash()).at(-1)).toContain('Compact');
+    const erased = [...compacted, ...crash(), COMPACT];
+    expect(sentences(...erased).at(-1)).toContain('No file contains the key Maria');
+    expect(search('Maria', ...erased)).toEqual([]);
+    expect(sentences(...erased, COMPACT).at(-1)).not.toContain('Maria');
+  });
+
+  test('an interrupted compaction claims no erasure too early', { tags: 'extended' }, () => {
+    const own = [...compacted, ...crash(), COMPACT];
+    const { first, end } = play(own).result.spans.at(-1)!;
+    for (let after = 1; after <= end - first; after++) {
+      const cut = { do: 'cut', after } as const;
+      const script = [...storageLab.script, ...own, cut];
+      const last = new Player({ ...storageLab, script }).stepsOf(script.length - 2).at(-1)!;
+      if (search('Maria', ...own, cut).length > 0)
+        expect(captionText(last.caption)).not.toContain('No file');
+    }
+  });
+
+  test('the suggested press does not skip the restart', () => {
+    const next = (...own: LsmAction[]) =>
+      suggest([...storageLab.script, ...compacted, ...own], put('Maria'))?.action.do;
+    expect([next(), next(COMPACT), next(...crash())]).toEqual(['cut', 'cut', 'compact']);
+  });
+
+  test('a key that never bounded a table needs no restart', () => {
+    const own = [put('marta'), FLUSH, remove('marta'), put('a'), put('z'), COMPACT];
+    expect(sentences(...own).at(-1)).toContain('No file contains the key marta');
+    expect(search('marta', ...own)).toEqual([]);
+  });
+
+  test('the search finds a key whose prefix a table omits', () => {
+    expect(search('maria', put('mare'), put('maria'), FLUSH)).toEqual(['000006.sst key ia']);
+    expect(search('mè', put('mà'), put('mè'), FLUSH)[0]).toContain('000006.sst key');
+  });
+
+  test('the search distinguishes the key from the same bytes in other data', () => {
+    expect(search('maria', put('mariana'), FLUSH)).toEqual(['000006.sst other maria']);
+    expect(search('maria', put('mare'), put('mariana'), FLUSH)).toEqual(['000006.sst other iana']);
+    expect(search('maria', put('name', 'maria'), FLUSH)).toEqual(['000006.sst other maria']);
+    expect(search('F')).toContain('000001.man other F');
+    expect(search('', put(''))).toEqual([]);
+  });
+});
+
+describe('“Write many”', () => {
+  test('has a step for each flush, and for the inputs of each compaction', () => {
+    const script = [...storageLab.script, MANY, MANY, MANY];
+    const player = new Player({ ...storageLab, script });
+    const steps = [3, 2, 1].flatMap((back) => player.stepsOf(script.length - back));
+    const captionAfter = (index: number) =>
+      captionText(steps.find(({ end }) => end > index)!.caption);
+    for (const { event, index } of player.entries.slice(player.run.spans.at(-3)!.first)) {
+      if (event.type === 'store.flush.begin')
+        expect(captionAfter(index)).toContain(`to table ${event.table}`);
+      if (event.type !== 'compaction.begin') continue;
+      expect(captionAfter(index)).toMatch(new RegExp(`^Level ${event.outputLevel - 1} .*overlaps`));
+      expect(steps.find(({ end }) => end === index + 1)?.focus).toEqual(
+        event.inputs.map((number) => `table-${number}`),
+      );
+    }
+  });
+
+  test('plays a summary that accounts for every input', () => {
+    const played = sentences(MANY);
+    expect(played).toHaveLength(5);
+    expect(played[2]).toContain(
+      'Level 0 has 3 tables, so a compaction merges them with the overlapping table 4 of level 1',
+    );
+    expect(played[4]).toMatch(/written [\d.]+ bytes for each byte put/);
+  });
+});
+
+test('the state counts the bytes that are put and written', () => {
+  const { state, disk } = play([put('李', 'ab'), remove('x')], []);
+  const diskBytes = disk.list().reduce((sum, name) => sum + disk.open(name).size, 0);
+  expect(state).toMatchObject({ putBytes: 6, writtenBytes: diskBytes });
+});
+
+test('tables of all levels are drawn on one scale', () => {
+  const entries = (length: number) => Array(length).fill({ key: '', value: '', sequence: 0 });
+  const levels = [[1], [15], [65, 35]].map((sizes) =>
+    sizes.map((size) => ({ kind: 'table' as const, number: 0, entries: entries(size) })),
+  );
+  expect(tableWidths(levels, 1000)).toEqual([[60], [150], [650, 350]]);
+});
+
+test('the bars of two tables overlap exactly if their key ranges do', () => {
+  const { state } = play([MANY, MANY, MANY, FLUSH, put('Ada'), FLUSH]);
+  const bars = rangesOf(liveTables(state));
+  for (const bar of bars) {
+    const others = bars.filter((one) => one !== bar && one.start < bar.end && bar.start < one.end);
+    expect(overlapping(state, bar.table)).toEqual(others.map(({ table }) => table.number));
+  }
 });
 
 test('a crowded table labels the followed key, and then its range', () => {

@@ -1,27 +1,29 @@
 <script lang="ts">
 // The details of a selection in the store's drawing: every version of the key, and the bytes of the
-// selected file with the entry marked.
+// selected file with the entry or the followed key marked.
 import { describeFile, manifestName, tableName, text, walName } from '../../engine.ts';
+import { tablesText } from '../../events/store.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
-import { capitalize } from '../../ui/format.ts';
 import SelectField from '../../ui/SelectField.svelte';
 import { filesAt } from '../../worlds/lsm/files.ts';
+import { findKey } from '../../worlds/lsm/find-key.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
-import { allPlaces, copiesOf, nameOf, partOf } from '../../worlds/lsm/state.ts';
-import { entryText } from '../../worlds/lsm/words.ts';
+import { allPlaces, copiesOf, nameOf, overlapping, partOf } from '../../worlds/lsm/state.ts';
+import { entryText, short } from '../../worlds/lsm/words.ts';
 import { bytesOf, conceptAt } from '../../worlds/projections/files.ts';
 import HexGrid from '../HexGrid.svelte';
 import { hexByte, tintOf } from '../hex-grid.ts';
 import Card from './Card.svelte';
-import { entrySpans, type Selection, versionsText } from './selection.ts';
+import { entrySpans, type Selection, titleOf, versionsText } from './selection.ts';
 
 interface Props {
   player: PlayerOf<LsmScenario>;
   selection: Selection;
+  followed: string | undefined;
   /** Called with undefined to close the details. */
   onselect: (selection: Selection | undefined) => void;
 }
-let { player, selection, onselect }: Props = $props();
+let { player, selection, followed = '', onselect }: Props = $props();
 
 const BASE = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 const CHAPTERS = {
@@ -42,15 +44,16 @@ const FILE_NAMES = { log: walName, table: tableName, manifest: manifestName, mem
 
 const { place, entry } = $derived(selection);
 const kind = $derived(place?.kind ?? 'manifest');
-const title = $derived(capitalize(place ? nameOf(place) : kind));
+const title = $derived(titleOf(selection));
 const copies = $derived(entry ? copiesOf(allPlaces(player.state), entry.key) : []);
 
 const files = $derived(filesAt(player.entries, player.cursor));
-const name = $derived(FILE_NAMES[kind]((place ?? player.state.manifest).number));
+const name = $derived(selection.file ?? FILE_NAMES[kind]((place ?? player.state.manifest).number));
 const file = $derived(files.find((one) => one.name === name));
 const bytes = $derived(file && bytesOf(file));
 const spans = $derived((bytes?.length && describeFile(name, bytes).children) || []);
 const marked = $derived(place && entry && entrySpans(spans)[place.entries.indexOf(entry)]);
+const match = $derived(file && !entry ? findKey(file, followed) : undefined);
 const fields = $derived(marked?.children ?? []);
 const sharesPrefix = $derived(fields.some(({ name, value }) => name === 'shared' && value !== 0));
 
@@ -99,12 +102,23 @@ function onkeydown(event: KeyboardEvent): void {
         </button>
       {/each}
     </div>
-    <p>{versionsText(copies, entry.key)}</p>
-  {:else if !place}
     <p>
-      The manifest is a log of edits to the list of tables. An edit includes each new table’s first
-      and last key, so a deleted key can remain here, without its value. The first edit after a
-      restart writes a new manifest: to remove such a key, cut the power and then compact.
+      {versionsText(copies, entry.key)}
+      {#if place?.kind === 'table' && player.state.tables.length > 1}
+        This table’s key range overlaps {tablesText(overlapping(player.state, place))}.
+      {/if}
+    </p>
+  {:else if match?.kind === 'other'}
+    <p>
+      This file doesn’t store the key <b dir="auto">{short(followed)}</b>. The marked bytes belong
+      to other data that contains the same text, such as a longer key, a value or a checksum.
+    </p>
+  {:else if name.endsWith('.man')}
+    <p>
+      {#if match}<b>The marked bytes are the key {short(followed)}.</b>{/if}
+      The manifest is a log of edits to the list of tables. An edit includes each new table’s first and
+      last key, so a deleted key can remain here, without its value. The first edit after a restart writes
+      a new manifest: to remove such a key, cut the power and then compact.
     </p>
   {/if}
   {#if marked && bytes}
@@ -142,9 +156,9 @@ function onkeydown(event: KeyboardEvent): void {
         {bytes}
         {spans}
         label={name}
-        rowsMax={entry ? 5 : 8}
-        current={marked}
-        selected={(fields.find((field) => field.kind === 'key') ?? marked)?.offset ?? 0}
+        rowsMax={entry || match ? 5 : 8}
+        current={marked ?? match}
+        selected={(fields.find((field) => field.kind === 'key') ?? marked ?? match)?.offset ?? 0}
         conceptAt={(offset) => (conceptAt(file, offset) === 'volatile' ? 'volatile' : undefined)}
       />
     {/key}

@@ -4,7 +4,7 @@
 import { tick, untrack } from 'svelte';
 import { tablesText } from '../../events/store.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
-import { capitalize, grouped } from '../../ui/format.ts';
+import { capitalize, cssPercent, grouped } from '../../ui/format.ts';
 import Lazy from '../../ui/Lazy.svelte';
 import { rovingStop } from '../../ui/roving-stop.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
@@ -16,27 +16,34 @@ import {
   type Place,
   partOf,
   type TablePlace,
+  writeAmplification,
 } from '../../worlds/lsm/state.ts';
-import { entriesText } from '../../worlds/lsm/words.ts';
+import { entriesText, looksUnsorted } from '../../worlds/lsm/words.ts';
 import Medium from '../Medium.svelte';
 import Card from './Card.svelte';
 import ClientRow from './ClientRow.svelte';
-import { labeled, tablesOf, widthsOf } from './layout.ts';
+import KeySearch from './KeySearch.svelte';
+import { labeled, rangesOf, tablesOf, tableWidths, widthsOf } from './layout.ts';
+import RangeBars from './RangeBars.svelte';
 import type { Selection } from './selection.ts';
 import Towers from './Towers.svelte';
 import { Travel } from './travel.ts';
 
 interface Props {
   player: PlayerOf<LsmScenario>;
-  /** The number of levels to draw even if they are empty. */
+  /** The number of levels to draw even if they are empty. With 1, only the places are drawn. */
   levels?: number;
-  /** A key that keeps its label in a crowded table. Selecting an entry sets it. */
+  /** The key to find in the files and to label in a crowded table. Selecting an entry sets it. */
   followed?: string;
 }
 let { player, levels = 3, followed = $bindable() }: Props = $props();
 
 /** The width of a row's label and of the frames around it. */
 const MARGIN_PX = 66;
+/** The share of the width that the key ranges take. */
+const RANGES_SHARE = 0.17;
+/** A narrower drawing omits the write amplification, and the key range of a lone table. */
+const WIDE_PX = 560;
 /** A narrower file is titled with its number alone. */
 const NAME_PX = 95;
 /** A narrower file has the second, shorter form of its note. */
@@ -70,6 +77,24 @@ const isSearched = $derived(
 );
 const diskBytes = $derived(Object.values(now.fileBytes).reduce((sum, size) => sum + size, 0));
 const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level + 1)));
+const isPlain = $derived(levels === 1);
+const hasRanges = $derived(!isPlain && (widthPx >= WIDE_PX || tables.length > 1));
+const rowPx = $derived(widthPx * (hasRanges ? 1 - RANGES_SHARE : 1) - MARGIN_PX);
+const rows = $derived(Array.from({ length: levelCount }, (_, level) => tablesOf(tables, level)));
+const rowWidths = $derived(
+  isPlain ? rows.map((row) => widthsOf(row, rowPx)) : tableWidths(rows, rowPx),
+);
+const bars = $derived(rangesOf(rows.flat().filter(({ status }) => status === 'live')));
+const cost = $derived(
+  !isPlain && widthPx >= WIDE_PX && now.putBytes > 0
+    ? ` · ${writeAmplification(now)} bytes written per byte put`
+    : '',
+);
+const order = $derived(
+  !isPlain && memtable.entries.some((entry) => looksUnsorted(memtable.entries, entry))
+    ? ', capitals first'
+    : '',
+);
 
 const travel = new Travel();
 $effect(() => {
@@ -86,14 +111,19 @@ $effect(() => {
   selection = undefined;
 });
 
-function select({ target, currentTarget }: MouseEvent, place?: Place): void {
+function open({ currentTarget }: MouseEvent, next: Selection): void {
   opener = currentTarget as HTMLElement;
-  const { sequence } = (target as Element).closest<HTMLElement>('[data-sequence]')?.dataset ?? {};
-  const pressed = place?.entries.find((entry) => String(entry.sequence) === sequence);
   player.pause();
+  selection = next;
+}
+
+function select(event: MouseEvent, place?: Place): void {
+  const target = event.target as Element;
+  const { sequence } = target.closest<HTMLElement>('[data-sequence]')?.dataset ?? {};
+  const pressed = place?.entries.find((entry) => String(entry.sequence) === sequence);
   followed = pressed?.key ?? followed;
   const own = place?.entries.find(({ key }) => key === followed);
-  selection = { place, entry: pressed ?? own ?? place?.entries[0] };
+  open(event, { place, entry: pressed ?? own ?? place?.entries[0] });
 }
 
 async function change(next: Selection | undefined): Promise<void> {
@@ -124,9 +154,8 @@ function noteOf(place: Place): readonly string[] {
   <Card {entry} kind={place.kind} part={partOf(place, entry)} {isStripe} {isHidden} />
 {/snippet}
 
-{#snippet files(name: string, places: readonly Place[])}
-  {@const widths = widthsOf(places, widthPx - MARGIN_PX)}
-  <div class="row" role="group" aria-label={name}>
+{#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
+  <div class="row" role="group" aria-label={name} data-level={level}>
     <span class="ui-small">{name}</span>
     {#each places as place, index (place.number)}
       {@const roomPx = widths[index] ?? 0}
@@ -161,10 +190,21 @@ function noteOf(place: Place): readonly string[] {
     {:else}
       <span class="empty"></span>
     {/each}
+    {#if hasRanges && level !== undefined}
+      <RangeBars {bars} {level} />
+    {:else if hasRanges}
+      <span class="axis" aria-hidden="true">Key ranges<br />a → z</span>
+    {/if}
   </div>
 {/snippet}
 
-<div class="store" bind:this={root} bind:clientWidth={widthPx}>
+<div
+  class="store"
+  class:full={!isPlain}
+  style:--ranges-width={cssPercent(RANGES_SHARE)}
+  bind:this={root}
+  bind:clientWidth={widthPx}
+>
   <div class="parts" inert={selection !== undefined} {@attach rovingStop}>
     <ClientRow {now} />
     <Medium kind="memory" isOff={now.phase === 'off'}>
@@ -181,7 +221,7 @@ function noteOf(place: Place): readonly string[] {
             <span class="name">
               <b>{capitalize(nameOf(place))}</b>&ensp;
               {#if place === frozen}frozen{:else if verdict}{NOTES[verdict][0]}{:else if !frozen}
-                {place.entries.length > 0 ? 'a skip list' : 'empty'}
+                {place.entries.length > 0 ? `a skip list${order}` : 'empty'}
               {/if}
             </span>
             <Towers
@@ -194,7 +234,7 @@ function noteOf(place: Place): readonly string[] {
         {/each}
       </div>
     </Medium>
-    <Medium kind="disk" note="{grouped(diskBytes)} bytes">
+    <Medium kind="disk" note="{grouped(diskBytes)} bytes{cost}">
       {#if manifest.number > 0}
         <button
           class="manifest ui-pressable ui-ellipsis"
@@ -210,17 +250,20 @@ function noteOf(place: Place): readonly string[] {
             : 'has an unsynced edit'}
         </button>
       {/if}
-      {@render files('Log', logs)}
-      {#each { length: levelCount }, level (level)}
-        {@render files(levelCount > 1 ? `Level ${level}` : 'Tables', tablesOf(tables, level))}
+      {@render files('Log', logs, widthsOf(logs, rowPx))}
+      {#each rows as row, level (level)}
+        {@render files(levelCount > 1 ? `Level ${level}` : 'Tables', row, rowWidths[level]!, level)}
       {/each}
+      {#if !isPlain}
+        <KeySearch {player} key={followed ?? ''} onopen={open} />
+      {/if}
     </Medium>
   </div>
   {#if selection}
     <div class="details">
       <Lazy
         load={() => import('./Details.svelte')}
-        props={{ player, selection, onselect: change }}
+        props={{ player, selection, followed, onselect: change }}
       />
     </div>
   {/if}
@@ -236,6 +279,28 @@ function noteOf(place: Place): readonly string[] {
   --floor: clamp(5px, var(--height) * 0.04 - 8px, 12px);
   --gutter: clamp(2px, var(--height) * 0.04 - 11px, 8px);
   position: relative;
+}
+
+/* The other parts leave room for the search. */
+.full {
+  --height: calc(var(--store-height, 25rem) * 0.85 + 2rem);
+}
+
+/* On a phone, that room comes from an empty level 2, or else from the values in the tables. */
+@media (width < 30rem) and (height < 46rem) {
+  .full [data-level='2']:has(.empty) {
+    --card-height: 0.2rem;
+  }
+
+  .full:has([data-level='2'] .file) [data-level] {
+    --card-height: 1.2rem;
+  }
+
+  .full:has([data-level='2'] .file) .table :global(.entry) {
+    align-content: start;
+    overflow: clip;
+    line-height: 1.1rem;
+  }
 }
 
 .parts {
@@ -305,6 +370,15 @@ function noteOf(place: Place): readonly string[] {
   flex: 0 0 2.5rem;
   align-self: center;
   white-space: nowrap;
+}
+
+.axis {
+  flex: 0 0 var(--ranges-width);
+  align-self: end;
+  font-size: var(--text-min);
+  line-height: 1.1;
+  text-align: center;
+  color: var(--ink-soft);
 }
 
 .empty {
@@ -377,7 +451,7 @@ function noteOf(place: Place): readonly string[] {
 }
 
 /* The newest log is a tape that is open on the right. */
-.log:last-child {
+.log:last-of-type {
   flex-grow: 1;
   max-width: none;
   border-inline-end: 0;

@@ -1,5 +1,5 @@
-// The decisions of the store's drawing that CSS cannot make: colors, the order of tables, the entries
-// that have room for a label, and the links that a search follows.
+// The decisions of the store's drawing that CSS cannot make: colors, the order and sizes of tables, the
+// entries that have room for a label, and the links that a search follows.
 
 import { utf8 } from '../../engine.ts';
 import { compareKeys, type Entry, type Place, type TablePlace } from '../../worlds/lsm/state.ts';
@@ -10,6 +10,8 @@ const STRIPE_PX = 5;
 const FRAME_PX = 10;
 /** A table's share of its level is its entries plus this, so that a small one remains visible. */
 const TABLE_SHARE = 0.12;
+/** The width that a table needs for its number and a short note. */
+const TABLE_PX_MIN = 60;
 
 /** Returns a hue that follows the alphabet, so that sorted entries form a spectrum. */
 export function hueOf(key: string): number {
@@ -38,6 +40,35 @@ export function widthsOf(places: readonly Place[], rowPx: number): number[] {
   return places.map(
     ({ entries }) => (rowPx * (base + entries.length)) / (count + base * places.length),
   );
+}
+
+/** Returns the widths of each level's tables, on the one scale at which the largest level fits. */
+export function tableWidths(levels: readonly (readonly Place[])[], rowPx: number): number[][] {
+  const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
+  const counts = levels.map((tables) => tables.map(({ entries }) => entries.length));
+  const entryPx = rowPx / Math.max(...counts.map(sum), 1);
+  return counts.map((level) => {
+    const widths = level.map((count) => Math.max(count * entryPx, TABLE_PX_MIN));
+    return widths.map((width) => width * Math.min(rowPx / sum(widths), 1));
+  });
+}
+
+/** A table's key range, as fractions of an axis. */
+export interface RangeBar {
+  readonly table: TablePlace;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Places the tables on an axis that gives each of their keys the same width. */
+export function rangesOf(tables: readonly TablePlace[]): RangeBar[] {
+  const all = tables.flatMap(({ entries }) => entries.map(({ key }) => key));
+  const keys = [...new Set(all)].sort(compareKeys);
+  return tables.map((table) => ({
+    table,
+    start: keys.indexOf(table.entries[0]!.key) / keys.length,
+    end: (keys.indexOf(table.entries.at(-1)!.key) + 1) / keys.length,
+  }));
 }
 
 /**

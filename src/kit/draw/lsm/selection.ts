@@ -1,14 +1,37 @@
 // A selection in the store's drawing, and the facts that its details show.
 
-import type { Span } from '../../engine.ts';
-import { listText } from '../../ui/format.ts';
-import { type Copy, type Entry, nameOf, type Place } from '../../worlds/lsm/state.ts';
+import { manifestName, parseFileName, type Span } from '../../engine.ts';
+import { capitalize, listText } from '../../ui/format.ts';
+import {
+  type Copy,
+  type Entry,
+  type LsmState,
+  nameOf,
+  type Place,
+} from '../../worlds/lsm/state.ts';
 import { short } from '../../worlds/lsm/words.ts';
 
-/** Without a place, the manifest is selected. An empty place has no entry. */
+/** Without a place or a file, the manifest is selected. An empty place has no entry. */
 export interface Selection {
   readonly place: Place | undefined;
   readonly entry: Entry | undefined;
+  /** The name of a file that is not drawn, such as a superblock or an old manifest. */
+  readonly file?: string | undefined;
+}
+
+/** Selects a file by name, and its first entry for a key if it has one. */
+export function selectFile(state: LsmState, name: string, key: string): Selection {
+  const { kind, number } = parseFileName(name) ?? {};
+  const places: readonly Place[] =
+    kind === 'wal' ? state.logs : kind === 'table' ? state.tables : [];
+  const place = places.find((one) => one.number === number);
+  const isDrawn = place !== undefined || name === manifestName(state.manifest.number);
+  const entry = place?.entries.find((one) => one.key === key && one.record !== 'lost');
+  return { place, entry, file: isDrawn ? undefined : name };
+}
+
+export function titleOf({ place, file }: Selection): string {
+  return place ? capitalize(nameOf(place)) : (file ?? 'Manifest');
 }
 
 /** Returns the entries among the fields of a log or a table, in order. */
