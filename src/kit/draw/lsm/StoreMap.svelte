@@ -31,7 +31,7 @@ import { Travel } from './travel.ts';
 
 interface Props {
   player: PlayerOf<LsmScenario>;
-  /** The number of levels to draw even if they are empty. With 1, only the places are drawn. */
+  /** The number of levels to draw even if they are empty. Below 2, only the places are drawn. */
   levels?: number;
   /** The key to find in the files and to label in a crowded table. Selecting an entry sets it. */
   followed?: string;
@@ -77,7 +77,7 @@ const isSearched = $derived(
 );
 const diskBytes = $derived(Object.values(now.fileBytes).reduce((sum, size) => sum + size, 0));
 const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level + 1)));
-const isPlain = $derived(levels === 1);
+const isPlain = $derived(levels <= 1);
 const hasRanges = $derived(!isPlain && (widthPx >= WIDE_PX || tables.length > 1));
 const rowPx = $derived(widthPx * (hasRanges ? 1 - RANGES_SHARE : 1) - MARGIN_PX);
 const rows = $derived(Array.from({ length: levelCount }, (_, level) => tablesOf(tables, level)));
