@@ -1,4 +1,4 @@
-// npx node bench/site/phone.mjs [--visits N | --figures | --tabs | --live] [page ...]   `npm run build` first
+// npx node bench/site/phone.mjs [--visits N | --figures | --tabs | --live | --tour] [page ...]   `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. A reader leaves the page untouched for five seconds from the
@@ -18,6 +18,9 @@
 // --live plays the live cluster in free play and in each incident, with the map on the screen. It
 // reports the same two numbers, as the median of three consecutive periods.
 //
+// --tour walks the tour, and taps each stop five seconds after asking for it. It reports the first tap
+// of each stop, and the time in which a direct link to that stop shows it.
+//
 // The times depend on this machine, so compare them only within one run.
 
 import { globSync, readFileSync } from 'node:fs';
@@ -28,6 +31,7 @@ import { chromium } from 'playwright';
 import { launchOptions } from '../../scripts/browsers.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
 import { base, outDir } from '../../src/site/address.mjs';
+import { anchorOf, stops } from '../../src/site/tour/stops.ts';
 
 const LIVE_PAGE = 'lab/database/';
 const PAGES = [
@@ -47,15 +51,18 @@ const READING_MS = 5000;
 const AIMING_MS = 500;
 const RESPONSE_MS_MAX = 60_000;
 const PLAYING_MS = 4000;
+const PLAYING_PERIODS = 3;
 const GLANCE_MS = 1500;
 const PLAY = '[data-control="play"]';
 
 /** Runs in the page. Resolves `globalThis.response` with the times of the visit. */
 function watch() {
-  const { promise, resolve } = Promise.withResolvers();
-  globalThis.response = promise;
   const tasks = [];
-  let [readyMs, tapMs] = [];
+  let [readyMs, tapMs, resolve] = [];
+  globalThis.expectTap = () => {
+    tapMs = undefined;
+    ({ promise: globalThis.response, resolve } = Promise.withResolvers());
+  };
   new PerformanceObserver((list) => tasks.push(...list.getEntries())).observe({ type: 'longtask' });
   addEventListener('astro:hydrate', () => (readyMs ??= performance.now()), true);
   addEventListener('pointerdown', (event) => (tapMs ??= event.timeStamp), true);
@@ -71,7 +78,10 @@ function watch() {
   };
   const awaitChange = ({ target }) => {
     if (target.closest('astro-island[ssr]')) return; // the page repeats this click after hydration
-    const observer = new MutationObserver(() => requestAnimationFrame(() => setTimeout(report)));
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      requestAnimationFrame(() => setTimeout(report));
+    });
     const changes = { subtree: true, childList: true, attributes: true, characterData: true };
     for (const part of target.closest('.figure').querySelectorAll('.figure-stage, .figure-caption'))
       observer.observe(part, changes);
@@ -108,19 +118,19 @@ async function openPhone(browser) {
   return { page, devtools: await context.newCDPSession(page) };
 }
 
-async function visit(browser, address) {
+async function openSlowPhone(browser) {
   const { page, devtools } = await openPhone(browser);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', { offline: false, ...LINE });
   await slow(devtools, SLOWER);
-  let [bytes, requests] = [0, 0];
-  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
-    bytes += encodedDataLength;
-    requests++;
-  });
   await page.addInitScript(watch);
+  return { page, devtools };
+}
+
+/** Calls `arrive`, and taps the suggested button after the reading time. */
+async function readAndTap(page, arrive) {
   const tapAtMs = performance.now() + READING_MS;
-  await page.goto(address, { waitUntil: 'commit' });
+  await arrive();
   await sleep(tapAtMs - AIMING_MS - performance.now());
   const { x, y } = await page.evaluate(aim);
   await sleep(Math.max(tapAtMs - performance.now(), 0));
@@ -129,13 +139,25 @@ async function visit(browser, address) {
     page.evaluate(() => globalThis.response),
     sleep(RESPONSE_MS_MAX, undefined, { ref: false }),
   ]);
+  if (!times) throw new Error(`The opening figure of ${page.url()} did not respond to the tap.`);
+  return times;
+}
+
+async function visit(browser, address) {
+  const { page, devtools } = await openSlowPhone(browser);
+  let [bytes, requests] = [0, 0];
+  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
+    bytes += encodedDataLength;
+    requests++;
+  });
+  const times = await readAndTap(page, () => page.goto(address, { waitUntil: 'commit' }));
   await page.context().close();
-  if (!times) throw new Error(`The opening figure of ${address} did not respond to the tap.`);
   return { ...times, kilobytes: bytes / 1000, requests };
 }
 
 /** Runs in the page. Scrolls to the opening figure's suggested button. @returns its center */
 function aim() {
+  globalThis.expectTap();
   const figure = document.querySelector('main .figure');
   const button = figure.querySelector('[data-primary]') ?? figure.querySelector('.action:enabled');
   button.scrollIntoView({ block: 'nearest', behavior: 'instant' });
@@ -152,6 +174,29 @@ async function sayVisits(browser, home, paths, count) {
     const of = (name) => median(visits.map((one) => one[name])).toFixed(0);
     console.log(
       `${path || 'home'}: first tap ${of('responseMs')} ms, paint ${of('paintMs')} ms, ready ${of('readyMs')} ms, ${of('kilobytes')} kB in ${of('requests')} requests, longest task ${of('taskMs')} ms`,
+    );
+  }
+}
+
+async function sayTour(browser, home, count) {
+  const open = (page, index) => page.goto(`${home}tour/#${anchorOf(index)}`, { waitUntil: 'commit' });
+  const taps = stops.map(() => []);
+  for (let i = 0; i < count; i++) {
+    const { page } = await openSlowPhone(browser);
+    for (const index of stops.keys()) {
+      taps[index].push((await readAndTap(page, () => open(page, index))).responseMs);
+      await page.locator('.tour [data-primary]').waitFor({ timeout: RESPONSE_MS_MAX });
+    }
+    await page.context().close();
+  }
+  for (const [index, { title }] of stops.entries()) {
+    const { page } = await openSlowPhone(browser);
+    await open(page, index);
+    await page.locator(`[data-stop="${index + 1}"] [data-state="ready"]`).waitFor();
+    const readyMs = await page.evaluate(() => performance.now());
+    await page.context().close();
+    console.log(
+      `${title}: first tap ${median(taps[index]).toFixed(0)} ms, ready from a link ${readyMs.toFixed(0)} ms`,
     );
   }
 }
@@ -253,7 +298,7 @@ async function sayLive(browser, home) {
   for (const id of await options.evaluateAll((all) => all.map(({ value }) => value))) {
     await openScenario(figure, id);
     const speeds = [];
-    for (let i = 0; i < VISITS; i++) speeds.push(await measure(figure, devtools, PLAYING_MS));
+    for (let i = 0; i < PLAYING_PERIODS; i++) speeds.push(await measure(figure, devtools, PLAYING_MS));
     const frames = median(speeds.map((speed) => speed.frames));
     console.log(`${id}: ${formatSpeed(frames, median(speeds.map((speed) => speed.frameMs)))}`);
     all.push(frames);
@@ -272,6 +317,7 @@ const { values, positionals } = parseArgs({
     figures: { type: 'boolean' },
     tabs: { type: 'boolean' },
     live: { type: 'boolean' },
+    tour: { type: 'boolean' },
     visits: { type: 'string', default: '3' },
   },
   allowPositionals: true,
@@ -281,6 +327,7 @@ const site = new SiteServer(outDir, base, { gzip: true });
 await site.start();
 const browser = await chromium.launch(await launchOptions());
 if (values.live) await sayLive(browser, site.home);
+else if (values.tour) await sayTour(browser, site.home, Number(values.visits));
 else if (values.figures || values.tabs)
   await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
 else await sayVisits(browser, site.home, named ?? PAGES, Number(values.visits));

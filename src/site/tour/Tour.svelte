@@ -1,8 +1,9 @@
 <script lang="ts">
 // The tour: one stop at a time, selected by the URL's fragment. A stop has one button, which makes
 // each of its presses and then leads to the next stop.
-import { onMount, tick } from 'svelte';
+import { onMount, tick, untrack } from 'svelte';
 import Card from '../../kit/draw/lsm/Card.svelte';
+import { scriptOf } from '../../kit/play/history.ts';
 import { whenIdle } from '../../kit/play/idle.ts';
 import { showLoadFailure } from '../../kit/play/load-failure.ts';
 import Figure from '../../kit/ui/Figure.svelte';
@@ -10,8 +11,8 @@ import Icon from '../../kit/ui/Icon.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
 import TextField from '../../kit/ui/TextField.svelte';
 import { DEFAULT_WRITE, TEXT_LENGTH_MAX } from './scene.ts';
-import { SCENES } from './scenes.ts';
-import { anchorOf, stops } from './stops.ts';
+import { preload, SCENES } from './scenes.ts';
+import { anchorOf, stopOf, stops } from './stops.ts';
 import { loseWrite } from './store-scenes.ts';
 
 const STORAGE_KEY = 'ferrisdb:tour';
@@ -37,6 +38,9 @@ const press = $derived(
 );
 const label = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
 
+// A linked stop downloads while the first one hydrates.
+if (!import.meta.env.SSR) preload(stopOf(location.hash));
+
 onMount(() => {
   if (key === DEFAULT_WRITE.key && value === DEFAULT_WRITE.value) restoreWrite();
   void followAddress();
@@ -51,6 +55,14 @@ $effect(() => {
   }
 });
 
+// The first press is computed while the reader reads.
+$effect(() => {
+  const history = scriptOf(player.scenario);
+  const added = presses[0]?.actionsOf(untrack(() => write)) ?? [];
+  for (const at of added.keys())
+    void player.prepare({ ...history, actions: [...history.actions, ...added.slice(0, at + 1)] });
+});
+
 function restoreWrite(): void {
   try {
     const saved: string[] = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
@@ -61,8 +73,7 @@ function restoreWrite(): void {
 }
 
 async function followAddress(): Promise<void> {
-  const anchor = location.hash.slice(1) || anchorOf(0);
-  const next = stops.findIndex((_, at) => anchorOf(at) === anchor);
+  const next = stopOf(location.hash);
   wanted = next;
   if (next < 0 || next === index) return;
   const sceneOf = await Promise.resolve(SCENES[next]?.()).catch(showLoadFailure);
@@ -80,12 +91,11 @@ function advance(event: SubmitEvent): void {
   }
   root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
   player.seek(pressCount > 0 ? player.length : player.posterCursor);
-  press.perform(player, write);
+  const actions = press.actionsOf(write);
+  for (const action of actions) player.act(action);
+  if (actions.length === 0) player.play();
   pressCount++;
-  // The next stop loads while the reader reads. If that fails, opening the stop reports it.
-  void whenIdle()
-    .then(SCENES[index + 1])
-    .catch(() => {});
+  void whenIdle().then(() => preload(index + 1));
 }
 </script>
 

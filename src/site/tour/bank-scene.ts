@@ -23,7 +23,7 @@ export function transferMoney(): Scene {
   return {
     player: new Player(scenario),
     presses: [
-      { label: scenario.label(INTERRUPT), kind: 'fault', perform: (player) => player.play() },
+      { label: scenario.label(INTERRUPT), kind: 'fault', actionsOf: () => [] },
     ],
     Drawing: CrashStage,
     props: { isReadOnly: true },

@@ -5,7 +5,6 @@ import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { entryParts } from '../../kit/draw/logs/layout.ts';
 import { FIRST_CLIENT } from '../../kit/engine.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
-import { scriptOf } from '../../kit/play/history.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
@@ -26,7 +25,7 @@ const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 /** The write follows the first leader's no-op. */
 const INDEX = 2;
 
-interface Move extends Omit<Press, 'perform'> {
+interface Move extends Omit<Press, 'actionsOf'> {
   readonly action: ClusterAction;
   steps(passage: ClusterPassage): StepDrafts;
 }
@@ -54,10 +53,8 @@ function clusterScene(
         { caption: prompt },
       ],
   });
-  const player = new Player(scenario);
-  void player.prepare({ ...scriptOf(scenario), actions: [...script, (moves[0] as Move).action] });
-  const presses = moves.map((move) => ({ ...move, perform: () => player.act(move.action) }));
-  return { player, presses, Drawing: LogMap };
+  const presses = moves.map((move) => ({ ...move, actionsOf: () => [move.action] }));
+  return { player: new Player(scenario), presses, Drawing: LogMap };
 }
 
 export function replicateWrite(write: Write): Scene {

@@ -4,6 +4,7 @@
 import type { Component } from 'svelte';
 import type { Caption } from '../../kit/play/caption.ts';
 import type { AnyPlayer } from '../../kit/play/player.svelte.ts';
+import type { AnyAction } from '../../kit/play/scenario.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
 
@@ -15,8 +16,8 @@ export interface Write {
 export interface Press {
   readonly label: string;
   readonly kind?: 'fault';
-  /** At the first stop, the reader can change the write until this call. */
-  perform(player: AnyPlayer, write: Write): void;
+  /** Returns the actions to apply. A press without any plays the rest of the script. */
+  actionsOf(write: Write): readonly AnyAction[];
 }
 
 export interface Scene {

@@ -16,3 +16,8 @@ export const SCENES: readonly (() => SceneOf | Promise<SceneOf>)[] = [
   async () => (await import('./cluster-scenes.ts')).outliveLeader,
   async () => (await import('./bank-scene.ts')).transferMoney,
 ];
+
+/** Starts to load a stop. If that fails, opening the stop reports it. */
+export function preload(index: number): void {
+  Promise.resolve(SCENES[index]?.()).catch(() => {});
+}

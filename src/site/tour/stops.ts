@@ -1,4 +1,4 @@
-// The stops of the tour, which follows the reader's write from one log to a cluster. Tour.svelte has
+// The stops of the tour, which follows the reader's write from one log to a cluster. scenes.ts has
 // the scene of each, and content/docs/tour.mdx has the recap.
 
 export interface Stop {
@@ -22,4 +22,9 @@ export const stops: readonly Stop[] = [
 /** Returns the anchor of a stop, counting from 0. The recap follows the last. */
 export function anchorOf(index: number): string {
   return index < stops.length ? `stop-${index + 1}` : 'recap';
+}
+
+/** Returns the index of the stop that a URL's fragment selects, or -1. */
+export function stopOf(fragment: string): number {
+  return fragment === '' ? 0 : stops.findIndex((_, at) => `#${anchorOf(at)}` === fragment);
 }

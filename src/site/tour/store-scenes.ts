@@ -3,7 +3,6 @@
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import type { CaptionSource } from '../../kit/play/caption.ts';
 import { DURABLE, LOST } from '../../kit/play/concepts.ts';
-import { cutAndRestart } from '../../kit/play/crash.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../kit/play/steps.ts';
@@ -33,12 +32,12 @@ const OTHERS = [
 
 export const putPress = (label: string): Press => ({
   label,
-  perform: (player, write) => player.act(put(write)),
+  actionsOf: (write) => [put(write)],
 });
 export const CUT: Press = {
   label: 'Cut the power',
   kind: 'fault',
-  perform: (player) => cutAndRestart(player, { do: 'restart' }),
+  actionsOf: () => [{ do: 'cut' }, { do: 'restart' }],
 };
 
 export function storeScene({ presses, steps, ...stop }: StoreStop, levels = 0): Scene {
@@ -167,7 +166,7 @@ export function sortWrite(write: Write): Scene {
     setupCount: OTHERS.length,
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'file.durable') + 1,
     prompt,
-    presses: [{ label: 'Insert it in key order', perform: (player) => player.play() }],
+    presses: [{ label: 'Insert it in key order', actionsOf: () => [] }],
     steps: {
       put: (passage) => [
         { caption: prompt, at: passage.all('file.durable').at(-1) },
@@ -205,7 +204,7 @@ export function flushWrite(write: Write): Scene {
     script: [...OTHERS, put(write)],
     prompt:
       'Memory is limited, and a long log makes recovery slow. So when the memtable fills up, a flush saves it as a sorted file, called a table or SSTable.',
-    presses: [{ label: 'Flush to a table', perform: (player) => player.act({ do: 'flush' }) }],
+    presses: [{ label: 'Flush to a table', actionsOf: () => [{ do: 'flush' }] }],
     steps: { flush },
   };
   return storeScene(stop, 1);

@@ -109,19 +109,7 @@ function logEventOf(entry: Entry, passage: ClusterPassage): KeyEvent | undefined
   switch (event.type) {
     case 'raft.role':
       if (event.role === 'leader') return undefined; // its no-op has the step
-      if (event.role === 'pre-candidate')
-        return step(
-          2,
-          `${letter} times out. Before it starts a new term, it asks whether the others would vote for it, which is a pre-vote.`,
-        );
-      if (event.reason !== 'majority') return keyEventOf(entry, passage);
-      return {
-        ...step(
-          3,
-          `A majority would vote for ${letter}, so it starts term ${event.term} and asks for their votes.`,
-        ),
-        topic: 'candidate',
-      };
+      return preVoteEvent(event, node) ?? keyEventOf(entry, passage);
     case 'raft.vote': {
       const { granted, reason: name } = event;
       if (granted) return undefined;
@@ -166,6 +154,19 @@ function logEventOf(entry: Entry, passage: ClusterPassage): KeyEvent | undefined
     default:
       return keyEventOf(entry, passage);
   }
+}
+
+function preVoteEvent(
+  { role, reason, term }: WorldEventOf<'raft.role'>,
+  node: number,
+): KeyEvent | undefined {
+  const [letter, focus] = [letterOf(node), partsOf([node])];
+  if (role === 'pre-candidate') {
+    const caption = `${letter} times out. Before it starts a new term, it asks whether the others would vote for it, which is a pre-vote.`;
+    return { topic: role, weight: 2, caption, focus };
+  }
+  const caption = `A majority would vote for ${letter}, so it starts term ${term} and asks for their votes.`;
+  return reason === 'majority' ? { topic: role, weight: 3, caption, focus } : undefined;
 }
 
 function refusalText(
