@@ -179,7 +179,8 @@ async function sayVisits(browser, home, paths, count) {
 }
 
 async function sayTour(browser, home, count) {
-  const open = (page, index) => page.goto(`${home}tour/#${anchorOf(index)}`, { waitUntil: 'commit' });
+  const open = (page, index) =>
+    page.goto(`${home}tour/#${anchorOf(index)}`, { waitUntil: 'commit' });
   const taps = stops.map(() => []);
   for (let i = 0; i < count; i++) {
     const { page } = await openSlowPhone(browser);
@@ -298,7 +299,8 @@ async function sayLive(browser, home) {
   for (const id of await options.evaluateAll((all) => all.map(({ value }) => value))) {
     await openScenario(figure, id);
     const speeds = [];
-    for (let i = 0; i < PLAYING_PERIODS; i++) speeds.push(await measure(figure, devtools, PLAYING_MS));
+    for (let i = 0; i < PLAYING_PERIODS; i++)
+      speeds.push(await measure(figure, devtools, PLAYING_MS));
     const frames = median(speeds.map((speed) => speed.frames));
     console.log(`${id}: ${formatSpeed(frames, median(speeds.map((speed) => speed.frameMs)))}`);
     all.push(frames);

@@ -57,7 +57,7 @@ export function client(options: ClientOptions): (environment: NodeEnvironment) =
 interface PendingCall {
   readonly request: number;
   readonly call: ClientCall;
-  readonly giveUpAtTicks: number;
+  giveUpAtTicks: number;
   attempts: number;
   /** The time of the next attempt. */
   sendAtTicks: number;
@@ -113,7 +113,7 @@ class Client implements RunningProgram {
   #submit(nowTicks: number, call: ClientCall): void {
     if (call.via !== undefined) {
       this.#queue.length = 0;
-      if (this.#current !== undefined) this.#return(nowTicks, 'unknown', null);
+      if (this.#current !== undefined) this.#current.giveUpAtTicks = nowTicks;
     }
     this.#queue.push(call);
   }
@@ -168,20 +168,18 @@ class Client implements RunningProgram {
   #onMessage(nowTicks: number, from: NodeId, bytes: Uint8Array): void {
     const message = decodeMessage(bytes, from, this.#environment.id);
     if (message?.type !== 'reply' || message.request !== this.#current?.request) return;
-    if (message.outcome === 'refused') this.#redirect(nowTicks, from, message);
+    const { outcome, value } = message;
+    if (outcome === 'refused' && this.#current.call.via === undefined)
+      this.#redirect(nowTicks, from, message);
     else {
       this.#serverIndex = Math.max(0, this.#options.servers.indexOf(from));
-      this.#return(nowTicks, message.outcome, message.value);
+      this.#return(nowTicks, outcome === 'refused' ? 'failed' : outcome, value);
     }
   }
 
   /** Retries at the suggested leader immediately, or at the next server after a backoff. */
   #redirect(nowTicks: number, from: NodeId, { leader }: Reply): void {
     const current = this.#current as PendingCall;
-    if (current.call.via !== undefined) {
-      this.#return(nowTicks, 'failed', null);
-      return;
-    }
     if (leader !== 0 && leader !== from) {
       this.#leader = leader;
       current.sendAtTicks = nowTicks;

@@ -35,7 +35,7 @@ function outcomeText({ outcome, value, result }: OperationView): string {
     {#each rows as one (`${one.client}:${one.request}`)}
       <tr data-outcome={one.outcome}>
         <td class="ui-mono">{letterOf(one.client)}</td>
-        <td class="ui-mono">{operationText(one)}</td>
+        <td class="ui-mono ui-break">{operationText(one)}</td>
         <td class="ui-mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
         <td>{outcomeText(one)}</td>
         <td class="ui-mono">

@@ -43,7 +43,8 @@ function act(action: LsmAction): void {
   else player.act(action);
 }
 
-function follow(): void {
+function follow({ detail }: MouseEvent): void {
+  if (detail > 1 && player.playing) return; // a double click would also make the next press
   if (!suggested) {
     form.querySelector('input')?.focus();
     form.querySelector('input')?.select();

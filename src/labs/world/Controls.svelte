@@ -37,7 +37,8 @@ const act: RaftPlayer['act'] = (action) => {
   player.act(action);
 };
 
-function follow(): void {
+function follow({ detail }: MouseEvent): void {
+  if (detail > 1 && player.playing) return; // a double click would also make the next press
   if (!suggested && player.isRunning) player.hold();
   else if (!suggested) player.play();
   else if (suggested.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
@@ -58,7 +59,7 @@ function onsubmit(event: SubmitEvent): void {
 }
 </script>
 
-{#snippet button(label: string, area: string, onclick: () => void)}
+{#snippet button(label: string, area: string, onclick: (event: MouseEvent) => void)}
   <button
     class="action"
     type="button"

@@ -96,6 +96,16 @@ function onclick({ target }: MouseEvent): void {
 <!-- svelte-ignore a11y_no_static_element_interactions (closes the menu, and hears its shortcuts) -->
 <div bind:this={root} {onkeydown} {onclick}>
   <LogMap {player} {selected} onselect={select}>
+    {#if !player.playing && !player.isMoving && !player.ended && !isOpen}
+      <button
+        class="stopped ui-pressable"
+        type="button"
+        tabindex="-1"
+        onclick={() => player.play()}
+      >
+        Time stopped<b>▶ Resume</b>
+      </button>
+    {/if}
     {#if isOpen && (node || message)}
       {#key selected}
         <div
@@ -135,6 +145,19 @@ function onclick({ target }: MouseEvent): void {
 </div>
 
 <style>
+.stopped {
+  position: absolute;
+  inset: 1rem auto auto 0;
+  z-index: 2;
+  display: grid;
+  padding-block: 2px var(--space-1);
+  text-align: start;
+}
+
+.stopped b {
+  color: var(--accent);
+}
+
 .menu {
   position: absolute;
   z-index: 5;

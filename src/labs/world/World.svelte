@@ -148,6 +148,10 @@ onMount(openLink);
   --map-height: min(100svh - 18rem, 24rem);
 }
 
+.simulator :global([data-code='beside'] .figure-question) {
+  display: none;
+}
+
 .simulator :global(.scene:is(.crowded, .tall)) {
   --scene-height: initial;
   --scene-height-wide: initial;

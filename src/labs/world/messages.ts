@@ -78,7 +78,9 @@ function valueText(name: string, value: unknown): string {
   if (name === 'leader') return value ? letterOf(value as number) : 'unknown';
   if (value instanceof Uint8Array)
     return name === 'value' ? short(text(value)) : `${value.length} bytes`;
-  if (name === 'entries')
-    return (value as { index: number }[]).map(({ index }) => index).join(', ') || 'none';
+  if (name === 'entries') {
+    const [first, ...more] = value as { index: number }[];
+    return first ? `${more.length + 1}, from index ${first.index}` : 'none';
+  }
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }

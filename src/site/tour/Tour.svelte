@@ -83,6 +83,11 @@ async function followAddress(): Promise<void> {
   root.querySelector('h2')?.focus({ preventScroll: true });
 }
 
+/** The second click would make the next press. */
+function ignoreDoubleClick(event: MouseEvent): void {
+  if (event.detail > 1 && player.playing) event.preventDefault();
+}
+
 function advance(event: SubmitEvent): void {
   event.preventDefault();
   if (!press) {
@@ -134,6 +139,7 @@ function advance(event: SubmitEvent): void {
             <button
               class="action"
               data-label={label}
+              onclick={ignoreDoubleClick}
               data-kind={press?.kind}
               data-primary={player.playing ? undefined : ''}
             >

@@ -14,7 +14,7 @@ const scenario: typeof crashTransfer = {
   id: 'tour',
   script: [INTERRUPT],
   prompt:
-    'A bank transfer is a transaction: its two writes must survive together or not at all. Here, three coordinators run Raft, and S1 to S4 store the balances.',
+    'A bank transfer is a transaction: its two writes must survive together or not at all. Three Raft servers, the coordinators, keep the log, and S1 to S4 store the balances.',
 };
 
 await prepare(scenario);
@@ -22,9 +22,7 @@ await prepare(scenario);
 export function transferMoney(): Scene {
   return {
     player: new Player(scenario),
-    presses: [
-      { label: scenario.label(INTERRUPT), kind: 'fault', actionsOf: () => [] },
-    ],
+    presses: [{ label: scenario.label(INTERRUPT), kind: 'fault', actionsOf: () => [] }],
     Drawing: CrashStage,
     props: { isReadOnly: true },
   };

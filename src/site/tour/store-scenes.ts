@@ -69,7 +69,7 @@ function copiesIn(kind: Place['kind'], state: LsmState): string[] {
 
 export function appendStep(passage: LsmPassage): StepDraft {
   return {
-    caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The dashed record is still only in the operating system’s cache.`,
+    caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is dashed because it is not on the disk yet, only in the operating system’s cache.`,
     from: passage.find('client.write'),
     until: passage.find('wal.append'),
     motionMs: 500,
@@ -113,7 +113,7 @@ export function loseWrite(): Scene {
 
 export function syncWrite(write: Write): Scene {
   return storeScene({
-    script: OTHERS,
+    script: [...OTHERS, { do: 'sync', isOn: true }],
     prompt: sentence`A sync (fsync) makes the operating system write a file’s bytes to the disk, and waits until they are there. Send ${writeText(write)} again, this time with a sync.`,
     presses: [putPress('Put it with a sync')],
     steps: {

@@ -362,7 +362,7 @@ describe('“Write many”', () => {
     const played = sentences(MANY);
     expect(played).toHaveLength(5);
     expect(played[2]).toContain(
-      'Level 0 has 3 tables, so a compaction merges them with the overlapping table 4 of level 1',
+      'Level 0 reached 3 tables, so a compaction merges them with the overlapping table 4 of level 1',
     );
     expect(played[4]).toMatch(/written [\d.]+ bytes for each byte put/);
   });

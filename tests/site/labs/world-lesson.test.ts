@@ -75,7 +75,7 @@ describe('a request to one server', () => {
 });
 
 test.each([
-  [false, 'no: leader is alive', 1],
+  [false, 'no: just heard a leader', 1],
   [true, 'no: E’s log is behind', 2],
 ])('with basic Raft %s, a restarted server with an old log hears “%s”', (isOn, note, term) => {
   const behind = [crash(5), request(1, 'a', '1'), restart(5)];
@@ -136,3 +136,17 @@ for (const [seed, options] of oneIn(100, seeds(sampleSize(6, 60))))
       }
     }
   });
+
+test('a timeout waits for a server that is still restarting', () => {
+  const restarting = { ...restart(5), events: 1 };
+  const state = after({ do: 'basic', isOn: true }, crash(5), restarting, {
+    do: 'timeout',
+    node: 5,
+  });
+  expect(state.nodes[4]?.term).toBe(2);
+});
+
+test('a server shows its last applied write while another key is on its way', () => {
+  const state = after(request(1, 'a', '1'), { ...request(1, 'b', '2'), forTicks: 1000 });
+  expect(appliedOn(state, state.nodes[0]!)).toMatchObject({ key: 'a', value: '1' });
+});

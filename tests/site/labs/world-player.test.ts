@@ -105,7 +105,7 @@ test('a message shows the fields that its event omits', () => {
   expect(Object.fromEntries(fieldsOf(player, append))).toMatchObject({
     previousIndex: '1',
     previousTerm: '1',
-    entries: '2',
+    entries: '1, from index 2',
   });
 });
 

@@ -62,6 +62,7 @@ describe('a swarm run', () => {
         .filter(({ timeTicks }) => timeTicks < plan.healTicks)
         .map(({ event, timeTicks }) => `${timeTicks} ${event.type}`);
       expect(shown).toEqual(error ? told.slice(0, shown.length) : told);
+      expect(entries.some(({ event }) => 'name' in event && event.name === 'append')).toBe(true);
       expect(shown.length).toBeGreaterThan(1000);
     },
   );

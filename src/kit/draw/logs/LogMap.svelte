@@ -28,7 +28,7 @@ import {
 } from './layout.ts';
 import ServerLog from './ServerLog.svelte';
 import Traffic from './Traffic.svelte';
-import { HEAD_ROWS } from './traffic.ts';
+import { clientLink, HEAD_ROWS } from './traffic.ts';
 
 interface Props {
   player: {
@@ -54,6 +54,7 @@ const { state: now, nowTicks, isStill } = $derived(player);
 const { nodes } = $derived(now);
 const timerTicks = $derived(nowTicks - (nowTicks % TIMER_STEP_TICKS));
 const operation = $derived(now.operations.at(-1));
+const readKey = $derived(operation?.call === 'get' ? operation.key : undefined);
 const selectedNode = $derived(selected?.kind === 'node' ? nodeOf(now, selected.id) : undefined);
 const peers = $derived(selectedNode?.peers ?? []);
 const columns = $derived(columnsOf(now));
@@ -98,12 +99,13 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
       <p class="client" data-part={now.clients.map((id) => `node-${id}`).join(' ')}>
         <b>Client {operation && now.clients.length > 1 ? letterOf(operation.client) : ''}</b>
         {#if operation}
-          {@const { call, key, outcome, attempts } = operation}
+          {@const { call, key, outcome } = operation}
+          {@const link = clientLink(now)}
           {call}
           {@render cardOrText(
             call === 'put' ? contentsOfRequest(operation) : key && short(key, 10),
           )}
-          {#if attempts.length > 0}via {letterOf(attempts.at(-1)?.to ?? 0)}{/if}
+          {#if link}via {letterOf(link[1])}{/if}
           <b class:ui-good={outcome === 'ok'} class:ui-bad={outcome !== 'ok' && outcome !== 'open'}>
             {@render cardOrText(responseTo(operation))}
           </b>
@@ -167,15 +169,15 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             {#if progress}
               <b class="progress">● match {progress.matchIndex}<br />▲ next {progress.nextIndex}</b>
             {:else if peers.length === 0 && node.machine !== 'down'}
-              {@render cardOrText(appliedOn(now, node, operation?.key ?? ''))}
+              {@render cardOrText(appliedOn(now, node, readKey))}
             {/if}
           </div>
         {/each}
       </div>
     {/if}
     <div>
-      {#each cutOffRows(now) as { first, last } (first)}
-        <p class="cut-off" style:--first={first} style:--rows={last - first + 1}><b>cut off</b></p>
+      {#each cutOffRows(now) as { first, last, label } (first)}
+        <p class="cut-off" style:--first={first} style:--rows={last - first + 1}><b>{label}</b></p>
       {/each}
     </div>
     <Traffic
@@ -378,7 +380,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   position: absolute;
   inset: calc((var(--head-rows) + var(--first)) * var(--row) - 1px) -2px auto -2px;
   height: calc(var(--rows) * var(--row) + 2px);
-  padding: 2px 4px;
+  padding: 2px calc(100% - var(--network-width)) 0 4px;
   border: 2px dashed var(--c-corrupt);
   border-radius: 6px;
   color: var(--c-corrupt);

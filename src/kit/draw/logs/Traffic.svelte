@@ -74,6 +74,7 @@ const isCut = ([a, b]: Link): boolean =>
   z-index: 3;
   width: var(--network-width);
   container-type: size;
+  pointer-events: none;
 }
 
 path {
@@ -98,8 +99,8 @@ path {
   will-change: transform;
 }
 
-span.message {
-  pointer-events: none;
+button.message {
+  pointer-events: auto;
 }
 
 /* A larger target for a finger. */

@@ -8,7 +8,7 @@ import { entryAt, type LogEntry, lastIndex } from '../../worlds/projections/clus
 import type { NodeView, Verdict } from '../../worlds/projections/cluster-node.ts';
 import type { Row } from '../../worlds/store/tables.ts';
 import { ms } from '../../worlds/time.ts';
-import { letterOf } from '../nodes.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { groupsOf } from '../raft-layout.ts';
 
 /** The contents of an entry: a write, or else a word such as `no-op`. */
@@ -23,7 +23,7 @@ export interface Stretch {
 
 const COLUMNS_MAX = 24;
 /** A verdict outlasts its round of messages, so that a whole ballot is visible at once. */
-const VERDICT_TICKS = ms(60);
+const VERDICT_TICKS = ms(75);
 const DISCARDED_TICKS = ms(300);
 /** Neighboring terms differ widely, and none has the green of a committed entry. */
 const TERM_HUES = [120, 265, 60, 335];
@@ -71,11 +71,14 @@ export function mainEntry(entries: readonly LogEntry[]): LogEntry | undefined {
   return entries.findLast(({ kind }) => kind === 'command') ?? entries.at(-1);
 }
 
-/** Returns the write that a server has applied last to a key, or its applied index if unknown. */
-export function appliedOn({ commands }: ClusterState, { log }: NodeView, key: string): Contents {
+/** Returns the write that a server has applied last, to any key by default, or else its index. */
+export function appliedOn({ commands }: ClusterState, { log }: NodeView, key?: string): Contents {
   const latest = commands
     .filter((one) => one.isApplied && !one.duplicate && one.index <= log.appliedIndex)
-    .findLast(({ call, operation }) => call !== 'get' && (operation?.key ?? key) === key);
+    .findLast(
+      ({ call, operation }) =>
+        call !== 'get' && (key === undefined || (operation?.key ?? key) === key),
+    );
   if (!latest && commands.length < COMMANDS_MAX) return 'none';
   const contents = latest?.operation && contentsOfRequest(latest.operation);
   return typeof contents === 'object' ? contents : `to ${log.appliedIndex}`;
@@ -117,7 +120,7 @@ export function noteOf(
     'old term': `no: ${candidate}’s term is old`,
     'voted already': 'no: vote taken',
     'log is behind': `no: ${candidate}’s log is behind`,
-    'heard from leader': 'no: leader is alive',
+    'heard from leader': 'no: just heard a leader',
   };
   return { text: texts[verdict.reason], isRefusal: !verdict.granted };
 }
@@ -128,10 +131,17 @@ export function sidesOf({ nodes, network }: ClusterState): number[][] {
   return groupsOf(ids, network.severed).sort((a, b) => b.length - a.length);
 }
 
-/** Returns the stretches of rows whose running servers are cut off from the largest side. */
-export function cutOffRows(state: ClusterState): Stretch[] {
+/** Returns the stretches of rows that are cut off from the largest side. */
+export function cutOffRows(state: ClusterState): { first: number; last: number; label: string }[] {
   const sides = sidesOf(state);
-  return stretchesOf(state.nodes.map(({ id }) => sides.findIndex((side) => side.includes(id))))
+  const ids = state.nodes.map(({ id }) => id);
+  if (ids.length > 1 && sides.length === ids.length)
+    return [{ first: 0, last: ids.length - 1, label: 'all links cut' }];
+  return stretchesOf(ids.map((id) => sides.findIndex((side) => side.includes(id))))
     .filter(({ value }) => value > 0)
-    .filter(({ first, last }) => last > first || state.nodes[first]?.machine !== 'down');
+    .map(({ value, first, last }) => {
+      const others = sides[value]?.filter((id) => !ids.slice(first, last + 1).includes(id)) ?? [];
+      const label = others.length > 0 ? `cut off with ${lettersText(others)}` : 'cut off';
+      return { first, last, label };
+    });
 }

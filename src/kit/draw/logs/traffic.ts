@@ -68,6 +68,8 @@ export function parcelsOf(state: ClusterState): Parcel[] {
     const isBlocked = endedAtTicks === sentAtTicks && message.reason !== 'dropped by hand';
     const lostAtTicks = isBlocked ? (sentAtTicks + arrivesAtTicks) / 2 : endedAtTicks;
     if (fate === 'delivered' || state.nowTicks > lostAtTicks + CROSS_TICKS) return [];
+    // A staged story cuts the client's links only to steer its request.
+    if (isBlocked && message.request) return [];
     const isRefusal = isReply && /^term \d+, no|^\d+: refused/.test(note);
     return { message, isRefusal, lostAtTicks, ...cargoOf(state, message, isRefusal) };
   });
@@ -91,11 +93,18 @@ function cargoOf(
   return { contents: entry ? contentsOf(state, entry) : 'entry', moreCount: last - first };
 }
 
+/** Returns the link of the latest request, unless its client is searching for the leader. */
+export function clientLink({ operations, network }: ClusterState): Link | undefined {
+  const { client = 0, attempts = [] } = operations.at(-1) ?? {};
+  const [first, second] = attempts;
+  const isCut = network.severed.some(([from, to]) => from === client && to === first?.to);
+  return first && !second && !isCut ? [client, first.to] : undefined;
+}
+
 /** Returns the links that are drawn: the client's, each leader's, and any other that is in use. */
 export function linksOf(state: ClusterState, parcels: readonly Parcel[]): Link[] {
-  const { client = 0, attempts = [] } = state.operations.at(-1) ?? {};
   const pairs = [
-    ...attempts.slice(-1).map(({ to }) => [client, to]),
+    ...[clientLink(state)].filter((link) => link !== undefined),
     ...leadersOf(state).flatMap(({ id, peers }) => peers.map(({ peer }) => [id, peer])),
     ...parcels.map(({ message }) => [message.from, message.to]),
   ];

@@ -109,7 +109,9 @@ function inputsOf(passage: LsmPassage): [picked: number[], below: number[]] {
 function compactionText(passage: LsmPassage): string {
   const { inputs, outputLevel, reason } = passage.find('compaction.begin')!.event;
   const isRequested = reason === 'asked for';
-  const subject = isRequested ? 'A compaction' : `${capitalize(reason)}, so a compaction`;
+  // The sentence stays on display after the compaction has emptied the level.
+  const cause = capitalize(reason).replace(' has ', ' reached ').replace(' is ', ' went ');
+  const subject = isRequested ? 'A compaction' : `${cause}, so a compaction`;
   if (passage.find('compaction.move'))
     return `${subject} moves ${tablesText(inputs)} to level ${outputLevel}. Nothing there overlaps it, so it is not rewritten.`;
   const [picked, below] = inputsOf(passage);

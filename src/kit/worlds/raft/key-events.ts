@@ -143,7 +143,7 @@ function roleEvent(
       3,
       `${letter} was chosen by the leader as its successor, so ${letter} asks for votes in term ${event.term} at once.`,
     );
-  if (previous?.term === event.term && previous.candidates.length > 0)
+  if (previous?.term === event.term && !previous.leader && previous.candidates.length > 0)
     return step(
       'rival',
       2,

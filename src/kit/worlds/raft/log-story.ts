@@ -53,6 +53,7 @@ export function narrateLogMap(passage: ClusterPassage): StepDrafts {
 function isIncidental({ event, node }: Entry, { action, after }: ClusterPassage): boolean {
   if (event.type === 'raft.vote')
     return action.do !== 'timeout' && event.reason !== 'log is behind';
+  if (event.type === 'net.links') return event.severed.length === 0;
   if (event.type === 'raft.reject') return action.do === 'timeout';
   if (event.type !== 'raft.role') return event.type === 'client.return';
   const followed = action.do === 'timeout' ? action.node : workingLeader(after)?.id;
@@ -179,7 +180,10 @@ function refusalText(
   if (reason === 'old term') return `${start}, because term ${term} is already over.`;
   if (reason === 'voted already')
     return `${start}, because it supports another server in term ${term}.`;
-  if (reason === 'heard from leader') return `${start}, because it knows of a live leader.`;
+  if (reason === 'heard from leader')
+    return nodeOf(state, voter)?.role === 'leader'
+      ? `${start}, because it is the leader itself.`
+      : `${start}, because it heard from a leader less than an election timeout ago.`;
   const { log } = nodeOf(state, voter) as NodeView;
   const asked = state.network.messages.findLast(
     ({ from, to, name, fate }) =>
@@ -238,9 +242,13 @@ function defeatText(passage: ClusterPassage, id: number): string | undefined {
   const refusals = passage
     .all('raft.vote')
     .filter(({ event }) => event.candidate === id && !event.granted);
-  const refusing = (reason: string): number[] =>
+  const refusing = (reason?: string): number[] =>
     [
-      ...new Set(refusals.filter(({ event }) => event.reason === reason).map(({ node }) => node)),
+      ...new Set(
+        refusals
+          .filter(({ event }) => event.reason === (reason ?? event.reason))
+          .map(({ node }) => node),
+      ),
     ].sort();
   if (refusing('heard from leader').length > 0)
     return `The pre-vote rejects ${letter}, because the others have just heard from a leader. In basic Raft, ${letter} would have started an election.`;
@@ -249,7 +257,7 @@ function defeatText(passage: ClusterPassage, id: number): string | undefined {
   const term = refusals[0]?.event.term;
   if (term === undefined) return undefined;
   const isOld = refusals.every(({ node }) => isBehind(candidate, nodeOf(before, node) as NodeView));
-  return `${letter} loses, because the others have already used term ${term}.${isOld ? ' In a later term, they would still refuse a log that is behind theirs.' : ''}`;
+  return `${letter} loses, because it is too late for the term ${term} vote of ${lettersText(refusing())}.${isOld ? ' In a later term, its old log would defeat it.' : ''}`;
 }
 
 function repairOf(passage: ClusterPassage): StepDraft | undefined {

@@ -147,6 +147,7 @@ export class ClusterWorld implements ClusterControls {
 
   /** Expires a server's election timer, and runs its pre-vote and its election. */
   timeOut(node: number): void {
+    this.run(BALLOT_TICKS, () => this.#hasStarted(node));
     this.act({ do: 'clock', node, jumpTicks: TIMEOUT_JUMP_TICKS });
     this.run(BALLOT_TICKS, () => this.roleOf(node) === 'candidate');
     if (this.roleOf(node) === 'candidate') this.run(BALLOT_TICKS);
@@ -213,8 +214,13 @@ export class ClusterWorld implements ClusterControls {
     return this.servers.includes(node) && this.simulator.node(node).state === 'up';
   }
 
+  /** A server that is up has no timer until it has loaded its log. */
+  #hasStarted(node: number): boolean {
+    return !this.#isUp(node) || this.#raftOf(node) !== undefined;
+  }
+
   #hasEnded({ do: verb, until }: ClusterAction): boolean {
-    if (until === 'started') return this.servers.every((id) => !this.#isUp(id) || this.#raftOf(id));
+    if (until === 'started') return this.servers.every((id) => this.#hasStarted(id));
     const awaitsResponse = (verb === 'put' || verb === 'get') && this.#callsPending > 0;
     return until === 'settled' && !awaitsResponse && this.isSettled;
   }
