@@ -209,7 +209,10 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
         first < cursor && from < end ? this.stepsOf(action) : [],
       )
       .filter(({ action, at }) => at || !idleTicksOf(run.history.actions[action]))
-      .findLast(({ end, describesMotion }) => from < end && (end <= cursor || describesMotion));
+      .findLast(({ end, describesMotion }, nth, steps) => {
+        const start = describesMotion ? (steps[nth - 1]?.end ?? 0) : end;
+        return from < end && start <= cursor;
+      });
     this.#remarkOn(step);
   }
 

@@ -131,3 +131,16 @@ test('at the limit, the player says so and keeps the run', { tags: 'extended' },
   expect(player.ended).toMatch(/limit/);
   expectLinkToReplay(player);
 });
+
+test('a narrated put shows its request and its copies in flight, each under its sentence', () => {
+  const player = new RaftPlayer(five);
+  const seen: string[] = [];
+  player.act(request(1, 'a', '1'));
+  frames(Infinity, () => {
+    const flying = player.state.network.messages.filter(({ fate }) => fate === 'flying');
+    const { name } = flying.find((one) => /^(request|append)$/.test(one.name)) ?? {};
+    seen.push(`${name}: ${captionText(player.caption)}`);
+  });
+  for (const start of ['request: The client sends', 'append: A appends'])
+    expect(seen.filter((one) => one.startsWith(start)).length * FRAME_MS).toBeGreaterThan(1500);
+});

@@ -59,5 +59,5 @@ const { scenario, question, moves } = $derived(STORIES[story]);
   stageHeight="20.5rem"
   actions={(player) => storyButtons(player, moves)}
 >
-  {#snippet stage(player)}<LogMap {player} />{/snippet}
+  {#snippet stage(player)}<LogMap {player} hasApplied={false} />{/snippet}
 </Figure>

@@ -37,6 +37,8 @@ interface Props {
     readonly isStill: boolean;
     readonly isMoving: boolean;
   };
+  /** Set to false if only the logs matter, which leaves them more room. */
+  hasApplied?: boolean;
   /** A selected leader shows its next and match index for each follower. */
   selected?: Selection | undefined;
   /** If set, every server and message is a button. */
@@ -44,7 +46,7 @@ interface Props {
   /** Absolutely positioned content above the drawing. */
   children?: Snippet;
 }
-let { player, selected, onselect, children }: Props = $props();
+let { player, hasApplied = true, selected, onselect, children }: Props = $props();
 
 /** All timers advance together in steps of about a pixel, so most frames redraw none. */
 const TIMER_STEP_TICKS = 2000;
@@ -157,7 +159,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
         {/each}
       </div>
     </div>
-    {#if now.clients.length > 0 || peers.length > 0}
+    {#if hasApplied && now.clients.length > 0}
       <div class="applied">
         <p class="heading">
           {selectedNode && peers.length > 0 ? `${letterOf(selectedNode.id)}’s view` : 'Applied'}

@@ -38,14 +38,16 @@ export function narrateLogMap(passage: ClusterPassage): StepDrafts {
       return key ? [[entry, key] as const] : [];
     }),
   );
-  const played = stepsAfter(cause?.step, passage, (entry) => {
-    return isIncidental(entry, passage) ? undefined : keys.get(entry);
+  const played = stepsAfter(cause?.step, passage, (entry) =>
+    isIncidental(entry, passage) ? undefined : keys.get(entry),
+  );
+  const steps = [...keys].map(([at, key], nth, all): StepDraft => {
+    const step = { ...key, at, isDetail: !played.some((one) => one.at === at) };
+    // The copies of the reader's write travel under the sentence that sends them.
+    return at === cause?.step.until
+      ? { ...step, until: all[nth + 1]?.[0].index ?? passage.end }
+      : step;
   });
-  const steps = [...keys].map(([at, key]) => ({
-    ...key,
-    at,
-    isDetail: !played.some((step) => step.at === at),
-  }));
   return [cause?.step, ...steps, resultOf(passage)];
 }
 
@@ -60,7 +62,7 @@ function isIncidental({ event, node }: Entry, { action, after }: ClusterPassage)
   return event.role.endsWith('candidate') && (followed ?? node) !== node;
 }
 
-/** Returns the step for the immediate effect of the action, and the position at which it ends. */
+/** Returns the step for the immediate effect of the action, and where the key events start. */
 function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | undefined {
   const { action, entries } = passage;
   const at = action.do !== 'timeout' && entries.find(({ event }) => isCause(action, event));
@@ -76,9 +78,10 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
     return { step, end: at.index + 1 };
   }
   const arrival = passage.find('net.deliver', ({ event }) => event.message === sent.message);
-  const end = arrival?.index ?? at.index + 1;
+  const end = (arrival ?? at).index + 1;
+  const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
-  return { step: { caption, until: end, code: at }, end };
+  return { step: { caption, until: appended ?? end, code: at }, end };
 }
 
 function requestText({ call, key, value }: Request): Caption {
