@@ -156,7 +156,10 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     await page
       .locator('.predict-choices')
       .first()
-      .evaluate((choices) => scrollBy(0, choices.getBoundingClientRect().bottom - 50));
+      .evaluate((choices) => {
+        const { top, bottom } = choices.getBoundingClientRect();
+        scrollBy(0, (top + bottom) / 2 - 50); // half of the choices are behind the header
+      });
     await expect(later.locator('[data-beside]')).toBeInViewport({ ratio: 1 });
   });
 
