@@ -39,10 +39,12 @@ const act: RaftPlayer['act'] = (action) => {
 
 function follow({ detail }: MouseEvent): void {
   if (detail > 1 && player.playing) return; // a double click would also make the next press
-  if (!suggested && player.isRunning) player.hold();
-  else if (!suggested) player.play();
-  else if (suggested.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
-  else act(suggested.action);
+  // The lesson stops the clock, or a cut-off leader could step down before the next press.
+  const { isRunning } = player;
+  if (isRunning) player.hold();
+  if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
+  else if (suggested) act(suggested.action);
+  else if (!isRunning) player.play();
 }
 
 function send(newValue?: string): void {

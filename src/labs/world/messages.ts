@@ -1,4 +1,4 @@
-// What the lab says about a single message: its fields, and the effect of its arrival.
+// Describes a single message: its fields, and the effect of its arrival.
 
 import { isClient, letterOf } from '../../kit/draw/nodes.ts';
 import { peekMessage, type Recorded, text, type WorldEvent } from '../../kit/engine.ts';

@@ -156,3 +156,16 @@ test('a message is inspected and dropped with the keyboard', async ({ page }) =>
   await expect(captionOf(figure)).toHaveText(/dropped on purpose/);
   await expect(figure.locator('.cross')).toHaveCount(1);
 });
+
+test('the suggested button stops the clock, so that its lesson waits for the reader', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'world-5');
+  const isRunning = () => figure.evaluate((root) => Reflect.get(root, 'ferrisFigure').isRunning);
+  await figure.getByRole('button', { name: 'Resume' }).click();
+  expect(await isRunning()).toBe(true);
+  await figure.locator('[data-primary]').click();
+  expect(await isRunning()).toBe(false);
+  await expect(captionOf(figure)).toHaveText(/sends crab/);
+});

@@ -49,7 +49,8 @@ for (const { path, name } of builtPages()) {
         await isTheSameForwardAndBack(figure, id);
         await drawsEveryMoment(figure, trouble);
         await isLedByKeys(figure, path === 'lab/sql/' ? SQL_LAB_TABS_MAX : TABS_MAX);
-        links.push(await linkOf(figure, id));
+        // A stop of the tour has a URL instead of a Share button.
+        if (path !== 'tour/') links.push(await linkOf(figure, id));
       });
     }
     if (links.length > 0) await test.step('opens links elsewhere', () => openAll(browser, links));

@@ -73,7 +73,7 @@ export function restart(node: number): ClusterAction {
   return { do: 'restart', node, forTicks: ms(50), until: 'started' };
 }
 
-/** Moves a server to the side of a partition that has `peer`, or else to a side of its own. */
+/** Moves a server to the side of a partition that has `peer`, or else to a new side. */
 export function moveServer(state: ClusterState, node: number, peer?: number): ClusterAction {
   const sides = sidesOf(state).map((side) => side.filter((id) => id !== node));
   const groups = (
