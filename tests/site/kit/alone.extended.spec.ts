@@ -33,7 +33,9 @@ async function embedCodeOf(figure: Locator): Promise<string> {
 
 /** Opens a page on another origin that contains the code. */
 async function openBlog(page: Page, code: string): Promise<void> {
-  const body = `<div style="height: 500px"></div>${code}<div style="height: 2000px"></div>`;
+  // Otherwise the browser would request an icon after the server has closed.
+  const icon = '<link rel="icon" href="data:,">';
+  const body = `${icon}<div style="height: 500px"></div>${code}<div style="height: 2000px"></div>`;
   const blog = createServer((_, response) => {
     response.writeHead(200, { 'content-type': 'text/html', connection: 'close' }).end(body);
   });
