@@ -8,14 +8,12 @@
 // exports those `edits`. It shares no classes with the unmodified engine. The default export of
 // `virtual:mutant-count` is the number of mutants.
 
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build } from 'rolldown';
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
 import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
+import { bundleEdited } from '../kit/edited.ts';
 import { checks } from './target.mjs';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
+const PACKAGES = /^[\w@-]+(\/|$)/;
 /** The entry module for each import prefix. */
 const ENTRIES = {
   'virtual:engine-without': 'engine/sim/swarm-world.ts',
@@ -34,7 +32,7 @@ export function engineWithout() {
       async handler(id) {
         if (id.endsWith('mutant-count')) return `export default ${MUTANTS.length};`;
         const [prefix, name] = id.slice(1).split('/');
-        const { code } = await bundle(ENTRIES[prefix], name);
+        const code = await bundle(ENTRIES[prefix], name);
         return { code, map: { mappings: '' } };
       },
     },
@@ -44,31 +42,13 @@ export function engineWithout() {
 /**
  * @param {string} entry
  * @param {string} name of a mutant, with hyphens for its spaces
- * @returns {Promise<import('rolldown').OutputChunk>}
+ * @returns {Promise<string>}
  */
 async function bundle(entry, name) {
   const mutant = [...MUTANTS, ...STORAGE_MUTANTS].find(
     (one) => one.name.replaceAll(' ', '-') === name,
   );
   if (!mutant) throw new Error(`mutant "${name}" not found in mutants/engine`);
-  const { output } = await build({
-    checks,
-    input: join(root, entry),
-    tsconfig: false,
-    write: false,
-    external: /^[\w@-]+(\/|$)/, // packages
-    treeshake: { moduleSideEffects: false },
-    output: {
-      comments: { jsdoc: false },
-      footer: `export const edits = ${JSON.stringify(mutant.edits)};`,
-    },
-    plugins: mutant.edits.map(({ file, find, replace }) => ({
-      name: 'edit',
-      transform: {
-        filter: { id: new RegExp(`/${file}$`) },
-        handler: (text) => text.replace(find, () => replace),
-      },
-    })),
-  });
-  return output[0];
+  const code = await bundleEdited(entry, mutant.edits, { checks, external: PACKAGES });
+  return `${code}\nexport const edits = ${JSON.stringify(mutant.edits)};`;
 }

@@ -22,6 +22,7 @@ export function recordedLong<T>(name: string, compute: () => T): T {
 /**
  * Returns the recorded result of `compute`, or calls it if the result has not been recorded yet.
  * Call this at the top level of a module, so that the test finds it. The result must be JSON data.
+ * If `compute` is asynchronous, use `await`, because a recorded result is not a promise.
  */
 export function recorded<T>(name: string, compute: () => T): T {
   const path = `content/recorded/${name}.json`;

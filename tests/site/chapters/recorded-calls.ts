@@ -19,8 +19,8 @@ for (const path of paths('src/*/*/**/*.ts')) {
   await import(/* @vite-ignore */ `/${path}`);
 }
 
-export function expectCurrent(file: string): void {
-  const result = computations.get(file)!();
+export async function expectCurrent(file: string): Promise<void> {
+  const result = await computations.get(file)!();
   const json = `${JSON.stringify(result, null, 1)}\n`;
   expect(JSON.parse(json), 'the result must be JSON data').toEqual(result);
   expectRecorded(file, json);
