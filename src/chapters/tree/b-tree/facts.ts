@@ -2,7 +2,8 @@
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded, recordedLong } from '../../../kit/recorded.ts';
-import { measureBTree } from './large.ts';
+import type { KeyOrder } from '../../../kit/worlds/store/large.ts';
+import { measureBTree, measureSqlite } from './large.ts';
 import { costOf } from './projection.ts';
 import { both, loadOf, OPEN } from './scenario.ts';
 
@@ -14,22 +15,29 @@ export const BATCH_COSTS = recorded('b-tree/batches', () =>
   }),
 );
 
-/** The B-tree's costs at the size `LARGE`. */
-export const BTREE_COSTS = recordedLong('b-tree/large', () => ({
-  random: measureBTree('random'),
-  sequential: measureBTree('sequential'),
+const bTreesOn = async (order: KeyOrder) => ({
+  sqlite: await measureSqlite(order),
+  copyOnWrite: measureBTree(order),
+});
+
+/** The B-trees' costs at the size `LARGE`. */
+export const BTREE_COSTS = await recordedLong('b-tree/large', async () => ({
+  random: await bTreesOn('random'),
+  sequential: await bTreesOn('sequential'),
 }));
 
+type Costs = Record<'write' | 'diskReads', number>;
+
 /** Returns one cost of each tree, as a group of a `CostChart`. */
-export function treeBars<Cost extends 'write' | 'diskReads'>(
-  { leveled, tiered8 }: Record<'leveled' | 'tiered8', Record<NoInfer<Cost>, number>>,
-  btree: ReturnType<typeof measureBTree>,
-  cost: Cost,
+export function treeBars(
+  { leveled, tiered8 }: Record<'leveled' | 'tiered8', Costs>,
+  { sqlite, copyOnWrite }: Record<'sqlite' | 'copyOnWrite', Costs>,
+  cost: keyof Costs,
 ) {
   return {
     'LSM tree, leveled': leveled[cost],
     'LSM tree, tiered': tiered8[cost],
-    'B-tree': btree[cost],
-    ...(cost === 'write' && { 'B-tree, leaves only': btree.leafWrite }),
+    'B-tree, SQLite': sqlite[cost],
+    'B-tree, copy-on-write': copyOnWrite[cost],
   };
 }

@@ -28,7 +28,7 @@ export type KeyOrder = 'random' | 'sequential';
 
 export const KEY_BYTES = 16;
 const GETS_PER_BATCH = 10;
-export const VALUE = new Uint8Array(LARGE.rowBytes - KEY_BYTES);
+const DATA_BYTES = LARGE.keys * LARGE.rowBytes;
 
 const keyOf = (number: number) => utf8(String(number).padStart(KEY_BYTES, '0'));
 export const ratio = (part: number, whole: number) => Math.round((part * 100) / whole) / 100;
@@ -44,19 +44,29 @@ export function shuffled(count: number, random: Random): number[] {
 }
 
 interface Subject {
-  readonly files: CountedFiles;
-  write(keys: readonly Uint8Array[], isMeasured: boolean): void;
+  readonly files: { readonly counted: { readonly writtenBytes: number }; readonly reads: number };
+  write(keys: readonly Uint8Array[], value: Uint8Array, isMeasured: boolean): void;
   get(key: Uint8Array): void;
 }
 
-/** Returns the bytes written per byte of rows, and the disk reads per get of an existing key. */
-export function measureIo({ files, write, get }: Subject, order: KeyOrder) {
-  const { keys, updates, batchRows, rowBytes } = LARGE;
+/**
+ * Returns the bytes written per byte of rows, and the disk reads per get of an existing key. With
+ * another `rowBytes`, the numbers of rows and updates change, so that their total sizes do not.
+ */
+export function measureIo(
+  { files, write, get }: Subject,
+  order: KeyOrder,
+  rowBytes: number = LARGE.rowBytes,
+) {
+  const { batchRows } = LARGE;
+  const keys = DATA_BYTES / rowBytes;
+  const updates = (LARGE.updates * LARGE.rowBytes) / rowBytes;
+  const value = new Uint8Array(rowBytes - KEY_BYTES);
   const random = new Random(1);
   const isRandom = order === 'random';
   const loaded = isRandom ? shuffled(keys, random) : [];
   for (let done = 0; done < loaded.length; done += batchRows)
-    write(loaded.slice(done, done + batchRows).map(keyOf), false);
+    write(loaded.slice(done, done + batchRows).map(keyOf), value, false);
   const loadBytes = files.counted.writtenBytes;
   const rows = isRandom ? updates : keys;
   let [reads, gets] = [0, 0];
@@ -64,7 +74,7 @@ export function measureIo({ files, write, get }: Subject, order: KeyOrder) {
     const batch = Array.from({ length: batchRows }, (_, at) =>
       keyOf(isRandom ? random.below(keys) : done + at),
     );
-    write(batch, true);
+    write(batch, value, true);
     if (!isRandom && done < keys / 2) continue; // too much of the data would be cached
     const readsBefore = files.reads;
     for (let i = 0; i < GETS_PER_BATCH; i++) get(keyOf(random.below(isRandom ? keys : done)));
@@ -79,13 +89,18 @@ export function measureIo({ files, write, get }: Subject, order: KeyOrder) {
  * Adds the mean number of tables that a get checks (`read`), and the peak size of the files per
  * byte of rows (`space`), which includes both the inputs and the outputs of a compaction.
  */
-export function measureStore(compaction: 'leveled' | 'tiered', runLimit: number, order: KeyOrder) {
+export function measureStore(
+  compaction: 'leveled' | 'tiered',
+  runLimit: number,
+  order: KeyOrder,
+  rowBytes: number = LARGE.rowBytes,
+) {
   const files = new CountedFiles();
-  let [checks, gets, liveRows, space] = [0, 0, 0, 0];
+  let [checks, gets, liveBytes, space] = [0, 0, 0, 0];
   const trace = (event: EngineEvent): void => {
     if (event.type === 'lookup.ask' && event.run === 'table') checks++;
-    if (event.type === 'manifest.edit' && liveRows > LARGE.keys / 4)
-      space = Math.max(space, ratio(files.counted.spaceBytes, liveRows * LARGE.rowBytes));
+    if (event.type === 'manifest.edit' && liveBytes > DATA_BYTES / 4)
+      space = Math.max(space, ratio(files.counted.spaceBytes, liveBytes));
   };
   const store = Store.open({
     ...LARGE.store,
@@ -97,15 +112,15 @@ export function measureStore(compaction: 'leveled' | 'tiered', runLimit: number,
     openTablesMax: 4096,
     driven: true,
   });
-  const write = (keys: readonly Uint8Array[]): void => {
-    liveRows = Math.min(liveRows + keys.length, LARGE.keys);
-    store.write(keys.reduce((batch, key) => batch.put(key, VALUE), new Batch()));
+  const write = (keys: readonly Uint8Array[], value: Uint8Array): void => {
+    liveBytes = Math.min(liveBytes + keys.length * rowBytes, DATA_BYTES);
+    store.write(keys.reduce((batch, key) => batch.put(key, value), new Batch()));
     while (store.work());
   };
   const get = (key: Uint8Array): void => {
     store.get(key);
     gets++;
   };
-  const io = measureIo({ files, write, get }, order);
+  const io = measureIo({ files, write, get }, order, rowBytes);
   return { ...io, read: ratio(checks, gets), space };
 }
