@@ -21,6 +21,7 @@ export { SteppedTransaction } from '../../engine/distributed/client/transaction.
 export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
 export { Directory, type StoredFile } from '../../engine/env/directory.ts';
+export { readWholeFile } from '../../engine/env/read-file.ts';
 export * from '../../engine/index.ts';
 export { BackupFiles } from '../../engine/lsm/backup.ts';
 export { BackupWriter } from '../../engine/lsm/backup-stream.ts';

@@ -7,6 +7,7 @@ import { showLoadFailure } from '../play/load-failure.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import { startedPlayer } from '../play/started-player.ts';
 import type { FigureElement, SheetLink } from '../ui/figure-view.ts';
+import { connectSlider } from '../what-if/slider.ts';
 import { follow, restorePointing, yieldToCue, yieldToReader } from './follow.ts';
 import { figureNamed, fillMargin, hasMargin, holdInMargin } from './margin.ts';
 import { isSameCue, markSteps, planOf } from './marks.ts';
@@ -154,6 +155,7 @@ function listenToCues(): void {
 
 if (document.documentElement.hasAttribute('data-cues')) {
   listenToCues();
+  all('.what-if').forEach(connectSlider);
   // The text follows after the figure has been painted, so that it never delays a press.
   document.addEventListener('figure-step', (event) =>
     requestAnimationFrame(() => setTimeout(followStep, 0, event)),

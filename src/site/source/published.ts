@@ -21,6 +21,8 @@ export function publishedFiles(): Map<string, Set<string>> {
     const slug = page.replace(/^content\/docs\/|(\/index)?\.mdx$/g, '');
     for (const [, path = ''] of textOf(page).matchAll(REFERENCE)) refer(slug, path);
   }
+  for (const path of paths('src/chapters/*/*/what-if.ts'))
+    refer(path.split('/').slice(2, 4).join('/'), path);
   for (const { path } of (formats ??= fileFormats())) refer('start/architecture', path);
   return files;
 }

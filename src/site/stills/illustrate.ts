@@ -5,7 +5,7 @@
 //    It is the last one with a result, because a paragraph usually leads up to its point.
 // 2. Each section has a *still* of one cue, for a window without a margin. It follows the
 //    section's first passage, and shows its last main cue. If that picture is not new, or needs a
-//    browser, another cue takes its place.
+//    browser, another cue takes its place. A what-if figure after that passage replaces the still.
 // 3. Neither answers a later prediction, nor operates an exercise.
 //
 // A cue's `illustrates` overrides the first two rules.
@@ -110,6 +110,9 @@ function* stillsOf(
     section: sectionOf(figure),
     picture: pictureOf(figure),
   }));
+  const whatIfOffsets = root
+    .querySelectorAll('.what-if')
+    .map((figure) => figure.previousElementSibling?.range[1]);
   const candidates = cues
     .filter(({ element }) => !element.closest('details, .exercise, .predict'))
     .map((one) => ({
@@ -123,6 +126,7 @@ function* stillsOf(
       (a, b) => a.rank - b.rank || a.offset - b.offset || b.number - a.number,
     )) {
       const { source, number, offset } = one;
+      if (whatIfOffsets.includes(offset)) break;
       const still = source && drawStill(one, source, `still-${number}`);
       const above = pictures
         .sort((a, b) => a.offset - b.offset)

@@ -43,7 +43,7 @@ export const SERVERS: readonly number[] = [...nodes.coordinators, ...nodes.stora
 export const bankProjection = databaseProjection(nodes);
 
 /** Returns an action that gives a client a command, and then runs the cluster for `forMs`. */
-function commandOf(
+export function commandOf(
   node: number,
   command: Extract<DatabaseAction, { do: 'command' }>['command'],
   forMs: number,

@@ -53,7 +53,7 @@ const ONE_BY_ONE_MAX = 64;
 
 export const keyOf = (number: number) => `order ${number}`;
 /** Returns a key that is never added to a filter. */
-const missingKeyOf = (number: number) => `ghost ${number}`;
+export const missingKeyOf = (number: number) => `ghost ${number}`;
 
 export class FilterWorld {
   readonly #trace: (event: FilterEvent) => void;

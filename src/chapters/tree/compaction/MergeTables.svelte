@@ -7,7 +7,12 @@ import type { Row } from '../../../kit/worlds/store/tables.ts';
 import { type MergeState, snapshotTables } from './merge-projection.ts';
 import { MERGE_KEYS, type SmallTable, TABLES_MAX } from './merge-world.ts';
 
-let { now }: { now: MergeState } = $props();
+interface Props {
+  now: MergeState;
+  /** Leaves no room for more tables or for an output. */
+  isCropped?: boolean;
+}
+let { now, isCropped = false }: Props = $props();
 
 interface Shelf extends SmallTable {
   readonly row: number;
@@ -20,7 +25,7 @@ const OUTPUT_ROW = TABLES_MAX + 0.3;
 const shelves: readonly Shelf[] = $derived.by(() => {
   const { tables, deleted, output } = now;
   const stack = (of: readonly SmallTable[], concept: Shelf['concept']): Shelf[] =>
-    of.map((table, i) => ({ ...table, concept, row: TABLES_MAX - of.length + i }));
+    of.map((table, i) => ({ ...table, concept, row: isCropped ? i : TABLES_MAX - of.length + i }));
   const below = (of: readonly SmallTable[], concept: Shelf['concept']): Shelf[] =>
     of.map((table) => ({ ...table, concept, row: OUTPUT_ROW }));
   // The output of a partial compaction takes the place of its oldest input, above the older tables.
@@ -50,7 +55,9 @@ const copied = $derived(
   ),
 );
 /** The notes use the output's row, unless it is occupied. */
-const noteRow = $derived(shelves.some(({ row }) => row === OUTPUT_ROW) ? 0 : OUTPUT_ROW);
+const noteRow = $derived(
+  isCropped || shelves.some(({ row }) => row === OUTPUT_ROW) ? 0 : OUTPUT_ROW,
+);
 /** The deleted input whose row the output has taken. */
 const covered = $derived(
   now.deleted.find((one) => !shelves.some(({ number }) => number === one.number)),
@@ -95,7 +102,7 @@ const label = $derived(
   class="tables"
   role="img"
   aria-label={label || 'No tables'}
-  style:--rows={OUTPUT_ROW + 1}
+  style:--rows={isCropped ? now.tables.length : OUTPUT_ROW + 1}
   style:--columns={MERGE_KEYS.length}
 >
   {#each shelves as shelf, index (shelf.number)}

@@ -2,7 +2,7 @@
 
 import type { Database } from '@sqlite.org/sqlite-wasm';
 import { Random } from '../../../kit/engine.ts';
-import { DATABASE } from '../../../kit/worlds/sqlite/disk.ts';
+import { DATABASE, type RecordingDisk } from '../../../kit/worlds/sqlite/disk.ts';
 import type { Machine } from '../../../kit/worlds/sqlite/machine.ts';
 import { pageBytesOf, pageOf } from '../../../kit/worlds/sqlite/page.ts';
 import {
@@ -30,6 +30,12 @@ const KEYS: Record<Table, readonly number[]> = {
   large: series(LARGE_ROWS, 1),
 };
 
+export function diskWithTable(machine: Machine, table: Table, pageBytes: number): RecordingDisk {
+  return machine.diskWith(`PRAGMA page_size = ${pageBytes};
+    CREATE TABLE orders (id INTEGER PRIMARY KEY, details BLOB);
+    INSERT INTO orders SELECT value, ${ROW} FROM json_each('[${KEYS[table]}]')`);
+}
+
 export function execute(machine: Machine, actions: readonly Action[]): PagesEvent[][] {
   let session: Session;
   return actions.map((action, index) => {
@@ -48,9 +54,7 @@ class Session {
   constructor(machine: Machine, table: Table) {
     const keys = KEYS[table];
     const pageBytes = table === 'large' ? 4096 : 512;
-    const disk = machine.diskWith(`PRAGMA page_size = ${pageBytes};
-      CREATE TABLE orders (id INTEGER PRIMARY KEY, details BLOB);
-      INSERT INTO orders SELECT value, ${ROW} FROM json_each('[${keys}]')`);
+    const disk = diskWithTable(machine, table, pageBytes);
     this.#machine = machine;
     // With an exclusive lock, SQLite need not check the file's header before each statement.
     this.#database = machine.boot(disk).exec(`PRAGMA locking_mode = EXCLUSIVE;

@@ -1,0 +1,54 @@
+// Crashes two servers after a write, in an engine that is edited to commit with `copies` copies.
+// Elections still need three votes. This is the worst case: the write reaches no more servers than
+// it must, and the servers that crash are the first two to receive it.
+
+import { FIRST_CLIENT } from '../../../kit/engine.ts';
+import { recorded } from '../../../kit/recorded.ts';
+import { editedCluster, SERVERS } from '../../../kit/what-if/cluster.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { crash, ELECT_A } from '../../../kit/worlds/raft/moves.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+
+const put = (key: string) =>
+  ({
+    do: 'put',
+    client: FIRST_CLIENT,
+    key,
+    value: '1',
+    stopsAtResponse: true,
+    forTicks: ms(2000),
+  }) as const;
+
+const serversIn = ({ nodes }: ClusterState) =>
+  nodes.map(({ id, machine, role, log }) => ({
+    id,
+    isDown: machine === 'down',
+    isLeader: machine === 'up' && role === 'leader',
+    hasWrite: log.entries.some(({ kind, persisted }) => kind === 'command' && persisted),
+  }));
+
+export async function replicate(copies: number, seed = 1) {
+  const run = await editedCluster({
+    file: 'engine/raft/leader.ts',
+    find: 'leadership.quorum(matchOf)',
+    replace: `[leadership.self, ...leadership.peers].map(matchOf).sort((a, b) => b - a)[${copies - 1}]`,
+  });
+  const groups = [SERVERS.slice(0, copies), SERVERS.slice(copies)];
+  const partition: ClusterAction =
+    copies < SERVERS.length ? { do: 'partition', groups } : { do: 'heal' };
+  const write = [...ELECT_A, partition, { ...put('sale'), via: 1 }];
+  const failover = [...write, crash(1), crash(2), { do: 'heal', forTicks: ms(2000) } as const];
+  const [first, next] = run(seed, [...failover, put('next sale')]).state.operations;
+  return {
+    copies,
+    isAcknowledged: first?.outcome === 'ok',
+    before: serversIn(run(seed, write).state),
+    after: serversIn(run(seed, failover).state),
+    acceptsWrites: next?.outcome === 'ok',
+  };
+}
+
+export const RUNS = await recorded('what-if/replication', () =>
+  Promise.all([1, 2, 3, 4, 5].map((copies) => replicate(copies))),
+);

@@ -1,0 +1,128 @@
+<script lang="ts">
+// One power cut through two designs. Its line continues to the slider.
+import { outcome, type Position } from '../../../kit/what-if/position.ts';
+import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import { AFTER, BEFORE, RUNS } from './what-if.ts';
+
+type Found = (typeof RUNS)[number]['appended'];
+
+const KEYS = ['order', 'stock'] as const;
+const textOf = ({ order, stock }: Found) => `order ${order}, stock ${stock}`;
+
+function judge(found: Found) {
+  if (textOf(found) === textOf(BEFORE)) return outcome('no sale', true);
+  return textOf(found) === textOf(AFTER) ? outcome('sale', true) : outcome('corrupt', false);
+}
+
+function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Position {
+  const outcomes = { Overwrite: judge(overwritten), Append: judge(appended) };
+  const torn = KEYS.find((key) => ![BEFORE[key], AFTER[key]].includes(overwritten[key]));
+  const harm = torn
+    ? `The overwritten ${torn} is “${overwritten[torn]}”, which is neither its old value nor its new one.`
+    : `A restart finds half a sale: the order is ${overwritten.order}, but the stock is still ${overwritten.stock}.`;
+  const answer = outcomes.Overwrite.isGood
+    ? `A cut ${written ? 'after' : 'before'} the write is harmless: a restart finds ${textOf(appended)}.`
+    : harm;
+  return { stop: `${100 * written}%`, answer, outcomes };
+}
+</script>
+
+<WhatIf
+  question="What if a sale overwrote its two keys?"
+  control="Bytes written"
+  opensOn={2}
+  origin="a naive file and the engine’s log"
+  chapter="durability/log-bytes"
+  runs={RUNS}
+  {describe}
+>
+  {#snippet drawing({ written, overwritten })}
+    <div class="designs">
+      <b class="name">Overwrite</b>
+      <div class="ui-equal">
+        {#each KEYS as key, place (key)}
+          <div class="place">
+            <b>{key}</b>
+            {BEFORE[key]}→{AFTER[key]}
+            <div class="ui-equal ui-mono">
+              {#each overwritten[key] as byte, at (at)}
+                <b class={4 * place + at < 8 * written ? 'new' : 'old'}>{byte}</b>
+              {/each}
+            </div>
+          </div>
+        {/each}
+      </div>
+      <b class="name log">Append instead</b>
+      <p class="old record ui-center">{'old values,\nuntouched'}</p>
+      <div class="room">
+        <p class="new record ui-center" style:width="{100 * written}%">
+          {#if written === 1}{textOf(AFTER).replace(
+              ', ',
+              '\n',
+            )}{:else if written > 0}{'partial:\nignored'}{/if}
+        </p>
+      </div>
+    </div>
+    <div class="cut" style:--written={written}><b class="ui-label">power cut</b></div>
+  {/snippet}
+</WhatIf>
+
+<style>
+.designs {
+  display: grid;
+  grid-template-columns: var(--start) minmax(0, 1fr);
+  align-items: center;
+  padding: var(--space-4) var(--end) 0 0;
+  text-align: center;
+}
+
+.name {
+  text-align: start;
+}
+
+.log {
+  grid-column: 1 / -1;
+  margin-block: var(--space-2) 2px;
+}
+
+.place {
+  border: 1px solid var(--c-durable);
+  font-size: clamp(var(--text-min), 2.4cqw, var(--text-ui));
+}
+
+.ui-mono {
+  gap: 1px;
+  font-size: var(--text-ui);
+  line-height: 1.7;
+}
+
+.old {
+  background: var(--c-durable-wash);
+}
+
+.new {
+  background: var(--c-durable);
+  color: var(--on-solid);
+}
+
+.record {
+  height: 2.4rem;
+  white-space: pre;
+}
+
+.room {
+  outline: 1px dashed var(--line-strong);
+  outline-offset: -1px;
+}
+
+.cut {
+  position: absolute;
+  inset: 1.3rem auto 0
+    calc(var(--start) + var(--written) * (100% - var(--start) - var(--end)) - 1.5px);
+  border-left: 3px solid;
+}
+
+.cut b {
+  translate: -50% -100%;
+}
+</style>

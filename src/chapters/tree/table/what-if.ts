@@ -1,0 +1,39 @@
+// Looks up one key in a table of the engine: with no index, with the table's own index, and with an
+// index of every key. The first and the last are naive code over the table's blocks.
+
+import { SEQUENCE_MAX, Table, utf8 } from '../../../kit/engine.ts';
+import { recorded } from '../../../kit/recorded.ts';
+import { readRows } from '../../../kit/worlds/store/tables.ts';
+import { LARGE_NAME, LARGE_NUMBER, largeTable, storedKeyOf } from './large.ts';
+
+const ENTRIES = 100_000;
+const KEY = storedKeyOf(ENTRIES);
+const OFFSET_BYTES = 8;
+
+/** A read of one block, while the key can be in any block from `low` to `high`. */
+type Read = Record<'block' | 'low' | 'high', number>;
+
+function binarySearch(blocks: readonly string[][], low = 0, high = blocks.length - 1): Read[] {
+  const block = (low + high) >> 1;
+  const read = { block, low, high };
+  const keys = blocks[block]!;
+  if (KEY < keys[0]!) return [read, ...binarySearch(blocks, low, block - 1)];
+  if (KEY > keys.at(-1)!) return [read, ...binarySearch(blocks, block + 1, high)];
+  return [read];
+}
+
+export const RUNS = recorded('what-if/table', () => {
+  const { files, table, indexBytes } = largeTable(ENTRIES);
+  const { index } = Table.open(files, LARGE_NAME, LARGE_NUMBER);
+  const blockOf = (key: string) => index.find(utf8(key), SEQUENCE_MAX);
+  const everyKey = new Map(readRows(files, LARGE_NUMBER).map(({ key }) => [key, blockOf(key)]));
+  const blocks = Array.from({ length: table.blocks }, (): string[] => []);
+  for (const [key, block] of everyKey) blocks[block]!.push(key);
+  const direct = (block: number): Read[] => [{ block, low: block, high: block }];
+  const everyKeyBytes = everyKey.size * (KEY.length + OFFSET_BYTES);
+  return [
+    { table, indexed: 0, indexBytes: 0, reads: binarySearch(blocks) },
+    { table, indexed: index.count, indexBytes, reads: direct(blockOf(KEY)) },
+    { table, indexed: everyKey.size, indexBytes: everyKeyBytes, reads: direct(everyKey.get(KEY)!) },
+  ];
+});
