@@ -8,12 +8,13 @@ import BytesStage from './BytesStage.svelte';
 import ModesStage from './ModesStage.svelte';
 import RecordsStage from './RecordsStage.svelte';
 import { withCopy } from './record-view.ts';
-import { APPEND, flipOf, logBytes, TEXT_LENGTH_MAX } from './scenario.ts';
+import { APPEND, flipOf, logBytes, SCRIPT, TEXT_LENGTH_MAX } from './scenario.ts';
 import { WRITES } from './world.ts';
 
 /** The last byte of the last record, which is selected until the reader changes a byte. */
 const LAST_BYTE = 243;
-const FIRST_SELECTED = 1;
+/** The index of the record that “Flip a bit” damages until one is selected. */
+const DEFAULT_RECORD = 1;
 
 const player = new Player(logBytes);
 let key: string = $state(APPEND.key);
@@ -27,13 +28,17 @@ const branch = $derived(player.branches.currentId);
 /** The index of the selected record. A change to the log selects the record that it affects. */
 let chosen = $derived.by(() => {
   void branch;
-  if (changedAt === undefined) return FIRST_SELECTED;
+  if (changedAt === undefined) return undefined;
   return Math.max(
     untrack(() => log.records).findLastIndex(({ offset }) => offset <= changedAt),
     0,
   );
 });
-const selected = $derived(Math.min(chosen, log.records.length - 1));
+const selected = $derived(Math.min(chosen ?? DEFAULT_RECORD, log.records.length - 1));
+/** The script shows the records alone until one is selected. Any other run also shows fields. */
+const showsFields = $derived(
+  chosen !== undefined || player.run.history.actions.length !== SCRIPT.length,
+);
 const record = $derived(log.records[selected]);
 const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
 const isDamaged = $derived(player.buttons[0]?.unavailable === undefined);
@@ -59,7 +64,7 @@ function onsubmit(event: SubmitEvent): void {
   ]}
 >
   {#snippet stage({ state })}
-    <RecordsStage {state} {selected} onselect={(index) => (chosen = index)} />
+    <RecordsStage {state} {selected} {showsFields} onselect={(index) => (chosen = index)} />
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}

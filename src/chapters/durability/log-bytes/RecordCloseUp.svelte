@@ -18,12 +18,15 @@ interface Props {
   number: number;
   /** Set while the record is being appended. */
   stage: AppendStage | undefined;
+  /** A hidden close-up reserves its height, and has no parts that a cue could outline. */
+  isHidden: boolean;
 }
-let { log, record, fields, number, stage }: Props = $props();
+let { log, record, fields, number, stage, isHidden }: Props = $props();
 
 const checksums = $derived(checksumsOf(log, record));
 const matches = $derived(checksums !== undefined && checksums.stored === checksums.computed);
 
+const part = (name: string) => (isHidden ? undefined : name);
 const hexOf = (bytes: FieldView['bytes']) =>
   bytes.map(({ value }) => value?.toString(16).padStart(2, '0') ?? '··').join(' ');
 </script>
@@ -33,7 +36,7 @@ const hexOf = (bytes: FieldView['bytes']) =>
   <div
     class="part"
     data-field={isBlank ? undefined : kind}
-    data-part={kind === 'checksum' ? kind : name}
+    data-part={part(kind === 'checksum' ? kind : name)}
   >
     <span class="ui-small">{name}</span>
     <span class="box" class:changed={own.some(isChanged)} class:missing={own.some(isMissing)}>
@@ -43,19 +46,24 @@ const hexOf = (bytes: FieldView['bytes']) =>
   </div>
 {/snippet}
 
-<div class="close-up ui-stack" role="group" aria-label="Record {number} in detail">
+<div
+  class="close-up ui-stack"
+  class:hidden={isHidden}
+  role="group"
+  aria-label="Record {number} in detail"
+>
   <div class="record ui-columns">
-    <div class="ui-equal" data-part="frame">
+    <div class="ui-equal" data-part={part('frame')}>
       {#each fields.slice(0, FRAME_NAMES.length) as one}{@render field(one)}{/each}
     </div>
-    <div class="cells" data-part="payload" data-bare>
+    <div class="cells" data-part={part('payload')} data-bare>
       {#each fields.slice(FRAME_NAMES.length) as one}{@render field(one)}{/each}
     </div>
   </div>
   <p
     class="test ui-spread {matches ? 'ui-good' : 'ui-bad'}"
     style:visibility={stage === 'framed' ? 'hidden' : undefined}
-    data-part="checksums"
+    data-part={part('checksums')}
   >
     {#if checksums}
       <span>
@@ -81,6 +89,12 @@ const hexOf = (bytes: FieldView['bytes']) =>
   gap: 2px;
   padding: 2px var(--space-2);
   border: 1px solid var(--line-strong);
+  transition: opacity var(--motion-step) var(--motion-ease);
+}
+
+.hidden {
+  visibility: hidden;
+  opacity: 0;
 }
 
 .ui-note {

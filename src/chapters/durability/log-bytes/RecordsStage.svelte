@@ -1,5 +1,5 @@
 <script lang="ts">
-// The opening view of the log: its records in a row, the selected record enlarged, and the result
+// The opening view of the log: its records in a row, the selected record's fields, and the result
 // of recovery in the default mode.
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
@@ -21,11 +21,12 @@ import { DEFAULT_MODE, WRITES } from './world.ts';
 
 interface Props {
   state: LogBytesState;
-  /** The index of the enlarged record. */
+  /** The index of the selected record, which is marked only if its fields are shown. */
   selected: number;
+  showsFields: boolean;
   onselect: (index: number) => void;
 }
-let { state: figure, selected, onselect }: Props = $props();
+let { state: figure, selected, showsFields, onselect }: Props = $props();
 
 /** The look and location of a record that is being appended. */
 const STAGES = {
@@ -96,11 +97,11 @@ $effect(() => {
 });
 </script>
 
-<div class="ui-stack">
+<div class="ui-stack" class:overview={!showsFields}>
   <Medium
     kind="disk"
     name="File"
-    note="{figure.log.bytes.length} bytes. Select a record to enlarge it."
+    note="{figure.log.bytes.length} bytes. Select a record to look inside."
   >
     <Log>
       <div
@@ -110,13 +111,13 @@ $effect(() => {
         style:--count={Math.max(records.length, WRITES.length + 1)}
         bind:this={tape}
       >
-        {#each records as { offset, operation, copyOf, fields, fate, label, stage, concept, isAccepted }, index (offset)}
+        {#each records as { offset, size, operation, copyOf, fields, fate, label, stage, concept, isAccepted }, index (offset)}
           <button
             class="ui-pressable"
             type="button"
             data-fate={fate}
             data-part="record-{index + 1}"
-            aria-pressed={index === selected}
+            aria-pressed={showsFields && index === selected}
             tabindex={index === selected ? 0 : -1}
             onclick={() => onselect(index)}
             onfocus={() => onselect(index)}
@@ -130,6 +131,7 @@ $effect(() => {
               {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
                 <b class="data ui-ellipsis" class:changed={bytes.some(isChanged)}>{text}</b>
               {/each}
+              {#if !showsFields}<span class="size">{size} bytes</span>{/if}
             </span>
             <span class:ui-bad={fate === 'bad' || isAccepted}>
               {#if stage}{concept}{:else if index === witness}evidence{:else}{isAccepted
@@ -138,6 +140,9 @@ $effect(() => {
             </span>
           </button>
         {/each}
+        {#if !showsFields}<span class="next ui-center ui-note">
+            The next record goes here.
+          </span>{/if}
         {#if witness > 0}
           <b class="evidence ui-ellipsis" data-part="durable" style:grid-column="1 / {witness + 1}">
             {records[witness]?.durableBytes} bytes durable, per record {witness + 1}
@@ -151,6 +156,7 @@ $effect(() => {
       {record}
       fields={record.fields}
       stage={record.stage}
+      isHidden={!showsFields}
       number={selected + 1}
     />{/if}
   <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
@@ -158,8 +164,9 @@ $effect(() => {
 
 <style>
 .tape {
+  --tape-height: 5.5rem;
   display: grid;
-  grid-template: 5.5rem / repeat(var(--count), minmax(2.75rem, 1fr));
+  grid-template: var(--tape-height) / repeat(var(--count), minmax(2.75rem, 1fr));
   gap: 3px;
   position: relative;
   margin: -4px;
@@ -219,19 +226,64 @@ button {
 }
 
 .outcome {
-  font-size: 1.125rem;
+  font-size: min(1.125rem, 5.1cqi);
   font-weight: 700;
   text-align: center;
 }
 
 @container figure (width < 40rem) {
   .tape {
-    grid-template-rows: 4.75rem;
+    --tape-height: 4.75rem;
   }
 
   button,
   .evidence {
     font-size: var(--text-min);
+  }
+}
+
+/* The file extends over the hidden close-up, so the drawing has the same height in both views. */
+.overview {
+  --extension: 7.5rem;
+
+  & > :global(.medium:has(+ .close-up)) {
+    margin-block-end: calc(-1 * var(--extension));
+  }
+
+  .tape {
+    grid-template-rows: none;
+    height: calc(var(--tape-height) + var(--extension) + 8px);
+    padding-block: var(--space-6) var(--space-2);
+  }
+
+  .shape {
+    grid-template-rows: 1fr 2em 2em 1fr;
+    align-items: center;
+  }
+
+  .data {
+    font-size: 1.6em;
+  }
+}
+
+.size {
+  grid-row: 4;
+}
+
+.next {
+  padding: 0 var(--space-2) var(--space-6);
+  text-align: center;
+}
+
+/* The close-up has two rows here, which leaves room for two rows of records. */
+@container figure (width < 38rem) {
+  .overview {
+    --extension: 11.75rem;
+
+    .tape {
+      grid-template: repeat(2, minmax(0, 1fr)) / repeat(3, minmax(0, 1fr));
+      padding: var(--space-2) var(--space-2) 4px 4px;
+    }
   }
 }
 </style>

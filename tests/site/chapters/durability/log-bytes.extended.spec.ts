@@ -196,3 +196,49 @@ test('on a phone, the log opens over an exercise with that exercise’s task', a
   await exercise.getByRole('button', { name: 'Check the log' }).click();
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
 });
+
+for (const width of [1280, 390, 320])
+  test(`at ${width} px, a press reveals a record’s fields without changing the height`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 700 });
+    for (const [name, record] of [
+      [/^Record 2/, 2],
+      [/^Record 4/, 4],
+      ['Append', 6],
+      ['Flip a bit', 2],
+    ] as const) {
+      await page.goto(PAGE);
+      const log = await startFigure(page, 'log-bytes');
+      const heightPx = () => log.locator('.figure-stage').evaluate((stage) => stage.clientHeight);
+      await expect(log.locator('.close-up')).toBeHidden();
+      await expect(log.getByRole('button', { name: /^Record/, pressed: true })).toHaveCount(0);
+      const beforePx = await heightPx();
+      await log.getByRole('button', { name }).click();
+      await expect(log.getByRole('group', { name: `Record ${record} in detail` })).toBeVisible();
+      expect(await heightPx()).toBe(beforePx);
+    }
+  });
+
+test('the margin shows a record’s fields only after the first section', async ({ page }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  for (const [name, visible] of [
+    ['Encode.', true],
+    ['record', false],
+  ] as const) {
+    const cue = page.getByRole('button', { name, exact: true });
+    await cue.evaluate((one) => scrollBy(0, one.getBoundingClientRect().top - innerHeight * 0.4));
+    await expect(cue).toHaveAttribute('aria-current', 'step');
+    await expect(log.locator('.close-up')).toBeVisible({ visible });
+  }
+});
+
+test('on a phone, a cue that names a field reveals it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  for (const name of ['payload', 'frame']) {
+    await page.goto(PAGE);
+    await page.getByRole('button', { name, exact: true }).click();
+    await expect(page.locator(`[data-sheet] [data-part="${name}"][data-pointed]`)).toBeVisible();
+  }
+});
