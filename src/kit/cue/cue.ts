@@ -35,7 +35,7 @@ export interface Cue {
   readonly outcome?: Outcome | readonly Outcome[];
   /**
    * Overrides the choice of the cues that appear without a press (illustrate.ts): this one is the
-   * main cue of its paragraph, or also the picture of its section, or neither.
+   * main cue of its paragraph, or also a still of its section, or neither.
    */
   readonly illustrates?: 'paragraph' | 'section' | 'nothing';
 }

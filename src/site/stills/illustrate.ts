@@ -8,7 +8,7 @@
 //    browser, another cue takes its place. A what-if figure after that passage replaces the still.
 // 3. Neither answers a later prediction, nor operates an exercise.
 //
-// A cue's `illustrates` overrides the first two rules.
+// A cue's `illustrates` overrides the first two rules, and can give a section several stills.
 
 import { group } from 'd3';
 import { type HTMLElement, parse } from 'node-html-parser';
@@ -122,9 +122,11 @@ function* stillsOf(
     }));
 
   for (const [section, own] of group(candidates, ({ element }) => sectionOf(element))) {
+    let hasStill = false;
     for (const one of own.sort(
       (a, b) => a.rank - b.rank || a.offset - b.offset || b.number - a.number,
     )) {
+      if (hasStill && one.rank > 0) break;
       const { source, number, offset } = one;
       if (whatIfOffsets.includes(offset)) break;
       const still = source && drawStill(one, source, `still-${number}`);
@@ -137,7 +139,7 @@ function* stillsOf(
       const index = one.element.getAttribute('data-index');
       const attributes = `data-cue="${index}" tabindex="-1" data-pagefind-ignore${isSlow(one.cue.of) ? ' data-always' : ''}`;
       yield [offset, `<div class="still" ${attributes}>${still.html}</div>`];
-      break;
+      hasStill = true;
     }
   }
 }
