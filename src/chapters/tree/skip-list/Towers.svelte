@@ -7,10 +7,11 @@ import { END, LEVELS } from './world.ts';
 
 interface Props {
   now: ListState;
+  levels?: number;
   /** The coin flips to show below each node. */
   coins?: Snippet<[name: string, index: number]> | undefined;
 }
-let { now, coins }: Props = $props();
+let { now, levels = LEVELS, coins }: Props = $props();
 
 const towers = $derived(towersOf(now));
 const passed = $derived(
@@ -45,7 +46,7 @@ function styleOf({ level, from, to }: Link): { status?: 'lit' | 'refused'; note?
 const columns = $derived(
   towers.map(({ name, height }) => ({ name, height: height || 1, status: statusOf(name) })),
 );
-const links = $derived(linksOf(towers, LEVELS).map((link) => ({ ...link, ...styleOf(link) })));
+const links = $derived(linksOf(towers, levels).map((link) => ({ ...link, ...styleOf(link) })));
 const searched = $derived(
   now.target === undefined
     ? 'no search'
@@ -56,7 +57,7 @@ const searched = $derived(
 <Lists
   {columns}
   {links}
-  levels={LEVELS}
+  {levels}
   label="Skip list of {now.nodes.length} nodes; {searched}"
   foot={coins}
   footLabel="coin flips"

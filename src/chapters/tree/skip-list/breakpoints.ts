@@ -30,6 +30,7 @@ export default {
     when: 'level === $event.level',
     values: ['level', plain('key'), node('after')],
   },
+  walk: { ...COMPARE, values: ['level', plain('key'), node('after')] },
   shortcut: { ...ADVANCE, when: 'level > 0', values: ['level', plain('key'), node('after')] },
   'list.link': {
     ...SPLICE,

@@ -15,6 +15,12 @@ export const allOf = (height: number): readonly ListAction[] => [
 
 export const WITH_COINS: readonly ListAction[] = [{ do: 'build', heights: HEIGHTS }, SEARCH];
 
+/** Returns a cue that searches the opening list, rebuilt with only its lowest levels. */
+export function searchWith(levels: number) {
+  const heights = HEIGHTS.map((height) => Math.min(height, levels));
+  return { of: skipList, given: [{ do: 'build', heights } as const], play: SEARCH };
+}
+
 export const searchOf = (keys: LargeSize): ListAction => ({ do: 'search-large', keys });
 
 const comparedIn = (actions: readonly ListAction[]) =>

@@ -88,6 +88,16 @@ export function comparisons({ steps, large, descended }: ListState): number {
   return large.levels.slice(0, descended).reduce((sum, { compared }) => sum + compared, 0);
 }
 
+/** Counts the links that lead the search to a smaller key, or to its own key on level 0. */
+export function linksFollowed({ steps }: ListState): number {
+  return steps.filter(({ order, level }) => order === 'before' || (order === 'at' && level === 0))
+    .length;
+}
+
+/** Counts the levels that hold a node. */
+export const levelsOf = ({ nodes }: ListState): number =>
+  Math.max(1, ...nodes.map(({ height }) => height));
+
 /** Counts the comparisons that the same search makes on level 0 alone, as in a linked list. */
 export function listComparisons({ nodes, target = '', large, fresh }: ListState): number {
   const keys = nodes.filter(({ key }) => key !== fresh?.key);

@@ -7,7 +7,13 @@ import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { LargeSearch } from './large.ts';
-import { comparisons, type ListState, listComparisons } from './projection.ts';
+import {
+  comparisons,
+  type ListState,
+  levelsOf,
+  linksFollowed,
+  listComparisons,
+} from './projection.ts';
 import { LEVELS, type ListAction, type ListEvent, NODES_MAX, nameOfKey } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
@@ -31,8 +37,18 @@ function searched(passage: ListPassage): StepDrafts {
   const count = comparisons(passage.after);
   const plain = listComparisons(passage.after);
   const result = found ? 'is found in' : 'is shown to be missing in';
-  const conclusion =
-    count < plain ? 'The gap grows with more keys.' : 'The upper levels saved nothing.';
+  const cost = sentence`The search follows ${plural(linksFollowed(passage.after), 'link')}, and ${code(target)} ${result} ${plural(count, 'comparison')}.`;
+  if (levelsOf(passage.after) === 1)
+    return [
+      {
+        until: passage.all('search.compare').at(-1),
+        focus: 'linked-list',
+        code: 'walk',
+        motionMs: SEARCH_MS,
+        caption: 'A plain linked list has no shortcuts, so the search visits every key on the way.',
+      },
+      { focus: 'linked-list', code: 'search.end', caption: cost },
+    ];
   return [
     first?.event.order === 'after' && {
       at: first,
@@ -52,7 +68,7 @@ function searched(passage: ListPassage): StepDrafts {
     {
       focus: ['skip-list', 'linked-list'],
       code: 'search.end',
-      caption: sentence`${code(target)} ${result} ${plural(count, 'comparison')}, and a plain linked list needs ${plain}. ${conclusion}`,
+      caption: sentence`${cost} A plain linked list needs ${plain}.`,
     },
   ];
 }

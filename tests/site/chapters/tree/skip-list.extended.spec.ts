@@ -14,7 +14,8 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'tree/skip-list/';
 
-const count = (list: Locator) => list.locator('[data-part="skip-list"]');
+/** The bars of the comparisons. A list without shortcuts has only one. */
+const count = (list: Locator) => list.locator('dd[data-part]');
 
 test('coin flips change the search path, and a letter is searched for and inserted', {
   tag: '@phone',
@@ -117,4 +118,23 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });
   for (const thread of ['A', 'B', 'B', 'A']) await press(turn(thread), hasTouch);
   await expect(two.locator('.threads section')).toContainText(['link from a', 'link from a']);
+});
+
+const DERIVATION = [/follows 8 links/, /follows 4 links/, /follows 3 links/];
+
+test('each turn of the wheel shows the next list of the derivation', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await page.goto(PAGE);
+  const list = page.locator('[data-beside]');
+  await expect(captionOf(list)).toContainText('Insert m');
+  for (const caption of DERIVATION) {
+    await page.mouse.wheel(0, 120);
+    await expect(captionOf(list)).toContainText(caption);
+  }
+});
+
+test('a phone has a still of each list of the derivation', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto(PAGE);
+  await expect(page.locator('.still .figure-caption')).toContainText(DERIVATION);
 });

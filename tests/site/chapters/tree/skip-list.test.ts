@@ -5,12 +5,14 @@ import {
   CODES,
   COMPARED,
   PROBE,
+  searchWith,
   WITH_COINS,
 } from '../../../../src/chapters/tree/skip-list/facts.ts';
 import { NEW_NODE, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
 import { LARGE_SIZES, searchLarge } from '../../../../src/chapters/tree/skip-list/large.ts';
 import {
   comparisons,
+  linksFollowed,
   linksOf,
   listComparisons,
   towersOf,
@@ -99,6 +101,21 @@ describe('the figure of a skip list', () => {
     expect(opened({ do: 'search-large', keys: 1000 })).toMatchObject({
       refusal: { kind: 'other version' },
     });
+  });
+
+  test.each([
+    ['links', linksFollowed, [8, 4, 3]],
+    ['comparisons', comparisons, [8, 5, 6]],
+  ])('the derivation’s key ranks the lists by %s as the average key does', (_, count, expected) => {
+    const lists = [1, 2, LEVELS].map(searchWith);
+    const costOf = (...actions: ListAction[]) => count(resultOfRun(skipList, actions).state);
+    const ranks = (costs: number[]) =>
+      costs.map((cost) => costs.filter((one) => one < cost).length);
+    const totals = lists.map(({ given }) =>
+      KEYS.reduce((sum, key) => sum + costOf(...given, { do: 'search', key }), 0),
+    );
+    expect(lists.map(({ given, play }) => costOf(...given, play))).toEqual(expected);
+    expect(ranks(totals)).toEqual(ranks(expected));
   });
 
   test('the cost stated for a linked list is that of a real list without shortcuts', () => {
