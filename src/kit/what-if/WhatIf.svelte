@@ -79,7 +79,8 @@ const source = $derived(sourceUrl({ path: `src/chapters/${chapter}/what-if.ts` }
 <style>
 .what-if {
   --label: clamp(4.75rem, 20cqw, 8rem);
-  --end: calc((100cqw - var(--label)) / var(--stops) / 2);
+  --width-min: 16.5rem; /* with enlarged text, the figure scrolls sideways */
+  --end: calc((max(100cqw, var(--width-min)) - var(--label)) / var(--stops) / 2);
   --start: calc(var(--label) + var(--end));
   --thumb: 22px;
   --card-width: 100%;
@@ -88,6 +89,7 @@ const source = $derived(sourceUrl({ path: `src/chapters/${chapter}/what-if.ts` }
   max-width: var(--measure);
   padding: var(--space-2) clamp(var(--space-2), 2vw, var(--space-4));
   margin-inline: 0;
+  overflow-x: auto;
   background: var(--surface);
   border: 1px solid var(--line-strong);
   border-radius: 6px;
@@ -117,12 +119,14 @@ figcaption {
 .drawing {
   position: relative;
   grid-area: 2 / 1;
+  min-width: var(--width-min);
   padding-block: clamp(var(--space-2), 2cqw, var(--space-3));
   font-size: var(--text-label);
 }
 
 table {
   width: 100%;
+  min-width: var(--width-min);
   margin-block-end: var(--space-1);
   padding-block-start: var(--space-1);
   border-block-start: 1px solid var(--line);
@@ -208,6 +212,7 @@ input {
   outline: 0;
   --knob: var(--accent);
   translate: -50% -50%;
+  touch-action: pan-y pinch-zoom;
 
   &:disabled {
     --knob: var(--ink-soft);

@@ -7,6 +7,7 @@ export function connectSlider(figure: HTMLElement): void {
 
   const show = (index: number): void => {
     slider.valueAsNumber = index;
+    slider.defaultValue = slider.value; // WebKit resets the slider when Back restores the page
     for (const [at, { style }] of positions.entries())
       style.visibility = at === index ? 'inherit' : 'hidden';
     for (const [at, stop] of stops.entries()) stop.setAttribute('aria-current', `${at === index}`);
@@ -15,6 +16,10 @@ export function connectSlider(figure: HTMLElement): void {
   };
 
   slider.addEventListener('input', () => show(slider.valueAsNumber));
+  // A touch moves the slider before the browser knows that the finger is scrolling the page.
+  let beforeTouch = 0;
+  slider.addEventListener('pointerdown', () => (beforeTouch = slider.valueAsNumber));
+  slider.addEventListener('pointercancel', () => show(beforeTouch));
   // A whole column selects its position. Safari on iOS would ignore even a tap on the track.
   figure.querySelector('table')?.addEventListener('click', ({ clientX, detail }) => {
     const index = stops.findLastIndex((stop) => stop.getBoundingClientRect().left <= clientX);

@@ -40,11 +40,11 @@ test('tree/memtable: a key behind the flush is lost, unless the memtable is froz
   expect(memtable.RUNS.every(({ isKeptIfFrozen }) => isKeptIfFrozen)).toBe(true);
 });
 
-test('tree/table: a sparse index finds the same block in one read, with under 1% of the memory', () => {
+test('tree/table: a sparse index finds the same block in one read, with under a twelfth of the memory', () => {
   const [, sparse, dense] = table.RUNS;
-  expect(table.RUNS.map(({ reads }) => reads.length)).toEqual([7, 1, 1]);
+  expect(table.RUNS.map(({ reads }) => reads.length)).toEqual([9, 1, 1]);
   expect(new Set(table.RUNS.map(({ reads }) => reads.at(-1)!.block)).size).toBe(1);
-  expect(sparse!.indexBytes).toBeLessThan(dense!.indexBytes / 100);
+  expect(sparse!.indexBytes).toBeLessThan(dense!.indexBytes / 12);
 });
 
 test('tree/bloom-and-compression: the rates follow the formula, and are lowest with half of the bits set', () => {
@@ -65,8 +65,8 @@ test('tree/compaction: the runs differ only in the tombstone, without which the 
 });
 
 test('tree/pages: wider nodes need fewer reads for the same rows', () => {
-  expect(pages.RUNS.map(({ path }) => path.length)).toEqual([16, 4, 3, 3]);
-  for (const { path } of pages.RUNS) expect(path[0]!.rows).toBe(100_000);
+  expect(pages.RUNS.map(({ path }) => path.length)).toEqual([16, 4, 3]);
+  for (const { path } of pages.RUNS) expect(path.at(-1)!.choices).toBe(0);
 });
 
 test('tree/b-tree: the B-tree writes two pages for any row, and so wins only with large rows', () => {
@@ -81,7 +81,7 @@ test('tree/b-tree: the figure, the chart and the verdict agree about the shop’
   const { lsm, btree } = rowSize.RUNS.find(({ rowBytes }) => rowBytes === 200)!;
   expect(lsm).toBe(STRATEGY_COSTS.random.leveled.write);
   expect(btree).toBe(BTREE_COSTS.random.sqlite.write);
-  expect([lsm + 2 * 6, btree].map(Math.round)).toEqual([27, 40]);
+  expect([lsm + 2 * 6, btree].map((factor) => (factor * 0.2).toFixed(1))).toEqual(['5.4', '8.0']);
 });
 
 test('transactions/mvcc: only a snapshot gives an interrupted report one price list', () => {
@@ -122,8 +122,9 @@ test('distribution/replication: other seeds have the same outcomes', {
       expectOnlyThreeCopiesToWork(await replication.replicate(copies, seed));
 });
 
-test('distribution/commit: a crash between the requests loses money', () => {
-  expect(commit.RUNS.map(({ total }) => total)).toEqual([200, 170, 200]);
+test('distribution/commit: money is missing between the requests, and a crash loses it', () => {
+  expect(commit.RUNS.map(({ between }) => between.total)).toEqual([170, 170]);
+  expect(commit.RUNS.map(({ after }) => after.total)).toEqual([170, 200]);
 });
 
 test.each(['no such text', 'probes'])('all chapters: an edit of "%s" is rejected', async (find) => {

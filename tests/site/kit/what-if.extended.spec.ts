@@ -41,6 +41,7 @@ for (const path of PAGES)
     }
     await page.setViewportSize({ ...PHONE, width: 320 });
     expect(await overflowPx(page)).toBe(0);
+    expect(await figure.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   });
 
 test('a tap on an outcome and a drag select a position, and Back leaves them in agreement', async ({
@@ -63,6 +64,31 @@ test('a tap on an outcome and a drag select a position, and Back leaves them in 
   await page.goBack();
   const needed = 2 + Number(await figure.getByRole('slider').inputValue());
   await expect(answerOf(figure)).toContainText(`${needed} votes`);
+});
+
+test('a finger drags the slider sideways, and scrolls past it without changing it', async ({
+  page,
+}) => {
+  await page.goto('distribution/election/');
+  const slider = page.locator('.what-if').getByRole('slider');
+  await expect(slider).toBeEnabled();
+  await slider.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  const session = await page.context().newCDPSession(page);
+  const swipeFromLeftEnd = async (right: number, down: number) => {
+    const { x, y, height } = (await slider.boundingBox())!;
+    for (let step = 0; step <= 10; step++)
+      await session.send('Input.dispatchTouchEvent', {
+        type: step === 0 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x: x + 10 + (right * step) / 10, y: y + height / 2 + (down * step) / 10 }],
+      });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  await swipeFromLeftEnd(200, 0);
+  await expect(slider).toHaveValue('3');
+  const before = await page.evaluate(() => scrollY);
+  await swipeFromLeftEnd(0, -150);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before);
+  await expect(slider).toHaveValue('3');
 });
 
 test.describe('without JavaScript', () => {

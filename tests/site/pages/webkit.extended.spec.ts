@@ -40,6 +40,23 @@ test('WebKit: an edit runs, and cannot open the site’s databases', { tag: '@lo
   expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
 });
 
+test('WebKit: after Back, a what-if figure shows the position of its slider', async ({
+  baseURL,
+}) => {
+  await browser.goto(`${baseURL}distribution/election/`);
+  await browser.click('.what-if .outcome[data-good="true"]');
+  await browser.goto(`${baseURL}reference/faq/`);
+  await browser.evaluate(() => void setTimeout(() => history.back()));
+  const read = async () => {
+    await new Promise((resolve) => setTimeout(resolve, 200)); // WebKit resets fields in a later task
+    const slider = document.querySelector<HTMLInputElement>('.what-if input');
+    const stop = document.querySelectorAll('[data-stop]')[Number(slider?.value)];
+    return stop?.getAttribute('aria-current');
+  };
+  // The navigation can interrupt the script.
+  await expect.poll(() => browser.evaluate(read).catch(String)).toBe('true');
+});
+
 for (const path of SAMPLE_WITH_CUES)
   test(`WebKit: ${path}: every cue shows its result`, { tag: '@long' }, async ({ baseURL }) => {
     for (const width of [1400, 800]) {

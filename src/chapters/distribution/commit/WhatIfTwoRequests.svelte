@@ -1,87 +1,69 @@
 <script lang="ts">
-// A crashed client, its two requests, and the balances on the storage servers.
-
-import Laptop from '../../../kit/draw/Laptop.svelte';
-import Server from '../../../kit/draw/Server.svelte';
+// The money in both accounts at three moments of a transfer, to scale.
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
-import { ACCOUNTS, AMOUNT, TOTAL_BALANCE } from './bank.ts';
+import { AMOUNT, TOTAL_BALANCE } from './bank.ts';
 import { RUNS } from './what-if.ts';
 
-function describe({ sent, total }: (typeof RUNS)[number]): Position {
-  const isWhole = total === TOTAL_BALANCE;
+const judge = ({ total }: { total: number }) => outcome(`total $${total}`, total === TOTAL_BALANCE);
+
+function describe({ crashes, between, after }: (typeof RUNS)[number]): Position {
+  const gap = `Other clients find $${TOTAL_BALANCE - between.total} missing between the requests`;
   return {
-    stop: ['before both', 'between', 'after both'][sent]!,
-    answer: isWhole
-      ? `${sent ? 'Both balances have' : 'Neither balance has'} changed, so the total is still $${total}.`
-      : `Ann has paid, but Bob has received nothing, so $${TOTAL_BALANCE - total} is missing.`,
-    outcomes: { 'Ann + Bob': outcome(`$${total}`, isWhole) },
+    stop: crashes ? 'crashes' : 'continues',
+    answer: `${gap}, ${after.total < TOTAL_BALANCE ? 'and a crash makes that permanent' : 'even if nothing crashes'}.`,
+    outcomes: { 'In between': judge(between), Afterward: judge(after) },
   };
 }
 </script>
 
+{#snippet moment(label: string, { ann, bob, total }: (typeof RUNS)[number]['after'])}
+  <div class="ui-row">
+    <p>{label}</p>
+    <div class="money">
+      <b class="entry-card" style:flex={ann} style:--hue="60">Ann ${ann}</b>
+      {#if total < TOTAL_BALANCE}<b class="gap ui-bad" style:flex={TOTAL_BALANCE - total}>
+          missing
+        </b>{/if}
+      <b class="entry-card" style:flex={bob} style:--hue="240">Bob ${bob}</b>
+    </div>
+  </div>
+{/snippet}
+
 <WhatIf
   question="What if a transfer took two requests?"
-  control="The client crashes"
-  opensOn={1}
+  control="Midway, the client"
   origin="a naive client of the engine’s cluster"
   chapter="distribution/commit"
   runs={RUNS}
   {describe}
 >
-  {#snippet drawing({ sent, replicas })}
-    <div class="client">
-      <Laptop name="Client" call="Ann pays Bob ${AMOUNT}" stage="crashed" tone="trouble" />
-    </div>
-    <div class="ui-equal">
-      {#each ACCOUNTS as { name, newBalance }, index (name)}
-        <div>
-          <p class={['request', index < sent ? 'ui-good' : 'ui-bad unsent']}>
-            {index + 1}. Set {name} to ${newBalance}<br /><b>
-              {index < sent ? '↓ committed' : 'never sent'}
-            </b>
-          </p>
-          <div class="ui-equal">
-            {#each replicas[index]!.toSorted((a, b) => a.node - b.node) as { node, balance } (node)}
-              <Server {node}>
-                <p>
-                  {name}
-                  <b class={['balance', { 'ui-good': balance === newBalance }]}>${balance}</b>
-                </p>
-              </Server>
-            {/each}
-          </div>
-        </div>
-      {/each}
-    </div>
+  {#snippet drawing({ crashes, before, between, after })}
+    {@render moment('At the start', before)}
+    {@render moment(`Request 1 takes $${AMOUNT}`, between)}
+    {@render moment(crashes ? 'Request 2 is never sent' : `Request 2 adds $${AMOUNT}`, after)}
   {/snippet}
 </WhatIf>
 
 <style>
-.client {
-  width: 9rem;
-  height: 3.5rem;
-  margin-inline: auto;
+.ui-row {
+  --gap: 0;
+  margin-block-end: var(--space-1);
 }
 
-.ui-equal {
-  gap: 2cqw;
+p {
+  width: 9rem;
+}
+
+.money {
+  display: flex;
+  flex: 1 1 18rem;
+  gap: 2px;
+  line-height: 1.9;
   text-align: center;
 }
 
-.request {
-  width: 8.5rem;
-  margin: var(--space-2) auto;
-  border: var(--stroke) solid;
-  border-radius: 6px;
-}
-
-.unsent {
-  border-style: dashed;
-}
-
-.balance {
-  font-size: 1rem;
-  line-height: 1.75;
+.gap {
+  border: 1px dashed;
 }
 </style>

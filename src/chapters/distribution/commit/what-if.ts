@@ -1,8 +1,9 @@
 // A naive client of the chapter's cluster commits each new balance in a separate transaction, and
-// crashes after `sent` of them. Another client then adds up the balances.
+// may crash between them. Another client adds up the balances.
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import {
   ACCOUNTS,
   AUDIT,
@@ -15,17 +16,21 @@ import {
 } from './bank.ts';
 import { stopTheLog as bank } from './stop-scenario.ts';
 
-const REQUESTS = ACCOUNTS.map(({ key, newBalance }) =>
+const [DEBIT, CREDIT] = ACCOUNTS.map(({ key, newBalance }) =>
   commandOf(PAYER, { run: 'put', key, value: String(newBalance) }, 50),
 );
 
-function transfer(sent: number) {
-  const crash = { do: 'crash', node: PAYER } as const;
-  const { state } = resultOfRun(bank, [...SETUP, ...REQUESTS.slice(0, sent), crash, AUDIT]);
-  const replicas = ACCOUNTS.map(({ key }) =>
-    replicasOf(state, key).map((node) => ({ node, balance: balanceOn(state, node, key) })),
-  );
-  return { sent, replicas, total: Number(auditedTotal(state)) };
+function auditAfter(...actions: DatabaseAction[]) {
+  const { state } = resultOfRun(bank, [...SETUP, ...actions, AUDIT]);
+  const [ann, bob] = ACCOUNTS.map(({ key }) => balanceOn(state, replicasOf(state, key)[0]!, key));
+  return { ann, bob, total: Number(auditedTotal(state)) };
 }
 
-export const RUNS = recorded('what-if/commit', () => [0, 1, 2].map(transfer));
+export const RUNS = recorded('what-if/commit', () =>
+  [true, false].map((crashes) => ({
+    crashes,
+    before: auditAfter(),
+    between: auditAfter(DEBIT!),
+    after: auditAfter(DEBIT!, crashes ? { do: 'crash', node: PAYER } : CREDIT!),
+  })),
+);

@@ -14,7 +14,7 @@ function describe({ needed, leaders }: (typeof RUNS)[number]): Position {
   const answers = [
     `Neither side can collect ${needed} votes, so the cluster has no leader.`,
     `Only one side can collect ${needed} votes, so ${names} is the only leader.`,
-    `Each side of a partition can collect ${needed} votes, so ${names} both lead.`,
+    `The network splits two servers from three. Each side has the ${needed} votes needed, so ${names} both lead.`,
   ];
   return {
     stop: needed,

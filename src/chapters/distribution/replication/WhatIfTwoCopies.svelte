@@ -11,12 +11,12 @@ import { RUNS } from './what-if.ts';
 
 function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Position {
   const { id, hasWrite } = after.find(({ isLeader }) => isLeader)!;
-  const leader = `With ${plural(copies, 'copy', 'copies')}, the new leader ${serverName(id)}`;
+  const leader = `A sale has ${plural(copies, 'copy', 'copies')} when two servers crash. The new leader, ${serverName(id)},`;
   return {
     stop: copies,
     answer: hasWrite
-      ? `${leader} has the sale, ${acceptsWrites ? 'and can still' : 'but can’t'} make ${copies} copies of the next write.`
-      : `${leader} lacks the sale, so an acknowledged write is lost.`,
+      ? `${leader} has it, ${acceptsWrites ? 'and can still' : 'but can’t'} make ${copies} copies.`
+      : `${leader} lacks it, so it is lost.`,
     outcomes: {
       'The sale': outcome(hasWrite ? 'kept' : 'lost', hasWrite),
       'Next write': outcome(acceptsWrites ? 'commits' : 'blocked', acceptsWrites),
@@ -42,7 +42,7 @@ function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Posi
 {/snippet}
 
 <WhatIf
-  question="What if two copies committed a write?"
+  question="What if a write needed only two copies?"
   control="Copies needed"
   opensOn={1}
   origin="the engine, with its commit rule edited"

@@ -111,7 +111,7 @@ $effect(() => {
         style:--count={Math.max(records.length, WRITES.length + 1)}
         bind:this={tape}
       >
-        {#each records as { offset, size, operation, copyOf, fields, fate, label, stage, concept, isAccepted }, index (offset)}
+        {#each records as { offset, operation, copyOf, fields, fate, label, stage, concept, isAccepted }, index (offset)}
           <button
             class="ui-pressable"
             type="button"
@@ -131,7 +131,6 @@ $effect(() => {
               {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
                 <b class="data ui-ellipsis" class:changed={bytes.some(isChanged)}>{text}</b>
               {/each}
-              {#if !showsFields}<span class="size">{size} bytes</span>{/if}
             </span>
             <span class:ui-bad={fate === 'bad' || isAccepted}>
               {#if stage}{concept}{:else if index === witness}evidence{:else}{isAccepted
@@ -264,10 +263,6 @@ button {
   .data {
     font-size: 1.6em;
   }
-}
-
-.size {
-  grid-row: 4;
 }
 
 .next {

@@ -21,7 +21,7 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
     ? `The overwritten ${torn} is “${overwritten[torn]}”, which is neither its old value nor its new one.`
     : `A restart finds half a sale: the order is ${overwritten.order}, but the stock is still ${overwritten.stock}.`;
   const answer = outcomes.Overwrite.isGood
-    ? `A cut ${written ? 'after' : 'before'} the write is harmless: a restart finds ${textOf(appended)}.`
+    ? `A cut ${written ? 'after' : 'before'} the write is harmless: a restart finds both ${written ? 'new' : 'old'} values.`
     : harm;
   return { stop: `${100 * written}%`, answer, outcomes };
 }
@@ -39,11 +39,13 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
   {#snippet drawing({ written, overwritten })}
     <div class="designs">
       <b class="name">Overwrite</b>
-      <div class="ui-equal">
+      <div class="ui-equal" style:gap="2.5cqw">
         {#each KEYS as key, place (key)}
           <div class="place">
-            <b>{key}</b>
-            {BEFORE[key]}→{AFTER[key]}
+            <span>
+              <b>{key}</b>
+              {BEFORE[key]}→{AFTER[key]}
+            </span>
             <div class="ui-equal ui-mono">
               {#each overwritten[key] as byte, at (at)}
                 <b class={4 * place + at < 8 * written ? 'new' : 'old'}>{byte}</b>
@@ -55,7 +57,10 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
       <b class="name log">Append instead</b>
       <p class="old record ui-center">{'old values,\nuntouched'}</p>
       <div class="room">
-        <p class="new record ui-center" style:width="{100 * written}%">
+        <p
+          class="{written < 1 ? 'partial' : 'new'} record ui-center"
+          style:width="{100 * written}%"
+        >
           {#if written === 1}{textOf(AFTER).replace(
               ', ',
               '\n',
@@ -90,6 +95,14 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
   font-size: clamp(var(--text-min), 2.4cqw, var(--text-ui));
 }
 
+/* The cut passes behind a label. */
+.place > span {
+  position: relative;
+  z-index: 1;
+  display: block;
+  background: var(--surface);
+}
+
 .ui-mono {
   gap: 1px;
   font-size: var(--text-ui);
@@ -103,6 +116,10 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
 .new {
   background: var(--c-durable);
   color: var(--on-solid);
+}
+
+.partial {
+  background: var(--c-lost-wash);
 }
 
 .record {
@@ -123,6 +140,6 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
 }
 
 .cut b {
-  translate: -50% -100%;
+  translate: calc(-100% * var(--written)) -100%;
 }
 </style>

@@ -19,7 +19,7 @@ function describe({ recovery, balance }: (typeof RUNS)[number]): Position {
         : `Stopping loses both unsynced writes, which leaves an earlier balance, ${dollars(balance)}.`,
     outcomes: {
       Balance: outcome(
-        `${dollars(balance)}, ${balance < 0 ? 'never true' : 'once true'}`,
+        `${dollars(balance)}, ${balance < 0 ? 'impossible' : 'consistent'}`,
         balance >= 0,
       ),
     },
@@ -38,9 +38,14 @@ function describe({ recovery, balance }: (typeof RUNS)[number]): Position {
   {#snippet drawing({ replayed, balance })}
     <Log>
       <div class="ui-equal">
-        {#each PAYMENTS as { name, amount }, index (name)}
-          <p class="shape ui-center" data-concept={survived[index] ? 'durable' : 'lost'}>
-            <span>{name}</span><b>{dollars(amount)}</b>
+        {#each PAYMENTS as { name, amount, sync }, index (name)}
+          <p
+            class="shape ui-center"
+            data-concept={sync === 'full' ? 'durable' : survived[index] ? 'volatile' : 'lost'}
+          >
+            <span>{name}</span><b>{dollars(amount)}</b><span>
+              {sync === 'full' ? 'synced' : 'unsynced'}
+            </span>
           </p>
         {/each}
       </div>
@@ -70,7 +75,7 @@ function describe({ recovery, balance }: (typeof RUNS)[number]): Position {
 }
 
 .shape {
-  height: 3rem;
+  padding-block: var(--space-1);
   text-align: center;
 }
 

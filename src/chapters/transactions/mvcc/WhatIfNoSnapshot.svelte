@@ -16,7 +16,7 @@ function describe({ readCount, newest, snapshot }: (typeof RUNS)[number]): Posit
   return {
     stop: readCount,
     answer: judge(newest).isGood
-      ? `The report happens to read only ${readCount ? 'old' : 'new'} prices, so its total of ${total(newest)} is a real one.`
+      ? `All prices double ${readCount ? 'after the report’s last' : 'before the report’s first'} read, so its total of ${total(newest)} happens to be a real one.`
       : `All prices double after the report has read ${plural(readCount, 'price')}. It gets ${total(newest)}, a total that never existed.`,
     outcomes,
   };
@@ -25,7 +25,7 @@ function describe({ readCount, newest, snapshot }: (typeof RUNS)[number]): Posit
 
 <WhatIf
   question="What if the report had no snapshot?"
-  control="Read before the change"
+  control="Prices read by then"
   opensOn={2}
   origin="the engine, with and without a snapshot"
   chapter="transactions/mvcc"
@@ -53,7 +53,7 @@ function describe({ readCount, newest, snapshot }: (typeof RUNS)[number]): Posit
 <style>
 .lists {
   display: grid;
-  grid-template-columns: calc(var(--label) - var(--space-2)) repeat(5, minmax(0, 1fr));
+  grid-template-columns: calc(var(--label) - var(--space-2)) repeat(4, minmax(0, 1fr)) auto;
   gap: var(--space-2);
   align-items: center;
   padding-block-end: var(--space-1);
@@ -62,6 +62,10 @@ function describe({ readCount, newest, snapshot }: (typeof RUNS)[number]): Posit
 b {
   font-size: var(--text-ui);
   text-align: center;
+}
+
+.lists > div {
+  display: flex;
 }
 
 .read {

@@ -6,7 +6,7 @@ import { recorded } from '../../../kit/recorded.ts';
 import { toBatch } from '../../../kit/worlds/store/world.ts';
 
 export const ITEMS = ['bag', 'hat', 'mug', 'toy'];
-export const OLD_PRICES = [4, 3, 1, 2];
+export const OLD_PRICES = [45, 25, 12, 18];
 export const NEW_PRICES = OLD_PRICES.map((price) => 2 * price);
 
 function report(readCount: number, hasSnapshot: boolean): number[] {

@@ -13,10 +13,10 @@ const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
 
 function describe({ rowBytes, lsm, btree }: (typeof RUNS)[number]): Position {
   const [more, less] = lsm > btree ? ['LSM tree', 'B-tree'] : ['B-tree', 'LSM tree'];
-  const times = Math.max(lsm / btree, btree / lsm).toFixed(1);
+  const times = Math.max(lsm / btree, btree / lsm).toPrecision(2);
   return {
     stop: grouped(rowBytes),
-    answer: `To update a row of ${grouped(rowBytes)} bytes, the ${more} writes ${times} times as much as the ${less}.`,
+    answer: `To update a random row of ${grouped(rowBytes)} bytes, the ${more} writes ${times} times as much as the ${less}.`,
     outcomes: {
       'LSM tree': outcome(kilobytes(lsm * rowBytes), lsm < btree || undefined),
       'B-tree': outcome(kilobytes(btree * rowBytes), btree < lsm || undefined),
@@ -39,10 +39,10 @@ function describe({ rowBytes, lsm, btree }: (typeof RUNS)[number]): Position {
     <div style:--row="{(100 * rowBytes) / BYTES_MAX}cqw">
       <p><b>Leveled LSM tree:</b> the row, about {Math.round(lsm)} times</p>
       <div class="bar copies" style:width={width(lsm)}></div>
-      <p><b>B-tree:</b> the row’s whole page, twice</p>
+      <p><b>B-tree:</b> the row’s whole page, written twice</p>
       <div class="bar">
-        <span class="page ui-center" style:width={width(btreeLog)}>log</span>
-        <span class="page ui-center" style:width={width(btree - btreeLog)}>checkpoint</span>
+        <span class="page ui-center" style:width={width(btreeLog)}>to the log</span>
+        <span class="page ui-center" style:width={width(btree - btreeLog)}>to the file</span>
       </div>
       <p class="ui-note">Each solid block is one copy of the row.</p>
     </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The start of a filter, and the bits that missing keys find in the whole of it.
 
+import Medium from '../../../kit/draw/Medium.svelte';
 import { grouped, plural } from '../../../kit/ui/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
@@ -16,7 +17,7 @@ function describe({ probes, passed, setPercent }: (typeof RUNS)[number]): Positi
   const isGood = passed === best.passed || (passed > 2 * best.passed ? false : undefined);
   return {
     stop: probes,
-    answer: `Missing keys get ${chances} to find a 0, and ${zeros} of the bits are 0, so ${rate} of those keys pass.`,
+    answer: `Missing keys get ${chances} to find a 0, and ${zeros} of the bits are 0, so ${rate} of them waste a read.`,
     outcomes: { 'Bits set': outcome(`${setPercent}%`), 'False positives': outcome(rate, isGood) },
   };
 }
@@ -39,13 +40,19 @@ function describe({ probes, passed, setPercent }: (typeof RUNS)[number]): Positi
 >
   {#snippet drawing({ probes, passed, firstBits, onesBeforeZero })}
     <div class="ui-stack">
-      <div>The start of a filter with {BITS_PER_KEY} bits per key {@render bits(firstBits)}</div>
+      <Medium
+        kind="memory"
+        name="Filter"
+        note="first {firstBits.length} bits; {BITS_PER_KEY} bits of space per key"
+      >
+        {@render bits(firstBits)}
+      </Medium>
       <div>
-        <b>{grouped(QUERIES - passed)}</b> missing keys find a 0, typically like this:
+        <b>{grouped(QUERIES - passed)}</b> of {grouped(QUERIES)} missing keys probe until a 0:
         {@render bits(`${'1'.repeat(onesBeforeZero)}0`)}
       </div>
       <div class="ui-bad">
-        <b>{grouped(passed)}</b> find no 0, and each wastes a read: {@render bits(
+        <b>{grouped(passed)}</b> find only 1s, and are false positives: {@render bits(
           '1'.repeat(probes),
         )}
       </div>
@@ -60,6 +67,11 @@ function describe({ probes, passed, setPercent }: (typeof RUNS)[number]): Positi
   gap: 1px;
   margin-block-start: 2px;
   text-align: center;
+}
+
+/* A key's probes are round, unlike the cells of the filter. */
+.ui-stack > div > p > [data-bit] {
+  border-radius: 1rem;
 }
 
 [data-bit='0'] {

@@ -16,7 +16,7 @@ function describe({ tables: [output], key, value, checks }: (typeof RUNS)[number
   return {
     stop: output?.rows.some((row) => row.value === null) ? 'kept' : 'dropped',
     answer: value
-      ? `The merged table ${output?.number} has no tombstone, so the deleted ${key} comes back from table ${last}.`
+      ? `Without the tombstone in the merge’s output, table ${output?.number}, the deleted ${key} comes back from table ${last}.`
       : `If the merged table ${last} keeps the tombstone, a read stops there, so ${key} stays deleted.`,
     outcomes: { [`Read of ${key}`]: outcome(value ? `old value, ${value}` : 'not found', !value) },
   };
@@ -26,7 +26,7 @@ function describe({ tables: [output], key, value, checks }: (typeof RUNS)[number
 <WhatIf
   question="What if the merge dropped the tombstone?"
   control="Tombstone"
-  origin="the engine, with and without one check"
+  origin="the engine, with and without its tombstone rule"
   chapter="tree/compaction"
   runs={RUNS}
   {describe}

@@ -17,8 +17,8 @@ function describe({ copied, table, isKeptIfFrozen }: (typeof RUNS)[number]): Pos
   return {
     stop: copied,
     answer: isKept
-      ? `The new key ${NEW_KEY} happens to land ahead of the flush, so it reaches the table.`
-      : `The new key ${NEW_KEY} lands behind the flush, and is discarded with the memtable.`,
+      ? `The flush has yet to pass the place of the new key, so ${NEW_KEY} reaches the table.`
+      : `The flush has passed the place of the new key, so ${NEW_KEY} is discarded with the memtable and its log.`,
     outcomes: { Writable: fate(isKept), 'Read-only': fate(isKeptIfFrozen, ', in a new memtable') },
   };
 }
@@ -26,7 +26,7 @@ function describe({ copied, table, isKeptIfFrozen }: (typeof RUNS)[number]): Pos
 
 <WhatIf
   question="What if the memtable stayed writable?"
-  control="Keys flushed before {NEW_KEY}"
+  control="Keys already flushed"
   opensOn={2}
   origin="a naive flush and the engine’s flush"
   chapter="tree/memtable"

@@ -4,6 +4,7 @@
 import { grouped } from '../../../kit/ui/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import { LARGE_ROWS } from './state.ts';
 import { RUNS } from './what-if.ts';
 
 type Run = (typeof RUNS)[number];
@@ -11,9 +12,10 @@ type Run = (typeof RUNS)[number];
 const LEVELS_MAX = Math.max(...RUNS.map(({ path }) => path.length));
 
 function describe({ children, path }: Run): Position {
+  const width = Number(children.toPrecision(1));
   return {
-    stop: children,
-    answer: `With ${children > 2 ? 'about ' : ''}${children} children per node, finding one row among ${grouped(path[0]!.rows)} takes ${path.length} disk reads.`,
+    stop: width,
+    answer: `With ${children > 2 ? 'room for about ' : ''}${width} children per node, finding one row among ${grouped(LARGE_ROWS)} takes ${path.length} disk reads.`,
     outcomes: { 'Disk reads': outcome(path.length, children > 2) },
   };
 }
@@ -37,7 +39,7 @@ function layOut({ path }: Run) {
 <WhatIf
   question="What if a node had only two children?"
   control="Children per node"
-  origin="a naive tree, and SQLite with three page sizes"
+  origin="a naive tree, and SQLite with 512-byte and 4 KiB pages"
   chapter="tree/pages"
   runs={RUNS}
   {describe}
@@ -45,10 +47,10 @@ function layOut({ path }: Run) {
   {#snippet drawing(run)}
     {@const nodes = layOut(run)}
     <div class="levels" style:--levels={LEVELS_MAX}>
-      {#each run.path as { rows, choices }, level (level)}
+      {#each run.path as { choices }, level (level)}
         <p class="ui-spread">
           <b>read {level + 1}</b>
-          {#if choices > 0}{grouped(rows)} rows left{:else}<b>found</b>{/if}
+          {#if choices > 0}picks 1 of {choices}{:else}<b>found</b>{/if}
         </p>
       {/each}
       {#if nodes.length < LEVELS_MAX}

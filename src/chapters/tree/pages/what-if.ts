@@ -1,4 +1,4 @@
-// Looks up one row in a balanced binary tree, and in SQLite with three page sizes.
+// Looks up one row in a balanced binary tree, and in SQLite with two page sizes.
 
 import { recorded } from '../../../kit/recorded.ts';
 import { DATABASE } from '../../../kit/worlds/sqlite/disk.ts';
@@ -11,8 +11,6 @@ import { numbersByLevel, positionOf } from './tree.ts';
 const KEY = 60_000;
 
 interface Visit {
-  /** The number of rows in and below the node. */
-  readonly rows: number;
   /** The number of children to choose from, which is 0 if the node has the row. */
   readonly choices: number;
   readonly chosen: number;
@@ -21,20 +19,15 @@ interface Visit {
 /** The naive design: each node holds the middle row of its range, and takes a read of its own. */
 function searchBinaryTree(low: number, high: number): Visit[] {
   const middle = (low + high) >> 1;
-  const rows = high - low + 1;
-  if (KEY < middle) return [{ rows, choices: 2, chosen: 0 }, ...searchBinaryTree(low, middle - 1)];
-  if (KEY > middle) return [{ rows, choices: 2, chosen: 1 }, ...searchBinaryTree(middle + 1, high)];
-  return [{ rows, choices: 0, chosen: 0 }];
+  if (KEY < middle) return [{ choices: 2, chosen: 0 }, ...searchBinaryTree(low, middle - 1)];
+  if (KEY > middle) return [{ choices: 2, chosen: 1 }, ...searchBinaryTree(middle + 1, high)];
+  return [{ choices: 0, chosen: 0 }];
 }
 
 function searchSqlite(machine: Machine, pageBytes: number) {
   const database = machine.boot(diskWithTable(machine, 'large', pageBytes));
   database.selectValue('SELECT details FROM orders WHERE id = ?', [KEY]);
   const file = machine.disk.read(DATABASE)!;
-  const rowsUnder = (number: number): number => {
-    const { rows, children } = pageOf(file, number);
-    return children.reduce((sum, child) => sum + rowsUnder(child), rows.length);
-  };
   const [leaves, parents] = numbersByLevel(file).reverse();
   // The first page is the file's header.
   const reads = machine.reads.filter(({ offset }) => offset >= pageBytes);
@@ -43,7 +36,6 @@ function searchSqlite(machine: Machine, pageBytes: number) {
     path: reads.map(({ offset }): Visit => {
       const page = pageOf(file, offset / pageBytes + 1);
       return {
-        rows: rowsUnder(page.number),
         choices: page.children.length,
         chosen: positionOf(page, KEY),
       };
@@ -55,6 +47,6 @@ export const RUNS = await recorded('what-if/pages', async () => {
   const machine = await Machine.start();
   return [
     { children: 2, path: searchBinaryTree(1, LARGE_ROWS) },
-    ...[512, 1024, 4096].map((pageBytes) => searchSqlite(machine, pageBytes)),
+    ...[512, 4096].map((pageBytes) => searchSqlite(machine, pageBytes)),
   ];
 });

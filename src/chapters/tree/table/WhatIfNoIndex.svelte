@@ -7,17 +7,17 @@ import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { RUNS } from './what-if.ts';
 
-const BYTES_MAX = Math.max(...RUNS.map(({ indexBytes }) => indexBytes));
+const SPARSE_BYTES = RUNS[1]!.indexBytes;
 
 function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]): Position {
-  const isSmall = indexBytes < table.fileBytes;
+  const isSmall = indexBytes <= SPARSE_BYTES;
   const cost = `reads ${plural(reads.length, 'block')}`;
   return {
     stop: indexed === 0 ? 'none' : indexed === table.blocks ? 'one per block' : 'all',
     answer:
       indexed === 0
-        ? `A binary search of the file ${cost} to find one key.`
-        : `With ${indexed === table.blocks ? 'one key per block' : 'every key'}, a lookup ${cost}, ${isSmall ? `and the index takes only ${sizeText(indexBytes)}` : 'but the index is larger than the file'}.`,
+        ? `A binary search of the file ${cost} to find one order.`
+        : `With ${indexed === table.blocks ? 'one key per block' : 'every key'}, a lookup ${cost}, ${isSmall ? `and the index takes only ${sizeText(indexBytes)}` : `but the index takes ${Math.round(indexBytes / SPARSE_BYTES)} times the memory`}.`,
     outcomes: {
       'Disk reads': outcome(reads.length, reads.length === 1),
       Memory: outcome(sizeText(indexBytes), isSmall),
@@ -38,13 +38,15 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
     {@const share = (blocks: number) => cssPercent(blocks, table.blocks)}
     <div class="ui-stack">
       <Medium kind="memory" note={indexed ? `index of ${grouped(indexed)} keys` : 'no index'}>
-        <div class="index" style:width={cssPercent(indexBytes, BYTES_MAX)}></div>
+        <div class="index" style:width={cssPercent(indexBytes, table.fileBytes)}></div>
       </Medium>
       <Medium
         kind="disk"
-        note="{grouped(table.entries)} keys in {table.blocks} blocks, {sizeText(table.fileBytes)}"
+        note="{grouped(table.entries)} orders in {table.blocks} blocks, {sizeText(table.fileBytes)}"
       >
-        <i class="entry-stripes"></i>
+        <p class="file shape ui-spread" data-concept="durable">
+          <span>first order</span><span>last order</span>
+        </p>
         {#each reads as { block, low, high }, index (block)}
           <div class="read">
             <i class="ui-extent range" style:left={share(low)} style:width={share(high - low + 1)}
@@ -68,6 +70,10 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
   background: var(--c-volatile);
 }
 
+.file {
+  padding-inline: var(--space-1);
+}
+
 .read {
   position: relative;
   height: 0.85rem;
@@ -79,6 +85,7 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
 
 .range {
   background: var(--c-durable-wash);
+  border-block-end: 1px solid var(--line);
 }
 
 b {

@@ -38,12 +38,12 @@ const keyOf = (number: number) => `crab:${String(number).padStart(6, '0')}`;
 export const storedKeyOf = (entries: LargeSize) => keyOf(entries * 0.6);
 
 export function largeTable(entries: LargeSize): Written {
-  const table = written.get(entries) ?? write(entries);
+  const table = written.get(entries) ?? writeTable(entries, keyOf, utf8('12'));
   written.set(entries, table);
   return table;
 }
 
-function write(entries: LargeSize): Written {
+export function writeTable(entries: LargeSize, keyAt: typeof keyOf, value: Uint8Array): Written {
   const files = new MemoryFiles();
   const offsets: number[] = [];
   const writer = new TableWriter(files, LARGE_NAME, LARGE_NUMBER, {
@@ -51,9 +51,8 @@ function write(entries: LargeSize): Written {
       if (event.type === 'table.block.write') offsets.push(event.offset);
     },
   });
-  const value = utf8('12');
   for (let number = 1; number <= entries; number++)
-    writer.add(utf8(keyOf(number)), number, KIND_PUT, value);
+    writer.add(utf8(keyAt(number)), number, KIND_PUT, value);
   const { sizeBytes: fileBytes } = writer.finish();
   const footer = new Uint8Array(Footer.size);
   files.open(LARGE_NAME).read(fileBytes - Footer.size, footer);

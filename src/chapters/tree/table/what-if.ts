@@ -1,13 +1,16 @@
-// Looks up one key in a table of the engine: with no index, with the table's own index, and with an
-// index of every key. The first and the last are naive code over the table's blocks.
+// Looks up one key in a table of the shop's orders: with no index, with the engine's index, and with
+// an index of every key. The first and the last are naive code over the table's blocks.
 
 import { SEQUENCE_MAX, Table, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { readRows } from '../../../kit/worlds/store/tables.ts';
-import { LARGE_NAME, LARGE_NUMBER, largeTable, storedKeyOf } from './large.ts';
+import { LARGE_NAME, LARGE_NUMBER, writeTable } from './large.ts';
 
-const ENTRIES = 100_000;
-const KEY = storedKeyOf(ENTRIES);
+const keyOf = (number: number) => `order/${String(number).padStart(10, '0')}`;
+
+const ENTRIES = 10_000;
+const KEY = keyOf(4321);
+const ROW_BYTES = 200;
 const OFFSET_BYTES = 8;
 
 /** A read of one block, while the key can be in any block from `low` to `high`. */
@@ -23,7 +26,11 @@ function binarySearch(blocks: readonly string[][], low = 0, high = blocks.length
 }
 
 export const RUNS = recorded('what-if/table', () => {
-  const { files, table, indexBytes } = largeTable(ENTRIES);
+  const { files, table, indexBytes } = writeTable(
+    ENTRIES,
+    keyOf,
+    new Uint8Array(ROW_BYTES - KEY.length),
+  );
   const { index } = Table.open(files, LARGE_NAME, LARGE_NUMBER);
   const blockOf = (key: string) => index.find(utf8(key), SEQUENCE_MAX);
   const everyKey = new Map(readRows(files, LARGE_NUMBER).map(({ key }) => [key, blockOf(key)]));
