@@ -1,4 +1,4 @@
-// What a what-if figure says about one position of its slider.
+// The labels and outcomes of one position of a what-if figure's slider.
 
 export interface Outcome {
   /** At most about seven letters for each of five positions, so that it fits a phone. */

@@ -46,15 +46,14 @@ test('WebKit: after Back, a what-if figure shows the position of its slider', as
   await browser.goto(`${baseURL}distribution/election/`);
   await browser.click('.what-if .outcome[data-good="true"]');
   await browser.goto(`${baseURL}reference/faq/`);
-  await browser.evaluate(() => void setTimeout(() => history.back()));
+  await browser.back();
   const read = async () => {
     await new Promise((resolve) => setTimeout(resolve, 200)); // WebKit resets fields in a later task
     const slider = document.querySelector<HTMLInputElement>('.what-if input');
     const stop = document.querySelectorAll('[data-stop]')[Number(slider?.value)];
     return stop?.getAttribute('aria-current');
   };
-  // The navigation can interrupt the script.
-  await expect.poll(() => browser.evaluate(read).catch(String)).toBe('true');
+  expect(await browser.evaluate(read)).toBe('true');
 });
 
 for (const path of SAMPLE_WITH_CUES)

@@ -58,6 +58,10 @@ export class WebKit {
     });
   }
 
+  async back(): Promise<void> {
+    await post(`${this.#session}/back`, {});
+  }
+
   async resize(width: number, height: number): Promise<void> {
     await post(`${this.#session}/window/rect`, { width, height });
   }

@@ -15,8 +15,8 @@ function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Posi
   return {
     stop: copies,
     answer: hasWrite
-      ? `${leader} has it, ${acceptsWrites ? 'and can still' : 'but can’t'} make ${copies} copies.`
-      : `${leader} lacks it, so it is lost.`,
+      ? `${leader} has one, ${acceptsWrites ? 'and can still' : 'but can’t'} make ${copies} copies.`
+      : `${leader} has none, so the sale is lost.`,
     outcomes: {
       'The sale': outcome(hasWrite ? 'kept' : 'lost', hasWrite),
       'Next write': outcome(acceptsWrites ? 'commits' : 'blocked', acceptsWrites),

@@ -25,7 +25,7 @@ function describe({ readCount, newest, snapshot }: (typeof RUNS)[number]): Posit
 
 <WhatIf
   question="What if the report had no snapshot?"
-  control="Prices read by then"
+  control="Reads before the change"
   opensOn={2}
   origin="the engine, with and without a snapshot"
   chapter="transactions/mvcc"

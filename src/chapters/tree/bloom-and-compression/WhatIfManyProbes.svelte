@@ -17,7 +17,7 @@ function describe({ probes, passed, setPercent }: (typeof RUNS)[number]): Positi
   const isGood = passed === best.passed || (passed > 2 * best.passed ? false : undefined);
   return {
     stop: probes,
-    answer: `Missing keys get ${chances} to find a 0, and ${zeros} of the bits are 0, so ${rate} of them waste a read.`,
+    answer: `Missing keys get ${chances} to find a 0, and ${zeros} of the bits are 0, so ${rate} of lookups waste a read.`,
     outcomes: { 'Bits set': outcome(`${setPercent}%`), 'False positives': outcome(rate, isGood) },
   };
 }

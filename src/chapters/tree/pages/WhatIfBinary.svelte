@@ -39,7 +39,7 @@ function layOut({ path }: Run) {
 <WhatIf
   question="What if a node had only two children?"
   control="Children per node"
-  origin="a naive tree, and SQLite with 512-byte and 4 KiB pages"
+  origin="a naive tree, and SQLite with two page sizes"
   chapter="tree/pages"
   runs={RUNS}
   {describe}

@@ -16,7 +16,7 @@ interface Visit {
   readonly chosen: number;
 }
 
-/** The naive design: each node holds the middle row of its range, and takes a read of its own. */
+/** The naive design: each node holds the middle row of its range, and takes a separate read. */
 function searchBinaryTree(low: number, high: number): Visit[] {
   const middle = (low + high) >> 1;
   if (KEY < middle) return [{ choices: 2, chosen: 0 }, ...searchBinaryTree(low, middle - 1)];

@@ -10,7 +10,7 @@ const keyOf = (number: number) => `order/${String(number).padStart(10, '0')}`;
 
 const ENTRIES = 10_000;
 const KEY = keyOf(4321);
-const ROW_BYTES = 200;
+export const ROW_BYTES = 200;
 const OFFSET_BYTES = 8;
 
 /** A read of one block, while the key can be in any block from `low` to `high`. */
