@@ -22,7 +22,7 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
       : `A binary search of the file ${cost} to find one order.`,
     outcomes: {
       'Disk reads': outcome(reads.length, reads.length === 1),
-      'Memory for the shop': outcome(memory, !isDense),
+      'Memory, scaled to the shop': outcome(memory, !isDense),
     },
   };
 }
@@ -38,7 +38,7 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
 >
   {#snippet drawing({ table, indexed, reads })}
     {@const share = (blocks: number) => cssPercent(blocks, table.blocks)}
-    <Table name="A table of orders" note="{grouped(table.entries)} rows of {ROW_BYTES} bytes">
+    <Table name="SSTable" note="{grouped(table.entries)} sorted orders of {ROW_BYTES} bytes">
       {#each reads as { block, low, high }, index (block)}
         <div class="read">
           <i class="ui-extent range" style:left={share(low)} style:width={share(high - low + 1)}
