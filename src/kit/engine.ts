@@ -16,7 +16,8 @@ export type {
 } from '../../engine/console/figure/page-figure.ts';
 export { administer } from '../../engine/distributed/client/admin.ts';
 export { changeLog, readChanges } from '../../engine/distributed/client/changes.ts';
-export { rethrow, runSteps, type Steps } from '../../engine/distributed/client/steps.ts';
+export type { DatabaseClient } from '../../engine/distributed/client/database-client.ts';
+export type { Steps } from '../../engine/distributed/client/steps.ts';
 export { SteppedTransaction } from '../../engine/distributed/client/transaction.ts';
 export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
@@ -27,7 +28,8 @@ export { BackupFiles } from '../../engine/lsm/backup.ts';
 export { BackupWriter } from '../../engine/lsm/backup-stream.ts';
 export { formatPosition, type LoggedCommit, type Position } from '../../engine/lsm/change-log.ts';
 export { manifestName, parseFileName, tableName, walName } from '../../engine/lsm/file-names.ts';
-export { successor } from '../../engine/lsm/key-span.ts';
+export { boundsOf, isBefore, type KeySpan, successor } from '../../engine/lsm/key-span.ts';
+export { fold as foldMerges, OPERATORS } from '../../engine/lsm/operators.ts';
 export { withTcpSettings } from '../../engine/sim/database/database-plan.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
 export {
@@ -40,9 +42,10 @@ export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processo
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
 export { minimize } from '../../engine/sim/shrink.ts';
 export { Model as StoreModel } from '../../engine/sim/store-model.ts';
-export type { LayerHost } from '../../engine/sim/workload/client-program.ts';
+export { startOnClient } from '../../engine/sim/workload/client-program.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';
 export { scanHashed, scanSorted, scanSortedBack } from '../../engine/teaching/order/range-scan.ts';
 export { observeSystems } from '../../engine/trace/systems.ts';
 export { someRead } from '../../engine/txn/read-set.ts';
+export { ISOLATIONS } from '../../engine/txn/transaction-state.ts';

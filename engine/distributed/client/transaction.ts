@@ -1,8 +1,8 @@
 // A transaction on the distributed database, written with generators (steps.ts) for the simulator.
-// It fetches the data that a `TransactionState` needs, at one read version.
+// It fetches the data that a `TransactionState` needs, at its read version.
 //
 // 1. The read version is requested at the first read, so a write-only transaction needs none and
-//    cannot conflict.
+//    cannot conflict. At read committed, each get or scan requests a new one.
 // 2. Each page of a scan comes from a replica of that part of the range. The scan counts as read up
 //    to the last key that it returned.
 // 3. A read-only transaction needs no commit, because it is serialized at its read version.
@@ -36,10 +36,12 @@ const PAGE_ENTRIES = 1000;
 
 export class SteppedTransaction {
   readonly state: TransactionState;
-  /** Called once, when the read version arrives. */
+  /** Called once, when the first read version arrives. */
   onBegun: ((version: number) => void) | undefined;
   readonly #client: DatabaseClient;
   #readPoint: ReadPoint | undefined;
+  /** The version since which the commit checks for conflicts. */
+  #firstVersion: number | undefined;
 
   constructor(client: DatabaseClient, isolation: Isolation = 'serializable') {
     this.#client = client;
@@ -51,7 +53,7 @@ export class SteppedTransaction {
     return this.state.writes.batch;
   }
 
-  /** The read version, or undefined before the first read. */
+  /** The version of the latest read, or undefined before the first. */
   get version(): number | undefined {
     return this.#readPoint?.version;
   }
@@ -69,6 +71,7 @@ export class SteppedTransaction {
     if (read.storedKeys.length === 0) return read.values([]);
     const pages = yield* this.#read(
       read.storedKeys.map((key) => ({ start: key, end: successor(key), reverse: false, limit: 1 })),
+      yield* this.#begin(),
     );
     return read.values(pages.map((page) => entriesOf(page.entries)[0]?.[1]));
   }
@@ -82,9 +85,11 @@ export class SteppedTransaction {
     const found: KeyAndValue[] = [];
     let needed = scan.storedLimit;
     let rest: KeySpan | undefined = span;
+    let readPoint: ReadPoint | undefined;
     while (rest !== undefined && !scan.isAtLimit) {
+      readPoint ??= yield* this.#begin();
       const range: PageRange = { ...rest, reverse, limit: Math.min(needed, PAGE_ENTRIES) };
-      const [page] = (yield* this.#read([range])) as [Page];
+      const [page] = (yield* this.#read([range], readPoint)) as [Page];
       const unread = unreadPart(range, page);
       needed -= unread.count;
       rest = unread.span;
@@ -98,7 +103,7 @@ export class SteppedTransaction {
   *commit(): Steps<Decision | undefined> {
     const { writes, state } = this;
     const { reads, touched = NOTHING, stamps = [] } = state.commit;
-    const readVersion = this.#readPoint?.version ?? 0;
+    const readVersion = this.#firstVersion ?? 0;
     if (writes.count === 0) return { outcome: 'done', version: readVersion, key: NOTHING };
     const body = {
       readVersion,
@@ -112,8 +117,7 @@ export class SteppedTransaction {
   }
 
   /** Reads the first page of each range. */
-  *#read(ranges: readonly PageRange[]): Steps<Page[]> {
-    const readPoint = this.#readPoint ?? (yield* this.#begin());
+  *#read(ranges: readonly PageRange[], readPoint: ReadPoint): Steps<Page[]> {
     const results = yield* waitForAll<PageResult>(
       ranges.map((range) => (resume) => this.#client.read(range, readPoint, resume)),
     );
@@ -123,11 +127,14 @@ export class SteppedTransaction {
     });
   }
 
+  /** Returns the read point for one get or scan. */
   *#begin(): Steps<ReadPoint> {
+    if (this.#readPoint && this.state.isolation !== 'read committed') return this.#readPoint;
     const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => this.#client.begin(resume));
     if (readPoint === undefined) throw new TransactionFailed('no answer');
     this.#readPoint = readPoint;
-    this.onBegun?.(readPoint.version);
+    if (this.#firstVersion === undefined) this.onBegun?.(readPoint.version);
+    this.#firstVersion ??= readPoint.version;
     return readPoint;
   }
 }

@@ -4,6 +4,8 @@
 // 1. Requests from outside the simulation (external-calls.ts), which it translates and passes on.
 // 2. Workloads, which it runs itself, any number at a time: named transactions, watches, backups
 //    and administrative changes. It traces how each attempt ends.
+//
+// A command can also be a function, which `startOnClient` uses to run any code on the client.
 
 import { type AdminCall, administer } from '../../distributed/client/admin.ts';
 import { ClientProgram } from '../../distributed/client/client-program.ts';
@@ -12,19 +14,27 @@ import type {
   DatabaseClientOptions,
 } from '../../distributed/client/database-client.ts';
 import type { Location } from '../../distributed/client/locations.ts';
-import { rethrow, runSteps } from '../../distributed/client/steps.ts';
+import { rethrow, runSteps, type Steps } from '../../distributed/client/steps.ts';
 import { type TransactResult, transact } from '../../distributed/client/transact.ts';
 import type { SteppedTransaction } from '../../distributed/client/transaction.ts';
 import type { NodeMetrics } from '../../distributed/metrics.ts';
-import type { NodeEffects, NodeEnvironment, NodeInput, RunningProgram } from '../../env/program.ts';
+import type {
+  NodeEffects,
+  NodeEnvironment,
+  NodeId,
+  NodeInput,
+  RunningProgram,
+} from '../../env/program.ts';
 import type { WorldTrace } from '../../trace/events.ts';
+import type { World } from '../world.ts';
 import { type BackupCall, backUp } from './backup-client.ts';
 import { type ExternalCall, toClientCommand } from './external-calls.ts';
 import { type ProgramCall, runProgram, type SqlCall } from './programs.ts';
 import { RecordedTransaction } from './recorded-transaction.ts';
 import { type WatchCall, watchKey } from './watch-client.ts';
 
-type WorkloadCall = ProgramCall | AdminCall | WatchCall | BackupCall;
+type Job = (client: DatabaseClient) => void;
+type WorkloadCall = ProgramCall | AdminCall | WatchCall | BackupCall | Job;
 
 /** The state of a simulated client that figures can inspect. */
 export interface ClientView extends RunningProgram {
@@ -61,6 +71,17 @@ export function databaseClient(
   sql?: SqlLayer,
 ): (environment: NodeEnvironment) => ClientView {
   return (environment) => new SimulatedClient(options, environment, sql);
+}
+
+/** Starts a coroutine on a simulated client. It proceeds as the world runs. */
+export function startOnClient<T>(
+  world: World,
+  node: NodeId,
+  steps: (client: DatabaseClient) => Steps<T>,
+  done: (result: T) => void,
+): void {
+  const command: Job = (client) => runSteps(steps(client), done, rethrow);
+  world.act({ do: 'command', node, command });
 }
 
 class SimulatedClient implements ClientView {
@@ -108,6 +129,10 @@ class SimulatedClient implements ClientView {
 
   #startWorkload(call: WorkloadCall): void {
     const { trace } = this.#environment;
+    if (typeof call === 'function') {
+      call(this.#client);
+      return;
+    }
     if ('run' in call) {
       if (call.run === 'sql' && this.#runSql !== undefined) this.#runSql(call);
       else this.#run(call);

@@ -6,18 +6,17 @@ import {
   administer,
   Batch,
   changeLog,
+  type DatabaseClient,
   FIRST_CLIENT,
   FIRST_STORAGE,
-  type LayerHost,
   type LoggedCommit,
   type Position,
   programOf,
   readChanges,
-  rethrow,
-  runSteps,
   SteppedTransaction,
   type Steps,
   type StorageView,
+  startOnClient,
   TICKS_PER_MS,
   userKey,
   type World,
@@ -25,7 +24,6 @@ import {
 } from '../../../kit/engine.ts';
 import { publishedWorld } from '../../../kit/worlds/database/published.ts';
 
-type Client = LayerHost['client'];
 type Result = Extract<WorldEvent, { type: 'sql.result' }>;
 
 export const SERVERS: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
@@ -38,8 +36,6 @@ const RETENTION = { bytesMax: 1 << 20, ageMsMax: 24 * 3_600_000 };
 export class Cluster {
   readonly #world: World;
   #result: Result | undefined;
-  /** Runs on the client in place of its next statement. */
-  #job: ((client: Client) => void) | undefined;
   #onApply: (() => void) | undefined;
   /** The version of the latest transaction. */
   #committed = 0;
@@ -49,10 +45,7 @@ export class Cluster {
     this.#world = publishedWorld({
       seed,
       coordinators: 1,
-      sql: (host) => {
-        const runSql = sqlLayer()(host);
-        return (call) => (this.#job ? this.#job(host.client) : runSql(call));
-      },
+      sql: sqlLayer(),
       trace: (event) => {
         if (event.type === 'sql.result') this.#result = event;
         if (event.type === 'transaction.end') this.#committed = event.version;
@@ -79,7 +72,7 @@ export class Cluster {
   execute(text: string, onApply?: () => void): void {
     this.#onApply = onApply;
     this.#result = undefined;
-    this.#command(text);
+    this.#world.act({ do: 'command', node: FIRST_CLIENT, command: { run: 'sql', text } });
     this.#until(() => this.#result !== undefined);
     const { error } = this.#result as unknown as Result;
     if (error) throw new Error(error.message);
@@ -112,17 +105,11 @@ export class Cluster {
     return page.commits;
   }
 
-  #call<T>(steps: (client: Client) => Steps<T>): T {
+  #call<T>(steps: (client: DatabaseClient) => Steps<T>): T {
     const results: T[] = [];
-    this.#job = (client) => runSteps(steps(client), (result) => results.push(result), rethrow);
-    this.#command('');
+    startOnClient(this.#world, FIRST_CLIENT, steps, (result) => results.push(result));
     this.#until(() => results.length > 0);
-    this.#job = undefined;
     return results[0] as T;
-  }
-
-  #command(text: string): void {
-    this.#world.act({ do: 'command', node: FIRST_CLIENT, command: { run: 'sql', text } });
   }
 
   #viewOf(server: number): StorageView {
