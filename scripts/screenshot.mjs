@@ -6,7 +6,7 @@
 
 import { chromium } from 'playwright';
 import sharp from 'sharp';
-import { LABS, SUBJECTS } from '../src/site/pictures/pictures.ts';
+import { LABS, SUBJECTS, TOOLS } from '../src/site/pictures/pictures.ts';
 import { launchOptions } from './browsers.mjs';
 import { openPage, startFigure, stepsOfPress } from './figure-pages.mjs';
 
@@ -14,7 +14,7 @@ const [address = 'http://localhost:4321/ferrisdb/', ...names] = process.argv.sli
 const isWanted = (name) => names.length === 0 || names.includes(name);
 
 const browser = await chromium.launch(await launchOptions());
-for (const picture of [...SUBJECTS, ...LABS].filter(({ name }) => isWanted(name)))
+for (const picture of [...SUBJECTS, ...LABS, ...TOOLS].filter(({ name }) => isWanted(name)))
   for (const theme of ['light', 'dark']) await savePicture(picture, theme);
 if (isWanted('readme')) await saveAnimation();
 await browser.close();

@@ -24,6 +24,7 @@ const COMPILER = 'src/kit/code/instrument.ts';
 const LINKER = resolve('src/kit/code/probes.ts');
 const LABS = [
   'src/labs/challenges/all-scenarios.ts',
+  'src/labs/transactions/scenario.ts',
   'src/labs/world/scenario.ts',
   'src/labs/world/swarm.ts',
   'src/kit/worlds/lsm/scenario.ts',

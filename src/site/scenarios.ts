@@ -1,8 +1,9 @@
-// Lists the scenarios of the storage lab and of all chapters. A chapter's needs no registration: it
-// is an export of `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
+// Lists the scenarios of two labs and of all chapters. A chapter's needs no registration: it is
+// an export of `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
 
 import { type AnyScenario, scenariosIn } from '../kit/play/scenario.ts';
 import { storageLab } from '../kit/worlds/lsm/scenario.ts';
+import { transactionLab } from '../labs/transactions/scenario.ts';
 
 export interface PageScenario {
   /** The page's path relative to the base, such as `tree/memtable`. */
@@ -18,4 +19,5 @@ export const scenarios: readonly PageScenario[] = [
     return scenariosIn(module).map((scenario) => ({ page, scenario }));
   }),
   { page: 'lab/storage', scenario: storageLab },
+  { page: 'lab/transactions', scenario: transactionLab },
 ];

@@ -6,7 +6,7 @@ import { CHALLENGES } from '../labs/challenges/challenges.ts';
 import { raftSteps } from '../workshop/raft/steps.ts';
 import { workshopSteps } from '../workshop/steps.ts';
 import { conclusion, type NumberedChapter, parts, raftInDepth } from './contents.ts';
-import { LABS } from './pictures/pictures.ts';
+import { LABS, TOOLS } from './pictures/pictures.ts';
 
 const numbered = (number: number, slug: string) => ({
   slug,
@@ -40,7 +40,14 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
     ],
   },
   'symptoms',
-  { label: 'Labs', items: [{ slug: 'lab', label: 'All labs' }, ...LABS.map(({ page }) => page)] },
+  {
+    label: 'Labs',
+    items: [
+      { slug: 'lab', label: 'All labs' },
+      ...LABS.map(({ page }) => page),
+      { label: 'Tools', items: TOOLS.map(({ page }) => page) },
+    ],
+  },
   {
     label: 'Challenges',
     items: [

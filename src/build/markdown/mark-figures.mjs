@@ -1,4 +1,4 @@
-// A Markdown plugin that wraps the first figure of a chapter, a challenge or one of two labs in
+// A Markdown plugin that wraps the first figure of a chapter, a challenge or one of three labs in
 // `.opening-figure`, whose layout (src/kit/styles/opening.css) fits the first screen. On a page
 // that has cues, it wraps every figure outside an exercise in `.figure-slot` (beside.css), and
 // records its component there, from which the build draws the stills (src/site/stills/).
@@ -12,7 +12,8 @@ import { trialFiles } from '../instrumented-files.mjs';
 
 /** A sweep stays in the text, so that the run of a point can appear beside it. */
 const IN_THE_TEXT = /^Prediction$|Sweep$/;
-const OTHER_PAGES = /\/docs\/(challenges\/(?!index\.)[^/]+|lab\/(storage|world)\.mdx)$/;
+const OTHER_PAGES =
+  /\/docs\/(challenges\/(?!index\.)[^/]+|lab\/(storage|transactions|world)\.mdx)$/;
 const IMPORT = "import FigureSource from '#src/site/stills/FigureSource.astro';";
 
 /** @type {import('satteri').HastPluginEntry} */

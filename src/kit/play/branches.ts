@@ -63,15 +63,19 @@ export function fork<A extends AnyAction, E extends AnyEvent>(
   const actions = actionsAt(run, cursor, action, verbs.shorten);
   const history = { ...from.history, actions };
   if (extendsWhole(run, actions)) return replace(branches, { ...from, history, cursor });
+  return addBranch(branches, history, nameOf(actions, cursor, verbs), cursor);
+}
+
+/** Leaves the current branch at `cursor`, for a new one with this history. */
+export function addBranch<A extends AnyAction>(
+  branches: Branches<A>,
+  history: History<A>,
+  name: string,
+  cursor: number,
+): Branches<A> {
+  const from = currentBranch(branches);
   const id = Math.max(...branches.list.map((branch) => branch.id)) + 1;
-  const branch = {
-    id,
-    parent: from.id,
-    forkedAt: cursor,
-    name: nameOf(actions, cursor, verbs),
-    history,
-    cursor,
-  };
+  const branch = { id, parent: from.id, forkedAt: cursor, name, history, cursor };
   const kept = replace(branches, { ...from, cursor }).list;
   return { list: trim([...kept, branch], from.id), currentId: id };
 }

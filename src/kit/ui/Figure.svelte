@@ -57,6 +57,8 @@ interface Props {
   actions?: 'row' | 'none' | ((player: Player<W, A, S, E>, tab: string) => readonly Button<A>[]);
   /** Settings that follow the buttons, such as a RadioRow. */
   controls?: Snippet<[Player<W, A, S, E>, tab: string]> | undefined;
+  /** A setting of the whole run, which follows the question. */
+  setting?: Snippet;
   /** Set for a recorded run, which accepts no actions and cannot be shared as a link. */
   isRecording?: boolean;
   /** Set to false if the figure runs none of the engine, so that a Code panel would be empty. */
@@ -77,6 +79,7 @@ let {
   tabs = [],
   actions = 'row',
   controls,
+  setting,
   isRecording = false,
   hasCode = !isRecording,
   offersReset = false,
@@ -267,6 +270,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   bind:root
 >
   {#snippet head()}
+    {@render setting?.()}
     {#if tabs.length > 0}
       <div class="figure-tabs" role="tablist" aria-label="View">
         {#each allTabs as { id: tabId, label } (tabId)}

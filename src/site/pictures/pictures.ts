@@ -71,6 +71,22 @@ export const LABS: readonly Picture[] = [
     selector: '.figure-stage',
   },
   {
+    name: 'lab-transactions',
+    page: 'lab/transactions',
+    title: 'Transaction lab',
+    text: 'Run two transactions on your own key, and see why one aborts.',
+    selector: '.figure-stage',
+    presses: 6,
+  },
+  {
+    name: 'lab-world',
+    page: 'lab/world',
+    title: 'Raft lab',
+    text: 'Put your own key into five logs, and then crash or isolate the leader.',
+    selector: '.figure-stage',
+    presses: 7,
+  },
+  {
     name: 'lab-database',
     page: 'lab/database',
     title: 'Live cluster',
@@ -85,14 +101,9 @@ export const LABS: readonly Picture[] = [
     selector: '.upper',
     presses: 1,
   },
-  {
-    name: 'lab-world',
-    page: 'lab/world',
-    title: 'Raft lab',
-    text: 'Put your own key into five logs, and then crash or isolate the leader.',
-    selector: '.figure-stage',
-    presses: 7,
-  },
+];
+
+export const TOOLS: readonly Picture[] = [
   {
     name: 'lab-tabs',
     page: 'lab/tabs',

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { type AnyScenario, scenariosIn } from '../../../src/kit/play/scenario.ts';
 import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { scenarios as challenges } from '../../../src/labs/challenges/all-scenarios.ts';
+import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { listingsIn, pageOf, QUOTING_CHAPTERS } from '../pages/listings.ts';
 import { checkStepCode } from './step-code.ts';
@@ -48,6 +49,12 @@ for (const slug of RUNNING_CHAPTERS)
 
 test('lab/storage: each step names its code', async () => {
   expect(await checkStepCode('lab/storage', storageLab)).not.toEqual([]);
+});
+
+test('lab/transactions: each step names its code', async () => {
+  expect(await checkStepCode('lab/transactions', transactionLab)).toContain(
+    'CoordinatorState.#findAbort',
+  );
 });
 
 test('lab/world: each step names its code', async () => {

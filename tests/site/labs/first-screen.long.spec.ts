@@ -14,6 +14,7 @@ interface Lab {
 
 const LABS: readonly Lab[] = [
   { path: 'lab/storage/', action: 'Put crab = red', result: '.figure-caption', text: /crab/ },
+  { path: 'lab/transactions/', action: 'Ann: get likes', result: '.figure-caption', text: /likes/ },
   {
     path: 'lab/database/',
     action: 'Kill the leader',

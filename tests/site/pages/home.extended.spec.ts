@@ -1,7 +1,7 @@
 // Tests the home page: its first screen, its cluster, and its routes into the book.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { LABS, SUBJECTS } from '../../../src/site/pictures/pictures.ts';
+import { LABS, SUBJECTS, TOOLS } from '../../../src/site/pictures/pictures.ts';
 import { captionOf, press } from '../../support/browser/figure.ts';
 import { ignoreIdlePointer, saveData, start, useTheme } from '../../support/browser/pages.ts';
 
@@ -42,7 +42,7 @@ test('the first screen has the call to action and a cluster that runs on arrival
 
 for (const [path, pictures] of [
   ['', SUBJECTS],
-  ['lab/', LABS],
+  ['lab/', [...LABS, ...TOOLS]],
 ] as const)
   test(`/${path} loads the pictures of its theme, each of which links to its page`, async ({
     page,

@@ -6,6 +6,7 @@ import { join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { scenariosIn } from '../../../src/kit/play/scenario.ts';
 import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import type { PageScenario } from '../../../src/site/scenarios.ts';
 
 const CHAPTERS = join(import.meta.dirname, '../../../src/chapters');
@@ -19,4 +20,5 @@ const modules = globSync('**/{,*-}scenario.ts', { cwd: CHAPTERS }).map(async (pa
 export const scenarios: readonly PageScenario[] = [
   ...(await Promise.all(modules)).flat(),
   { page: 'lab/storage', scenario: storageLab },
+  { page: 'lab/transactions', scenario: transactionLab },
 ];

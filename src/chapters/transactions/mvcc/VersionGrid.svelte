@@ -80,7 +80,7 @@ function describe(version: Version): string {
     {#each versions.filter((one) => one.key === key) as version (version.sequence)}
       {#if onmark && !isDropped(version)}
         <button
-          class="shape bar"
+          class="shape version-bar bar"
           type="button"
           data-concept={conceptOf(version)}
           data-part="version-{version.sequence}"
@@ -96,7 +96,7 @@ function describe(version: Version): string {
         </button>
       {:else}
         <span
-          class="shape bar"
+          class="shape version-bar bar"
           data-concept={conceptOf(version)}
           data-part="version-{version.sequence}"
           title={describe(version)}
@@ -145,14 +145,7 @@ function describe(version: Version): string {
 }
 
 .bar {
-  display: grid;
-  align-items: center;
   height: calc(2.1rem + var(--stage-spare) / 8);
-  margin-inline: 1px;
-  padding: 0 0 0 min(0.4rem, 5%);
-  text-align: start;
-  overflow: hidden;
-  white-space: nowrap;
 }
 
 button.bar {

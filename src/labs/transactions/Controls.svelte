@@ -1,0 +1,209 @@
+<script lang="ts">
+// The lab's fields and buttons. The buttons act as the selected client, even during playback.
+import type { Isolation } from '../../kit/engine.ts';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import { capitalize } from '../../kit/ui/format.ts';
+import Prose from '../../kit/ui/Prose.svelte';
+import RadioRow from '../../kit/ui/RadioRow.svelte';
+import TextField from '../../kit/ui/TextField.svelte';
+import {
+  CLIENTS,
+  type Client,
+  type Operation,
+  operationsOf,
+  operationText,
+  TEXT_LENGTH_MAX,
+} from './operations.ts';
+import { endingsOf, type transactionLab } from './scenario.ts';
+import { type LabState, latestOf } from './state.ts';
+import { suggest } from './suggestion.ts';
+
+interface Props {
+  player: PlayerOf<typeof transactionLab>;
+  /** The state that a press would follow. */
+  lab: LabState;
+  key: string;
+  value: string;
+  onreplay: (isolation: Isolation) => void;
+}
+let { player, lab, key = $bindable(), value = $bindable(), onreplay }: Props = $props();
+
+const VERBS = ['get', 'scan', 'put', 'add', 'delete'] as const;
+const ENDINGS = ['Commit', 'Roll back', 'Commit with a leader crash'];
+
+let root: HTMLElement;
+let client: Client = $state('Ann');
+
+const suggested = $derived(suggest(lab, key));
+const suggestedLabel = $derived.by(() => {
+  if (!suggested) return 'Your turn: type another key';
+  if (typeof suggested === 'string') return `Replay at ${suggested}`;
+  const isRetry = latestOf(lab, suggested.client)?.status === 'aborted';
+  return `${suggested.client}${isRetry ? ' retries' : ''}: ${operationText(suggested)}`;
+});
+
+const fieldOf = (index: number) => root.querySelectorAll<HTMLInputElement>('.control')[index];
+
+function follow(): void {
+  const next = suggested;
+  if (!next) {
+    fieldOf(0)?.focus();
+    fieldOf(0)?.select();
+  } else if (typeof next === 'string') onreplay(next);
+  else {
+    ({ client, key, value } = { key, value, ...next });
+    act(next);
+  }
+}
+
+function act(operation: Operation): void {
+  clearRefusal();
+  if (player.scenario.parse(operation)) player.act(operation);
+  else if (Math.max(key.length, value.length) > TEXT_LENGTH_MAX)
+    refuse(
+      key.length > TEXT_LENGTH_MAX ? 0 : 1,
+      `Shorten this text to ${TEXT_LENGTH_MAX} characters or fewer.`,
+    );
+  else if (operation.do === 'scan') refuse(0, 'Type a prefix, or an ascending range such as a..m.');
+  else if (operation.do === 'add' && key) refuse(1, 'Type an integer to add, such as 5 or -1.');
+  else refuse(0, 'Type a key.');
+}
+
+function refuse(field: number, message: string): void {
+  fieldOf(field)?.setCustomValidity(message);
+  fieldOf(field)?.reportValidity();
+}
+
+function clearRefusal(): void {
+  for (const field of [0, 1]) fieldOf(field)?.setCustomValidity('');
+}
+
+function press(verb: (typeof VERBS)[number]): void {
+  const operand = verb === 'add' ? value.trim().replace(/^\+/, '').replace('−', '-') : value;
+  act(operationsOf(client)[verb](key, operand));
+}
+</script>
+
+<div
+  class="controls ui-stack"
+  data-client={client}
+  inert={player.ended !== undefined}
+  oninput={clearRefusal}
+  bind:this={root}
+>
+  <button class="action" type="button" data-primary onclick={follow}>
+    <span class="ui-ellipsis" translate="no">{suggestedLabel}</span>
+  </button>
+  <div class="fields ui-row">
+    <RadioRow
+      label="Act as"
+      options={CLIENTS.map((name) => [name, name])}
+      value={client}
+      onchoose={(name) => (client = name)}
+    />
+    <TextField label="Key" bind:value={key} />
+    <TextField label="Value" bind:value />
+  </div>
+  <div class="ui-equal">
+    {#each VERBS as verb (verb)}
+      <button
+        class="action"
+        type="button"
+        data-label={capitalize(verb)}
+        title={verb === 'scan'
+          ? 'Reads every key that starts with Key, or a range such as a..m.'
+          : undefined}
+        onclick={() => press(verb)}
+      >
+        <Prose text={capitalize(verb)} />
+      </button>
+    {/each}
+  </div>
+  <div class="endings ui-equal">
+    {#each endingsOf(lab, client) as { action, kind, unavailable }, index (index)}
+      <button
+        class="action"
+        type="button"
+        data-kind={kind}
+        data-label={ENDINGS[index]}
+        aria-disabled={unavailable !== undefined}
+        title={unavailable}
+        onclick={() => unavailable || act(action)}
+      >
+        <Prose text={ENDINGS[index]} />
+      </button>
+    {/each}
+  </div>
+</div>
+
+<style>
+.controls {
+  flex: 1 1 100%;
+}
+
+.controls,
+.controls > div {
+  gap: 3px;
+}
+
+[inert] {
+  opacity: 0.4;
+}
+
+.controls .action {
+  justify-content: center;
+  padding-inline: 2px;
+  line-height: 1.1;
+}
+
+.ui-equal > .action:not([aria-disabled='true']) {
+  border-color: var(--client);
+}
+
+.endings {
+  grid-template-columns: 2fr 2fr 3.4fr;
+}
+
+.controls .endings .action[data-kind] {
+  padding-inline-start: var(--space-4);
+  font-size: var(--text-label);
+}
+
+.fields :global {
+  .ui-field,
+  input.control {
+    --gap: 3px;
+    flex: 1 1 5rem;
+    min-width: 0;
+    font-family: var(--font-ui);
+  }
+
+  .radio-row label:has(:checked) {
+    background: var(--client);
+    box-shadow: none;
+    color: var(--on-solid);
+  }
+}
+
+@container figure (width <= 22rem) {
+  .fields :global(.radio-row.radio-row) {
+    flex-basis: 100%;
+  }
+}
+
+@container figure (22rem < width < 30rem) {
+  .fields :global(.radio-row.radio-row) {
+    flex: none;
+  }
+
+  .fields :global(.ui-note) {
+    display: none;
+  }
+}
+
+@container figure (width > 44rem) {
+  .controls {
+    grid-template-columns: 1fr 1fr;
+  }
+}
+</style>

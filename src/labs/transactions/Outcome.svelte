@@ -1,0 +1,62 @@
+<script lang="ts">
+// The lines below the timeline: a preset's rule, and the serial order once both clients have finished.
+import { presetOf } from './presets.ts';
+import { TRANSACTIONS_MAX, verdictOf } from './serial-order.ts';
+import { dataOf, entryOf, isOpen, type LabState } from './state.ts';
+import { VALIDATES } from './story.ts';
+
+let { lab }: { lab: LabState } = $props();
+
+const preset = $derived(presetOf(lab.preset));
+const verdict = $derived(verdictOf(lab));
+// No read can see half of a commit, so the rule ignores one that the servers are still storing.
+const inFlight = $derived(lab.transactions.filter(isOpen).map((tx) => entryOf(lab, tx)?.version));
+const settled = $derived(lab.versions.filter(({ version }) => !inFlight.includes(version)));
+const check = $derived(preset?.check(dataOf(settled), lab.transactions));
+const orderText = (names: readonly string[]): string =>
+  names.join(', then ') + (names.length === 1 ? ' alone' : '');
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the text can scroll) -->
+<div class="outcome" role="status" tabindex="0" style:--lines={preset ? 4 : 3}>
+  {#if preset}
+    <p class={check && (check.holds ? 'ui-good' : 'ui-bad')}>
+      <b>Rule{check ? (check.holds ? ' holds' : ' broken') : ''}:</b>
+      {preset.rule}{check ? ` (${check.evidence})` : ''}.
+    </p>
+  {/if}
+  {#if !verdict}
+    <p class="ui-soft">
+      {VALIDATES[lab.isolation]}{lab.isolation === 'read committed'
+        ? ', so there are no bands, and no commit aborts.'
+        : ', drawn as bands. A commit aborts if a new version begins inside one of its bands.'}
+    </p>
+  {:else if verdict.kind === 'anomaly'}
+    <b class="ui-bad">No serial order explains this run. If they ran one at a time:</b>
+    {#each verdict.failures as { order, reason }}
+      <p><b>{orderText(order)}:</b> {reason}.</p>
+    {/each}
+  {:else if verdict.kind === 'too many'}
+    <p>
+      The order of the commits doesn’t explain this run. The lab tries other orders for at most {TRANSACTIONS_MAX}
+      overlapping transactions.
+    </p>
+  {:else if verdict.order.length > 0}
+    <b class="ui-good">Serial order: {orderText(verdict.order)}.</b>
+    <p>
+      Run one at a time, the committed transactions would read the same values and leave the same
+      data.
+    </p>
+  {:else}
+    <p>Neither client has committed its transaction.</p>
+  {/if}
+</div>
+
+<style>
+.outcome {
+  height: calc(var(--lines) * 1lh + 2 * var(--space-1));
+  padding: var(--space-1) var(--space-2);
+  overflow-y: auto;
+  background: var(--band);
+}
+</style>

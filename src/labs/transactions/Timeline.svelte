@@ -1,0 +1,319 @@
+<script lang="ts">
+// Draws layout.ts: the versions of each key below the log, and each transaction's bands around them.
+// An entry has two tracks, and the line of a read version runs between them.
+import { hueOf } from '../../kit/draw/lsm/layout.ts';
+import Server from '../../kit/draw/Server.svelte';
+import { visible } from '../../kit/worlds/lsm/words.ts';
+import { SERVERS, SPLIT_KEY, serverOf } from './cluster.ts';
+import LogHeader from './LogHeader.svelte';
+import { type Area, columnOf, layoutOf } from './layout.ts';
+import { entryOf, hasWrites, type LabState } from './state.ts';
+
+let { lab, onkey }: { lab: LabState; onkey?: ((key: string) => void) | undefined } = $props();
+
+const { rows, columns, bars, overlays } = $derived(layoutOf(lab));
+const readColumns = $derived(
+  new Set(overlays.flatMap(({ marks }) => marks.map(({ column }) => column))),
+);
+
+const rowLine = (row: number): number => row + 3;
+const entryLine = (column: number): number => 2 * column + 3;
+const readLine = (column: number): number => entryLine(column) + 1;
+const areaOf = ({ row, rowEnd, column, columnEnd }: Area, start = entryLine): string =>
+  [rowLine(row), start(column), rowLine(rowEnd), entryLine(columnEnd)].join(' / ');
+
+/** Scrolls to the newest entry, and to the row that the latest operation concerns. */
+function follow(view: HTMLElement): void {
+  const tx = lab.transactions.find(
+    ({ accesses, endNumber = accesses.at(-1)?.number }) => endNumber === lab.operationCount,
+  );
+  const key = tx && (entryOf(lab, tx)?.conflictKey ?? tx.accesses.at(-1)?.operation.key);
+  const row =
+    view.querySelectorAll<HTMLElement>('.key')[
+      rows.findIndex((one) => key !== undefined && one.key >= key)
+    ];
+  view.scrollLeft = view.scrollWidth;
+  if (row) view.scrollTop = row.offsetTop - view.clientHeight / 2;
+}
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the grid can scroll) -->
+<div class="view" role="group" aria-label="Versions of each key" tabindex="0" {@attach follow}>
+  <div class="grid" style:--columns={columns} style:--rows={rows.length}>
+    <LogHeader {lab} {columns} />
+    <div class="margin"></div>
+    {#each SERVERS as node, index (node)}
+      {@const own = rows.flatMap(({ key }, row) => (serverOf(key) === node ? [row] : []))}
+      <div class="server" style:grid-row="{rowLine(own[0] ?? 0)} / span {own.length}">
+        <Server {node} isCompact>
+          <span class="ui-small">{index ? 'from' : 'before'} {SPLIT_KEY}</span>
+        </Server>
+      </div>
+    {/each}
+    {#each rows as { key, placeholder }, row (key)}
+      <div class="key" style:grid-row={rowLine(row)}>
+        {#if placeholder}
+          <span class="ui-soft">{placeholder}</span>
+        {:else}
+          <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (a shortcut for typing the key) -->
+          <b
+            class="entry-card"
+            dir="auto"
+            title={key}
+            style:--hue={hueOf(key)}
+            onclick={() => onkey?.(key)}
+          >
+            {visible(key)}
+          </b>
+        {/if}
+      </div>
+      <i class="track" style:grid-row={rowLine(row)}></i>
+      {#each bars.filter((bar) => bar.row === row) as bar (bar.version)}
+        {@const text = bar.value === undefined ? 'deleted' : visible(bar.value)}
+        <span
+          class="shape version-bar"
+          data-moves
+          class:deleted={bar.value === undefined}
+          data-concept={bar.columnEnd === lab.log.length ? 'version' : 'aborted'}
+          data-part="version-{bar.version}"
+          title="version {bar.version}: {text}"
+          style:grid-area={areaOf(bar)}
+        >
+          <span class="ui-ellipsis">{text}</span>
+        </span>
+      {/each}
+    {/each}
+    {#each readColumns as column (column)}
+      <i class="read-line" style:grid-column={readLine(column)}></i>
+      <span class="read-label ui-small" style:grid-column={readLine(column)}>
+        read at {lab.log[column]?.version}
+      </span>
+    {/each}
+    {#each overlays as { tx, bands, conflicts, marks } (tx.name)}
+      {@const entry = entryOf(lab, tx)}
+      {@const cause = conflicts.findLast(({ key }) => key === entry?.conflictKey)}
+      <div class="overlay" data-client={tx.client}>
+        {#each bands as band}
+          <i class="band" class:read-only={!hasWrites(tx)} style:grid-area={areaOf(band, readLine)}
+          ></i>
+        {/each}
+        {#each marks as { row, column, accesses }}
+          <span class="mark" style:grid-area="{rowLine(row)} / {readLine(column)}">
+            {tx.client}
+            {#each accesses.slice(-2) as { number, operation } (number)}
+              <i class="operation-number">{number}</i>{operation.do}
+            {/each}
+          </span>
+        {/each}
+        {#if cause}
+          <i class="stem" style:grid-area={areaOf(cause)}></i>
+          <span
+            class="cause"
+            style:grid-area="2 / {entryLine(cause.column)} / {rowLine(cause.row)} / {readLine(
+              columnOf(lab, entry?.version),
+            )}"
+          >
+            <b>conflict</b>
+          </span>
+        {/if}
+        {#each conflicts as bar}
+          <b
+            class="conflict ui-center"
+            class:found={cause}
+            role="img"
+            aria-label="Version {bar.version} of {bar.key} begins inside {tx.client}’s band"
+            style:grid-area={areaOf(bar)}
+          >
+            {cause ? '×' : '!'}
+          </b>
+        {/each}
+      </div>
+    {/each}
+  </div>
+</div>
+
+<style>
+.view {
+  position: relative;
+  isolation: isolate;
+  overflow: auto;
+  scrollbar-width: thin;
+}
+
+.grid {
+  --server-width: 3.4rem;
+  --row: minmax(calc(var(--bar) + 2 * var(--lane)), 6.5rem);
+  --entry: minmax(0, 1fr) minmax(0, 5fr);
+  display: grid;
+  grid-template-rows: max-content 1.1rem repeat(var(--rows), var(--row));
+  grid-template-columns: var(--server-width) var(--key-width) repeat(var(--columns), var(--entry));
+  min-width: calc(var(--server-width) + var(--key-width) + var(--columns) * var(--entry-width));
+  height: 100%;
+  min-height: calc(4.5rem + var(--rows) * (var(--bar) + 2 * var(--lane)));
+}
+
+.margin,
+.server,
+.key {
+  position: sticky;
+  left: 0;
+  z-index: 4;
+}
+
+.margin {
+  grid-area: 2 / 1 / -1 / 3;
+  background: var(--surface);
+}
+
+.server {
+  grid-column: 1;
+  padding: 3px 0 4px 3px;
+  white-space: nowrap;
+  text-align: center;
+}
+
+.key {
+  left: var(--server-width);
+  display: grid;
+  grid-column: 2;
+  place-items: center end;
+  padding-inline: 3px;
+  overflow-wrap: anywhere;
+}
+
+.key b {
+  max-height: 3lh;
+  padding-inline: 0.25em;
+  overflow: hidden;
+}
+
+.track {
+  grid-column: 3 / -1;
+  align-self: center;
+  border-top: 1px dotted var(--line-strong);
+}
+
+.version-bar {
+  z-index: 2;
+  align-self: center;
+  height: max(var(--bar), 28%);
+  overflow: clip;
+  min-width: 0;
+  padding-inline-start: 0.7rem;
+  font-weight: 600;
+}
+
+/* A value stays in view when the start of its bar has scrolled away. */
+.version-bar span {
+  position: sticky;
+  left: calc(var(--server-width) + var(--key-width) + var(--space-1));
+  justify-self: start;
+  max-width: 100%;
+}
+
+.version-bar.version-bar[data-concept='aborted'] {
+  background: var(--surface);
+}
+
+.deleted[data-concept='version'] {
+  --tone: var(--ink);
+}
+
+.read-line {
+  z-index: 1;
+  grid-row: 2 / -1;
+  border-inline-start: 2px solid var(--ink);
+}
+
+.read-label {
+  grid-row: 2;
+  padding-inline-start: 5px;
+  white-space: nowrap;
+}
+
+.overlay {
+  display: contents;
+}
+
+/* Ann's bands extend above the bars and Bob's below them, so that both are visible on one key. */
+.band {
+  margin-block: 1px calc(var(--lane) - 1px);
+  background: color-mix(in srgb, var(--client) 18%, transparent);
+  border: var(--stroke) solid var(--client);
+}
+
+[data-client='Bob'] .band {
+  margin-block: calc(var(--lane) - 1px) 1px;
+}
+
+.band.read-only {
+  background: none;
+  border-style: dashed;
+}
+
+.mark {
+  z-index: 2;
+  display: flex;
+  gap: 3px;
+  align-items: center;
+  height: var(--lane);
+  margin: 1px 5px;
+  white-space: nowrap;
+}
+
+[data-client='Bob'] .mark {
+  align-self: end;
+}
+
+.conflict {
+  z-index: 3;
+  align-self: center;
+  width: 1.25rem;
+  height: 1.25rem;
+  background: var(--surface);
+  border: 2px solid var(--wrong);
+  border-radius: 50%;
+  color: var(--wrong);
+  translate: -50%;
+}
+
+.found {
+  background: var(--wrong);
+  border-color: var(--surface);
+  font-size: 1rem;
+  color: var(--on-solid);
+}
+
+/* A line from the conflicting version up, across, and up again to the entry that it aborts. */
+.cause {
+  position: relative;
+  z-index: 1;
+  margin: 0.55rem 0 0 -1px;
+  border: solid var(--wrong);
+  border-width: 2px 0 0 2px;
+  color: var(--wrong);
+}
+
+.stem {
+  height: 50%;
+  margin-left: -1px;
+  border-left: 2px solid var(--wrong);
+}
+
+.cause::after,
+.cause b {
+  position: absolute;
+  top: -0.65rem;
+  right: 0;
+}
+
+.cause::after {
+  height: 0.65rem;
+  border-right: 2px solid;
+  content: '';
+}
+
+.cause b {
+  translate: calc(100% + 3px);
+}
+</style>

@@ -1,0 +1,164 @@
+<script lang="ts" module>
+import { prepare } from '../../kit/play/history.ts';
+import { atLevel, startOf, transactionLab } from './scenario.ts';
+
+await prepare(transactionLab);
+</script>
+
+<script lang="ts">
+// The transaction lab: the figure, its isolation level, and a panel with the presets.
+import { onMount } from 'svelte';
+import { ISOLATIONS, type Isolation } from '../../kit/engine.ts';
+import { addBranch } from '../../kit/play/branches.ts';
+import { carriedWrite } from '../../kit/play/carried-write.ts';
+import { clearLink, reveal } from '../../kit/play/link-figure.ts';
+import { Player } from '../../kit/play/player.svelte.ts';
+import Actions from '../../kit/ui/Actions.svelte';
+import Figure from '../../kit/ui/Figure.svelte';
+import { capitalize } from '../../kit/ui/format.ts';
+import Panel from '../../kit/ui/Panel.svelte';
+import RadioRow from '../../kit/ui/RadioRow.svelte';
+import Controls from './Controls.svelte';
+import Outcome from './Outcome.svelte';
+import { PRESETS } from './presets.ts';
+import TransactionMap from './TransactionMap.svelte';
+import { type LabAction, START } from './world.ts';
+
+const player = new Player(transactionLab);
+
+let root: HTMLElement;
+let value = $state('11');
+/** The start of a run without a preset. */
+let ownStart: LabAction = START;
+
+/** The actions that a press would follow: all during playback, and otherwise those that have begun. */
+const begun = $derived(
+  player.run.spans.filter(({ first }) => player.playing || first < player.cursor),
+);
+const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
+
+const firstKey = $derived(lab.versions[0]?.key ?? '');
+let key = $derived(firstKey);
+
+const buttons = [
+  ...PRESETS.map(({ name }) => ({ label: name, action: () => restart(startOf(name)) })),
+  { label: 'Start over', action: () => restart(ownStart) },
+];
+
+onMount(() => {
+  const write = carriedWrite(location.hash);
+  const start = write && transactionLab.parse({ ...START, ...write });
+  if (!start) return;
+  value = write.value;
+  ownStart = start;
+  player.replace({ ...player.run.history, actions: [start] }, 'script', Infinity);
+});
+
+/** Shows the end of another run, and keeps the current one as a branch. */
+function show(actions: readonly LabAction[]): void {
+  const name = transactionLab.label(actions[0] as LabAction);
+  const branches = addBranch(
+    player.branches,
+    { ...player.run.history, actions },
+    name,
+    player.cursor,
+  );
+  clearLink();
+  player.restore({ branches, cursor: Infinity });
+}
+
+function restart(start: LabAction): void {
+  show([start]);
+  reveal(root);
+}
+
+function replay(isolation: Isolation): void {
+  const { history } = player.run;
+  show(atLevel({ ...history, actions: history.actions.slice(0, begun.length) }, isolation));
+}
+</script>
+
+<div class="transaction-lab" bind:this={root}>
+  <Figure {player} question="Can both transactions commit?" stageHeight="0" actions="none">
+    {#snippet setting()}
+      <RadioRow
+        label="Isolation"
+        options={ISOLATIONS.map((level) => [level, capitalize(level)])}
+        value={lab.isolation}
+        onchoose={replay}
+      />
+    {/snippet}
+    {#snippet stage()}
+      <TransactionMap {player} onkey={(chosen) => (key = chosen)}>
+        <Outcome lab={player.state} />
+      </TransactionMap>
+    {/snippet}
+    {#snippet controls()}<Controls {player} {lab} onreplay={replay} bind:key bind:value />{/snippet}
+  </Figure>
+  <Panel aria-label="Presets"><Actions {player} {buttons} isSecondary /></Panel>
+</div>
+
+<style>
+/* The panel continues the figure, so their borders overlap. */
+.transaction-lab,
+.transaction-lab :global(.figure) {
+  margin-block: 0 -2px;
+  scroll-margin-top: -1.5rem;
+}
+
+.transaction-lab :global {
+  .figure-head {
+    align-items: center;
+  }
+
+  /* The drawing takes the height that the page's bars and the figure's other parts leave. */
+  .figure .figure-stage {
+    --store-height: clamp(24rem, 100svh - 20rem, 34rem);
+    padding: var(--space-2);
+  }
+
+  .figure-stage .figure-actions {
+    padding: 0;
+  }
+
+  @container opening (width > 58.1rem) {
+    .figure:not([data-code]) .figure-side > .figure-caption {
+      min-height: 9.5rem;
+      padding-block: var(--space-3) 0;
+    }
+  }
+
+  @container figure (width < 50rem) {
+    .figure-question {
+      display: none;
+    }
+  }
+}
+
+/* On a phone, the drawing also uses the page's margins. */
+@media (width < 30rem) {
+  :global(html:not([data-alone])) .transaction-lab {
+    margin-inline: calc(-1 * var(--sl-content-pad-x));
+  }
+
+  .transaction-lab :global {
+    .figure .figure-head {
+      padding-inline: 6px var(--code-button, 0);
+      font-size: var(--text-label);
+    }
+
+    .figure-head .ui-note {
+      display: none;
+    }
+
+    .figure .figure-stage {
+      --store-height: 22.75rem;
+      padding: 2px 6px 0;
+    }
+
+    .figure-side > .figure-actions {
+      padding: 0 6px 3px;
+    }
+  }
+}
+</style>

@@ -1,0 +1,88 @@
+<script lang="ts">
+// The lab's drawing, `--store-height` tall: the two clients above the timeline of the cluster.
+import type { Snippet } from 'svelte';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import ClientCard from './ClientCard.svelte';
+import { CLIENTS } from './operations.ts';
+import type { transactionLab } from './scenario.ts';
+import Timeline from './Timeline.svelte';
+
+interface Props {
+  player: PlayerOf<typeof transactionLab>;
+  onkey?: (key: string) => void;
+  /** Follows the timeline. */
+  children?: Snippet;
+}
+let { player, onkey, children }: Props = $props();
+</script>
+
+<div class="transaction-map" class:moving={player.isMoving}>
+  <div class="clients ui-equal">
+    {#each CLIENTS as client (client)}<ClientCard lab={player.state} {client} />{/each}
+  </div>
+  <Timeline lab={player.state} {onkey} />
+  {@render children?.()}
+</div>
+
+<style>
+.transaction-map {
+  --bar: 1.25rem;
+  --lane: 1rem;
+  --card-lines: 2;
+  --key-width: 6rem;
+  --entry-width: 6rem;
+  display: grid;
+  grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+  gap: 2px;
+  height: var(--store-height);
+  font-size: 0.875rem;
+  line-height: 1.2;
+}
+
+.clients {
+  gap: var(--space-2);
+}
+
+:global([data-client='Ann']) {
+  --client: var(--n-1);
+}
+
+:global([data-client='Bob']) {
+  --client: var(--n-5);
+}
+
+.transaction-map :global(.operation-number) {
+  display: inline-block;
+  min-width: 1lh;
+  padding-inline: 2px;
+  background: var(--client);
+  border-radius: 1lh;
+  font: 700 var(--text-min) / 1.1 var(--font-ui);
+  text-align: center;
+  color: var(--on-solid);
+}
+
+/* An entry arrives from its client, and a version from the log. */
+.moving :global([data-moves]) {
+  @starting-style {
+    transform: translateY(-3.5rem);
+  }
+}
+
+@media (height >= 46rem) {
+  .transaction-map {
+    --lane: 1.15rem;
+  }
+}
+
+@container figure (width < 40rem) {
+  .transaction-map {
+    --bar: 1.05rem;
+    --lane: 0.9rem;
+    --card-lines: 3;
+    --key-width: 4rem;
+    --entry-width: 4rem;
+    font-size: var(--text-min);
+  }
+}
+</style>

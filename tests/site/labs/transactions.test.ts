@@ -1,0 +1,102 @@
+// Tests the transaction lab's presets, its suggested presses, its bands and its values.
+
+import { expect, test } from 'vitest';
+import { ISOLATIONS } from '../../../src/kit/engine.ts';
+import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { layoutOf } from '../../../src/labs/transactions/layout.ts';
+import { PRESETS } from '../../../src/labs/transactions/presets.ts';
+import { atLevel, startOf, transactionLab } from '../../../src/labs/transactions/scenario.ts';
+import { verdictOf } from '../../../src/labs/transactions/serial-order.ts';
+import { dataOf } from '../../../src/labs/transactions/state.ts';
+import { suggest } from '../../../src/labs/transactions/suggestion.ts';
+import { decode, encode } from '../../../src/labs/transactions/values.ts';
+import { type LabAction, START } from '../../../src/labs/transactions/world.ts';
+import { actionsOf, played } from './transaction-runs.ts';
+
+const BROKEN_AT: Record<string, string[]> = {
+  'Lost update': ['read committed'],
+  'Read skew': ['read committed'],
+  'Write skew': ['snapshot', 'read committed'],
+  Phantom: ['snapshot', 'read committed'],
+};
+
+test.for(PRESETS)('$name breaks its rule exactly where no serial order exists', (preset) => {
+  for (const isolation of ISOLATIONS) {
+    const { state, result } = played([
+      { ...startOf(preset.name), isolation },
+      ...preset.operations,
+    ]);
+    const isBroken = BROKEN_AT[preset.name]?.includes(isolation) ?? false;
+    expect(preset.check(dataOf(state.versions), state.transactions)?.holds).toBe(!isBroken);
+    expect(verdictOf(state)?.kind).toBe(isBroken ? 'anomaly' : 'serial');
+    if (isolation === preset.isolation) checkRewind(transactionLab, result.history);
+  }
+});
+
+test('the suggested presses lead through a conflict, its retry and a lost update', () => {
+  let actions: LabAction[] = [{ ...START, key: 'crab', value: 'red' }];
+  const labels = [];
+  for (let count = 0; count < 12; count++) {
+    const { state, result } = played(actions);
+    const next = suggest(state, 'crab');
+    if (!next) break;
+    labels.push(typeof next === 'string' ? next : transactionLab.label(next));
+    actions = typeof next === 'string' ? atLevel(result.history, next) : [...actions, next];
+  }
+  expect(labels).toEqual([
+    ...['Ann: get crab', 'Bob: get crab', 'Ann: put crab = red+Ann', 'Bob: put crab = red+Bob'],
+    ...['Ann: commit', 'Bob: commit'],
+    ...['Bob: get crab', 'Bob: put crab = red+Ann+Bob', 'Bob: commit', 'read committed'],
+  ]);
+  expect(actions).toHaveLength(7);
+  expect(verdictOf(played(actions).state)).toEqual({
+    kind: 'anomaly',
+    failures: [
+      { order: ['Ann', 'Bob'], reason: 'Bob would read crab = red+Ann, not red' },
+      { order: ['Bob', 'Ann'], reason: 'Ann would read crab = red+Bob, not red' },
+    ],
+  });
+});
+
+test.for([
+  ['serializable', 'Ann get likes, Ann put stock 1', ['likes']],
+  ['serializable', 'Ann put likes 1, Ann get likes', []],
+  ['serializable', 'Ann scan x', ['x']],
+  ['snapshot', 'Ann put stock 1', []],
+  ['snapshot', 'Ann put stock 1, Ann add a 1, Ann get likes', ['stock']],
+  ['read committed', 'Ann get likes, Ann put likes 1', []],
+] as const)('%s: “%s” has bands on %j', ([isolation, script, keys]) => {
+  const { rows, overlays } = layoutOf(played(actionsOf(script, isolation)).state);
+  expect(overlays.flatMap(({ bands }) => bands.map(({ row }) => rows[row]?.key))).toEqual(keys);
+});
+
+test('a commit with a crash is logged twice, and applied once on both servers', () => {
+  const { log, versions } = played(
+    actionsOf('Ann add likes 1, Ann add stock 1, Ann commitWithCrash'),
+  ).state;
+  expect(log.map(({ kind }) => kind)).toEqual(['initial', 'commit', 'no-op', 'duplicate']);
+  expect(versions.slice(2).map(({ version }) => version)).toEqual([
+    log[1]?.version,
+    log[1]?.version,
+  ]);
+  expect(Object.fromEntries(dataOf(versions))).toEqual({ likes: '11', stock: '6' });
+});
+
+test('a transaction outlasts crashes that take longer than the default read window', () => {
+  const crashes = 'Ann add likes 1, Ann commitWithCrash, '.repeat(10);
+  const { state } = played(
+    actionsOf(`Bob get stock, ${crashes}Bob get a, Bob put stock 1, Bob commit`),
+  );
+  expect(state.transactions[0]?.status).toBe('committed');
+});
+
+test('every value reads back as it was typed', () => {
+  const integers = ['0', '-1', '12345678', '9223372036854775807', '7017280452245743464'];
+  for (const value of [...integers, '', '-0', '007', '1.5', 'on leave', '🦀🦀', '9'.repeat(40)])
+    expect(decode(encode(value))).toBe(value);
+});
+
+test.for(['Ann get', 'Ann add a red', 'Ann scan z..a', `Ann put a ${'x'.repeat(65)}`, 'Cy get a'])(
+  '“%s” is rejected',
+  (script) => expect(transactionLab.parse(actionsOf(script)[1])).toBeUndefined(),
+);
