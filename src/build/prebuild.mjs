@@ -49,6 +49,7 @@ const PARTS = {
     inputs: [
       ...FIGURE_INPUTS,
       'src/labs/challenges',
+      'src/labs/transactions',
       'src/labs/world',
       'content/recorded/vacuum',
       'content/recorded/sqlite',

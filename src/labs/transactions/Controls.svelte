@@ -201,9 +201,9 @@ function press(verb: (typeof VERBS)[number]): void {
   }
 }
 
-@container figure (width > 44rem) {
+@container figure (width > 38rem) {
   .controls {
-    grid-template-columns: 1fr 1fr;
+    grid-template-columns: 4fr 5fr;
   }
 }
 </style>

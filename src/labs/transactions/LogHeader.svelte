@@ -2,6 +2,7 @@
 // The head of the timeline: the coordinators, and a card for each entry of their log.
 import Server from '../../kit/draw/Server.svelte';
 import { COORDINATORS } from './cluster.ts';
+import { isMinor } from './layout.ts';
 import type { LabState, LogEntry } from './state.ts';
 
 let { lab, columns }: { lab: LabState; columns: number } = $props();
@@ -9,7 +10,7 @@ let { lab, columns }: { lab: LabState; columns: number } = $props();
 const LABELS: Record<LogEntry['kind'], string> = {
   initial: 'initial data',
   cleanup: 'cleanup',
-  'no-op': 'new leader',
+  'no-op': 'no-op',
   pending: 'undecided',
   commit: 'commits',
   abort: 'aborts',
@@ -35,7 +36,10 @@ const LABELS: Record<LogEntry['kind'], string> = {
         data-kind={entry.kind}
         data-part="entry-{entry.version}"
       >
-        <span>{entry.name ? '' : 'version'} <b>{entry.version}</b> {entry.name}</span>
+        <span>
+          {column === 0 ? 'version' : ''} <b>{entry.version}</b>
+          {isMinor(entry) ? '' : entry.name}
+        </span>
         <strong>{LABELS[entry.kind]}</strong>
       </div>
     {:else}
@@ -90,9 +94,10 @@ const LABELS: Record<LogEntry['kind'], string> = {
 
 .entry {
   grid-column: span 2;
-  margin: var(--space-2) 3px 3px 1px;
+  margin: var(--space-2) 1px 3px;
   border: var(--stroke) dotted var(--line);
   border-radius: var(--radius);
+  outline-offset: -2px;
   text-align: center;
 }
 

@@ -15,6 +15,7 @@ const { rows, columns, bars, overlays } = $derived(layoutOf(lab));
 const readColumns = $derived(
   new Set(overlays.flatMap(({ marks }) => marks.map(({ column }) => column))),
 );
+const tracks = $derived(columns.map((width) => `minmax(0, ${width}fr) minmax(0, ${5 * width}fr)`));
 
 const rowLine = (row: number): number => row + 3;
 const entryLine = (column: number): number => 2 * column + 3;
@@ -39,8 +40,13 @@ function follow(view: HTMLElement): void {
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the grid can scroll) -->
 <div class="view" role="group" aria-label="Versions of each key" tabindex="0" {@attach follow}>
-  <div class="grid" style:--columns={columns} style:--rows={rows.length}>
-    <LogHeader {lab} {columns} />
+  <div
+    class="grid"
+    style:--columns={columns.reduce((a, b) => a + b)}
+    style:--tracks={tracks.join(' ')}
+    style:--rows={rows.length}
+  >
+    <LogHeader {lab} columns={columns.length} />
     <div class="margin"></div>
     {#each SERVERS as node, index (node)}
       {@const own = rows.flatMap(({ key }, row) => (serverOf(key) === node ? [row] : []))}
@@ -63,7 +69,7 @@ function follow(view: HTMLElement): void {
             style:--hue={hueOf(key)}
             onclick={() => onkey?.(key)}
           >
-            {visible(key)}
+            {#each visible(key).split(/(?<=[/:_@])/) as part}{part}<wbr />{/each}
           </b>
         {/if}
       </div>
@@ -143,10 +149,9 @@ function follow(view: HTMLElement): void {
 .grid {
   --server-width: 3.4rem;
   --row: minmax(calc(var(--bar) + 2 * var(--lane)), 6.5rem);
-  --entry: minmax(0, 1fr) minmax(0, 5fr);
   display: grid;
   grid-template-rows: max-content 1.1rem repeat(var(--rows), var(--row));
-  grid-template-columns: var(--server-width) var(--key-width) repeat(var(--columns), var(--entry));
+  grid-template-columns: var(--server-width) var(--key-width) var(--tracks);
   min-width: calc(var(--server-width) + var(--key-width) + var(--columns) * var(--entry-width));
   height: 100%;
   min-height: calc(4.5rem + var(--rows) * (var(--bar) + 2 * var(--lane)));
@@ -240,6 +245,7 @@ function follow(view: HTMLElement): void {
   margin-block: 1px calc(var(--lane) - 1px);
   background: color-mix(in srgb, var(--client) 18%, transparent);
   border: var(--stroke) solid var(--client);
+  margin-right: min(0.9rem, 6%); /* the transaction's own versions begin outside it */
 }
 
 [data-client='Bob'] .band {

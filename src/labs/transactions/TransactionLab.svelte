@@ -11,7 +11,7 @@ import { onMount } from 'svelte';
 import { ISOLATIONS, type Isolation } from '../../kit/engine.ts';
 import { addBranch } from '../../kit/play/branches.ts';
 import { carriedWrite } from '../../kit/play/carried-write.ts';
-import { clearLink, reveal } from '../../kit/play/link-figure.ts';
+import { clearLink } from '../../kit/play/link-figure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
@@ -69,7 +69,7 @@ function show(actions: readonly LabAction[]): void {
 
 function restart(start: LabAction): void {
   show([start]);
-  reveal(root);
+  root.querySelector('.figure-head')?.scrollIntoView({ block: 'nearest' });
 }
 
 function replay(isolation: Isolation): void {
@@ -103,12 +103,12 @@ function replay(isolation: Isolation): void {
 .transaction-lab,
 .transaction-lab :global(.figure) {
   margin-block: 0 -2px;
-  scroll-margin-top: -1.5rem;
 }
 
 .transaction-lab :global {
   .figure-head {
     align-items: center;
+    scroll-margin-top: -1.5rem;
   }
 
   /* The drawing takes the height that the page's bars and the figure's other parts leave. */

@@ -81,7 +81,7 @@ let { player, onkey, children }: Props = $props();
     --lane: 0.9rem;
     --card-lines: 3;
     --key-width: 4rem;
-    --entry-width: 4rem;
+    --entry-width: 3.85rem;
     font-size: var(--text-min);
   }
 }

@@ -11,7 +11,7 @@ const VALIDATE = { ...FIND_ABORT, line: 'return changed && answer(' };
 export default {
   abort: {
     ...VALIDATE,
-    note: 'The bands are reads. A key in one of them has been written since the read version.',
+    note: 'The variable “reads” holds the bands. A key in one of them has been written since the read version.',
     values: [
       plain('changed'),
       labeled('written at', 'this.written.versionOf(changed)'),
@@ -20,7 +20,7 @@ export default {
   },
   commit: {
     ...VALIDATE,
-    note: 'The bands, if any, are reads. No key in them has been written since the read version.',
+    note: 'The variable “reads” holds the bands, if any. No key in them has changed.',
     values: ['changed', 'readVersion', 'version'],
   },
   duplicate: {
@@ -44,7 +44,7 @@ export default {
   write: 'No server runs any code. The client appends the write to a batch in its own memory.',
   rollback: 'No server runs any code. The client discards its batch of writes.',
   readOnly: { ...COMMIT, line: 'if (writes.count === 0)', values: ['writes.count', 'readVersion'] },
-  'lab.append': {
+  send: {
     ...COMMIT,
     line: 'this.#client.commit(',
     values: ['writes.count', 'readVersion'],

@@ -15,12 +15,14 @@ import {
   hasWrites,
   isOpen,
   type LabState,
+  type LogEntry,
   latestOf,
   type Transaction,
   type Version,
 } from './state.ts';
 
 const COLUMNS_MIN = 3;
+const MINOR_WIDTH = 0.6;
 
 export interface KeyRow {
   readonly key: string;
@@ -49,7 +51,8 @@ export interface Overlay {
 
 export interface Layout {
   readonly rows: readonly KeyRow[];
-  readonly columns: number;
+  /** The relative width of each column. */
+  readonly columns: readonly number[];
   readonly bars: readonly Bar[];
   readonly overlays: readonly Overlay[];
 }
@@ -57,7 +60,9 @@ export interface Layout {
 export function layoutOf(state: LabState): Layout {
   const latest = CLIENTS.flatMap((client) => latestOf(state, client) ?? []);
   const rows = rowsOf(state, latest);
-  const columns = Math.max(state.log.length, COLUMNS_MIN);
+  const columns = Array.from({ length: Math.max(state.log.length, COLUMNS_MIN) }, (_, column) =>
+    isMinor(state.log[column]) ? MINOR_WIDTH : 1,
+  );
   const bars = state.versions.map((one): Bar => {
     const next = state.versions.find(
       ({ key, version }) => key === one.key && version > one.version,
@@ -70,6 +75,10 @@ export function layoutOf(state: LabState): Layout {
   const round = state.transactions.at(-1)?.round;
   const shown = latest.filter((tx) => tx.round === round && tx.readVersion !== undefined);
   return { rows, columns, bars, overlays: shown.map((tx) => overlayOf(state, tx, rows, bars)) };
+}
+
+export function isMinor(entry: LogEntry | undefined): boolean {
+  return entry?.kind === 'no-op' || entry?.kind === 'duplicate';
 }
 
 export function columnOf({ log }: LabState, version = 0): number {

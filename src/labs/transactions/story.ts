@@ -17,6 +17,7 @@ import {
   dataOf,
   entryOf,
   hasWrites,
+  isOpen,
   type LabEvent,
   type LabState,
   latestOf,
@@ -66,7 +67,7 @@ export const events: Descriptions<LabEvent, LabState> = {
   'lab.crash': () =>
     'The leader has copied the entry to a follower, and crashes before it can decide the commit or respond.',
   'lab.elect': ({ version }) =>
-    `The other coordinators elect a leader, which has the undecided entry. It starts its term with an empty entry, ${version}.`,
+    `The other coordinators elect a leader, which has the undecided entry. It starts its term with an empty entry, the no-op ${version}.`,
   'lab.restart': () =>
     'The crashed coordinator restarts, so that a majority survives the next crash.',
 };
@@ -124,7 +125,12 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
     return sentence`${commits}, although ${word(missed.key)} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
   if (tx.validated.length === 0)
     return `${commits}. ${VALIDATES[state.isolation]}, so there is no band to check.`;
-  return `No other version begins inside ${client}’s ${tx.validated.length > 1 ? 'bands' : 'band'}, so ${commits}.`;
+  const bands = tx.validated.length > 1 ? 'bands' : 'band';
+  const rival = state.transactions.find(
+    (other) => isOpen(other) && changesSince(state, other).some((one) => one.version === version),
+  );
+  const warning = rival ? ` That version begins inside ${rival.client}’s band.` : '';
+  return `Nothing has changed inside ${client}’s ${bands}, so ${commits}.${warning}`;
 }
 
 /** The events of a commit with a crash that playback narrates. */
@@ -156,6 +162,7 @@ function codeOf(event: LabEvent, state: LabState): string {
     const { operation, servers } = event.access;
     return servers.length > 0 ? 'read' : isRead(operation) ? 'ownRead' : 'write';
   }
+  if (event.type === 'lab.append') return 'send';
   if (event.type === 'lab.decide') return event.kind;
   if (event.type !== 'lab.end') return event.type;
   if (event.status === 'rolled back') return 'rollback';

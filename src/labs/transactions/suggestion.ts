@@ -12,7 +12,7 @@ import {
 } from './operations.ts';
 import { type Preset, presetOf } from './presets.ts';
 import { verdictOf } from './serial-order.ts';
-import { entryOf, hasWrites, isOpen, type LabState, latestOf, type Transaction } from './state.ts';
+import { hasWrites, isOpen, type LabState, latestOf, type Transaction } from './state.ts';
 import { isInteger, sum } from './values.ts';
 
 /** An operation, or a level at which to replay the run. */
@@ -25,23 +25,21 @@ export type Suggestion = Operation | Isolation;
 export function suggest(state: LabState, typedKey: string): Suggestion | undefined {
   const { transactions, isolation } = state;
   const preset = presetOf(state.preset);
-  if (preset && follows(state, preset)) {
-    const stronger = isolation === 'read committed' ? 'snapshot' : 'serializable';
-    return (
-      preset.operations[state.operationCount] ??
-      (verdictOf(state)?.kind === 'anomaly' ? stronger : undefined)
-    );
-  }
-  if (transactions.some(isOpen)) return continuation(state, typedKey);
-  const last = transactions.find(({ endNumber }) => endNumber === state.operationCount);
-  const firstRead = last?.accesses.find(({ operation }) => isRead(operation));
-  if (last?.status === 'aborted') return firstRead?.operation;
   const users = transactions.filter(({ accesses }) =>
     accesses.some(({ operation }) => operation.key === typedKey),
   );
-  if (users.length < CLIENTS.length)
-    return typedKey ? operationsOf('Ann').get(typedKey) : undefined;
-  return users.some((tx) => entryOf(state, tx)?.kind === 'abort') ? 'read committed' : undefined;
+  const lesson = typedKey ? operationsOf('Ann').get(typedKey) : undefined;
+  if (preset && follows(state, preset)) {
+    if (verdictOf(state)?.kind === 'anomaly')
+      return isolation === 'snapshot' ? 'serializable' : 'snapshot';
+    return preset.operations[state.operationCount] ?? (users.length > 0 ? undefined : lesson);
+  }
+  if (transactions.some(isOpen)) return continuation(state, typedKey);
+  const last = transactions.find(({ endNumber }) => endNumber === state.operationCount);
+  if (last?.status === 'aborted')
+    return last.accesses.map(({ operation }) => operation).find(isRead);
+  if (users.length < CLIENTS.length) return lesson;
+  return users.some(({ status }) => status === 'aborted') ? 'read committed' : undefined;
 }
 
 function follows({ transactions }: LabState, { operations }: Preset): boolean {

@@ -14,7 +14,7 @@ export const SCENES: readonly (() => SceneOf | Promise<SceneOf>)[] = [
   () => flushWrite,
   async () => (await import('./cluster-scenes.ts')).replicateWrite,
   async () => (await import('./cluster-scenes.ts')).outliveLeader,
-  async () => (await import('./bank-scene.ts')).transferMoney,
+  async () => (await import('./transaction-scene.ts')).competeForWrite,
 ];
 
 /** Starts to load a stop. If that fails, opening the stop reports it. */

@@ -16,7 +16,7 @@ export const stops: readonly Stop[] = [
   { title: 'Move it to a table', page: 'tree/memtable' },
   { title: 'Copy it to a majority', page: 'distribution/replication' },
   { title: 'Lose the leader', page: 'distribution/election' },
-  { title: 'Keep two writes together', page: 'distribution/commit' },
+  { title: 'Compete for it', page: 'distribution/commit' },
 ];
 
 /** Returns the anchor of a stop, counting from 0. The recap follows the last. */

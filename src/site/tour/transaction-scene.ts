@@ -1,0 +1,75 @@
+// The last stop of the tour: two transactions compete for the reader's key. Ann moves it to the other
+// storage server, while Bob updates it under its old name.
+
+import { Player } from '../../kit/play/player.svelte.ts';
+import { sentence } from '../../kit/play/sentence.ts';
+import type { StepDrafts } from '../../kit/play/steps.ts';
+import { word } from '../../kit/worlds/lsm/words.ts';
+import { SPLIT_KEY } from '../../labs/transactions/cluster.ts';
+import { operationsOf } from '../../labs/transactions/operations.ts';
+import { transactionLab } from '../../labs/transactions/scenario.ts';
+import type { LabPassage } from '../../labs/transactions/story.ts';
+import { updated } from '../../labs/transactions/suggestion.ts';
+import TransactionMap from '../../labs/transactions/TransactionMap.svelte';
+import { START } from '../../labs/transactions/world.ts';
+import type { Scene, Write } from './scene.ts';
+
+const ann = operationsOf('Ann');
+const bob = operationsOf('Bob');
+
+export function competeForWrite({ key, value }: Write): Scene {
+  const renamed = `${key < SPLIT_KEY ? 'saved' : 'kept'}/${key}`;
+  const preparation = [
+    ...[ann.get(key), bob.get(key)],
+    ...[ann.delete(key), ann.put(renamed, value), bob.put(key, updated(value, 'Bob'))],
+  ];
+  const prompt = sentence`Here, three Raft servers, the coordinators, keep the log, and S1 and S2 store the keys. Ann wants to rename ${word(key)}, while Bob wants to update it. Each uses a transaction.`;
+
+  function narrate(passage: LabPassage): StepDrafts {
+    const { action, after } = passage;
+    const version = passage.find('lab.append')?.event.version;
+    if (action.do === 'start') return [{ caption: prompt }];
+    if (action.do !== 'commit') {
+      if (after.operationCount < preparation.length) return transactionLab.narrate(passage);
+      const caption = sentence`Both read ${word(key)}, and a shaded band marks each read. Their writes wait in the clients: Ann’s rename is a delete on one server and a put on the other.`;
+      return [{ caption, focus: ['operation-3', 'operation-4'] }];
+    }
+    if (action.client === 'Bob') {
+      const caption = sentence`Bob’s update would bring ${word(key)} back. But the key has changed since he read it, inside his band, so the coordinators abort his transaction, and he must retry.`;
+      return [{ caption, focus: `entry-${version}` }];
+    }
+    return [
+      {
+        caption:
+          'Both of Ann’s writes go into one log entry. The leader copies it to a follower, and crashes.',
+        at: passage.find('lab.crash'),
+        focus: [`entry-${version}`, 'coordinators'],
+      },
+      {
+        caption:
+          'A new leader commits the entry. Ann has had no response and repeats her request, which the coordinators recognize and skip.',
+        at: passage.all('lab.decide').at(-1),
+        focus: `entry-${version}`,
+      },
+      {
+        caption: `The delete and the put both take effect at version ${version}, on different servers. A transaction’s writes survive together or not at all.`,
+        focus: `version-${version}`,
+      },
+    ];
+  }
+
+  const script = [{ ...START, key, value }];
+  return {
+    player: new Player({ ...transactionLab, id: 'tour', script, prompt, narrate }),
+    presses: [
+      { label: 'Begin both transactions', actionsOf: () => preparation },
+      {
+        label: 'Commit Ann’s, and crash the leader',
+        kind: 'fault',
+        actionsOf: () => [ann.commitWithCrash],
+      },
+      { label: 'Commit Bob’s', actionsOf: () => [bob.commit] },
+    ],
+    Drawing: TransactionMap,
+  };
+}

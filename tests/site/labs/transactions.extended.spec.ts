@@ -1,0 +1,76 @@
+// Tests the transaction lab in a browser: the reader's own keys, the layout, links and the console.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { captionOf, sharesItsMoment, startFigure, toTheEnd } from '../../support/browser/figure.ts';
+import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+
+async function open(page: Page, fragment = ''): Promise<Locator> {
+  await page.goto(`lab/transactions/${fragment}`);
+  return startFigure(page, 'transactions');
+}
+
+/** Performs operations such as `Ann Put key value`, with the fields and the buttons. */
+async function perform(lab: Locator, script: string): Promise<void> {
+  for (const line of script.split(', ')) {
+    const [client = '', name = '', key, value] = line.split(' ');
+    await lab.getByRole('radio', { name: client }).check();
+    if (key) await lab.getByRole('textbox', { name: 'Key' }).fill(key);
+    if (value) await lab.getByRole('textbox', { name: 'Value' }).fill(value);
+    await lab.getByRole('button', { name, exact: true }).click();
+  }
+  await toTheEnd(lab);
+}
+
+test('a conflict on the reader’s key is a lost update at read committed', {
+  tag: '@phone',
+}, async ({ page, browser }) => {
+  const trouble = watchForTrouble(page);
+  const lab = await open(page);
+  const { height } = (await lab.boundingBox())!;
+  await perform(lab, 'Ann Get <b>李, Bob Get, Ann Put, Bob Put, Ann Commit, Bob Commit');
+  await expect(captionOf(lab)).toContainText(/Bob aborts.*<b>李/);
+  expect(await violations(page)).toEqual([]);
+  await lab.getByRole('radio', { name: 'Read committed' }).check();
+  await expect(lab.locator('.band')).toHaveCount(0);
+  await expect(lab.locator('.outcome')).toContainText('No serial order');
+  expect((await lab.boundingBox())?.height).toBe(height);
+  expect(await overflowPx(page)).toBe(0);
+  await sharesItsMoment(lab, browser);
+  expect(trouble).toEqual([]);
+});
+
+test('a phantom’s bar begins inside the band of a scan that found nothing', async ({ page }) => {
+  const lab = await open(page);
+  await perform(lab, 'Ann Scan x/, Ann Put a 1, Bob Put x/1 new, Bob Commit, Ann Commit');
+  const band = (await lab.locator('.band').boundingBox())!;
+  const bar = (await lab.locator('.version-bar', { hasText: 'new' }).boundingBox())!;
+  expect(band.x < bar.x && bar.x < band.x + band.width).toBe(true);
+  expect(band.y < bar.y && bar.y < band.y + band.height).toBe(true);
+  await lab.getByRole('button', { name: 'Code' }).click();
+  await expect(lab.getByRole('region', { name: 'Code' })).toContainText('x/1', { timeout: 20_000 });
+});
+
+test('a chapter’s link opens its preset, which fits a small laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await page.goto('transactions/serializable/');
+  await page.getByRole('link', { name: 'insert a phantom yourself' }).click();
+  const lab = await startFigure(page, 'transactions');
+  for (let count = 0; count < 6; count++) await lab.locator('[data-primary]').click();
+  await expect(lab.locator('.outcome')).toContainText('Rule broken');
+  await lab.getByRole('button', { name: 'Replay at serializable' }).click();
+  await expect(lab.locator('.outcome')).toContainText('Rule holds');
+  for (const part of await lab.locator('.version-bar, .band, .transport').all())
+    await expect(part).toBeInViewport({ ratio: 0.95 });
+});
+
+test('the console reads a key from the tour, and commits a transaction', async ({ page }) => {
+  const lab = await open(page, '#key=Ada&value=poet');
+  await expect(lab.locator('[data-primary]')).toHaveText('Ann: get Ada');
+  const values = await page.evaluate(`ferrisdb.figure().then(async (f) => {
+    await f.act({ do: 'put', client: 'Bob', key: 'Ada', value: 'analyst' });
+    const before = await f.get('Ada');
+    await f.act({ do: 'commit', client: 'Bob' });
+    return [before, await f.get('Ada')];
+  })`);
+  expect(values).toEqual(['poet', 'analyst']);
+});
