@@ -12,9 +12,8 @@ import { HOP_MS } from './crash-story.ts';
 
 interface Props {
   player: PlayerOf<typeof crashTransfer>;
-  isReadOnly?: boolean;
 }
-let { player, isReadOnly = false }: Props = $props();
+let { player }: Props = $props();
 
 const now = $derived(player.state);
 const database = $derived(drawnState(now, player.stateAt(Math.max(player.cursor - 1, 0))));
@@ -47,6 +46,6 @@ function toggle(node: number): void {
   nowTicks={progress.current * HOP_TICKS}
   attempts={now.requests}
   carries={(message) => cargoText(now, message)}
-  onselect={isReadOnly ? undefined : toggle}
+  onselect={toggle}
   isClientDown={now.isClientDown}
 />
