@@ -115,8 +115,11 @@ function expectSameDisk({ state, store, disk, result: { entries } }: Played): vo
 
   const files = new Map(filesAt(entries, entries.length).map((file) => [file.name, bytesOf(file)]));
   expect([...files.keys()].sort()).toEqual(disk.list().toSorted());
-  for (const [name, { length }] of files) expect(state.fileBytes[name] ?? 0).toBe(length);
-  expect([...files.keys()]).toEqual(expect.arrayContaining(Object.keys(state.fileBytes)));
+  for (const { name, segments } of filesAt(entries, entries.length)) {
+    const unsynced = segments.find((segment) => segment.state === 'volatile');
+    expect(state.durableBytes[name] ?? 0).toBe(unsynced?.offset ?? disk.open(name).size);
+  }
+  expect([...files.keys()]).toEqual(expect.arrayContaining(Object.keys(state.durableBytes)));
   const places = [...state.logs, ...state.tables];
   expect(places).toHaveLength(disk.list().filter((name) => /wal$|sst$/.test(name)).length);
   for (const place of places) {

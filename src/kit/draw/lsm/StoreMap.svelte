@@ -1,5 +1,6 @@
 <script lang="ts">
 // A whole store: its client, its memtables in memory, and its logs, tables and manifest on disk.
+// A file's entries are in memory too, in the page cache, until a sync moves them to the disk.
 // Selecting a place or an entry opens its details. `--store-height` sets the drawing's height.
 import { tick, untrack } from 'svelte';
 import { tablesText } from '../../events/store.ts';
@@ -10,6 +11,7 @@ import { rovingStop } from '../../ui/roving-stop.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
 import {
   type Entry,
+  isUnsynced,
   liveTables,
   nameOf,
   newestSequences,
@@ -42,6 +44,8 @@ let { player, levels = 3, followed = $bindable() }: Props = $props();
 const MARGIN_PX = 66;
 /** The share of the width that the key ranges take. */
 const RANGES_SHARE = 0.17;
+/** The share of the width that the page cache takes, if it is beside the memtables. */
+const CACHE_SHARE = 0.25;
 /** A narrower drawing omits the write amplification, and the key range of a lone table. */
 const WIDE_PX = 560;
 /** A narrower file is titled with its number alone. */
@@ -75,7 +79,7 @@ const isSearched = $derived(
     (write?.isAcknowledged === false &&
       memtable.entries.some(({ sequence }) => sequence === write.sequence)),
 );
-const diskBytes = $derived(Object.values(now.fileBytes).reduce((sum, size) => sum + size, 0));
+const diskBytes = $derived(Object.values(now.durableBytes).reduce((sum, size) => sum + size, 0));
 const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level + 1)));
 const isPlain = $derived(levels <= 1);
 const hasRanges = $derived(!isPlain && (widthPx >= WIDE_PX || tables.length > 1));
@@ -84,16 +88,18 @@ const rows = $derived(Array.from({ length: levelCount }, (_, level) => tablesOf(
 const rowWidths = $derived(
   isPlain ? rows.map((row) => widthsOf(row, rowPx)) : tableWidths(rows, rowPx),
 );
+const cached = $derived([...logs, ...tables].filter((file) => entriesOf(file, true).length > 0));
+const cachePx = $derived(isPlain ? rowPx : widthPx * CACHE_SHARE);
 const bars = $derived(rangesOf(rows.flat().filter(({ status }) => status === 'live')));
 const cost = $derived(
   !isPlain && widthPx >= WIDE_PX && now.putBytes > 0
     ? ` · ${writeAmplification(now)} bytes written per byte put`
     : '',
 );
-const order = $derived(
+const memtableNote = $derived(
   !isPlain && memtable.entries.some((entry) => looksUnsorted(memtable.entries, entry))
-    ? ', capitals first'
-    : '',
+    ? `${widthPx >= WIDE_PX ? 'a skip list, ' : ''}capitals first`
+    : 'a skip list',
 );
 
 const travel = new Travel();
@@ -138,36 +144,42 @@ function statusOf(place: Place | TablePlace): TablePlace['status'] {
   return place.number < manifest.firstLog ? 'obsolete' : 'live';
 }
 
-function noteOf(place: Place): readonly string[] {
+function entriesOf(file: Place, isCache: boolean): Entry[] {
+  return file.entries.filter((entry) => isUnsynced(file, entry) === isCache);
+}
+
+function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   const note = verdicts[partOf(place)] ?? statusOf(place);
   if (note !== 'live') return NOTES[note];
-  if (place.kind === 'table')
-    return place.entries.length > 1 ? [entriesText(place.entries.length)] : [];
-  if (place.entries.at(-1)?.record === 'lost') return ['its unsynced end is lost', 'end lost'];
-  const { length } = place.entries.filter(({ record }) => record === 'volatile');
-  return length > 0 ? [`${length} not synced`, 'unsynced'] : ['synced'];
+  if (place.kind === 'table') return entries.length > 1 ? [entriesText(entries.length)] : [];
+  if (entries.length === 0) return [];
+  if (entries.at(-1)?.record === 'lost') return ['its unsynced end is lost', 'end lost'];
+  const { length } = entries.filter(({ record }) => record === 'volatile');
+  return length > 0 ? [`${length} not synced`] : [`${entries.length} synced`];
 }
 </script>
 
-{#snippet entryIn(place: Place, entry: Entry, isStripe = false)}
+{#snippet entryIn(place: Place, entry: Entry, isStripe = false, kind: string = place.kind)}
   {@const isHidden = entry.sequence < (newest.get(entry.key) ?? 0)}
-  <Card {entry} kind={place.kind} part={partOf(place, entry)} {isStripe} {isHidden} />
+  <Card {entry} {kind} part={partOf(place, entry)} {isStripe} {isHidden} />
 {/snippet}
 
 {#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
-  <div class="row" role="group" aria-label={name} data-level={level}>
+  {@const isCache = places === cached}
+  <div class="row" class:cache={isCache} role="group" aria-label={name} data-level={level}>
     <span class="ui-small">{name}</span>
     {#each places as place, index (place.number)}
       {@const roomPx = widths[index] ?? 0}
-      {@const note = noteOf(place)[roomPx < NOTE_PX ? 1 : 0]}
-      {@const shown = labeled(place.entries, roomPx, requested ?? followed)}
+      {@const entries = entriesOf(place, isCache)}
+      {@const note = noteOf(place, entries)[roomPx < NOTE_PX ? 1 : 0]}
+      {@const shown = labeled(entries, roomPx, requested ?? followed)}
       <button
         class={['file ui-pressable', place.kind]}
-        class:dense={shown.size < place.entries.length}
+        class:dense={shown.size < entries.length}
         type="button"
         tabindex="-1"
         data-part={partOf(place)}
-        data-concept={CONCEPTS[statusOf(place)]}
+        data-concept={isCache ? 'volatile' : CONCEPTS[statusOf(place)]}
         data-verdict={verdicts[partOf(place)]}
         style:--room="{roomPx}px"
         onclick={(event) => select(event, place)}
@@ -182,8 +194,8 @@ function noteOf(place: Place): readonly string[] {
           <span>{note}</span>
         </span>
         <span class="entries">
-          {#each place.entries as entry (entry.sequence)}
-            {@render entryIn(place, entry, !shown.has(entry))}
+          {#each entries as entry (entry.sequence)}
+            {@render entryIn(place, entry, !shown.has(entry), isCache ? 'unsynced' : place.kind)}
           {/each}
         </span>
       </button>
@@ -192,7 +204,7 @@ function noteOf(place: Place): readonly string[] {
     {/each}
     {#if hasRanges && level !== undefined}
       <RangeBars {bars} {level} />
-    {:else if hasRanges}
+    {:else if hasRanges && !isCache}
       <span class="axis" aria-hidden="true">Key ranges<br />a → z</span>
     {/if}
   </div>
@@ -202,6 +214,7 @@ function noteOf(place: Place): readonly string[] {
   class="store"
   class:full={!isPlain}
   style:--ranges-width={cssPercent(RANGES_SHARE)}
+  style:--cache-width={cssPercent(CACHE_SHARE)}
   bind:this={root}
   bind:clientWidth={widthPx}
 >
@@ -221,7 +234,7 @@ function noteOf(place: Place): readonly string[] {
             <span class="name">
               <b>{capitalize(nameOf(place))}</b>&ensp;
               {#if place === frozen}frozen{:else if verdict}{NOTES[verdict][0]}{:else if !frozen}
-                {place.entries.length > 0 ? `a skip list${order}` : 'empty'}
+                {place.entries.length > 0 ? memtableNote : 'empty'}
               {/if}
             </span>
             <Towers
@@ -233,6 +246,7 @@ function noteOf(place: Place): readonly string[] {
           </button>
         {/each}
       </div>
+      {@render files('Page cache', cached, widthsOf(cached, cachePx))}
     </Medium>
     <Medium kind="disk" note="{grouped(diskBytes)} bytes{cost}">
       {#if manifest.number > 0}
@@ -272,7 +286,7 @@ function noteOf(place: Place): readonly string[] {
 <style>
 /* Every size follows the height, so the drawing fits a short window without scrolling. */
 .store {
-  --height: var(--store-height, 25rem);
+  --height: calc(var(--store-height, 21rem) * 1.1);
   --card-height: clamp(1.7rem, var(--height) * 0.088 - 0.25rem, 2.6rem);
   --card-width: calc(var(--card-height) * 2.15);
   --card-text: clamp(var(--text-min), var(--card-height) * 0.4, var(--text-ui));
@@ -332,14 +346,15 @@ function noteOf(place: Place): readonly string[] {
 
 .name {
   display: block;
+  height: 1lh;
+  overflow: clip; /* hides a note that does not fit */
   font-size: var(--text-label);
   line-height: 1.1rem;
   text-align: start;
-  white-space: nowrap;
 }
 
 .memtable:first-child .name {
-  padding-inline: 5.5rem var(--space-2);
+  padding-inline: 5rem 0;
 }
 
 .frozen {
@@ -372,6 +387,26 @@ function noteOf(place: Place): readonly string[] {
   white-space: nowrap;
 }
 
+.cache > .ui-small {
+  white-space: normal;
+}
+
+/* The full drawing has no height to spare, so its page cache is beside the memtables. */
+.full .memtables {
+  margin-inline-end: calc(var(--cache-width) + var(--space-2));
+}
+
+.full .cache {
+  position: absolute;
+  inset: auto 6px var(--gutter) auto;
+  width: var(--cache-width);
+}
+
+.full .cache > .ui-small {
+  position: absolute;
+  bottom: 100%;
+}
+
 .axis {
   flex: 0 0 var(--ranges-width);
   align-self: end;
@@ -383,7 +418,7 @@ function noteOf(place: Place): readonly string[] {
 
 .empty {
   flex: 1;
-  border: 1px dotted var(--line);
+  border: 1px dotted var(--line-strong);
   border-radius: var(--radius);
 }
 

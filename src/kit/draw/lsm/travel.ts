@@ -6,9 +6,10 @@ const SLIDE_MS = 200;
 
 /** The places from which each kind of place receives entries, most likely first. */
 const SOURCES: Readonly<Record<string, readonly string[]>> = {
-  log: ['client'],
-  memtable: ['log'],
-  table: ['memtable', 'table'],
+  unsynced: ['memtable', 'table', 'client'],
+  log: ['unsynced', 'client'],
+  memtable: ['log', 'unsynced'],
+  table: ['unsynced', 'memtable', 'table'],
   client: ['memtable', 'table'],
   // The pages of a B-tree travel in the same way (src/kit/worlds/sqlite/PageBox.svelte).
   cache: ['journal', 'database'],

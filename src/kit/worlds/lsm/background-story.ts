@@ -187,7 +187,7 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
     written[0] && {
       caption: `The merge writes ${tablesText(outputs)} in key order. ${omitted}`,
       from: written[0],
-      until: written.at(-1),
+      until: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
       code: edit ? mergeCode(passage) : 'tableWritten',
       focus,
     },

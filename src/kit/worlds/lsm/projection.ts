@@ -40,7 +40,7 @@ export const EMPTY_STORE: LsmState = {
   logs: [],
   tables: [],
   manifest: { number: 0, firstLog: 0, keys: [], isSynced: true },
-  fileBytes: {},
+  durableBytes: {},
   putBytes: 0,
   writtenBytes: 0,
   deletedKey: undefined,
@@ -188,16 +188,15 @@ function changeFile(state: LsmState, event: FileEvent): Change {
   if (event.type === 'file.read' || event.type === 'file.sync') return undefined;
   const { kind, number = 0 } = parseFileName(event.file) ?? {};
   const writtenBytes = state.writtenBytes + (event.type === 'file.append' ? event.bytes.length : 0);
-  const sizes = { fileBytes: resize(state.fileBytes, event), writtenBytes };
+  const sizes = { durableBytes: resize(state.durableBytes, event), writtenBytes };
   if (kind === 'wal') return { ...sizes, logs: changeLogs(state, number, event) };
   if (kind === 'table') return { ...sizes, tables: changeTables(state, number, event) };
   return { ...sizes, manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
 }
 
-function resize(sizes: LsmState['fileBytes'], event: FileEvent): LsmState['fileBytes'] {
+function resize(sizes: LsmState['durableBytes'], event: FileEvent): LsmState['durableBytes'] {
   const { file } = event;
-  if (event.type === 'file.append') return { ...sizes, [file]: event.offset + event.bytes.length };
-  if (event.type === 'power.file') return { ...sizes, [file]: event.durableBytes };
+  if ('durableBytes' in event) return { ...sizes, [file]: event.durableBytes };
   if (event.type !== 'file.delete') return sizes;
   const { [file]: _, ...others } = sizes;
   return others;

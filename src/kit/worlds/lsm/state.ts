@@ -47,8 +47,8 @@ export interface LsmState {
     readonly keys: readonly string[];
     readonly isSynced: boolean;
   };
-  /** The size of each file, by name. */
-  readonly fileBytes: Readonly<Record<string, number>>;
+  /** The number of bytes of each file that are on the disk, by name. */
+  readonly durableBytes: Readonly<Record<string, number>>;
   /** The total size of the client's keys and values, and of all appends to files. */
   readonly putBytes: number;
   readonly writtenBytes: number;
@@ -72,6 +72,11 @@ export interface LsmState {
 /** Returns the `data-part` name of a place, or of an entry in it. */
 export function partOf({ kind, number }: Pick<Place, 'kind' | 'number'>, entry?: Row): string {
   return entry ? `${kind}-${number}-${entry.sequence}` : `${kind}-${number}`;
+}
+
+/** Reports whether an entry of a file has reached only the page cache, and not the disk. */
+export function isUnsynced(file: Place | TablePlace, { record }: Entry): boolean {
+  return 'status' in file ? file.status === 'unsynced' : record !== 'durable';
 }
 
 export function nameOf({ kind, number }: Place): string {
