@@ -2,6 +2,7 @@
 // The storage lab: one store, the reader's own keys, and a run that survives a reload.
 import { onMount } from 'svelte';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+import { carriedWrite } from '../../kit/play/carried-write.ts';
 import { decodeLink } from '../../kit/play/link.ts';
 import { clearLink, figureOfLink } from '../../kit/play/link-figure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
@@ -21,10 +22,10 @@ const isLinked = (): boolean => figureOfLink(location.hash) === storageLab.id;
 
 onMount(() => {
   const saved = isEmbedded() ? undefined : savedRun(storageLab);
-  if (!saved) return;
-  player.restore(saved);
+  if (saved) player.restore(saved);
   const own = player.run.history.actions.slice(storageLab.script.length);
-  ({ key, value } = own.findLast((action) => action.do === 'put') ?? { key, value });
+  const lastPut = own.findLast((action) => action.do === 'put');
+  ({ key, value } = carriedWrite(location.hash) ?? lastPut ?? { key, value });
 });
 
 // A reload during playback shows the result, so that the next press continues the run.
@@ -37,6 +38,7 @@ $effect(() => {
 // A link in the address bar outranks the saved run, so it is removed once the run differs from it.
 $effect(() => {
   const { actions } = player.run.history;
+  if (player.playing && carriedWrite(location.hash)) clearLink();
   if (!player.playing || !isLinked()) return;
   const opened = decodeLink(location.hash, storageLab);
   const linked = opened.ok && opened.shared.history.actions;

@@ -198,3 +198,24 @@ test('with a large font, a press leaves the caption in view', async ({ page }) =
   await expect(entries(lab, 'log', 'crab')).toHaveCount(1);
   await expect(captionOf(lab)).toBeInViewport({ ratio: 0.9 });
 });
+
+test('a carried write fills the fields, and keeps the saved run', async ({ page }) => {
+  const lab = await open(page);
+  await act(lab, 'Put');
+  const before = await moment(lab);
+  await page.goto('lab/');
+  await page.goto('lab/storage/#key=Priya&value=Lisbon');
+  expect(await moment(await startFigure(page, 'storage'))).toEqual(before);
+  await act(lab, 'Put');
+  await expect(entries(lab, 'log', 'Priya')).toContainText('Lisbon');
+  await expect(page).toHaveURL(/storage\/$/);
+});
+
+test('a new table is in the page cache until its sync', async ({ page }) => {
+  const lab = await open(page);
+  await act(lab, 'Flush');
+  while (!(await lab.locator('.table[data-concept="volatile"]').count()))
+    await button(lab, 'Step back').click();
+  await expect(entries(lab, 'table', 'bee')).toHaveCount(0);
+  await expect(lab.getByRole('group', { name: 'Page cache' }).locator('.entry')).toHaveCount(4);
+});
