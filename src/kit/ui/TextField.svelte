@@ -16,6 +16,7 @@ let { label, value = $bindable(), maxlength, characters = 6 }: Props = $props();
   <Prose text={label} /><input
     class="control control-mono"
     style:width="{characters + 2}ch"
+    aria-label={label}
     bind:value
     {maxlength}
     autocomplete="off"
@@ -23,9 +24,28 @@ let { label, value = $bindable(), maxlength, characters = 6 }: Props = $props();
     autocorrect="off"
     spellcheck="false"
   />
+  {#if value.length === maxlength}<span role="alert">Limit: {maxlength} characters</span>{/if}
 </label>
 
 <style>
+label {
+  position: relative;
+}
+
+span {
+  position: absolute;
+  inset: -0.6lh 0 auto auto;
+  padding-inline: var(--space-1);
+  background: var(--ink);
+  font-size: var(--text-min);
+  white-space: nowrap;
+  color: var(--surface);
+}
+
+input:not(:focus) + span {
+  display: none;
+}
+
 input.control {
   min-width: 0;
   font-size: 1rem;
