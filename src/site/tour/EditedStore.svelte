@@ -18,15 +18,15 @@ const lines = $derived(edit.replace.replace(/^ {4}/gm, '').split('\n'));
   <del>- {edit.find}</del>
   {#each lines as line (line)}<ins>+ {line}</ins>{/each}
 </div>
-<div style:--store-height="20rem"><StoreMap {player} levels={0} /></div>
+<div style:--store-height="calc(var(--map-height) - 5rem)"><StoreMap {player} levels={0} /></div>
 
 <style>
 .edit {
   display: grid;
-  margin-bottom: var(--space-2);
+  margin-bottom: var(--space-1);
   background: var(--band);
   font-size: clamp(var(--text-min), 2cqw, var(--text-label));
-  line-height: 1.3;
+  line-height: 1.2;
 }
 
 .edit > * {

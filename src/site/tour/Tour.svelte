@@ -3,6 +3,7 @@
 // each of its presses and then leads to the next stop.
 import { onMount, tick, untrack } from 'svelte';
 import Card from '../../kit/draw/lsm/Card.svelte';
+import { fragmentOf, TEXT_LENGTH_MAX } from '../../kit/play/carried-write.ts';
 import { scriptOf } from '../../kit/play/history.ts';
 import { whenIdle } from '../../kit/play/idle.ts';
 import { showLoadFailure } from '../../kit/play/load-failure.ts';
@@ -10,7 +11,7 @@ import Figure from '../../kit/ui/Figure.svelte';
 import Icon from '../../kit/ui/Icon.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
 import TextField from '../../kit/ui/TextField.svelte';
-import { DEFAULT_WRITE, TEXT_LENGTH_MAX } from './scene.ts';
+import { DEFAULT_WRITE, pressStarts } from './scene.ts';
 import { preload, SCENES } from './scenes.ts';
 import { anchorOf, stopOf, stops } from './stops.ts';
 import { loseWrite } from './store-scenes.ts';
@@ -22,7 +23,6 @@ let key = $state(DEFAULT_WRITE.key);
 let value = $state(DEFAULT_WRITE.value);
 let index = $state(0);
 let scene = $state.raw(loseWrite());
-let pressCount = $state(0);
 /** The stop that the URL names, which may still be loading. */
 let wanted = 0;
 
@@ -32,10 +32,11 @@ const write = $derived({
 });
 const { player, presses, Drawing, props: drawingProps } = $derived(scene);
 const title = $derived(stops[index]?.title ?? '');
-/** A press that only plays the script has also been made if the reader has used Play or Step. */
-const press = $derived(
-  pressCount === 0 && player.cursor > player.posterCursor ? undefined : presses[pressCount],
-);
+const starts = $derived(pressStarts(scene, write));
+/** The button follows the cursor. During playback, the next event counts as shown. */
+const reached = $derived(Math.min(player.cursor + Number(player.playing), player.length));
+const pressCount = $derived(starts.filter((start) => start < reached).length);
+const press = $derived(presses[pressCount]);
 const label = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
 
 // A linked stop downloads while the first one hydrates.
@@ -53,6 +54,12 @@ $effect(() => {
   } catch {
     // Storage is blocked or full, so the write lasts until a reload.
   }
+});
+
+// The recap is the page's own text, so its links to the labs are outside this component.
+$effect(() => {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a.tour-end'))
+    link.hash = fragmentOf(write);
 });
 
 // The first press is computed while the reader reads.
@@ -78,7 +85,7 @@ async function followAddress(): Promise<void> {
   if (next < 0 || next === index) return;
   const sceneOf = await Promise.resolve(SCENES[next]?.()).catch(showLoadFailure);
   if (!sceneOf || wanted !== next) return;
-  [index, scene, pressCount] = [next, sceneOf(write), 0];
+  [index, scene] = [next, sceneOf(write)];
   await tick();
   root.querySelector('h2')?.focus({ preventScroll: true });
 }
@@ -95,11 +102,10 @@ function advance(event: SubmitEvent): void {
     return;
   }
   root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
-  player.seek(pressCount > 0 ? player.length : player.posterCursor);
   const actions = press.actionsOf(write);
+  player.seek(starts[pressCount]!);
   for (const action of actions) player.act(action);
   if (actions.length === 0) player.play();
-  pressCount++;
   void whenIdle().then(() => preload(index + 1));
 }
 </script>
@@ -119,14 +125,12 @@ function advance(event: SubmitEvent): void {
         <Icon name="previous" size={20} />
       </a>
       <h2 tabindex="-1"><span>{index + 1} of {stops.length}</span> <Prose text={title} /></h2>
-      {#if index < stops.length - 1}
-        <span class="own ui-note">Your write</span>
-        <Card entry={{ ...write, sequence: 0 }} />
-      {/if}
+      <span class="own ui-note">Your write</span>
+      <Card entry={{ ...write, sequence: 0 }} />
       <a href="#{anchorOf(index + 1)}" aria-label="Next stop"><Icon name="next" size={20} /></a>
     </nav>
     {#key scene}
-      <Figure {player} question={title} stageHeight="0" actions="none" isRecording>
+      <Figure {player} question={title} actions="none" isRecording>
         {#snippet stage()}<Drawing {player} {...drawingProps} />{/snippet}
         {#snippet controls()}
           <form class="ui-row" onsubmit={advance}>
@@ -159,12 +163,14 @@ function advance(event: SubmitEvent): void {
   clip-path: inset(50%);
 }
 
+/* Every stop's drawing has the same room, so the button stays in one place. */
 .tour {
-  --store-height: clamp(20rem, 100svh - 14rem, 36rem);
-  --map-height: min(100svh - 21rem, 26rem);
+  --lines: 2;
+  --map-height: clamp(20rem, 100svh - 15.75rem - var(--lines) * 1.2rem, 29rem);
+  --store-height: var(--map-height);
   position: relative;
   max-width: 52rem;
-  min-height: calc(100svh - var(--sl-nav-height));
+  min-height: calc((100svh - var(--sl-nav-height)) / var(--zoom, 1));
   margin-top: 0;
 }
 
@@ -235,11 +241,12 @@ h2 > span:first-child {
   }
 
   .figure .figure-stage {
+    min-height: calc(var(--map-height) + 2 * var(--space-2) - var(--fields-height, 0rem));
     padding-block: var(--space-2);
   }
 
   .figure .figure-caption {
-    min-height: calc(var(--lines, 2) * 1lh + 2 * var(--space-2) + 1px);
+    min-height: calc(var(--lines) * 1lh + 2 * var(--space-2) + 1px);
     padding-block: var(--space-2);
   }
 
@@ -251,10 +258,11 @@ h2 > span:first-child {
 
 form {
   flex: 1;
+  justify-content: end;
 }
 
 fieldset {
-  flex: 2 1 20rem;
+  flex: 1;
   gap: var(--space-2);
 }
 
@@ -262,8 +270,8 @@ fieldset:disabled :global(input) {
   border-color: var(--line);
 }
 
-form .action {
-  min-width: min(16rem, 100%);
+form button.action {
+  flex: 0 1 18rem;
   justify-content: center;
 }
 
@@ -275,7 +283,31 @@ form .action {
   text-decoration: none;
 }
 
-@media (width < 52rem) {
+/* In a large window, the tour and its recap are magnified. */
+@media (width >= 100rem) and (height >= 58rem) {
+  :global(main:has(> * > * > * > astro-island > .tour)) {
+    --zoom: 1.25;
+    zoom: var(--zoom);
+
+    @media (width >= 140rem) and (height >= 80rem) {
+      --zoom: 1.8;
+    }
+  }
+}
+
+/* The fields have their own row, whose height comes from the drawing's room. */
+@container figure (width < 40rem) {
+  [data-stop='1'] :global(.figure-stage) {
+    --fields-height: calc(var(--target) + var(--space-2));
+  }
+
+  fieldset,
+  form button.action {
+    flex-basis: 100%;
+  }
+}
+
+@media (width < 72rem) {
   .tour {
     --lines: 3;
   }
@@ -286,7 +318,6 @@ form .action {
   .tour {
     --lines: 4;
     --text-question: 1.0625rem;
-    --store-height: 25rem;
     margin-inline: calc(-1 * var(--sl-content-pad-x));
   }
 

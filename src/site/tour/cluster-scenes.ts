@@ -5,6 +5,7 @@ import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { entryParts } from '../../kit/draw/logs/layout.ts';
 import { FIRST_CLIENT } from '../../kit/engine.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
@@ -19,7 +20,7 @@ import type { ClusterPassage } from '../../kit/worlds/raft/narrate.ts';
 import { clusterScenario } from '../../kit/worlds/raft/scenario.ts';
 import { partsOf } from '../../kit/worlds/raft/situation.ts';
 import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
-import { type Press, type Scene, type Write, writeText } from './scene.ts';
+import { type Press, type Scene, writeText } from './scene.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 /** The write follows the first leader's no-op. */

@@ -2,10 +2,11 @@
 // compiled with the edit (src/build/engine-without.mjs), so the edit cannot outlast the stop.
 
 import { edits, LsmWorld } from 'virtual:store-without/a-write-counts-as-durable-without-a-sync';
+import type { Write } from '../../kit/play/carried-write.ts';
 import { LOST } from '../../kit/play/concepts.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import EditedStore from './EditedStore.svelte';
-import { type Scene, type Write, writeText } from './scene.ts';
+import { type Scene, writeText } from './scene.ts';
 import { appendStep, CUT, outageStep, putPress, storeScene } from './store-scenes.ts';
 
 export function removeSync(write: Write): Scene {

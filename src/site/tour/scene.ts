@@ -3,15 +3,11 @@
 
 import type { Component } from 'svelte';
 import type { Caption } from '../../kit/play/caption.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
 import type { AnyPlayer } from '../../kit/play/player.svelte.ts';
 import type { AnyAction } from '../../kit/play/scenario.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
-
-export interface Write {
-  readonly key: string;
-  readonly value: string;
-}
 
 export interface Press {
   readonly label: string;
@@ -29,9 +25,18 @@ export interface Scene {
 }
 
 export const DEFAULT_WRITE: Write = { key: 'crab', value: 'red' };
-/** A longer write would not fit its card, and could fill the memtable before its stop. */
-export const TEXT_LENGTH_MAX = 16;
 
 export function writeText({ key, value }: Write): Caption {
   return sentence`${word(key)} = ${word(value)}`;
+}
+
+/** Returns the cursor position at which each press starts, which is the end for a future press. */
+export function pressStarts({ player, presses }: Scene, write: Write): number[] {
+  let actionCount = player.scenario.script.length;
+  return presses.map(({ actionsOf }) => {
+    const { length } = actionsOf(write);
+    const start = player.run.spans[actionCount]?.first ?? player.length;
+    actionCount += length;
+    return length > 0 ? start : player.posterCursor;
+  });
 }

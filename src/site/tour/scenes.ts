@@ -1,6 +1,7 @@
 // The scene of each stop (stops.ts). Those that need more than a store load on demand.
 
-import type { Scene, Write } from './scene.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
+import type { Scene } from './scene.ts';
 import { flushWrite, loseWrite, recoverWrite, sortWrite, syncWrite } from './store-scenes.ts';
 
 type SceneOf = (write: Write) => Scene;

@@ -1,7 +1,9 @@
 // The stops of the tour that show one store. They run the storage lab's scenario, with their own text.
 
+import { searchLevels } from '../../kit/draw/lsm/layout.ts';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import type { CaptionSource } from '../../kit/play/caption.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
 import { DURABLE, LOST } from '../../kit/play/concepts.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
@@ -11,7 +13,7 @@ import { type LsmScenario, storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import { allPlaces, type LsmState, type Place, partOf } from '../../kit/worlds/lsm/state.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
 import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
-import { type Press, type Scene, type Write, writeText } from './scene.ts';
+import { type Press, type Scene, writeText } from './scene.ts';
 
 interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'setupCount'>> {
   readonly script: readonly LsmAction[];
@@ -23,9 +25,12 @@ interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'set
 
 const put = (write: Write): LsmAction => ({ do: 'put', ...write });
 
-/** Earlier writes, which are synced and not in key order. */
+/** A search for this key passes the tower of `pig`, so it skips entries whatever the reader's key. */
+const SOUGHT = 'yak';
+/** Earlier writes, which are synced and not in key order. The seed gives the first a tall tower. */
 const OTHERS = [
-  put({ key: 'yak', value: '4' }),
+  put({ key: 'pig', value: '4' }),
+  put({ key: SOUGHT, value: '4' }),
   put({ key: 'bee', value: '6' }),
   put({ key: 'jay', value: '2' }),
 ];
@@ -69,7 +74,7 @@ function copiesIn(kind: Place['kind'], state: LsmState): string[] {
 
 export function appendStep(passage: LsmPassage): StepDraft {
   return {
-    caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is dashed because it is not on the disk yet, only in the operating system’s cache.`,
+    caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is not on the disk yet, only in the operating system’s page cache.`,
     from: passage.find('client.write'),
     until: passage.find('wal.append'),
     motionMs: 500,
@@ -85,7 +90,7 @@ export function loseWrite(): Scene {
   return storeScene({
     script: [...OTHERS, { do: 'sync', isOn: false }],
     prompt:
-      'This is a real key-value store with three entries. Type a write of your own, such as your name, or keep ours. The tour follows it from here to a cluster.',
+      'This is a real key-value store with four entries. Type a write of your own, such as your name, or keep ours. The tour follows it from here to a cluster.',
     presses: [putPress('Put it in the store'), CUT],
     steps: {
       put: (passage) => [
@@ -98,10 +103,7 @@ export function loseWrite(): Scene {
         },
       ],
       restart: (passage) => [
-        outageStep(
-          passage,
-          'The power cut erases the memory, including the operating system’s cache.',
-        ),
+        outageStep(passage, 'The power cut erases the memory, including the page cache.'),
         {
           caption: sentence`The store restarts, and ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
           focus: 'client',
@@ -159,30 +161,34 @@ export function recoverWrite(write: Write): Scene {
   });
 }
 
+function searchStep({ entries }: Place): StepDraft {
+  const levels = searchLevels(entries, SOUGHT);
+  const skipped = levels.filter((level, index) => level >= entries[index]!.height!);
+  return {
+    caption: sentence`The memtable is a skip list, sorted by bytes (capitals first). A search for ${word(SOUGHT)} takes the highest links, and jumps over ${skipped.length} of the ${entries.length} entries. In a long list, it skips nearly all.`,
+    motionMs: 0,
+  };
+}
+
 export function sortWrite(write: Write): Scene {
   const prompt = sentence`With the original code, ${word(write.key)} is safe in the log again. But the log is in order of arrival, so finding a key there would mean reading all of it.`;
   return storeScene({
-    script: [...OTHERS, put(write)],
+    script: [...OTHERS, put(write), { do: 'get', key: SOUGHT }],
     setupCount: OTHERS.length,
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'file.durable') + 1,
     prompt,
-    presses: [{ label: 'Insert it in key order', actionsOf: () => [] }],
+    presses: [{ label: 'Insert it, then search', actionsOf: () => [] }],
     steps: {
       put: (passage) => [
         { caption: prompt, at: passage.all('file.durable').at(-1) },
         {
-          caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, which is sorted by the bytes of the keys (capitals first).`,
+          caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, in key order. Some entries have towers of links that jump over others.`,
           at: passage.find('memtable.insert'),
           motionMs: 0,
           focus: copiesIn('memtable', passage.after),
         },
-        {
-          caption:
-            'The memtable is a skip list: some entries have towers of links that jump over others. A search follows the highest links first, so it skips most of a long list.',
-          focus: partOf(passage.after.memtable),
-          motionMs: 0,
-        },
       ],
+      get: ({ after }) => [searchStep(after.memtable)],
     },
   });
 }

@@ -1,6 +1,6 @@
 // Walks the tour from the home page to its recap, and checks where each stop draws the reader's write.
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { stops } from '../../../src/site/tour/stops.ts';
 import { captionOf, press, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
@@ -26,6 +26,11 @@ async function arriveAt(page: Page, number: number) {
   return figure;
 }
 
+async function advance(figure: Locator): Promise<void> {
+  await figure.locator('.action').click();
+  await toTheEnd(figure);
+}
+
 for (const [key, value] of [
   ['bee', '<i>Zoë'],
   ['東'.repeat(16), '京'.repeat(16)],
@@ -43,17 +48,23 @@ for (const [key, value] of [
     await press(page.getByRole('main').getByRole('link', { name: 'Take the tour' }), hasTouch);
     await page.getByLabel('Key', { exact: true }).fill(key);
     await page.getByLabel('Value').fill(value);
+    const buttonBox = await (await arriveAt(page, 1)).locator('.action').boundingBox();
     for (const [index, { title }] of stops.entries())
       await test.step(title, async () => {
         const figure = await arriveAt(page, index + 1);
         const button = figure.locator('.action');
         await expect(page.locator('.tour h2')).toHaveText(`${index + 1} of 9 ${title}`);
+        await expect(page.locator('.tour nav .entry')).toHaveAttribute(
+          'title',
+          `${key} = ${value}`,
+        );
         do {
           const caption = await captionOf(figure).textContent();
           await press(button, hasTouch);
           await toTheEnd(figure);
           await expect(captionOf(figure)).not.toHaveText(caption!);
           await expect(figure).toBeInViewport(WHOLE);
+          await expect.poll(() => button.boundingBox()).toEqual(buttonBox);
           if (/B and C refuse/.test((await captionOf(figure).textContent())!))
             await expect(figure.getByText('no: E’s log is behind')).toHaveCount(2);
         } while (!(await button.textContent())?.includes('Next:'));
@@ -65,7 +76,7 @@ for (const [key, value] of [
       });
     await expect(page.getByRole('heading', { name: 'Recap' })).toBeInViewport();
     await press(page.getByRole('link', { name: 'Open the Raft lab' }), hasTouch);
-    await expect(page).toHaveURL(/lab\/world\/$/);
+    await expect(page).toHaveURL(/lab\/world\//);
     expect(trouble).toEqual([]);
   });
 
@@ -81,6 +92,76 @@ test('the write survives a reload, and the browser’s Back returns to the previ
   await expect(captionOf(await arriveAt(page, 2))).toContainText('Ada = red');
   await page.goBack();
   await arriveAt(page, 1);
+});
+
+test('an unsynced write is in memory, and adds nothing to the disk', async ({ page }) => {
+  await page.goto('tour/');
+  const figure = await arriveAt(page, 1);
+  const disk = figure.locator('[data-medium="disk"]');
+  const size = await disk.getByText(/\d+ bytes/).textContent();
+  await advance(figure);
+  await expect(disk).toContainText(size!);
+  await expect(disk).not.toContainText('crab');
+  await expect(figure.getByRole('group', { name: 'Page cache' })).toContainText('crab');
+  await advance(figure);
+  await expect(disk).not.toContainText('crab');
+});
+
+for (const key of ['!', 'Priya', 'yak', '東'])
+  test(`the search of the skip list jumps over entries beside ${key}`, async ({ page }) => {
+    await page.goto('tour/');
+    await arriveAt(page, 1);
+    await page.getByLabel('Key', { exact: true }).fill(key);
+    await page.goto('tour/#stop-5');
+    const figure = await arriveAt(page, 5);
+    await advance(figure);
+    const skipped = figure.locator('.column:has(i:not(.floor) .followed)');
+    await expect(skipped).toContainText(['bee', 'jay']);
+    await expect(captionOf(figure)).toContainText(`over ${await skipped.count()} of`);
+  });
+
+test('a full field names its limit', async ({ page }) => {
+  await page.goto('tour/');
+  const figure = await arriveAt(page, 1);
+  await page.getByLabel('Value').pressSequentially(' and a lot more text');
+  await expect(figure.getByRole('alert')).toHaveText('Limit: 16 characters');
+});
+
+for (const number of [1, 5, 8])
+  test(`after Back, stop ${number} offers each of its presses again`, async ({ page }) => {
+    await page.goto(`tour/#stop-${number}`);
+    const figure = await arriveAt(page, number);
+    const button = figure.locator('.action');
+    const back = figure.getByRole('button', { name: 'Step back' });
+    do {
+      const label = await button.textContent();
+      await advance(figure);
+      const result = await captionOf(figure).textContent();
+      while ((await button.textContent()) !== label && (await back.isEnabled())) await back.click();
+      await expect(button).toHaveText(label!);
+      await advance(figure);
+      await expect(captionOf(figure)).toHaveText(result!);
+    } while (!(await button.textContent())?.includes('Next:'));
+  });
+
+test('the tour grows with a large window', async ({ page }) => {
+  await page.setViewportSize({ width: 2560, height: 1440 });
+  await page.goto('tour/');
+  const figure = await arriveAt(page, 1);
+  const { width, height } = (await figure.boundingBox())!;
+  expect((width * height) / (2560 * 1440)).toBeGreaterThan(0.4);
+  await expect(figure).toBeInViewport(WHOLE);
+});
+
+test('the recap carries the write to three labs, also after a reload', async ({ page }) => {
+  await page.goto('tour/');
+  await arriveAt(page, 1);
+  await page.getByLabel('Key', { exact: true }).fill('A&B');
+  await page.goto('tour/#recap');
+  await page.reload();
+  const links = page.getByRole('link', { name: /^Open the \w+ lab$/ });
+  for (const [at, lab] of ['storage', 'transactions', 'world'].entries())
+    await expect(links.nth(at)).toHaveAttribute('href', RegExp(`/${lab}/#key=A%26B&value=red$`));
 });
 
 test('the recap links to the chapter of each stop', async ({ page }) => {
