@@ -21,8 +21,7 @@ function takeOpening(): ReactiveRun {
 import { onMount, tick, untrack } from 'svelte';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
-import Icon from '../../kit/ui/Icon.svelte';
-import Lazy from '../../kit/ui/Lazy.svelte';
+import Lazy, { preload } from '../../kit/ui/Lazy.svelte';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
 import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
@@ -57,7 +56,6 @@ const earlyChoice = import.meta.env.SSR
 
 let root = $state() as HTMLElement;
 let ready = $state(false);
-let hasStarted = $state(false);
 let showsHousekeeping = $state(false);
 let closeup: ZoomPath | undefined = $state.raw();
 let refusal: string | undefined = $state();
@@ -85,10 +83,6 @@ const condition = $derived(
   narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions, samples),
 );
 const caption = $derived(player.pace(condition));
-
-$effect(() => {
-  if (player.playing) hasStarted = true;
-});
 
 onMount(async () => {
   // A chapter links to an incident with `?incident=NAME`. A share link takes precedence.
@@ -138,10 +132,10 @@ async function startOver(next: LiveSetup = setup.replay ? SANDBOX : setup): Prom
 
 const loadZoom = () => import('./zoom/Zoom.svelte');
 
-/** The map stays until the zoom's code has loaded. If loading fails, `Lazy` reports it. */
+/** The map stays until the zoom's code has loaded. */
 async function zoomIn(to: ZoomPath): Promise<void> {
   player.pause();
-  await Promise.all([player.settle(), loadZoom().catch(() => undefined)]);
+  await Promise.all([player.settle(), preload(loadZoom)]);
   closeup = to;
 }
 
@@ -226,10 +220,6 @@ function branchName({ history }: LiveMoment): string {
             <p class="live-overlay ui-row ui-panel" role="status">
               Replaying <progress value={source.progress} aria-label="Replay"></progress>
             </p>
-          {:else if !hasStarted}
-            <button class="action live-start" type="button" onclick={() => player.play()}>
-              <Icon name="play" size={18} />Start
-            </button>
           {/if}
         </div>
         <p class="figure-caption" aria-live="polite"><Prose text={caption} /></p>

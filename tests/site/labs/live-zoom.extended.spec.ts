@@ -113,3 +113,51 @@ test('the zoomed views keep up with the run', async ({ page }) => {
   await expect(figure).toContainText('This SSTable does not exist at this instant');
   expect(trouble).toEqual([]);
 });
+
+/** Returns the text of each element that overlaps an element with the selector `cover`. */
+const covered = (elements: Locator, cover: string) =>
+  elements.evaluateAll((all, selector) => {
+    const boxes = [...document.querySelectorAll(selector)].map((one) =>
+      one.getBoundingClientRect(),
+    );
+    const overlaps = (a: DOMRect) =>
+      boxes.some(
+        (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+      );
+    return all.filter((one) => overlaps(one.getBoundingClientRect())).map((one) => one.textContent);
+  }, cover);
+
+for (const [width, height] of [
+  [1440, 790],
+  [1280, 650],
+] as const)
+  test(`a transfer is followed from its first step within ${width} × ${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const figure = await openPaused(page);
+    await page.evaluate(() => scrollTo(0, 0));
+    const expectInView = async (element: Locator) => {
+      await expect.soft(element).toBeInViewport({ ratio: 1 });
+      expect.soft(await covered(element, '.figure-controls')).toEqual([]);
+    };
+    expect.soft(await covered(figure.locator('.handle + .label'), '.front .flight')).toEqual([]);
+    expect.soft(await covered(figure.locator('.action'), '.machine-map')).toEqual([]);
+    const follow = figure.getByRole('button', { name: 'Follow a transfer' });
+    await expectInView(follow);
+
+    const placeholders = await figure.evaluateHandle((root) => {
+      const seen: Element[] = [];
+      const observer = new MutationObserver(() =>
+        seen.push(...root.querySelectorAll('[data-lazy]')),
+      );
+      observer.observe(root, { subtree: true, childList: true });
+      return seen;
+    });
+    await follow.click();
+    await expect.soft(figure.locator('li [aria-pressed="true"]')).toHaveText('Begin');
+    expect.soft(await placeholders.evaluate(({ length }) => length)).toBe(0);
+    expect.soft(await page.evaluate(() => scrollY)).toBe(0);
+    await figure.getByRole('button', { name: 'Store', exact: true }).click();
+    await expectInView(figure.locator('.storage .mark').first());
+  });

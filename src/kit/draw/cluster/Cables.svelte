@@ -43,6 +43,7 @@ const cables = $derived(
             leaderOf && to.tier === 'clients' ? a === leaderOf(b) : a === leader || b === leader,
           isPeer: isCoordinator(to),
           hasHandle: isCoordinator(to),
+          isStraight: curve[0].y === curve[1].y,
         };
         return [cable];
       }),
@@ -70,10 +71,11 @@ const cables = $derived(
     </g>
   {/each}
 </svg>
-{#each cables as { between, middle, title, isCut, oneWay, hasHandle } (between.join())}
+{#each cables as { between, middle, title, isCut, oneWay, hasHandle, isStraight } (between.join())}
   {#if oncable && hasHandle}
     <span
       class="handle"
+      class:raised={isStraight && !isCut}
       data-cable={between.join('-')}
       style:transform={middle}
       aria-hidden="true"
@@ -148,20 +150,27 @@ g.cut path.wire {
 .handle,
 .label {
   position: absolute;
+  z-index: 4; /* above the coins */
   top: 0;
   left: 0;
 }
 
-/* It is above the coins, which would otherwise take the press, while its label is below them. */
+/* A straight cable is too short for a label and a coin. Its handle covers the cable and the label. */
+.raised {
+  top: -0.85rem;
+}
+
+.raised + .label {
+  top: -1.55rem;
+}
+
 .handle {
-  z-index: 4;
   width: var(--target);
   height: var(--target);
   cursor: pointer;
 }
 
 .label {
-  z-index: 2;
   padding-inline: 4px;
   background: var(--surface);
   border: 1px solid var(--ink);
@@ -174,7 +183,6 @@ g.cut path.wire {
 }
 
 .break {
-  z-index: 4;
   padding-inline: 5px;
   background: var(--wrong);
   border-color: var(--wrong);

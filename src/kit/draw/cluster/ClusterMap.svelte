@@ -352,6 +352,14 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   pointer-events: none;
 }
 
+/* A short window hides the lower end of a storage server. */
+@container map (width > 32rem) {
+  .storage .mark {
+    inset: 0.3rem 0.25rem auto auto;
+    translate: none;
+  }
+}
+
 .storage:has(.mark) + .legend {
   visibility: hidden;
 }

@@ -207,7 +207,7 @@ path {
     grid-template: 1.1rem auto 1fr auto 1fr auto / minmax(0, 1fr) 2.9rem;
     gap: 2px 4px;
     height: 100%;
-    min-height: 12rem;
+    min-height: 10rem;
   }
 
   p:not(.scale) {

@@ -173,7 +173,6 @@ div > :global(button.action) {
 
   .sentence {
     min-height: 6lh;
-    font-size: var(--text-prose);
   }
 }
 </style>

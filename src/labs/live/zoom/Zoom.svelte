@@ -100,9 +100,15 @@ $effect(() => {
 });
 
 onMount(() => {
+  resetStep();
   focusLevel();
   return () => clearTimeout(timer);
 });
+
+/** A finished transaction opens on its first step. */
+function resetStep(): void {
+  chosen = steps.at(-1)?.status === 'pending' ? undefined : steps[0]?.title;
+}
 
 function focusLevel(): void {
   if (root.clientWidth < STACKED_PX) root.scrollIntoView({ block: 'start', behavior: 'instant' });
@@ -111,9 +117,10 @@ function focusLevel(): void {
 
 /** If the pressed control disappears with its level, the focus moves to the breadcrumb. */
 async function open(to: ZoomPath): Promise<void> {
-  if (!isSameTransaction(to.transaction, followed)) chosen = undefined;
+  const isSame = isSameTransaction(to.transaction, followed);
   instant = capture(player.source.run);
   path = to;
+  if (!isSame) resetStep();
   await tick();
   if (!root.contains(document.activeElement)) focusLevel();
 }
