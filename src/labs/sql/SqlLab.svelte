@@ -12,6 +12,7 @@ import type { LabEvent } from './events.ts';
 import { isExample, OPENING_QUERY, SLOW_QUERY } from './sample.ts';
 import { SavedWork } from './saved-work.svelte.ts';
 import { Session } from './session.svelte.ts';
+import { endedTransactionReads } from './state.ts';
 import { tokensOf } from './tokens.ts';
 import AdvicePanel from './view/AdvicePanel.svelte';
 import EarlierWork from './view/EarlierWork.svelte';
@@ -171,13 +172,16 @@ function showLinked(): void {
 {/snippet}
 
 {#snippet keys()}
+  {@const ended = endedTransactionReads(lab)}
+  {@const reads = ended ?? latest?.reads ?? []}
+  {@const count = reads.reduce((sum, { keyCount }) => sum + keyCount, 0)}
   <Panel
     title="Keys read"
-    note={latest && !isBusy ? counted(latest.keysRead, 'key') : ''}
+    note={latest && !isBusy ? counted(count, 'key') + (ended ? ' in the transaction' : '') : ''}
     isOutdated={isBusy}
     subject={outcome}
   >
-    <KeyRanges {lab} reads={latest?.reads ?? []} />
+    <KeyRanges {lab} {reads} />
   </Panel>
 {/snippet}
 

@@ -110,6 +110,22 @@ export function isInTransaction({ statements }: LabState, who: Connection): bool
   return last?.outcome?.inTransaction ?? false;
 }
 
+/** Returns the reads of the whole transaction, if the latest statement has ended one. */
+export function endedTransactionReads({ statements }: LabState): readonly Read[] | undefined {
+  const own = statements.filter(({ who }) => who === statements.at(-1)?.who);
+  const first = own.slice(0, -1).findLastIndex(({ outcome }) => !outcome?.inTransaction) + 1;
+  if (first === own.length - 1 || own.at(-1)?.outcome?.inTransaction !== false) return undefined;
+  return own
+    .slice(first)
+    .flatMap(({ reads }) => reads)
+    .reduce(withRead, []);
+}
+
+function withRead(reads: readonly Read[], read: Read): Read[] {
+  const earlier = reads.find(({ strip }) => strip === read.strip);
+  return [...reads.filter((other) => other !== earlier), mergeReads(earlier, read)];
+}
+
 function projectStatements(
   statements: readonly StatementState[],
   event: LabEvent,
@@ -131,11 +147,8 @@ function advance(statement: StatementState, event: LabEvent): StatementState {
     case 'lab.plan':
       return { ...statement, plan: event.plan };
     case 'lab.read': {
-      const { read } = event;
-      const earlier = statement.reads.find(({ strip }) => strip === read.strip);
-      const others = statement.reads.filter((other) => other !== earlier);
-      const keysRead = statement.keysRead + read.keyCount;
-      return { ...statement, reads: [...others, mergeReads(earlier, read)], keysRead };
+      const keysRead = statement.keysRead + event.read.keyCount;
+      return { ...statement, reads: withRead(statement.reads, event.read), keysRead };
     }
     case 'lab.commit': {
       const loggedBytes = statement.loggedBytes + event.record.sizeBytes;

@@ -226,3 +226,22 @@ test('completions can be chosen in full screen', async ({ page }) => {
   await page.getByRole('option', { name: 'customers' }).click();
   expect(await textIn(editorOf(lab))).toBe('SELECT * FROM customers');
 });
+
+test('a conflict is shown with the statements and the reads that caused it', async ({ page }) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  await type(lab, 'A', 'BEGIN; UPDATE orders SET total = 1 WHERE id = 7');
+  await expect(lab.locator('[data-panel="Keys read"]')).toContainText('orders/7', SLOW);
+  await type(lab, 'B', 'BEGIN; UPDATE orders SET total = 2 WHERE id = 7; COMMIT');
+  await expect(lab.locator('[aria-busy="true"]')).toHaveCount(0);
+  await type(lab, 'A', 'COMMIT');
+  await endsWith(lab, 'another transaction wrote');
+  await lab.getByRole('tab', { name: 'Servers and crashes' }).click();
+  const recent = lab.getByRole('list', { name: 'Recent statements' });
+  for (const text of ['total = 1', 'total = 2', 'conflict'])
+    await expect.soft(recent.getByText(text)).toBeInViewport({ ratio: 1 });
+  await expect.soft(recent).not.toContainText('0 keys');
+  await expect(lab.locator('[data-panel="Keys read"]')).toContainText(
+    /1 key in the transaction.*orders\/7/s,
+  );
+});

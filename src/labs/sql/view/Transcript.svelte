@@ -4,25 +4,29 @@ import { counted, durationText } from '../counted.ts';
 import { STOPPED } from '../events.ts';
 import type { StatementState } from '../state.ts';
 
-const SHOWN = 3;
+const SHOWN = 50;
 
 let { statements, isTimed }: { statements: readonly StatementState[]; isTimed: boolean } = $props();
 
 function summaryOf({ outcome, keysRead, elapsedMs }: StatementState): string {
   const code = outcome?.failure?.code;
   if (code) return { FERRIS_CONFLICT: 'conflict', [STOPPED]: 'stopped' }[code] ?? 'error';
-  return counted(keysRead, 'key') + (isTimed ? `, ${durationText(elapsedMs)}` : '');
+  const parts = [keysRead > 0 && counted(keysRead, 'key'), isTimed && durationText(elapsedMs)];
+  return parts.filter(Boolean).join(', ');
+}
+
+function scrollToLatest(list: Element): void {
+  void statements;
+  list.closest('[role="group"]')?.scrollTo(0, list.scrollHeight);
 }
 </script>
 
-<ol aria-label="Recent statements">
+<ol aria-label="Recent statements" {@attach scrollToLatest}>
   {#each statements.slice(-SHOWN) as statement, index (index)}
     <li data-part={statement === statements.at(-1) ? 'statement' : undefined}>
-      <p class="ui-spread">
-        <span>Connection {statement.who}</span>
-        <b class:ui-bad={statement.outcome?.failure}>{summaryOf(statement)}</b>
-      </p>
+      <b><span class="sr-only">Connection</span> {statement.who}</b>
       <p class="text ui-mono verbatim">{statement.text}</p>
+      <b class:ui-bad={statement.outcome?.failure}>{summaryOf(statement)}</b>
     </li>
   {:else}
     <li>No statement has run yet.</li>
@@ -31,16 +35,19 @@ function summaryOf({ outcome, keysRead, elapsedMs }: StatementState): string {
 
 <style>
 li {
+  position: relative;
+  display: flex;
+  gap: var(--space-2);
   padding: 2px var(--space-1);
-  margin-block-end: var(--space-1);
 }
 
 .text {
   display: -webkit-box;
+  flex: 1;
   overflow: hidden;
   font-size: var(--text-min);
   -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
-  line-clamp: 2;
+  -webkit-line-clamp: 3;
+  line-clamp: 3;
 }
 </style>
