@@ -3,46 +3,23 @@
 import { onMount } from 'svelte';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import { carriedWrite } from '../../kit/play/carried-write.ts';
-import { decodeLink } from '../../kit/play/link.ts';
-import { clearLink, figureOfLink } from '../../kit/play/link-figure.ts';
+import { isEmbedded, keepRun } from '../../kit/play/keep-run.svelte.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import { savedRun, saveRun } from '../../kit/play/saved-run.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import Controls from './Controls.svelte';
 
 const player = new Player(storageLab);
+keepRun(player);
 
 let root: HTMLElement;
 let key = $state('crab');
 let value = $state('red');
 
-const isEmbedded = (): boolean => document.documentElement.hasAttribute('data-alone');
-const isLinked = (): boolean => figureOfLink(location.hash) === storageLab.id;
-
 onMount(() => {
-  const saved = isEmbedded() ? undefined : savedRun(storageLab);
-  if (saved) player.restore(saved);
   const own = player.run.history.actions.slice(storageLab.script.length);
   const lastPut = own.findLast((action) => action.do === 'put');
   ({ key, value } = carriedWrite(location.hash) ?? lastPut ?? { key, value });
-});
-
-// A reload during playback shows the result, so that the next press continues the run.
-$effect(() => {
-  const { branches, playing } = player;
-  const cursor = playing ? player.length : player.cursor;
-  if (!isEmbedded()) saveRun(storageLab, { branches, cursor });
-});
-
-// A link in the address bar outranks the saved run, so it is removed once the run differs from it.
-$effect(() => {
-  const { actions } = player.run.history;
-  if (player.playing && carriedWrite(location.hash)) clearLink();
-  if (!player.playing || !isLinked()) return;
-  const opened = decodeLink(location.hash, storageLab);
-  const linked = opened.ok && opened.shared.history.actions;
-  if (JSON.stringify(linked) !== JSON.stringify(actions)) clearLink();
 });
 
 // On a phone, reaching the controls can scroll the top of the drawing out of view. With a large

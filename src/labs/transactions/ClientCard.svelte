@@ -1,7 +1,6 @@
 <script lang="ts">
 // A client's latest transaction: the results of its reads, and the writes that wait for its commit.
 import { hueOf } from '../../kit/draw/lsm/layout.ts';
-import { plural } from '../../kit/ui/format.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
 import { type Client, isRead, operationText } from './operations.ts';
 import { type Access, entryOf, isOpen, type LabState, latestOf } from './state.ts';
@@ -13,7 +12,9 @@ const status = $derived(tx && isOpen(tx) && entryOf(lab, tx) ? 'waiting' : (tx?.
 
 function resultText({ operation, found }: Access): string {
   if (!found[0]) return 'none';
-  return operation.do === 'get' ? short(found[0][1]) : plural(found.length, 'key');
+  return operation.do === 'get'
+    ? short(found[0][1])
+    : found.map(([key, value]) => `${short(key)} = ${short(value)}`).join(', ');
 }
 
 function showNewest(list: HTMLElement): void {
@@ -32,7 +33,7 @@ function showNewest(list: HTMLElement): void {
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the list can scroll) -->
   <ol
-    class="ui-row"
+    class="ui-row scrolls"
     tabindex={tx ? 0 : undefined}
     aria-label="{client}’s operations"
     {@attach showNewest}
@@ -42,11 +43,10 @@ function showNewest(list: HTMLElement): void {
       {@const text =
         operationText(operation) + (isRead(operation) ? ` → ${resultText(access)}` : '')}
       <li
-        class="ui-ellipsis"
+        class="ui-break"
         class:entry-card={!isRead(operation)}
         style:--hue={hueOf(operation.key)}
         data-part="operation-{number}"
-        title={text}
       >
         <i class="operation-number">{number}</i>
         {text}
@@ -80,9 +80,9 @@ b {
 ol {
   --gap: 2px var(--space-2);
   align-content: start;
-  height: calc(var(--card-lines) * (1lh + 4px) + 6px);
+  height: calc(var(--card-lines) * (1lh + 4px) + 7px);
   padding: 4px;
-  overflow-y: auto;
+  border-radius: 5px;
 }
 
 li {

@@ -15,18 +15,21 @@ import {
   TEXT_LENGTH_MAX,
 } from './operations.ts';
 import { endingsOf, type transactionLab } from './scenario.ts';
-import { type LabState, latestOf } from './state.ts';
+import { dataOf, type LabState, latestOf } from './state.ts';
 import { suggest } from './suggestion.ts';
+import { isInteger } from './values.ts';
+import type { LabAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof transactionLab>;
-  /** The state that a press would follow. */
+  /** The action that a press would follow, and the state after it. */
+  last: LabAction | undefined;
   lab: LabState;
   key: string;
   value: string;
   onreplay: (isolation: Isolation) => void;
 }
-let { player, lab, key = $bindable(), value = $bindable(), onreplay }: Props = $props();
+let { player, last, lab, key = $bindable(), value = $bindable(), onreplay }: Props = $props();
 
 const VERBS = ['get', 'scan', 'put', 'add', 'delete'] as const;
 const ENDINGS = ['Commit', 'Roll back', 'Commit with a leader crash'];
@@ -35,8 +38,13 @@ let root: HTMLElement;
 let client: Client = $state('Ann');
 
 const suggested = $derived(suggest(lab, key));
+/** A crash takes several sentences, which the suggested press must not skip. */
+const isInCrash = $derived(
+  player.state.operationCount < lab.operationCount && last?.do === 'commit' && last.crashesLeader,
+);
 const suggestedLabel = $derived.by(() => {
-  if (!suggested) return 'Your turn: type another key';
+  if (isInCrash) return 'Next step of the commit';
+  if (!suggested) return 'Your turn: type any key';
   if (typeof suggested === 'string') return `Replay at ${suggested}`;
   const isRetry = latestOf(lab, suggested.client)?.status === 'aborted';
   return `${suggested.client}${isRetry ? ' retries' : ''}: ${operationText(suggested)}`;
@@ -46,7 +54,8 @@ const fieldOf = (index: number) => root.querySelectorAll<HTMLInputElement>('.con
 
 function follow(): void {
   const next = suggested;
-  if (!next) {
+  if (isInCrash) player.forward();
+  else if (!next) {
     fieldOf(0)?.focus();
     fieldOf(0)?.select();
   } else if (typeof next === 'string') onreplay(next);
@@ -58,7 +67,9 @@ function follow(): void {
 
 function act(operation: Operation): void {
   clearRefusal();
-  if (player.scenario.parse(operation)) player.act(operation);
+  if (operation.do === 'add' && !isInteger(dataOf(lab.versions).get(key) ?? '0'))
+    refuse(0, 'This key holds text. Add to a key that holds an integer, or use Put.');
+  else if (player.scenario.parse(operation)) player.act(operation);
   else if (Math.max(key.length, value.length) > TEXT_LENGTH_MAX)
     refuse(
       key.length > TEXT_LENGTH_MAX ? 0 : 1,
@@ -110,9 +121,6 @@ function press(verb: (typeof VERBS)[number]): void {
         class="action"
         type="button"
         data-label={capitalize(verb)}
-        title={verb === 'scan'
-          ? 'Reads every key that starts with Key, or a range such as a..m.'
-          : undefined}
         onclick={() => press(verb)}
       >
         <Prose text={capitalize(verb)} />

@@ -18,14 +18,19 @@ const orderText = (names: readonly string[]): string =>
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the text can scroll) -->
-<div class="outcome" role="status" tabindex="0" style:--lines={preset ? 4 : 3}>
+<div class="outcome scrolls" role="status" tabindex="0" style:--lines={preset ? 4 : 3}>
   {#if preset}
     <p class={check && (check.holds ? 'ui-good' : 'ui-bad')}>
       <b>Rule{check ? (check.holds ? ' holds' : ' broken') : ''}:</b>
       {preset.rule}{check ? ` (${check.evidence})` : ''}.
     </p>
   {/if}
-  {#if !verdict}
+  {#if lab.operationCount === 0 && !preset}
+    <p class="ui-soft">
+      <b>Put</b> inserts or updates a key. <b>Add</b> increments an integer. <b>Scan</b> reads every key
+      that starts with Key, or a range such as a..m.
+    </p>
+  {:else if !verdict}
     <p class="ui-soft">
       {VALIDATES[lab.isolation]}{lab.isolation === 'read committed'
         ? ', so there are no bands, and no commit aborts.'
@@ -44,8 +49,8 @@ const orderText = (names: readonly string[]): string =>
   {:else if verdict.order.length > 0}
     <b class="ui-good">Serial order: {orderText(verdict.order)}.</b>
     <p>
-      Run one at a time, the committed transactions would read the same values and leave the same
-      data.
+      If the committed transactions ran one at a time, they would read the same values and leave the
+      same data.
     </p>
   {:else}
     <p>Neither client has committed its transaction.</p>
@@ -56,7 +61,6 @@ const orderText = (names: readonly string[]): string =>
 .outcome {
   height: calc(var(--lines) * 1lh + 2 * var(--space-1));
   padding: var(--space-1) var(--space-2);
-  overflow-y: auto;
-  background: var(--band);
+  box-shadow: 0 -1px var(--line);
 }
 </style>

@@ -3,10 +3,11 @@
 // An entry has two tracks, and the line of a read version runs between them.
 import { hueOf } from '../../kit/draw/lsm/layout.ts';
 import Server from '../../kit/draw/Server.svelte';
-import { visible } from '../../kit/worlds/lsm/words.ts';
+import { short, visible } from '../../kit/worlds/lsm/words.ts';
 import { SERVERS, SPLIT_KEY, serverOf } from './cluster.ts';
 import LogHeader from './LogHeader.svelte';
 import { type Area, columnOf, layoutOf } from './layout.ts';
+import { operationText } from './operations.ts';
 import { entryOf, hasWrites, type LabState } from './state.ts';
 
 let { lab, onkey }: { lab: LabState; onkey?: ((key: string) => void) | undefined } = $props();
@@ -39,7 +40,13 @@ function follow(view: HTMLElement): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the grid can scroll) -->
-<div class="view" role="group" aria-label="Versions of each key" tabindex="0" {@attach follow}>
+<div
+  class="view scrolls"
+  role="group"
+  aria-label="Versions of each key"
+  tabindex="0"
+  {@attach follow}
+>
   <div
     class="grid"
     style:--columns={columns.reduce((a, b) => a + b)}
@@ -69,7 +76,7 @@ function follow(view: HTMLElement): void {
             style:--hue={hueOf(key)}
             onclick={() => onkey?.(key)}
           >
-            {#each visible(key).split(/(?<=[/:_@])/) as part}{part}<wbr />{/each}
+            {#each short(key, 20).split(/(?<=[/:_@])/) as part}{part}<wbr />{/each}
           </b>
         {/if}
       </div>
@@ -98,7 +105,7 @@ function follow(view: HTMLElement): void {
     {#each overlays as { tx, bands, conflicts, marks } (tx.name)}
       {@const entry = entryOf(lab, tx)}
       {@const cause = conflicts.findLast(({ key }) => key === entry?.conflictKey)}
-      <div class="overlay" data-client={tx.client}>
+      <div class="overlay" class:alone={overlays.length === 1} data-client={tx.client}>
         {#each bands as band}
           <i class="band" class:read-only={!hasWrites(tx)} style:grid-area={areaOf(band, readLine)}
           ></i>
@@ -107,7 +114,9 @@ function follow(view: HTMLElement): void {
           <span class="mark" style:grid-area="{rowLine(row)} / {readLine(column)}">
             {tx.client}
             {#each accesses.slice(-2) as { number, operation } (number)}
-              <i class="operation-number">{number}</i>{operation.do}
+              <i class="operation-number">{number}</i>{operation.do === 'scan'
+                ? operationText(operation)
+                : operation.do}
             {/each}
           </span>
         {/each}
@@ -142,8 +151,6 @@ function follow(view: HTMLElement): void {
 .view {
   position: relative;
   isolation: isolate;
-  overflow: auto;
-  scrollbar-width: thin;
 }
 
 .grid {
@@ -252,6 +259,10 @@ function follow(view: HTMLElement): void {
   margin-block: calc(var(--lane) - 1px) 1px;
 }
 
+.alone .band {
+  margin-block: 1px;
+}
+
 .band.read-only {
   background: none;
   border-style: dashed;
@@ -262,6 +273,7 @@ function follow(view: HTMLElement): void {
   display: flex;
   gap: 3px;
   align-items: center;
+  width: max-content;
   height: var(--lane);
   margin: 1px 5px;
   white-space: nowrap;

@@ -13,6 +13,7 @@ import { addBranch } from '../../kit/play/branches.ts';
 import { carriedWrite } from '../../kit/play/carried-write.ts';
 import { clearLink } from '../../kit/play/link-figure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
+import { keepRun } from '../../kit/play/keep-run.svelte.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import { capitalize } from '../../kit/ui/format.ts';
@@ -25,9 +26,10 @@ import TransactionMap from './TransactionMap.svelte';
 import { type LabAction, START } from './world.ts';
 
 const player = new Player(transactionLab);
+keepRun(player);
 
 let root: HTMLElement;
-let value = $state('11');
+let value = $state('101');
 /** The start of a run without a preset. */
 let ownStart: LabAction = START;
 
@@ -35,6 +37,7 @@ let ownStart: LabAction = START;
 const begun = $derived(
   player.run.spans.filter(({ first }) => player.playing || first < player.cursor),
 );
+const last = $derived(player.run.history.actions[begun.length - 1]);
 const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
 
 const firstKey = $derived(lab.versions[0]?.key ?? '');
@@ -51,12 +54,12 @@ onMount(() => {
   if (!start) return;
   value = write.value;
   ownStart = start;
-  player.replace({ ...player.run.history, actions: [start] }, 'script', Infinity);
+  show([start]);
 });
 
 /** Shows the end of another run, and keeps the current one as a branch. */
 function show(actions: readonly LabAction[]): void {
-  const name = transactionLab.label(actions[0] as LabAction);
+  const name = `run ${Math.max(...player.branches.list.map(({ id }) => id)) + 2}: ${transactionLab.label(actions[0] as LabAction)}`;
   const branches = addBranch(
     player.branches,
     { ...player.run.history, actions },
@@ -73,8 +76,9 @@ function restart(start: LabAction): void {
 }
 
 function replay(isolation: Isolation): void {
-  const { history } = player.run;
-  show(atLevel({ ...history, actions: history.actions.slice(0, begun.length) }, isolation));
+  const position = begun.length - 1;
+  show(atLevel(player.run.history, isolation));
+  player.seek(player.run.spans[position]?.end ?? player.length);
 }
 </script>
 
@@ -93,7 +97,14 @@ function replay(isolation: Isolation): void {
         <Outcome lab={player.state} />
       </TransactionMap>
     {/snippet}
-    {#snippet controls()}<Controls {player} {lab} onreplay={replay} bind:key bind:value />{/snippet}
+    {#snippet controls()}<Controls
+        {player}
+        {last}
+        {lab}
+        onreplay={replay}
+        bind:key
+        bind:value
+      />{/snippet}
   </Figure>
   <Panel aria-label="Presets"><Actions {player} {buttons} isSecondary /></Panel>
 </div>

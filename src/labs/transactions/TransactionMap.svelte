@@ -48,7 +48,7 @@ let { player, onkey, children }: Props = $props();
 }
 
 :global([data-client='Bob']) {
-  --client: var(--n-5);
+  --client: color-mix(in srgb, var(--n-3) 40%, var(--n-5));
 }
 
 .transaction-map :global(.operation-number) {
@@ -60,6 +60,15 @@ let { player, onkey, children }: Props = $props();
   font: 700 var(--text-min) / 1.1 var(--font-ui);
   text-align: center;
   color: var(--on-solid);
+}
+
+/* A shadow shows that there is more below. At the end, the first layer covers it. */
+.transaction-map :global(.scrolls) {
+  overflow: auto;
+  scrollbar-width: thin;
+  background:
+    linear-gradient(var(--surface) 0 0) bottom / 100% 1rem no-repeat local,
+    linear-gradient(transparent, var(--line-strong)) bottom / 100% 0.6rem no-repeat;
 }
 
 /* An entry arrives from its client, and a version from the log. */

@@ -47,7 +47,7 @@ export const transactionLab = defineScenario<LabWorld, LabAction, LabState, LabE
   id: 'transactions',
   actions: {
     start: {
-      label: ({ preset = 'Start', isolation }) => `${preset}, ${isolation}`,
+      label: ({ preset, isolation }) => (preset ? `${preset}, ${isolation}` : isolation),
       fields: {
         isolation: oneOf(ISOLATIONS),
         preset: optional(oneOf(PRESETS.map(({ name }) => name))),

@@ -73,12 +73,13 @@ function firstDifference(
   after: Data,
 ): string | undefined {
   const data = new Map(before);
-  for (const { operation, found } of order.flatMap(({ accesses }) => accesses)) {
-    const { client, key } = operation;
+  const accesses = order.flatMap(({ name, accesses }) => accesses.map((one) => ({ ...one, name })));
+  for (const { name, operation, found } of accesses) {
+    const { key } = operation;
     if (isRead(operation)) {
       const visible = new Map([...data].filter(([key]) => contains(spanOf(operation), key)));
       const difference = describeDifference(visible, new Map(found));
-      if (difference) return `${client} would read ${difference}`;
+      if (difference) return `${name} would read ${difference}`;
     } else if (operation.do === 'delete') data.delete(key);
     else
       data.set(key, operation.do === 'put' ? operation.value : sum(data.get(key), operation.value));
@@ -92,6 +93,6 @@ function describeDifference(serial: Data, actual: Data): string | undefined {
   const key = keys.find((one) => serial.get(one) !== actual.get(one));
   if (key === undefined) return undefined;
   const [expected, seen] = [serial.get(key), actual.get(key)];
-  if (expected === undefined) return `no ${short(key)}`;
-  return `${short(key)} = ${short(expected)}${seen === undefined ? '' : `, not ${short(seen)}`}`;
+  if (expected === undefined) return `no key ${short(key)}`;
+  return `${short(key)} = ${short(expected)}${seen === undefined ? ', instead of nothing' : `, not ${short(seen)}`}`;
 }

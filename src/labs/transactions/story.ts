@@ -22,6 +22,7 @@ import {
   type LabState,
   latestOf,
   type Transaction,
+  type Version,
   writerOf,
 } from './state.ts';
 import { isInteger } from './values.ts';
@@ -31,7 +32,7 @@ export type LabPassage = Passage<LabAction, LabState, LabEvent>;
 
 export const VALIDATES: Readonly<Record<Isolation, string>> = {
   serializable: 'Serializable validates what a transaction read',
-  snapshot: 'Snapshot isolation validates only overwritten keys',
+  snapshot: 'Snapshot isolation validates only a transaction’s writes',
   'read committed': 'Read committed validates nothing',
 };
 
@@ -62,6 +63,9 @@ export const events: Descriptions<LabEvent, LabState> = {
     if (status === 'rolled back')
       return `${client} rolls back. No write has left the client, so the servers have nothing to undo.`;
     if (hasWrites(tx)) return decisionText(state, tx);
+    const versions = new Set(tx.accesses.map(({ readVersion }) => readVersion));
+    if (versions.size > 1)
+      return `${client} commits, with nothing to write. The reads were at ${versions.size} different versions, so they may not describe any one moment.`;
     return `${client} wrote nothing, so the transaction commits without validation or a log entry, even if its keys have changed.`;
   },
   'lab.crash': () =>
@@ -75,9 +79,11 @@ export const events: Descriptions<LabEvent, LabState> = {
 function readText(state: LabState, tx: Transaction, access: Access): CaptionSource {
   const { operation, found, servers, readVersion = 0 } = access;
   const target = code(targetText(operation));
-  const value = found[0] ? sentence`${target} = ${word(found[0][1])}` : sentence`no ${target}`;
+  const value = found[0] ? sentence`${target} = ${word(found[0][1])}` : sentence`no key ${target}`;
   const result =
-    operation.do === 'get' ? value : sentence`${plural(found.length, 'key')} in ${target}`;
+    operation.do === 'get'
+      ? value
+      : sentence`${plural(found.length, 'key')}${operation.key && sentence` in ${target}`}`;
   if (servers.length === 0)
     return sentence`${tx.client} finds ${result} in the transaction’s own writes, without reading from a server.`;
   const read = sentence`${tx.client} finds ${result} at version ${readVersion}.`;
@@ -100,7 +106,7 @@ function writeText(state: LabState, tx: Transaction, { operation }: Access): Cap
   if (operation.do === 'add')
     return sentence`${waits} The storage server will do the addition, so it needs no read and no band.`;
   if (state.isolation === 'snapshot' && tx.validated.some((span) => contains(span, key)))
-    return sentence`${waits} Snapshot isolation validates overwritten keys, so the key gets a band.`;
+    return sentence`${waits} Snapshot isolation validates writes, so the key gets a band.`;
   return sentence`${waits} No server knows about it until the commit, and nothing is locked.`;
 }
 
@@ -111,16 +117,21 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
   if (readVersion === undefined)
     return `${commits}. The transaction read nothing from the servers, so it has no band and cannot conflict.`;
   const conflict = changesSince(state, tx).findLast(({ key }) => key === conflictKey);
+  if (conflict && state.isolation === 'snapshot')
+    return sentence`${client} aborts. Both transactions write ${word(conflict.key)}, and ${writerOf(state, conflict) ?? ''} committed first: version ${conflict.version} begins inside ${client}’s band.`;
   if (conflict) {
     const isNew = !dataOf(state.versions.filter((one) => one.version <= readVersion)).has(
       conflict.key,
     );
     const verb = conflict.value === undefined ? 'deleted' : isNew ? 'inserted' : 'wrote';
-    return sentence`${client} aborts. ${client} read at version ${readVersion}, and ${writerOf(state, conflict) ?? ''} ${verb} ${word(conflict.key)} at ${conflict.version}: a new version begins inside ${client}’s band.`;
+    return sentence`${client} aborts. ${client} read at version ${readVersion}, and ${writerOf(state, conflict) ?? ''} ${verb} ${word(conflict.key)} at version ${conflict.version}, which begins inside ${client}’s band.`;
   }
-  const [missed] = accesses
-    .filter(({ servers }) => servers.length > 0)
-    .flatMap((read) => changesSince(state, tx, [spanOf(read.operation)], read.readVersion));
+  const missed = missedChange(state, tx);
+  if (
+    missed &&
+    accesses.some(({ operation }) => operation.do === 'put' && operation.key === missed.key)
+  )
+    return sentence`${commits}, and overwrites ${word(missed.key)}, which changed after ${client}’s read. ${writerOf(state, missed) ?? ''}’s write is a lost update.`;
   if (missed)
     return sentence`${commits}, although ${word(missed.key)} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
   if (tx.validated.length === 0)
@@ -131,6 +142,16 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
   );
   const warning = rival ? ` That version begins inside ${rival.client}’s band.` : '';
   return `Nothing has changed inside ${client}’s ${bands}, so ${commits}.${warning}`;
+}
+
+/** Returns a version that was committed after the transaction's last read of its key. */
+function missedChange(state: LabState, tx: Transaction): Version | undefined {
+  const reads = tx.accesses.filter(({ servers }) => servers.length > 0);
+  return reads.flatMap((read) =>
+    changesSince(state, tx, [spanOf(read.operation)], read.readVersion).filter(
+      ({ key }) => read === reads.findLast(({ operation }) => contains(spanOf(operation), key)),
+    ),
+  )[0];
 }
 
 /** The events of a commit with a crash that playback narrates. */

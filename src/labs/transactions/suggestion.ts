@@ -5,14 +5,20 @@ import type { Isolation } from '../../kit/engine.ts';
 import {
   CLIENTS,
   type Client,
-  isRead,
   type Operation,
   operationsOf,
   TEXT_LENGTH_MAX,
 } from './operations.ts';
 import { type Preset, presetOf } from './presets.ts';
 import { verdictOf } from './serial-order.ts';
-import { hasWrites, isOpen, type LabState, latestOf, type Transaction } from './state.ts';
+import {
+  type Access,
+  hasWrites,
+  isOpen,
+  type LabState,
+  latestOf,
+  type Transaction,
+} from './state.ts';
 import { isInteger, sum } from './values.ts';
 
 /** An operation, or a level at which to replay the run. */
@@ -25,50 +31,70 @@ export type Suggestion = Operation | Isolation;
 export function suggest(state: LabState, typedKey: string): Suggestion | undefined {
   const { transactions, isolation } = state;
   const preset = presetOf(state.preset);
-  const users = transactions.filter(({ accesses }) =>
-    accesses.some(({ operation }) => operation.key === typedKey),
-  );
-  const lesson = typedKey ? operationsOf('Ann').get(typedKey) : undefined;
+  const uses = transactions
+    .flatMap(({ accesses }) => accesses)
+    .filter(({ operation }) => operation.key === typedKey);
+  const lesson = typedKey && uses.length === 0 ? operationsOf('Ann').get(typedKey) : undefined;
   if (preset && follows(state, preset)) {
     if (verdictOf(state)?.kind === 'anomaly')
       return isolation === 'snapshot' ? 'serializable' : 'snapshot';
-    return preset.operations[state.operationCount] ?? (users.length > 0 ? undefined : lesson);
+    return preset.operations[state.operationCount] ?? lesson;
   }
-  if (transactions.some(isOpen)) return continuation(state, typedKey);
-  const last = transactions.find(({ endNumber }) => endNumber === state.operationCount);
-  if (last?.status === 'aborted')
-    return last.accesses.map(({ operation }) => operation).find(isRead);
-  if (users.length < CLIENTS.length) return lesson;
-  return users.some(({ status }) => status === 'aborted') ? 'read committed' : undefined;
+  const open = transactions.filter(isOpen);
+  const current =
+    open[0] ?? transactions.find(({ endNumber }) => endNumber === state.operationCount);
+  const previous = transactions.filter(({ client }) => client === current?.client).at(-2);
+  const isRetry =
+    previous?.status === 'aborted' &&
+    current?.accesses.every(({ operation }, index) =>
+      isLike(operation, previous.accesses[index]?.operation),
+    );
+  if (current?.status === 'aborted') return retryOf(current, []);
+  if (open[0]) return isRetry ? retryOf(previous, open[0].accesses) : continuation(state, open);
+  return lesson ?? (isRetry ? 'read committed' : undefined);
+}
+
+function isLike(a: Operation, b: Operation | undefined): boolean {
+  const fields = ['do', 'client', 'key'];
+  return JSON.stringify(a, fields) === JSON.stringify(b, fields);
 }
 
 function follows({ transactions }: LabState, { operations }: Preset): boolean {
   return transactions.every(
     ({ accesses, client, endNumber }) =>
-      accesses.every(
-        ({ number, operation }) =>
-          JSON.stringify(operations[number - 1]) === JSON.stringify(operation),
-      ) &&
-      (!endNumber ||
-        (operations[endNumber - 1]?.do === 'commit' &&
-          operations[endNumber - 1]?.client === client)),
+      accesses.every(({ number, operation }) => isLike(operation, operations[number - 1])) &&
+      (!endNumber || isLike(operationsOf(client).commit, operations[endNumber - 1])),
   );
 }
 
-/** Both clients read one key, then both write it, and then both commit. A retry runs alone. */
-function continuation(state: LabState, typedKey: string): Operation {
-  const open = state.transactions.filter(isOpen);
+/** Both clients read one key, then both write it, and then both commit. */
+function continuation(state: LabState, open: readonly Transaction[]): Operation | undefined {
   const first = open[0] as Transaction;
-  const { key } = first.accesses.find(({ operation }) => operation.do !== 'scan')?.operation ?? {};
-  const isRetry =
-    state.transactions.filter(({ client }) => client === first.client).at(-2)?.status === 'aborted';
+  const key = first.accesses.find(({ operation }) => operation.do === 'get')?.operation.key;
   const idle = CLIENTS.find((client) => latestOf(state, client)?.round !== first.round);
-  if (idle && key && !isRetry) return operationsOf(idle).get(key);
+  if (idle && key) return operationsOf(idle).get(key);
   const reader = open.find((tx) => !hasWrites(tx));
   if (!reader) return operationsOf(first.client).commit;
-  const written = key ?? (typedKey || reader.client);
-  const seen = new Map(reader.accesses.flatMap(({ found }) => found)).get(written);
-  return operationsOf(reader.client).put(written, updated(seen ?? '0', reader.client));
+  if (!key) return undefined;
+  return operationsOf(reader.client).put(
+    key,
+    updated(seenIn(reader.accesses, key) ?? '0', reader.client),
+  );
+}
+
+/** Returns the next operation of a retry. A put makes the same change to the value that it now read. */
+function retryOf({ accesses, client }: Transaction, repeated: readonly Access[]): Operation {
+  const next = accesses[repeated.length]?.operation ?? operationsOf(client).commit;
+  if (next.do !== 'put') return next;
+  const old = seenIn(accesses.slice(0, repeated.length), next.key) ?? '0';
+  const now = seenIn(repeated, next.key) ?? '0';
+  if ([old, now, next.value].every(isInteger))
+    return { ...next, value: String(BigInt(now) + BigInt(next.value) - BigInt(old)) };
+  return next.value === updated(old, client) ? { ...next, value: updated(now, client) } : next;
+}
+
+function seenIn(accesses: readonly Access[], key: string): string | undefined {
+  return new Map(accesses.flatMap(({ found }) => found)).get(key);
 }
 
 /** Derives a value from the one that was read, so that a lost update is visible in the result. */

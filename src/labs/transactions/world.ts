@@ -40,7 +40,7 @@ export interface Start {
 export type LabAction = Start | Operation;
 
 export const START: Start = { do: 'start', isolation: 'serializable' };
-const DEFAULT_DATA = { likes: '10', stock: '5' };
+const DEFAULT_DATA = { likes: '100', stock: '5' };
 
 interface OpenTransaction {
   readonly tx: SteppedTransaction;

@@ -1,6 +1,7 @@
 // The last stop of the tour: two transactions compete for the reader's key. Ann moves it to the other
 // storage server, while Bob updates it under its old name.
 
+import type { Write } from '../../kit/play/carried-write.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
@@ -12,7 +13,7 @@ import type { LabPassage } from '../../labs/transactions/story.ts';
 import { updated } from '../../labs/transactions/suggestion.ts';
 import TransactionMap from '../../labs/transactions/TransactionMap.svelte';
 import { START } from '../../labs/transactions/world.ts';
-import type { Scene, Write } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 const ann = operationsOf('Ann');
 const bob = operationsOf('Bob');
@@ -23,7 +24,7 @@ export function competeForWrite({ key, value }: Write): Scene {
     ...[ann.get(key), bob.get(key)],
     ...[ann.delete(key), ann.put(renamed, value), bob.put(key, updated(value, 'Bob'))],
   ];
-  const prompt = sentence`Here, three Raft servers, the coordinators, keep the log, and S1 and S2 store the keys. Ann wants to rename ${word(key)}, while Bob wants to update it. Each uses a transaction.`;
+  const prompt = sentence`Three Raft servers, the coordinators, keep the log, and S1 and S2 store the keys. Ann’s transaction will rename ${word(key)}, while Bob’s updates it.`;
 
   function narrate(passage: LabPassage): StepDrafts {
     const { action, after } = passage;
@@ -64,7 +65,7 @@ export function competeForWrite({ key, value }: Write): Scene {
     presses: [
       { label: 'Begin both transactions', actionsOf: () => preparation },
       {
-        label: 'Commit Ann’s, and crash the leader',
+        label: 'Commit Ann’s, with a leader crash',
         kind: 'fault',
         actionsOf: () => [ann.commitWithCrash],
       },

@@ -74,3 +74,24 @@ test('the console reads a key from the tour, and commits a transaction', async (
   })`);
   expect(values).toEqual(['poet', 'analyst']);
 });
+
+test('the suggested button steps through a crash, and the run survives a reload', async ({
+  page,
+}) => {
+  const lab = await open(page);
+  await page.getByRole('button', { name: 'Leader crash', exact: true }).click();
+  for (let count = 0; count < 3; count++) await lab.locator('[data-primary]').click();
+  await expect(lab.locator('[data-primary]')).toHaveText('Next step of the commit');
+  await page.reload();
+  await expect(captionOf(await startFigure(page, 'transactions'))).toContainText('effect once');
+});
+
+test('a change of level after a rewind keeps the later operations', async ({ page }) => {
+  const lab = await open(page);
+  await perform(lab, 'Ann Get, Ann Put, Bob Get');
+  await lab.getByRole('button', { name: 'Step back' }).click();
+  await lab.getByRole('radio', { name: 'Snapshot' }).check();
+  await expect(captionOf(lab)).toContainText('Ann’s put');
+  await toTheEnd(lab);
+  await expect(captionOf(lab)).toContainText('Bob finds');
+});

@@ -2,7 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { ISOLATIONS } from '../../../src/kit/engine.ts';
+import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { Narration } from '../../../src/kit/play/narration.ts';
 import { layoutOf } from '../../../src/labs/transactions/layout.ts';
 import { PRESETS } from '../../../src/labs/transactions/presets.ts';
 import { atLevel, startOf, transactionLab } from '../../../src/labs/transactions/scenario.ts';
@@ -58,6 +60,19 @@ test('the suggested presses lead through a conflict, its retry and a lost update
   });
 });
 
+test('a retry repeats every operation, and bases its put on the new read', () => {
+  const actions = actionsOf(
+    'Ann get stock, Ann put stock 3, Ann delete likes, Bob put stock 9, Bob commit, Ann commit',
+  );
+  for (let count = 0; count < 4; count++)
+    actions.push(suggest(played(actions).state, '') as LabAction);
+  expect(Object.fromEntries(dataOf(played(actions).state.versions))).toEqual({ stock: '7' });
+});
+
+test.for(['Ann scan a..z', 'Ann scan a..z, Ann commit'])('“%s” suggests no such key', (script) => {
+  expect(suggest(played(actionsOf(script)).state, 'a..z')).toBeUndefined();
+});
+
 test.for([
   ['serializable', 'Ann get likes, Ann put stock 1', ['likes']],
   ['serializable', 'Ann put likes 1, Ann get likes', []],
@@ -79,7 +94,7 @@ test('a commit with a crash is logged twice, and applied once on both servers', 
     log[1]?.version,
     log[1]?.version,
   ]);
-  expect(Object.fromEntries(dataOf(versions))).toEqual({ likes: '11', stock: '6' });
+  expect(Object.fromEntries(dataOf(versions))).toEqual({ likes: '101', stock: '6' });
 });
 
 test('a transaction outlasts crashes that take longer than the default read window', () => {
@@ -88,6 +103,18 @@ test('a transaction outlasts crashes that take longer than the default read wind
     actionsOf(`Bob get stock, ${crashes}Bob get a, Bob put stock 1, Bob commit`),
   );
   expect(state.transactions[0]?.status).toBe('committed');
+});
+
+test.for([
+  ['', true],
+  ['Ann get a, ', false],
+] as const)('an overwrite after “%s” is called a lost update: %s', ([reread, isLost]) => {
+  const script = `Ann get a, Bob put a 1, Bob commit, ${reread}Ann put a 2, Ann commit`;
+  const { result, fold } = played(actionsOf(script, 'read committed'));
+  const narration = new Narration(transactionLab, result, (cursor) => fold.at(cursor));
+  expect(captionText(narration.captionAt(result.entries.length)).includes('lost update')).toBe(
+    isLost,
+  );
 });
 
 test('every value reads back as it was typed', () => {

@@ -70,6 +70,13 @@ for (const [key, value] of [
         } while (!(await button.textContent())?.includes('Next:'));
         for (const [selector, count] of Object.entries(COPIES[index]!))
           await expect(figure.locator(`${selector}[title="${key} = ${value}"]`)).toHaveCount(count);
+        if (index === stops.length - 1) {
+          await expect(figure.locator('.status')).toHaveText([/committed/, /aborted/]);
+          await expect(
+            figure.getByRole('img', { name: `${key} begins inside Bob’s band` }),
+          ).toBeInViewport();
+          await expect(figure.getByText('no keys')).toHaveCount(0);
+        }
         expect(await overflowPx(page)).toBe(0);
         if (key === 'bee' && index % 3 === 0) expect(await violations(page)).toEqual([]);
         await press(button, hasTouch);
