@@ -1,6 +1,6 @@
 <script lang="ts">
 // A whole Raft cluster: the client, the messages, and each server with its timer, its log and the
-// value that it has applied. `--map-height` is the height that the drawing tries to fit.
+// values that it has applied. `--map-height` is the height that the drawing tries to fit.
 //
 //       ╭── Client  put [crab]
 //     ╭─┴┬─ [A]  [no-op][crab]     [crab]
@@ -17,7 +17,7 @@ import { faultText, isLearner, letterOf, nodeText } from '../nodes.ts';
 import { progressOf } from '../raft-layout.ts';
 import Server from '../Server.svelte';
 import {
-  appliedOn,
+  appliedKeysOn,
   type Contents,
   colorOfTerm,
   columnsOf,
@@ -28,7 +28,7 @@ import {
 } from './layout.ts';
 import ServerLog from './ServerLog.svelte';
 import Traffic from './Traffic.svelte';
-import { clientLink, HEAD_ROWS } from './traffic.ts';
+import { clientLink, HEAD_ROWS, isUnanswered } from './traffic.ts';
 
 interface Props {
   player: {
@@ -56,7 +56,7 @@ const { state: now, nowTicks, isStill } = $derived(player);
 const { nodes } = $derived(now);
 const timerTicks = $derived(nowTicks - (nowTicks % TIMER_STEP_TICKS));
 const operation = $derived(now.operations.at(-1));
-const readKey = $derived(operation?.call === 'get' ? operation.key : undefined);
+const hasNoResponse = $derived(isUnanswered(now));
 const selectedNode = $derived(selected?.kind === 'node' ? nodeOf(now, selected.id) : undefined);
 const peers = $derived(selectedNode?.peers ?? []);
 const columns = $derived(columnsOf(now));
@@ -80,6 +80,7 @@ function roleOf(node: NodeView): string {
 }
 
 function responseTo({ call, key, outcome, result }: OperationView): Contents {
+  if (hasNoResponse) return 'no response';
   if (call !== 'get' || outcome !== 'ok') return OUTCOMES[outcome];
   return result === null ? 'not found' : { key, value: result, sequence: 0 };
 }
@@ -108,7 +109,10 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             call === 'put' ? contentsOfRequest(operation) : key && short(key, 10),
           )}
           {#if link}via {letterOf(link[1])}{/if}
-          <b class:ui-good={outcome === 'ok'} class:ui-bad={outcome !== 'ok' && outcome !== 'open'}>
+          <b
+            class:ui-good={outcome === 'ok'}
+            class:ui-bad={outcome === 'open' ? hasNoResponse : outcome !== 'ok'}
+          >
             {@render cardOrText(responseTo(operation))}
           </b>
         {:else}is idle{/if}
@@ -153,6 +157,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             {now}
             {node}
             firstIndex={columns[0]?.index ?? 1}
+            newestIndex={columns.at(-1)?.index ?? 1}
             progress={progressOn(node.id)}
             isAnimated={player.isMoving && !isStill}
           />
@@ -166,12 +171,13 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
         </p>
         {#each nodes as node (node.id)}
           {@const progress = progressOn(node.id)}
-          <div data-part="applied-{node.id}">
+          {@const lines = appliedKeysOn(now, node)}
+          <div class:list={lines.length > 1} data-part="applied-{node.id}">
             <span class="sr-only">{letterOf(node.id)}:</span>
             {#if progress}
               <b class="progress">● match {progress.matchIndex}<br />▲ next {progress.nextIndex}</b>
             {:else if peers.length === 0 && node.machine !== 'down'}
-              {@render cardOrText(appliedOn(now, node, readKey))}
+              {#each lines as line, at (at)}{@render cardOrText(line)}{/each}
             {/if}
           </div>
         {/each}
@@ -186,6 +192,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
       {now}
       {nowTicks}
       {isStill}
+      isMoving={player.isMoving}
       selectedId={selected?.kind === 'message' ? selected.id : undefined}
       onselect={onselect && ((id) => onselect({ kind: 'message', id }))}
     />
@@ -359,16 +366,34 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   border-radius: 6px;
 }
 
+.applied:has(.list) {
+  --applied-width: clamp(4.25rem, 16cqw, 7rem);
+}
+
 .applied > div {
   display: flex;
+  flex-direction: column;
   align-items: center;
   justify-content: center;
+  width: min-content;
+  min-width: 100%;
   height: var(--row);
+  text-align: center;
   color: var(--ink-soft);
 }
 
 .applied :global(.entry.entry) {
   width: calc(var(--applied-width) - 8px);
+}
+
+/* With several keys, each card is one line. */
+.list :global(.entry.entry) {
+  --card-height: calc(var(--row) * 0.3);
+  --card-text: var(--text-min);
+  grid-auto-flow: column;
+  gap: 3px;
+  justify-content: space-between;
+  padding-inline: 2px;
 }
 
 .progress {

@@ -21,17 +21,21 @@ import {
 interface Props {
   now: ClusterState;
   node: NodeView;
-  /** The index of the first column. */
+  /** The indexes of the first and the last column. */
   firstIndex: number;
+  newestIndex: number;
   /** The selected leader's view of this log. */
   progress: PeerView | undefined;
   isAnimated: boolean;
 }
-let { now, node, firstIndex, progress, isAnimated }: Props = $props();
+let { now, node, firstIndex, newestIndex, progress, isAnimated }: Props = $props();
 
 const SLIDE_MS = 250;
+/** A log that is this many entries behind can be scrolled out of view on a phone. */
+const LAG_MIN = 3;
 
 const { id, log } = $derived(node);
+const end = $derived(lastIndex(log));
 const entries = $derived(log.entries.filter(({ index }) => index >= firstIndex));
 const terms = $derived([
   ...termsOf(entries.filter(({ index }) => index <= log.commitIndex)),
@@ -101,7 +105,10 @@ function slideIn(cell: HTMLElement): void {
       {@render card(entry, entry.persisted ? undefined : 'volatile')}
     </span>
   {/each}
-  {#if verdict?.type === 'raft.reject' && verdict.previousIndex > lastIndex(log)}
+  {#if end > 0 && newestIndex - end >= LAG_MIN}
+    <span class="end" style:grid-column={columns(end + 1, newestIndex)}>◂ log ends at {end}</span>
+  {/if}
+  {#if verdict?.type === 'raft.reject' && verdict.previousIndex > end}
     <b class="missing ui-center" style:grid-column={columns(verdict.previousIndex)}>?</b>
   {/if}
   {#if lost}
@@ -196,6 +203,20 @@ function slideIn(cell: HTMLElement): void {
   overflow: clip;
   background: repeating-linear-gradient(-45deg, var(--line) 0 1px, var(--surface) 1px 5px);
   border: 1px solid var(--line-strong);
+}
+
+.end {
+  position: sticky;
+  left: 0;
+  grid-row: 2;
+  place-self: center start;
+  padding-inline: 3px;
+  font-weight: 600;
+  white-space: nowrap;
+}
+
+.end:has(+ .missing) {
+  grid-row: 1;
 }
 
 .missing {

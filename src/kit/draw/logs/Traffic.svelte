@@ -12,10 +12,12 @@ interface Props {
   nowTicks: number;
   /** Draws each message at the middle of its link, for reduced motion. */
   isStill: boolean;
+  /** While time is stopped, a dropped message is drawn where it ends. */
+  isMoving: boolean;
   selectedId: number | undefined;
   onselect: ((id: number) => void) | undefined;
 }
-let { now, nowTicks, isStill, selectedId, onselect }: Props = $props();
+let { now, nowTicks, isStill, isMoving, selectedId, onselect }: Props = $props();
 
 const { length } = $derived(now.nodes);
 const parcels = $derived(
@@ -34,7 +36,8 @@ const isCut = ([a, b]: Link): boolean =>
   </svg>
   {#each parcels as parcel (parcel.message.id)}
     {@const { message, contents, moreCount, isRefusal, lostAtTicks } = parcel}
-    {@const [x, y] = spotOf(parcel, length, isStill ? undefined : nowTicks)}
+    {@const atTicks = message.fate === 'dropped' && !isMoving ? lostAtTicks : nowTicks}
+    {@const [x, y] = spotOf(parcel, length, isStill ? undefined : atTicks)}
     {@const isButton = onselect && message.fate === 'flying'}
     <svelte:element
       this={isButton ? 'button' : 'span'}
@@ -50,7 +53,7 @@ const isCut = ([a, b]: Link): boolean =>
           }
         : { 'aria-hidden': true }}
     >
-      {#if nowTicks >= lostAtTicks}
+      {#if atTicks >= lostAtTicks}
         <b class="cross">×</b>
       {:else}
         {#if typeof contents === 'object'}
@@ -152,5 +155,7 @@ button::before {
 .cross {
   font-size: 1.5rem;
   color: var(--c-corrupt);
+  paint-order: stroke;
+  -webkit-text-stroke: 4px var(--surface);
 }
 </style>

@@ -22,6 +22,7 @@ export interface Stretch {
 }
 
 const COLUMNS_MAX = 24;
+const APPLIED_LINES_MAX = 3;
 /** A verdict outlasts its round of messages, so that a whole ballot is visible at once. */
 const VERDICT_TICKS = ms(75);
 const DISCARDED_TICKS = ms(300);
@@ -84,6 +85,25 @@ export function appliedOn({ commands }: ClusterState, { log }: NodeView, key?: s
   return typeof contents === 'object' ? contents : `to ${log.appliedIndex}`;
 }
 
+/** Lists a server's keys with their values: the key of a get first, and then the newest. */
+export function appliedKeysOn(state: ClusterState, node: NodeView): Contents[] {
+  const { appliedIndex, entries } = node.log;
+  if (appliedIndex === 0 && entries.some(({ kind }) => kind === 'command'))
+    return ['awaiting replay'];
+  const latest = state.operations.at(-1);
+  const keys = state.commands
+    .filter(({ isApplied, index }) => isApplied && index <= appliedIndex)
+    .flatMap(({ operation }) => operation?.key ?? []);
+  if (latest?.call === 'get') keys.push(latest.key);
+  const rows = [...new Set(keys.reverse())]
+    .map((key) => appliedOn(state, node, key))
+    .filter((contents) => typeof contents === 'object');
+  if (rows.length === 0) return [appliedOn(state, node)];
+  if (rows.length <= APPLIED_LINES_MAX) return rows;
+  const omitted = rows.splice(APPLIED_LINES_MAX - 1);
+  return [...rows, state.commands.length < COMMANDS_MAX ? `${omitted.length} more` : 'more'];
+}
+
 export function recentVerdict(
   { verdict, machine }: NodeView,
   nowTicks: number,
@@ -120,7 +140,7 @@ export function noteOf(
     'old term': `no: ${candidate}’s term is old`,
     'voted already': 'no: vote taken',
     'log is behind': `no: ${candidate}’s log is behind`,
-    'heard from leader': 'no: just heard a leader',
+    'heard from leader': role === 'leader' ? 'no: still the leader' : 'no: just heard a leader',
   };
   return { text: texts[verdict.reason], isRefusal: !verdict.granted };
 }
@@ -131,13 +151,19 @@ export function sidesOf({ nodes, network }: ClusterState): number[][] {
   return groupsOf(ids, network.severed).sort((a, b) => b.length - a.length);
 }
 
+/** Divides the rows by side. A stretch's value is the position of its side in `sidesOf`. */
+export function rowsBySide(state: ClusterState): Stretch[] {
+  const sides = sidesOf(state);
+  return stretchesOf(state.nodes.map(({ id }) => sides.findIndex((side) => side.includes(id))));
+}
+
 /** Returns the stretches of rows that are cut off from the largest side. */
 export function cutOffRows(state: ClusterState): { first: number; last: number; label: string }[] {
   const sides = sidesOf(state);
   const ids = state.nodes.map(({ id }) => id);
   if (ids.length > 1 && sides.length === ids.length)
     return [{ first: 0, last: ids.length - 1, label: 'all links cut' }];
-  return stretchesOf(ids.map((id) => sides.findIndex((side) => side.includes(id))))
+  return rowsBySide(state)
     .filter(({ value }) => value > 0)
     .map(({ value, first, last }) => {
       const others = sides[value]?.filter((id) => !ids.slice(first, last + 1).includes(id)) ?? [];

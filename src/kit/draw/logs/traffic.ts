@@ -13,7 +13,14 @@ import { ms } from '../../worlds/time.ts';
 import { isClient } from '../nodes.ts';
 import { progressOf, type Spot } from '../raft-layout.ts';
 import type { Link } from '../raft-view.ts';
-import { type Contents, contentsOf, contentsOfRequest, mainEntry } from './layout.ts';
+import {
+  type Contents,
+  contentsOf,
+  contentsOfRequest,
+  mainEntry,
+  rowsBySide,
+  type Stretch,
+} from './layout.ts';
 
 /** The height of the client and the column headings, in rows. */
 export const HEAD_ROWS = 1.15;
@@ -35,6 +42,8 @@ export interface Parcel {
   readonly isRefusal: boolean;
   /** A message on a cut link is dropped as it is sent, but drawn on its way to the cut. */
   readonly lostAtTicks: number;
+  /** The fraction of the link after which a partition stops the message. */
+  readonly barrier: number | undefined;
 }
 
 function arcOf(link: Link, servers: number): { fromY: number; toY: number; bulge: number } {
@@ -50,19 +59,36 @@ export function pathOf(link: Link, servers: number): string {
   return `M100 ${fromY}A${bulge} ${Math.abs(toY - fromY) / 2} 0 0 ${fromY < toY ? 0 : 1} 100 ${toY}`;
 }
 
-/** Returns the position of a message. Without a time, it is the middle of the link. */
-export function spotOf({ message, lostAtTicks }: Parcel, servers: number, nowTicks?: number): Spot {
-  const { fromY, toY, bulge } = arcOf([message.from, message.to], servers);
-  const progress =
-    nowTicks === undefined
-      ? 0.5
-      : progressOf(message.sentAtTicks, message.arrivesAtTicks, Math.min(nowTicks, lostAtTicks));
-  const part = MARGIN + (1 - 2 * MARGIN) * progress;
+/** Returns where a link leaves its sender's cut-off rows, or else enters its receiver's. */
+function barrierOf({ from, to }: MessageView, rows: readonly Stretch[]): number | undefined {
+  const [own, other] = [from, to].map((id) => rows.find(({ last }) => id - 1 <= last));
+  if (!own || !other || own.value === other.value) return undefined;
+  const [upper, lower] = from < to ? [own, other] : [other, own];
+  const cutOff = own.value > 0 ? own : other;
+  const edge = cutOff === upper ? upper.last + 1 : lower.first;
+  return (edge - (from - 0.5)) / (to - from);
+}
+
+/** Returns the fraction of its link that a message has covered. */
+function partOf({ message, lostAtTicks, barrier }: Parcel, nowTicks?: number): number {
+  const { sentAtTicks, arrivesAtTicks } = message;
+  if (nowTicks === undefined) return barrier ?? 0.5;
+  if (barrier)
+    return barrier * progressOf(sentAtTicks, Math.min(arrivesAtTicks, lostAtTicks), nowTicks);
+  const progress = progressOf(sentAtTicks, arrivesAtTicks, Math.min(nowTicks, lostAtTicks));
+  return MARGIN + (1 - 2 * MARGIN) * progress;
+}
+
+/** Returns the position of a message. Without a time, it is the barrier or the link's middle. */
+export function spotOf(parcel: Parcel, servers: number, nowTicks?: number): Spot {
+  const { fromY, toY, bulge } = arcOf([parcel.message.from, parcel.message.to], servers);
+  const part = partOf(parcel, nowTicks);
   return [100 - 2 * bulge * Math.sqrt(part * (1 - part)), fromY + (toY - fromY) * part];
 }
 
 /** Returns the messages in flight, and those that have just been lost. */
 export function parcelsOf(state: ClusterState): Parcel[] {
+  const rows = rowsBySide(state);
   return state.network.messages.flatMap((message) => {
     const { fate, sentAtTicks, arrivesAtTicks, endedAtTicks = Infinity, isReply, note } = message;
     const isBlocked = endedAtTicks === sentAtTicks && message.reason !== 'dropped by hand';
@@ -71,7 +97,8 @@ export function parcelsOf(state: ClusterState): Parcel[] {
     // A staged story cuts the client's links only to steer its request.
     if (isBlocked && message.request) return [];
     const isRefusal = isReply && /^term \d+, no|^\d+: refused/.test(note);
-    return { message, isRefusal, lostAtTicks, ...cargoOf(state, message, isRefusal) };
+    const barrier = barrierOf(message, rows);
+    return { message, isRefusal, lostAtTicks, barrier, ...cargoOf(state, message, isRefusal) };
   });
 }
 
@@ -99,6 +126,16 @@ export function clientLink({ operations, network }: ClusterState): Link | undefi
   const [first, second] = attempts;
   const isCut = network.severed.some(([from, to]) => from === client && to === first?.to);
   return first && !second && !isCut ? [client, first.to] : undefined;
+}
+
+/** Reports whether the latest request is pending on a server that has crashed or been deposed. */
+export function isUnanswered(state: ClusterState): boolean {
+  const link = clientLink(state);
+  const { outcome, invokedAtTicks } = state.operations.at(-1) ?? {};
+  if (!link || outcome !== 'open' || invokedAtTicks === state.nowTicks) return false;
+  const last = state.network.messages.findLast(({ from, to }) => [from, to].includes(link[0]));
+  const isInFlight = last && (last.endedAtTicks ?? Infinity) >= state.nowTicks;
+  return !isInFlight && !leadersOf(state).some(({ id }) => id === link[1]);
 }
 
 /** Returns the links that are drawn: the client's, each leader's, and any other that is in use. */
