@@ -1,5 +1,6 @@
 <script lang="ts">
 // The lab's fields and buttons. None is disabled during playback, so a reader never has to wait.
+import type { Write } from '../../kit/play/carried-write.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
 import TextField from '../../kit/ui/TextField.svelte';
@@ -7,7 +8,7 @@ import { leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { requestIn } from '../../kit/worlds/raft/moves.ts';
 import type { RaftPlayer } from './player.svelte.ts';
 import { TEXT_LENGTH_MAX } from './scenario.ts';
-import { isBasicAfter, suggest, type Write } from './suggestion.ts';
+import { isBasicAfter, suggest } from './suggestion.ts';
 
 interface Props {
   player: RaftPlayer;

@@ -46,7 +46,8 @@ export function clusterOfSize(servers: number): ClusterScenario {
       seed: 7,
       servers,
       stages: PRESETS,
-      script: ELECT_A,
+      // A link has all of its actions, so a link without this switch keeps the default options.
+      script: [{ do: 'basic', isOn: true }, ...ELECT_A],
       opening: 'The servers are about to start.',
       prompt:
         'These are real Raft servers, led by A. Put a key, such as your name, or select a server to crash it, isolate it or time it out.',

@@ -3,6 +3,7 @@
 
 import { sidesOf } from '../../kit/draw/logs/layout.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
 import { type ClusterState, leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';
@@ -30,11 +31,6 @@ export interface Suggestion {
   readonly isRetry?: boolean;
 }
 
-export interface Write {
-  readonly key: string;
-  readonly value: string;
-}
-
 /** The switch and the presets select basic Raft. */
 export function isBasicAfter(actions: readonly ClusterAction[]): boolean {
   const last = actions.findLast((action) => action.do === 'basic' || action.do === 'stage');
@@ -48,7 +44,7 @@ export function suggest(
   typed: Write,
 ): Suggestion | undefined {
   const { nodes, operations } = state;
-  const own = actions.slice(ELECT_A.length);
+  const own = actions.slice(ELECT_A.length + (actions[0]?.do === 'basic' ? 1 : 0));
   const has = (verb: ClusterAction['do']): boolean => own.some((action) => action.do === verb);
   const leader = workingLeader(state);
   if (wasRejectedByPreVote(state, own.at(-1)))

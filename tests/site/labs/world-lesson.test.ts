@@ -9,7 +9,7 @@ import { checkRun } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
+import { crash, ELECT_A, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { oneIn, sampleSize } from '../../support/tiers.ts';
 import { lessonOf, randomActions } from './world-histories.ts';
@@ -149,4 +149,20 @@ test('a timeout waits for a server that is still restarting', () => {
 test('a server shows its last applied write while another key is on its way', () => {
   const state = after(request(1, 'a', '1'), { ...request(1, 'b', '2'), forTicks: 1000 });
   expect(appliedOn(state, state.nodes[0]!)).toMatchObject({ key: 'a', value: '1' });
+});
+
+test('a new run has no pre-votes, and a history without the switch still has them', () => {
+  const hasPreVote = (actions: readonly ClusterAction[]) =>
+    resultOfRun(five, [...actions, crash(1), WAIT]).entries.some(
+      ({ event }) => event.type === 'raft.role' && event.role === 'pre-candidate',
+    );
+  expect(hasPreVote(five.script)).toBe(false);
+  expect(hasPreVote(ELECT_A)).toBe(true);
+});
+
+test('a follower’s timeout deposes the leader only in basic Raft', () => {
+  const first: ClusterAction = { do: 'timeout', node: 2 };
+  const state = after(first, { do: 'basic', isOn: false }, { do: 'timeout', node: 3 });
+  for (const one of [after(first), state])
+    expect(leadersOf(one)).toMatchObject([{ id: 2, term: 2 }]);
 });
