@@ -4,6 +4,7 @@ import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { sidesOf } from '../../kit/draw/logs/layout.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import type { Write } from '../../kit/play/carried-write.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
@@ -13,7 +14,6 @@ import { crash, moveServer, requestIn, restart } from '../../kit/worlds/raft/mov
 import { buttonsFor } from '../../kit/worlds/raft/selection-buttons.ts';
 import { fieldsOf, titleOf } from './messages.ts';
 import type { RaftPlayer } from './player.svelte.ts';
-import type { Write } from './suggestion.ts';
 
 let { player, write }: { player: RaftPlayer; write: Write } = $props();
 
@@ -115,7 +115,10 @@ function onclick({ target }: MouseEvent): void {
           tabindex="-1"
           style:--at={node?.id}
           style:--buttons={buttons.length}
-          {@attach (menu) => menu.focus({ preventScroll: true })}
+          {@attach (menu) => {
+            menu.focus({ preventScroll: true });
+            menu.scrollIntoView({ block: 'nearest' });
+          }}
         >
           {#if message}
             <b>{titleOf(message)}</b>
@@ -168,7 +171,7 @@ function onclick({ target }: MouseEvent): void {
   font-size: var(--text-ui);
 }
 
-/* A server's menu covers the network, and a message's covers the logs. */
+/* A server's menu covers the network, and a message's covers the caption and the controls. */
 .of-server {
   --height: calc(var(--buttons) * var(--target) + 4px);
   top: clamp(
@@ -199,18 +202,27 @@ function onclick({ target }: MouseEvent): void {
 }
 
 .of-message {
-  inset: 0 0 auto auto;
-  width: min(100% - var(--network-width), 19rem);
+  inset: calc(100% + var(--space-1)) 0 auto;
   padding: var(--space-2);
 }
 
-.of-message :global(.action) {
-  flex: 1 0 40%;
+:global(:is(.figure-view, .figure-stage)):has(.of-message) {
+  position: relative;
+  z-index: 4;
+  overflow: visible;
+}
+
+@container opening (width > 58.1rem) {
+  :global(.figure:not([data-code])) .of-message {
+    inset: 0 auto auto calc(100% + var(--space-4));
+    width: 17rem;
+    min-height: 100%;
+  }
 }
 
 dl {
   display: grid;
-  grid-template-columns: max-content 1fr;
+  grid-template-columns: repeat(auto-fill, 6.5rem minmax(3rem, 1fr));
   gap: 3px var(--space-3);
   margin-top: var(--space-2);
 }
