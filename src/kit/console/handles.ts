@@ -89,7 +89,7 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     },
     async played() {
       do await pause();
-      while ((player.playing || player.isPreloading) && view.isVisible);
+      while ((player.isPlayingPress || player.isPreloading) && view.isVisible);
     },
     async seek(cursor) {
       player.seek(cursor);

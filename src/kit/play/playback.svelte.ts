@@ -50,6 +50,10 @@ export abstract class Playback {
   get playing(): boolean {
     return this.#playing;
   }
+  /** Differs from `playing` if playback continues after a press has had its effect. */
+  get isPlayingPress(): boolean {
+    return this.playing;
+  }
   get speed(): number {
     return this.#speed;
   }

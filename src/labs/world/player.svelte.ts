@@ -2,14 +2,14 @@
 // rate, and lengthens the run whenever the clock reaches its end (docs/decisions/0069-raft-lab.md).
 
 import type { WorldEvent } from '../../kit/engine.ts';
-import { type Caption, captionOf } from '../../kit/play/caption.ts';
+import type { Caption } from '../../kit/play/caption.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import { readingMs } from '../../kit/play/pace.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import type { Step } from '../../kit/play/steps.ts';
 import type { ClusterState } from '../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { standingOf } from '../../kit/worlds/raft/log-story.ts';
+import { stateText } from '../../kit/worlds/raft/log-story.ts';
 import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
 import { ms } from '../../kit/worlds/time.ts';
 import { arrivalText } from './messages.ts';
@@ -48,6 +48,8 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   #remarkedTo = 0;
   /** The position from which the run has only events that the clock has computed ahead. */
   #unseenFrom = Infinity;
+  /** The position at which a press during Play has had its last narrated effect. */
+  #pressEnd = 0;
 
   /** True while the clock runs without an end. */
   get isRunning(): boolean {
@@ -55,6 +57,9 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   }
   override get playing(): boolean {
     return this.isRunning || super.playing;
+  }
+  override get isPlayingPress(): boolean {
+    return this.isRunning ? this.cursor < this.#pressEnd : this.isMoving;
   }
   override get isMoving(): boolean {
     return this.#clock !== undefined || super.isMoving;
@@ -77,18 +82,21 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     this.#startClock({ ticksPerMs: ms(1) / SLOWDOWN, end: Infinity });
   }
   override seek(cursor: number, tween?: boolean): void {
-    this.#remark = undefined;
     super.seek(cursor, tween);
+    this.#remark = undefined;
   }
+  /** A sentence stays for its reading time, so a pause replaces one that the run has passed. */
   override pause(): void {
+    const isStale = this.isMoving && this.cursor > (this.step?.end ?? -1);
+    this.#ticks = this.nowTicks;
     this.#clock = undefined;
     super.pause();
+    if (isStale) this.#remark = { caption: stateText(this.state) };
   }
-  /** Pauses, and leaves the caption and the messages as they are, even between two steps. */
-  hold(caption = this.caption): void {
-    this.#ticks = this.nowTicks;
+  /** Pauses, and leaves the messages where they are, even between two events. */
+  hold(caption?: Caption): void {
     this.pause();
-    this.#remark = { caption };
+    this.#remark = { caption: caption ?? this.caption };
   }
   override toggle(): void {
     if (this.playing) this.hold();
@@ -112,7 +120,9 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     this.play();
     this.#unseenFrom = this.cursor;
     this.#ticks = this.#nextTicks();
-    if (this.scenario.atOnce?.(action)) this.#remarkOn(this.stepsOf(this.run.spans.length - 1)[0]);
+    const steps = this.stepsOf(this.run.spans.length - 1);
+    this.#pressEnd = steps.at(-2)?.end ?? this.length; // the last step is a summary
+    if (this.scenario.atOnce?.(action)) this.#remarkOn(steps[0]);
   }
 
   /** Returns to the start of an action, and repeats that action after another one. */
@@ -156,7 +166,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     }
     this.#unseenFrom = Math.max(this.#unseenFrom, this.cursor);
     if (this.cursor >= Math.min(clock.end, this.length))
-      this.hold(clock.caption ?? captionOf(standingOf(this.state).caption));
+      this.hold(clock.caption ?? stateText(this.state));
     else if (this.isRunning) this.#remarkOnRun(elapsedMs * this.speed);
     return this.#clock !== undefined;
   }
@@ -164,6 +174,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   protected override onNewRun(): void {
     this.#remark = undefined;
     this.#unseenFrom = Infinity;
+    this.#pressEnd = 0;
   }
 
   #nextTicks(): number {
@@ -217,7 +228,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   }
 
   #remarkOn(step: Step | undefined): void {
-    const caption = step?.caption ?? captionOf(standingOf(this.state).caption);
+    const caption = step?.caption ?? stateText(this.state);
     if (JSON.stringify(caption) !== JSON.stringify(this.caption))
       this.#remark = { caption, ...(step && { step }) };
     if (step) this.#unreadMs = readingMs(caption);

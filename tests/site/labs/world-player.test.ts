@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { EVENTS_MAX, run } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
-import { crash, request, restart } from '../../../src/kit/worlds/raft/moves.ts';
+import { crash, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
 import { fieldsOf } from '../../../src/labs/world/messages.ts';
 import { RaftPlayer } from '../../../src/labs/world/player.svelte.ts';
 import { clusterOfSize, SLOWDOWN } from '../../../src/labs/world/scenario.ts';
@@ -147,4 +147,36 @@ test('a narrated put shows its request and its copies in flight, each under its 
   });
   for (const start of ['request: The client sends', 'append: A appends'])
     expect(seen.filter((one) => one.startsWith(start)).length * FRAME_MS).toBeGreaterThan(1500);
+});
+
+test.each(['toggle', 'pause', 'hold'] as const)(
+  '%s just after an election names the new leader',
+  (stop) => {
+    const player = new RaftPlayer(five);
+    player.play();
+    player.act(crash(1));
+    const isElected = () => player.state.nodes.some((one) => one.term > 1 && one.role === 'leader');
+    while (!isElected()) frames(FRAME_MS);
+    frames(500);
+    player[stop]();
+    expect(captionText(player.caption)).toMatch(/^. leads term \d/);
+  },
+);
+
+test('a pause between two narrated steps drops the earlier sentence', () => {
+  const player = new RaftPlayer(five);
+  player.act(crash(1));
+  frames(Infinity);
+  player.act(WAIT);
+  while (!player.step || player.cursor <= player.step.end) frames(FRAME_MS);
+  player.toggle();
+  expect(captionText(player.caption)).toMatch(/^There is no leader yet/);
+});
+
+test('a pause during a step keeps its sentence', () => {
+  const player = new RaftPlayer(five);
+  player.act(request(1, 'a', '1'));
+  frames(500);
+  player.toggle();
+  expect(captionText(player.caption)).toMatch(/^The client sends/);
 });

@@ -5,7 +5,7 @@ import { contentsOf, entryParts, mainEntry, sidesOf } from '../../draw/logs/layo
 import { letterOf, lettersText } from '../../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { WorldEventOf } from '../../events/description.ts';
-import type { Caption, CaptionSource } from '../../play/caption.ts';
+import { type Caption, type CaptionSource, captionOf } from '../../play/caption.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../play/steps.ts';
 import { word } from '../lsm/words.ts';
@@ -301,7 +301,7 @@ export function laggardOf(state: ClusterState): NodeView | undefined {
 }
 
 /** Describes the cluster in one sentence. */
-export function standingOf(state: ClusterState): StepDraft {
+function standingOf(state: ClusterState): StepDraft {
   const laggard = laggardOf(state);
   if (!laggard || laggard.role === 'leader') return situationOf(state);
   return {
@@ -309,4 +309,19 @@ export function standingOf(state: ClusterState): StepDraft {
     focus: partsOf([laggard.id]),
     code: 'summary',
   };
+}
+
+/** Describes the cluster at any event, including the middle of a pre-vote or of a write. */
+export function stateText(state: ClusterState): Caption {
+  const leader = workingLeader(state);
+  const asking = state.nodes.find(
+    (node) => node.role === 'pre-candidate' && reachOf(state, node).hasQuorum,
+  );
+  if (state.violation) return captionOf(situationOf(state).caption);
+  if (leader && leader.log.commitIndex < lastIndex(leader.log))
+    return [
+      `${letterOf(leader.id)} leads term ${leader.term}, and is waiting for a majority to confirm entry ${lastIndex(leader.log)}.`,
+    ];
+  if (asking) return [`${letterOf(asking.id)} has timed out, and is collecting pre-votes.`];
+  return captionOf(standingOf(state).caption);
 }
