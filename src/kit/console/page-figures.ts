@@ -1,7 +1,7 @@
 // Finds the figures on the page for the browser console (engine/console/figure/). page.ts loads this
 // module on the console's first request.
 
-import type { FigureHandle, PageFigure } from '../engine.ts';
+import { FerrisError, type FigureHandle, type PageFigure } from '../engine.ts';
 import { reveal as scrollTo } from '../play/link-figure.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
@@ -12,6 +12,7 @@ const FIGURES = '.figure:has([data-control="play"])';
 const CONTROLS = 'button.action, input[type="radio"]';
 /** The kit's own controls, which are not actions. */
 const FRAME = '[data-control], .figure-tools, .figure-code-panel, .figure-note, .figure-controls';
+const REPLACED = 'the page has replaced this figure; type f = await ferrisdb.figure() again';
 
 export function pageFigures(): PageFigure[] {
   const roots = [...document.querySelectorAll<HTMLElement>(FIGURES)];
@@ -35,7 +36,14 @@ function distancePx(root: HTMLElement): number {
 async function connect(root: HTMLElement): Promise<FigureHandle> {
   const player = await startedPlayer<AnyPlayer | LivePlayer>(root);
   const view = viewOf(root);
-  return 'source' in player ? liveHandleOf(player, view) : handleOf(player, view);
+  const handle = 'source' in player ? await liveHandleOf(player, view) : handleOf(player, view);
+  return new Proxy(handle, {
+    get(target, name: keyof FigureHandle) {
+      // An action that has already started still resolves with its caption.
+      if (root.isConnected || name === 'played' || name === 'caption') return target[name];
+      throw new FerrisError('FERRIS_CLOSED', REPLACED);
+    },
+  });
 }
 
 function viewOf(root: HTMLElement): FigureView {
