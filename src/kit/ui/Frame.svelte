@@ -4,6 +4,7 @@
 // Figure.svelte and LiveFigure.svelte fill it. The styles are in src/kit/styles/figure.css.
 import { onMount, type Snippet } from 'svelte';
 import type { HTMLAttributes } from 'svelte/elements';
+import { isFerrisError } from '../engine.ts';
 import { closesPanel, controlByKey } from '../play/keys.ts';
 import type { Playback } from '../play/playback.svelte.ts';
 import Lazy from './Lazy.svelte';
@@ -48,6 +49,8 @@ let {
   ...attributes
 }: Props = $props();
 
+const TOO_LONG = 'This run is too long for a link. Start over, and share a run with fewer actions.';
+
 const uid = $props.id();
 /** The outcome of the last press on Share. It has a URL unless the run does not fit in a link. */
 let shared: { readonly notice: string; readonly url?: string } | undefined = $state.raw();
@@ -73,7 +76,9 @@ async function share(): Promise<void> {
     await navigator.clipboard.writeText(url.href);
     shared &&= { url: url.href, notice: 'Link copied. It opens the figure at this exact point.' };
   } catch (error) {
-    shared ??= { notice: (error as Error).message };
+    shared ??= {
+      notice: isFerrisError(error, 'FERRIS_TOO_LARGE') ? TOO_LONG : (error as Error).message,
+    };
   }
 }
 
