@@ -3,6 +3,7 @@
 //     Space                play or pause
 //     Left, Right          previous or next step
 //     Shift + Left, Right  previous or next event, or sample of a live run
+//     Page Up, Page Down   previous or next step, in full screen (ui/full-screen.ts)
 //     Home, End            start or end of the run
 //     Up, Down             another playback control (together they are one tab stop)
 //     Escape               close the share options

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A figure's caption, below a bar with one segment for each step of the current action.
+// A figure's caption, below one dot for each step of the current action.
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import Prose from './Prose.svelte';
 

@@ -1,6 +1,7 @@
 // Enlarges a figure to fill the screen. The figure stays where it is in the document and is only
 // promoted to the browser's top layer, so it keeps its run, its inputs and any imported file.
 
+import type { Playback } from '../play/playback.svelte.ts';
 import { coverPage } from './cover-page.ts';
 
 /** The width at which figures use their widest layout. */
@@ -30,7 +31,7 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
     scrollTo(scrollX, scrollY);
   };
 
-  figure.append(exitButton);
+  (figure.querySelector('.figure-controls') ?? figure).append(exitButton);
   figure.dataset.fullScreen = '';
   fitToWindow(figure);
   figure.focus({ preventScroll: true });
@@ -39,7 +40,18 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   exitButton.addEventListener('click', exit);
   addEventListener('resize', () => fitToWindow(figure), { signal });
   addEventListener('keydown', ({ key }) => key === 'Escape' && exit(), { signal });
+  addEventListener('keydown', (event) => stepByRemote(figure, event), { signal });
   addEventListener('fullscreenchange', () => document.fullscreenElement || exit(), { signal });
+}
+
+/** A presentation remote sends Page Up and Page Down, whichever element has the focus. */
+function stepByRemote(figure: HTMLElement, event: KeyboardEvent): void {
+  const player: Playback | undefined = Reflect.get(figure, 'ferrisFigure');
+  const isTaken = event.defaultPrevented || (event.target as Element).matches('textarea, select');
+  if (!player || isTaken || event.ctrlKey || !event.key.startsWith('Page')) return;
+  event.preventDefault();
+  if (event.key === 'PageUp') player.back();
+  else player.forward();
 }
 
 function fitToWindow(figure: HTMLElement): void {
