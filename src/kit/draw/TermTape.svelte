@@ -117,8 +117,9 @@ li[data-led] {
   }
 }
 
-/* In the margin and in a sheet (beside.css), a short tape has one row for each term. */
-:global(:is([data-beside]:not([data-code], [data-full-screen]), [data-sheet])) .short {
+/* In the margin, a sheet (beside.css) or the Raft lab, a short tape has one row for each term. */
+:global(:is([data-beside]:not([data-code], [data-full-screen]), [data-sheet], [data-compact-terms]))
+  .short {
   flex-direction: column;
   height: calc(4 * 1.5rem);
 

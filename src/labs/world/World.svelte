@@ -3,11 +3,15 @@
 // the main actions, and a panel below it has the presets and the choice of cluster.
 
 import { onMount } from 'svelte';
+import TermTape from '../../kit/draw/TermTape.svelte';
+import { carriedWrite } from '../../kit/play/carried-write.ts';
 import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import Actions from '../../kit/ui/Actions.svelte';
+import { plural } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
 import ClusterFigure from '../../kit/worlds/raft/ClusterFigure.svelte';
 import Controls from './Controls.svelte';
+import LogTails from './LogTails.svelte';
 import { RaftPlayer } from './player.svelte.ts';
 import Stage from './Stage.svelte';
 import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
@@ -25,8 +29,8 @@ let value = $state('red');
 
 const write = $derived({ key: printable(key), value: printable(value) });
 const isSwarm = $derived(!clusters.some(({ id }) => id === player.scenario.id));
-const presets = $derived(
-  player.buttons.map(({ action, ...button }) => ({
+const presets = $derived([
+  ...player.buttons.map(({ action, ...button }) => ({
     ...button,
     label: player.scenario.label(action),
     action: () => {
@@ -34,7 +38,8 @@ const presets = $derived(
       reveal(root);
     },
   })),
-);
+  { label: 'Start over', action: startOver },
+]);
 
 function printable(text: string): string {
   return text.replace(/\p{C}/gu, '');
@@ -58,8 +63,9 @@ async function show(id: string): Promise<void> {
   chosenId = id;
 }
 
-/** Switches to the scenario that the URL names, if it differs. The figure then opens the link. */
+/** Takes the write or the scenario that the URL names. The figure then opens a share link. */
 function openLink(): void {
+  ({ key, value } = carriedWrite(location.hash) ?? { key, value });
   const id = figureOfLink(location.hash) ?? '';
   if (LINKED_IDS.includes(id) && id !== player.scenario.id) void show(id);
 }
@@ -69,7 +75,13 @@ onMount(openLink);
 
 <svelte:window onhashchange={openLink} />
 
-<div class="simulator" data-opens={LINKED_IDS.join(' ')} bind:this={root}>
+<div
+  class="simulator"
+  data-compact-terms
+  style:--servers={player.state.nodes.length}
+  data-opens={LINKED_IDS.join(' ')}
+  bind:this={root}
+>
   {#key player}
     <ClusterFigure
       scenario={player.scenario}
@@ -80,17 +92,20 @@ onMount(openLink);
       tabs={['ring', 'space-time', 'clients']}
     >
       {#snippet opening()}<Stage {player} {write} />{/snippet}
-      {#snippet controls()}<Controls {player} {write} {isSwarm} bind:key bind:value />{/snippet}
+      {#snippet controls()}
+        <Controls {player} {write} {isSwarm} bind:key bind:value />
+        <div class="presets"><Actions {player} buttons={presets} isSecondary /></div>
+      {/snippet}
+      {#snippet beside({ state: { nodes, terms } })}
+        <LogTails {nodes} />
+        <TermTape {terms} {nodes} shown={4} />
+      {/snippet}
     </ClusterFigure>
   {/key}
   <Panel aria-label="Presets and clusters">
     <Actions
       {player}
-      buttons={[
-        ...presets,
-        { label: 'Start over', action: startOver },
-        { label: 'Full screen', action: project },
-      ]}
+      buttons={[...presets, { label: 'Full screen', action: project }]}
       isSecondary
     />
     <form
@@ -103,7 +118,7 @@ onMount(openLink);
       <select class="control" aria-label="Cluster" bind:value={chosenId}>
         {#each SIZES as size (size)}
           {#if OFFERED_SIZES.includes(size) || chosenId === `world-${size}`}
-            <option value="world-{size}">{size} servers</option>
+            <option value="world-{size}">{plural(size, 'server')}</option>
           {/if}
         {/each}
         <optgroup label="Swarm runs, with random faults">
@@ -155,6 +170,43 @@ onMount(openLink);
 .simulator :global(.scene:is(.crowded, .tall)) {
   --scene-height: initial;
   --scene-height-wide: initial;
+}
+
+/* Full screen hides the panel, so the figure repeats its presets. */
+.presets {
+  display: none;
+}
+
+:global([data-full-screen]) .presets {
+  display: block;
+
+  :global(.figure-actions) {
+    gap: var(--space-1);
+    padding: 0;
+  }
+}
+
+@container opening (width > 58.1rem) {
+  .simulator :global(.figure:not([data-code]) .ring-and-words) {
+    grid-template-columns: minmax(0, 1fr) 14rem;
+    gap: var(--space-3);
+
+    :global(.beside) {
+      flex-direction: column;
+      gap: var(--space-2);
+    }
+  }
+
+  /* All tabs have one height, so that one zoom fits them to the screen. */
+  .simulator :global([data-full-screen] .figure-stage) {
+    --map-height: 27rem;
+    --scene-height-wide: 27rem;
+    height: max(30rem, 13rem + var(--servers) * 50px); /* a lane of the space-time diagram */
+  }
+
+  .simulator :global([data-full-screen] .figure-stage:not(:has(.log-map))) {
+    overflow-y: auto;
+  }
 }
 
 select {

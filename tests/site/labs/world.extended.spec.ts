@@ -1,9 +1,12 @@
 // Tests the lab page: worlds of any size, swarm runs selected by seed, and links from the console.
 // Each run must have the same trace hash as in Node.
 
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
 import { ClusterConsole } from '../../../engine/index.ts';
-import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
+import { encodeLink } from '../../../src/kit/play/link.ts';
+import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
+import { crash, request } from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
 import {
@@ -128,10 +131,13 @@ test('a reader commits a key, loses a write and is refused a vote, with the serv
   await use('Isolate');
   await figure.getByLabel('Value').fill('blue');
   await choose(1, 'Put here');
+  await expect(figure.locator('.traffic .entry')).toHaveCount(0);
   await use('Wait for an election');
   await use('Heal the network');
   await expect(figure.locator('.discarded')).toHaveText(/discarded.*blue/s);
+  await expect(figure.locator('.client')).toHaveText(/no response/);
 
+  await press(figure.getByRole('switch', { name: 'Basic Raft' }), hasTouch);
   await choose(1, 'Crash');
   await use('Put');
   await choose(1, 'Restart');
@@ -168,4 +174,111 @@ test('the suggested button stops the clock, so that its lesson waits for the rea
   await figure.locator('[data-primary]').click();
   expect(await isRunning()).toBe(false);
   await expect(captionOf(figure)).toHaveText(/sends crab/);
+});
+
+/** Opens the lab at the end of these actions. */
+async function openAfter(page: Page, actions: ClusterAction[], servers = 5): Promise<Locator> {
+  const scenario = clusterOfSize(servers);
+  const history = { ...scriptOf(scenario), actions: [...scenario.script, ...actions] };
+  await page.goto(PAGE + encodeLink(scenario.id, { history, cursor: EVENTS_MAX }));
+  return startFigure(page, scenario.id);
+}
+
+const puts = (length: number) => Array.from({ length }, (_, at) => request(1, `key${at}`, 'v'));
+
+test('the lab starts with the write that a link carries', async ({ page }) => {
+  await page.goto(`${PAGE}#key=Zo%C3%AB&value=a+b`);
+  const figure = await startFigure(page, 'world-5');
+  await expect(figure.locator('[data-primary]')).toHaveText(/Put Zoë = a.b/);
+});
+
+test('a single server is named in the singular', async ({ page }) => {
+  await openAfter(page, [], 1);
+  await expect(page.locator('.simulator option:checked')).toHaveText('1 server');
+});
+
+for (const count of [10, 30])
+  test(`a log that is ${count} entries behind shows where it ends`, { tag: '@phone' }, async ({
+    page,
+  }) => {
+    const figure = await openAfter(page, [...puts(3), crash(3), ...puts(count)]);
+    await expect(figure.getByText(/ends\s+at 4/)).toBeInViewport({ ratio: 0.95 });
+  });
+
+test('the fields of a message leave the logs visible', { tag: '@phone' }, async ({ page }) => {
+  const figure = await openAfter(page, [{ ...request(1, 'a', '1'), forTicks: 14_000 }]);
+  await figure.locator('button.message').last().press('Enter');
+  await expect(figure.locator('.menu')).toBeInViewport({ ratio: 0.99 });
+  const menu = (await figure.locator('.menu').boundingBox())!;
+  const map = (await figure.locator('.log-map').boundingBox())!;
+  expect(menu.x >= map.x + map.width || menu.y >= map.y + map.height).toBe(true);
+  await figure.getByRole('button', { name: 'Drop' }).click();
+});
+
+test('the marks of the steps do not touch the tabs', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  const figure = await openAfter(page, puts(1));
+  const tabs = (await figure.getByRole('tablist').boundingBox())!;
+  const steps = (await figure.locator('.figure-steps').boundingBox())!;
+  expect(steps.y).toBeGreaterThan(tabs.y + tabs.height + 2);
+});
+
+for (const [width, height, servers] of [
+  [1920, 1080, 5],
+  [1280, 720, 7],
+  [1024, 768, 5],
+] as const)
+  test(`full screen fits every tab in ${width} × ${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const figure = await openAfter(page, puts(12), servers);
+    await page.getByRole('button', { name: 'Full screen' }).click();
+    for (const tab of await figure.getByRole('tab').all()) {
+      await tab.click();
+      await expect(figure.getByText('Loading this view')).toHaveCount(0);
+      for (const name of ['Play', 'Split vote', 'Start over', 'Exit full screen'])
+        await expect(figure.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
+      expect(await figure.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(2);
+    }
+  });
+
+test('a presentation remote steps in full screen, wherever the focus is', async ({ page }) => {
+  const figure = await openAfter(page, puts(1));
+  const last = (await captionOf(figure).textContent())!;
+  await page.getByRole('button', { name: 'Full screen' }).click();
+  await expect(figure).toHaveAttribute('data-full-screen');
+  await figure.getByLabel('Key').press('PageUp');
+  await expect(captionOf(figure)).not.toHaveText(last);
+  await figure.getByLabel('Key').blur();
+  await page.keyboard.press('PageDown');
+  await expect(captionOf(figure)).toHaveText(last);
+});
+
+test('a put from the console resolves while the clock runs', async ({ page }) => {
+  const figure = await openAfter(page, []);
+  await figure.getByRole('button', { name: 'Play' }).click();
+  await page.evaluate('ferrisdb.figure().then((handle) => { f = handle; })');
+  expect(await page.evaluate("f.put('me', '1').then(() => f.get('me'))")).toBe('1');
+  await expect(figure.getByRole('button', { name: 'Pause' })).toBeVisible();
+});
+
+test('the console rejects calls on a cluster that has been replaced', async ({ page }) => {
+  await page.goto(PAGE);
+  await page.evaluate('ferrisdb.figure().then((handle) => { f = handle; })');
+  await show(page, 'world-3', 7, false);
+  await startFigure(page, 'world-3');
+  for (const call of ['act(1)', "put('a', '1')", 'scan()', 'state()', 'seek(0)', 'link()'])
+    expect(await page.evaluate(`f.${call}.catch(({ code }) => code)`), call).toBe('FERRIS_CLOSED');
+});
+
+test('Share explains that a run is too long, without an error code', async ({ page }) => {
+  const figure = await openAfter(page, puts(115));
+  for (let count = 0; count < 15; count++) await figure.getByLabel('Key').press('Enter');
+  await figure.getByRole('button', { name: 'Share' }).click();
+  await expect(figure.getByRole('status')).toHaveText(/^This run is too long for a link/);
+});
+
+test('the ring shows the terms in each log', async ({ page }) => {
+  const figure = await openAfter(page, [crash(3), ...puts(2)], 3);
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  await expect(figure.locator('.tails p')).toHaveText(['A 111', 'B 111', 'C 1']);
 });
