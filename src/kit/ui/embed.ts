@@ -25,16 +25,17 @@ export function embedCode(figure: HTMLElement, shareUrl: string, title: string):
   return frame.outerHTML;
 }
 
-/** A figure's layout depends only on its own width, so it can be measured between two paints. */
+/** A figure's layout depends on its width and its wrapper's, so it is measured between two paints. */
 function tallestPx(figure: HTMLElement): number {
-  const { cssText } = figure.style;
+  const boxes = [figure, figure.closest<HTMLElement>('.opening-figure') ?? figure];
+  const styles = boxes.map(({ style }) => [style, style.cssText] as const);
   const panels = [...figure.querySelectorAll(PANELS)].filter(
     ({ parentElement }) => !parentElement?.closest(PANELS),
   );
   const heights = COLUMN_WIDTHS_PX.map((widthPx) => {
-    figure.style.minWidth = figure.style.maxWidth = `${widthPx}px`;
+    for (const { style } of boxes) style.minWidth = style.maxWidth = `${widthPx}px`;
     return panels.reduce((px, panel) => px - panel.clientHeight, figure.offsetHeight);
   });
-  figure.style.cssText = cssText;
+  for (const [style, cssText] of styles) style.cssText = cssText;
   return Math.max(...heights);
 }
