@@ -84,7 +84,7 @@ $effect(() => {
 @container opening (width > 58.1rem) {
   .storage-lab :global(.figure:not([data-code]) .figure-side > .figure-caption) {
     min-height: 10rem;
-    padding-block: var(--space-3) 0;
+    padding-bottom: 0;
   }
 }
 </style>

@@ -1,7 +1,9 @@
 <script lang="ts">
 // The lab's fields and buttons. The buttons act as the selected client, even during playback.
+import { rove } from '../../kit/draw/roving.ts';
 import type { Isolation } from '../../kit/engine.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import type { ActionButton } from '../../kit/play/scenario.ts';
 import { capitalize } from '../../kit/ui/format.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import RadioRow from '../../kit/ui/RadioRow.svelte';
@@ -37,7 +39,21 @@ const ENDINGS = ['Commit', 'Roll back', 'Commit with a leader crash'];
 let root: HTMLElement;
 let client: Client = $state('Ann');
 
-const suggested = $derived(suggest(lab, key));
+const addend = $derived(value.trim().replace(/^\+/, '').replace('−', '-'));
+const toolbars: { name: string; buttons: ActionButton<Operation>[] }[] = $derived([
+  {
+    name: 'Read or write',
+    buttons: VERBS.map((verb) => ({
+      label: capitalize(verb),
+      action: operationsOf(client)[verb](key, verb === 'add' ? addend : value),
+    })),
+  },
+  {
+    name: 'End the transaction',
+    buttons: endingsOf(lab, client).map((button, index) => ({ ...button, label: ENDINGS[index] })),
+  },
+]);
+const suggested = $derived(suggest(lab, key, value));
 /** A crash takes several sentences, which the suggested press must not skip. */
 const isInCrash = $derived(
   player.state.operationCount < lab.operationCount && last?.do === 'commit' && last.crashesLeader,
@@ -60,7 +76,7 @@ function follow(): void {
     fieldOf(0)?.select();
   } else if (typeof next === 'string') onreplay(next);
   else {
-    ({ client, key, value } = { key, value, ...next });
+    client = next.client;
     act(next);
   }
 }
@@ -88,11 +104,6 @@ function refuse(field: number, message: string): void {
 function clearRefusal(): void {
   for (const field of [0, 1]) fieldOf(field)?.setCustomValidity('');
 }
-
-function press(verb: (typeof VERBS)[number]): void {
-  const operand = verb === 'add' ? value.trim().replace(/^\+/, '').replace('−', '-') : value;
-  act(operationsOf(client)[verb](key, operand));
-}
 </script>
 
 <div
@@ -115,33 +126,25 @@ function press(verb: (typeof VERBS)[number]): void {
     <TextField label="Key" bind:value={key} />
     <TextField label="Value" bind:value />
   </div>
-  <div class="ui-equal">
-    {#each VERBS as verb (verb)}
-      <button
-        class="action"
-        type="button"
-        data-label={capitalize(verb)}
-        onclick={() => press(verb)}
-      >
-        <Prose text={capitalize(verb)} />
-      </button>
-    {/each}
-  </div>
-  <div class="endings ui-equal">
-    {#each endingsOf(lab, client) as { action, kind, unavailable }, index (index)}
-      <button
-        class="action"
-        type="button"
-        data-kind={kind}
-        data-label={ENDINGS[index]}
-        aria-disabled={unavailable !== undefined}
-        title={unavailable}
-        onclick={() => unavailable || act(action)}
-      >
-        <Prose text={ENDINGS[index]} />
-      </button>
-    {/each}
-  </div>
+  {#each toolbars as { name, buttons } (name)}
+    <div class="ui-equal" role="toolbar" aria-label={name}>
+      {#each buttons as { label, action, kind, unavailable }, index (label)}
+        <button
+          class="action"
+          type="button"
+          tabindex={index === 0 ? 0 : -1}
+          data-kind={kind}
+          data-label={label}
+          aria-disabled={unavailable !== undefined}
+          title={unavailable}
+          onclick={() => unavailable || act(action)}
+          onkeydown={(event) => rove(event, root, 'row', '.ui-equal button')}
+        >
+          <Prose text={label} />
+        </button>
+      {/each}
+    </div>
+  {/each}
 </div>
 
 <style>
@@ -168,11 +171,11 @@ function press(verb: (typeof VERBS)[number]): void {
   border-color: var(--client);
 }
 
-.endings {
+.ui-equal:last-child {
   grid-template-columns: 2fr 2fr 3.4fr;
 }
 
-.controls .endings .action[data-kind] {
+.controls .ui-equal .action[data-kind] {
   padding-inline-start: var(--space-4);
   font-size: var(--text-label);
 }

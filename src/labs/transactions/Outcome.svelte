@@ -59,8 +59,8 @@ const orderText = (names: readonly string[]): string =>
 
 <style>
 .outcome {
-  height: calc(var(--lines) * 1lh + 2 * var(--space-1));
-  padding: var(--space-1) var(--space-2);
+  height: calc(var(--lines) * 1lh + var(--space-1));
+  padding: 2px var(--space-2);
   box-shadow: 0 -1px var(--line);
 }
 </style>

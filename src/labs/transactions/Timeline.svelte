@@ -12,6 +12,8 @@ import { entryOf, hasWrites, type LabState } from './state.ts';
 
 let { lab, onkey }: { lab: LabState; onkey?: ((key: string) => void) | undefined } = $props();
 
+let widthPx = $state(0);
+
 const { rows, columns, bars, overlays } = $derived(layoutOf(lab));
 const readColumns = $derived(
   new Set(overlays.flatMap(({ marks }) => marks.map(({ column }) => column))),
@@ -34,6 +36,7 @@ function follow(view: HTMLElement): void {
     view.querySelectorAll<HTMLElement>('.key')[
       rows.findIndex((one) => key !== undefined && one.key >= key)
     ];
+  void widthPx;
   view.scrollLeft = view.scrollWidth;
   if (row) view.scrollTop = row.offsetTop - view.clientHeight / 2;
 }
@@ -45,6 +48,7 @@ function follow(view: HTMLElement): void {
   role="group"
   aria-label="Versions of each key"
   tabindex="0"
+  bind:offsetWidth={widthPx}
   {@attach follow}
 >
   <div

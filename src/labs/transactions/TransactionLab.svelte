@@ -1,5 +1,5 @@
 <script lang="ts" module>
-import { prepare } from '../../kit/play/history.ts';
+import { type History, prepare } from '../../kit/play/history.ts';
 import { atLevel, startOf, transactionLab } from './scenario.ts';
 
 await prepare(transactionLab);
@@ -28,6 +28,9 @@ import { type LabAction, START } from './world.ts';
 const player = new Player(transactionLab);
 keepRun(player);
 
+/** The whole history behind each replay, which may have stopped early. */
+const sources = new WeakMap<object, History<LabAction>>();
+
 let root: HTMLElement;
 let value = $state('101');
 /** The start of a run without a preset. */
@@ -40,8 +43,13 @@ const begun = $derived(
 const last = $derived(player.run.history.actions[begun.length - 1]);
 const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
 
-const firstKey = $derived(lab.versions[0]?.key ?? '');
-let key = $derived(firstKey);
+/** The field follows the run's latest key, so that it is right after a link or a reload. */
+const latestKey = $derived(
+  player.run.history.actions.findLast((action) => 'key' in action)?.key ??
+    lab.versions[0]?.key ??
+    '',
+);
+let key = $derived(latestKey);
 
 const buttons = [
   ...PRESETS.map(({ name }) => ({ label: name, action: () => restart(startOf(name)) })),
@@ -76,8 +84,10 @@ function restart(start: LabAction): void {
 }
 
 function replay(isolation: Isolation): void {
-  const position = begun.length - 1;
-  show(atLevel(player.run.history, isolation));
+  const position = begun.length < player.run.spans.length ? begun.length - 1 : Infinity;
+  const source = sources.get(player.run.history) ?? player.run.history;
+  show(atLevel(source, isolation));
+  sources.set(player.run.history, source);
   player.seek(player.run.spans[position]?.end ?? player.length);
 }
 </script>
@@ -135,7 +145,13 @@ function replay(isolation: Isolation): void {
   @container opening (width > 58.1rem) {
     .figure:not([data-code]) .figure-side > .figure-caption {
       min-height: 9.5rem;
-      padding-block: var(--space-3) 0;
+      padding-bottom: 0;
+    }
+  }
+
+  @container opening (width <= 58.1rem) {
+    .figure .figure-stage {
+      --store-height: 24rem;
     }
   }
 
@@ -163,7 +179,7 @@ function replay(isolation: Isolation): void {
     }
 
     .figure .figure-stage {
-      --store-height: 22.75rem;
+      --store-height: 22.5rem;
       padding: 2px 6px 0;
     }
 

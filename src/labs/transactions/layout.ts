@@ -21,8 +21,6 @@ import {
   type Version,
 } from './state.ts';
 
-/** The number of rows that a phone shows without scrolling. */
-const ROWS_VISIBLE = 3;
 const COLUMNS_MIN = 3;
 const MINOR_WIDTH = 0.6;
 
@@ -41,7 +39,7 @@ export interface Area {
 
 export type Bar = Area & Version;
 
-/** What the grid shows of a client's latest transaction. */
+/** The bands and marks of a client's latest transaction. */
 export interface Overlay {
   readonly tx: Transaction;
   readonly bands: readonly Area[];
@@ -90,7 +88,7 @@ export function columnOf({ log }: LabState, version = 0): number {
 function rowsOf(state: LabState, latest: readonly Transaction[]): KeyRow[] {
   const operations = latest.flatMap(({ accesses }) => accesses.map(({ operation }) => operation));
   const named = [...state.versions, ...operations.filter((one) => one.do !== 'scan')];
-  const keys = withoutUnused(state, [...new Set(named.map(({ key }) => key))]);
+  const keys = [...new Set(named.map(({ key }) => key))];
   const rows: KeyRow[] = keys.map((key) => ({ key }));
   for (const operation of operations) {
     const span = spanOf(operation);
@@ -101,16 +99,6 @@ function rowsOf(state: LabState, latest: readonly Transaction[]): KeyRow[] {
     if (!rows.some((row) => serverOf(row.key) === SERVERS[index]))
       rows.push({ key, placeholder: 'no keys' });
   return rows.sort((a, b) => compareKeys(a.key, b.key));
-}
-
-/** In a crowded grid, a server's unused initial keys make room for those that the reader has used. */
-function withoutUnused({ transactions }: LabState, keys: string[]): string[] {
-  if (keys.length <= ROWS_VISIBLE) return keys;
-  const spans = transactions.flatMap(({ accesses }) =>
-    accesses.map((one) => spanOf(one.operation)),
-  );
-  const used = keys.filter((key) => spans.some((span) => contains(span, key)));
-  return keys.filter((key) => used.includes(key) || !used.map(serverOf).includes(serverOf(key)));
 }
 
 function overlayOf(

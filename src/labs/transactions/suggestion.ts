@@ -27,8 +27,13 @@ export type Suggestion = Operation | Isolation;
 /**
  * Returns undefined when the lesson has ended.
  * @param typedKey the key with which a lesson starts
+ * @param typedValue Ann's value for that key, if it does not exist
  */
-export function suggest(state: LabState, typedKey: string): Suggestion | undefined {
+export function suggest(
+  state: LabState,
+  typedKey: string,
+  typedValue = '1',
+): Suggestion | undefined {
   const { transactions, isolation } = state;
   const preset = presetOf(state.preset);
   const uses = transactions
@@ -50,7 +55,8 @@ export function suggest(state: LabState, typedKey: string): Suggestion | undefin
       isLike(operation, previous.accesses[index]?.operation),
     );
   if (current?.status === 'aborted') return retryOf(current, []);
-  if (open[0]) return isRetry ? retryOf(previous, open[0].accesses) : continuation(state, open);
+  if (open[0])
+    return isRetry ? retryOf(previous, open[0].accesses) : continuation(state, open, typedValue);
   return lesson ?? (isRetry ? 'read committed' : undefined);
 }
 
@@ -68,7 +74,11 @@ function follows({ transactions }: LabState, { operations }: Preset): boolean {
 }
 
 /** Both clients read one key, then both write it, and then both commit. */
-function continuation(state: LabState, open: readonly Transaction[]): Operation | undefined {
+function continuation(
+  state: LabState,
+  open: readonly Transaction[],
+  typedValue: string,
+): Operation | undefined {
   const first = open[0] as Transaction;
   const key = first.accesses.find(({ operation }) => operation.do === 'get')?.operation.key;
   const idle = CLIENTS.find((client) => latestOf(state, client)?.round !== first.round);
@@ -76,17 +86,18 @@ function continuation(state: LabState, open: readonly Transaction[]): Operation 
   const reader = open.find((tx) => !hasWrites(tx));
   if (!reader) return operationsOf(first.client).commit;
   if (!key) return undefined;
-  return operationsOf(reader.client).put(
-    key,
-    updated(seenIn(reader.accesses, key) ?? '0', reader.client),
-  );
+  const { client, accesses } = reader;
+  const seen = seenIn(accesses, key);
+  const firstValue = client === 'Ann' ? typedValue : client;
+  return operationsOf(client).put(key, seen === undefined ? firstValue : updated(seen, client));
 }
 
 /** Returns the next operation of a retry. A put makes the same change to the value that it now read. */
 function retryOf({ accesses, client }: Transaction, repeated: readonly Access[]): Operation {
   const next = accesses[repeated.length]?.operation ?? operationsOf(client).commit;
   if (next.do !== 'put') return next;
-  const old = seenIn(accesses.slice(0, repeated.length), next.key) ?? '0';
+  const old = seenIn(accesses.slice(0, repeated.length), next.key);
+  if (old === undefined) return next;
   const now = seenIn(repeated, next.key) ?? '0';
   if ([old, now, next.value].every(isInteger))
     return { ...next, value: String(BigInt(now) + BigInt(next.value) - BigInt(old)) };

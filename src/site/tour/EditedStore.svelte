@@ -35,6 +35,11 @@ const lines = $derived(edit.replace.replace(/^ {4}/gm, '').split('\n'));
   white-space: pre-wrap;
 }
 
+/* A new store syncs its manifest at the first put, which would look like the write's own bytes. */
+.edit + div :global([data-medium='disk'] > p > .ui-note) {
+  display: none;
+}
+
 del {
   background: var(--c-corrupt-wash);
   color: var(--wrong);

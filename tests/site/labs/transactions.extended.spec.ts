@@ -1,7 +1,13 @@
 // Tests the transaction lab in a browser: the reader's own keys, the layout, links and the console.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { captionOf, sharesItsMoment, startFigure, toTheEnd } from '../../support/browser/figure.ts';
+import {
+  captionOf,
+  openShare,
+  sharesItsMoment,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
 
 async function open(page: Page, fragment = ''): Promise<Locator> {
@@ -94,4 +100,24 @@ test('a change of level after a rewind keeps the later operations', async ({ pag
   await expect(captionOf(lab)).toContainText('Ann’s put');
   await toTheEnd(lab);
   await expect(captionOf(lab)).toContainText('Bob finds');
+});
+
+test('the original level restores the operations after a differing commit', async ({ page }) => {
+  const lab = await open(page);
+  await perform(lab, 'Ann Get, Ann Put, Bob Put, Bob Commit, Ann Commit, Bob Get other');
+  await lab.getByRole('radio', { name: 'Read committed' }).check();
+  await expect(captionOf(lab)).toContainText('lost update');
+  await lab.getByRole('radio', { name: 'Serializable' }).check();
+  await expect(captionOf(lab)).toContainText('no key other');
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: 'Key' })).toHaveValue('other');
+});
+
+test('an embed is tall enough for the controls below the drawing', async ({ page }) => {
+  const lab = await open(page);
+  await openShare(lab);
+  await lab.getByRole('button', { name: 'Embed' }).click();
+  const code = await lab.getByRole('textbox', { name: 'Embed code' }).inputValue();
+  await page.setViewportSize({ width: 560, height: Number(/height="(\d+)"/.exec(code)?.[1]) });
+  await expect((await open(page, '?embed')).locator('.transport')).toBeInViewport({ ratio: 1 });
 });

@@ -80,6 +80,9 @@ function proceed(): void {
   <p class="sentence" aria-live="polite">
     {#if step}<ChapterLink chapter={step.chapter} text={step.title} /><Prose text=": {step.text}" />
     {:else}<span>At this instant, the transaction has not begun or is too old to follow.</span>{/if}
+    {#if step && !isPending && ['Begin', 'Read'].includes(step.title)}
+      <span class="ui-note">The transfer has since ended, and the map shows the result.</span>
+    {/if}
   </p>
   {#if isPending || holder !== undefined}
     <button class="action" type="button" data-primary onclick={proceed}>
