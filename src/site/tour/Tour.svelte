@@ -170,7 +170,7 @@ function advance(event: SubmitEvent): void {
   --store-height: var(--map-height);
   position: relative;
   max-width: 52rem;
-  min-height: calc((100svh - var(--sl-nav-height)) / var(--zoom, 1));
+  min-height: calc(100svh - var(--sl-nav-height));
   margin-top: 0;
 }
 
@@ -283,14 +283,13 @@ form button.action {
   text-decoration: none;
 }
 
-/* In a large window, the tour and its recap are magnified. */
+/* In a large window, the page is magnified. WebKit's `zoom` would not scale lengths in rem. */
 @media (width >= 100rem) and (height >= 58rem) {
-  :global(main:has(> * > * > * > astro-island > .tour)) {
-    --zoom: 1.25;
-    zoom: var(--zoom);
+  :global(html:has(.tour)) {
+    font-size: 125%;
 
     @media (width >= 140rem) and (height >= 80rem) {
-      --zoom: 1.8;
+      font-size: 175%;
     }
   }
 }
