@@ -63,5 +63,6 @@ test('a server lists its applied keys, with the one that was used last first', (
   expect(listAfter()).toEqual(['none']);
   expect(listAfter(...puts.slice(0, 4))).toEqual(['c3', 'a2', 'b1']);
   expect(listAfter(...puts, request(1, 'b'))).toEqual(['b1', 'd4', '2 more']);
+  expect(listAfter(crash(2), crash(3), crash(4), puts[0]!)).toEqual(['none']);
   expect(listAfter(...puts, crash(5), restart(5))).toEqual(['awaiting replay']);
 });

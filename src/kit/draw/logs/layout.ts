@@ -87,8 +87,8 @@ export function appliedOn({ commands }: ClusterState, { log }: NodeView, key?: s
 
 /** Lists a server's keys with their values: the key of a get first, and then the newest. */
 export function appliedKeysOn(state: ClusterState, node: NodeView): Contents[] {
-  const { appliedIndex, entries } = node.log;
-  if (appliedIndex === 0 && entries.some(({ kind }) => kind === 'command'))
+  const { appliedIndex, commitIndex, entries } = node.log;
+  if (node.boots > 1 && commitIndex === 0 && entries.some(({ kind }) => kind === 'command'))
     return ['awaiting replay'];
   const latest = state.operations.at(-1);
   const keys = state.commands
