@@ -25,7 +25,6 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
     exitButton.remove();
     uncover();
     delete figure.dataset.fullScreen;
-    figure.style.zoom = '';
     if (document.fullscreenElement) void document.exitFullscreen();
     (opener?.isConnected ? opener : figure).focus({ preventScroll: true });
     scrollTo(scrollX, scrollY);
@@ -54,8 +53,10 @@ function stepByRemote(figure: HTMLElement, event: KeyboardEvent): void {
   else player.forward();
 }
 
+/** Uses a transform, because WebKit's `zoom` does not scale lengths in rem. */
 function fitToWindow(figure: HTMLElement): void {
-  figure.style.zoom = '';
-  const zoom = Math.min(innerWidth / WIDTH_PX, innerHeight / (figure.scrollHeight + 8));
-  figure.style.zoom = String(Math.max(1, zoom));
+  figure.style.zoom = ''; // an embed may have been shrunk
+  figure.style.removeProperty('--screen-scale');
+  const scale = Math.min(innerWidth / WIDTH_PX, innerHeight / (figure.scrollHeight + 8));
+  figure.style.setProperty('--screen-scale', String(Math.max(1, scale)));
 }

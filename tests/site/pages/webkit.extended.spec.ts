@@ -56,6 +56,21 @@ test('WebKit: after Back, a what-if figure shows the position of its slider', as
   expect(await browser.evaluate(read)).toBe('true');
 });
 
+test('WebKit: full screen enlarges a figure’s boxes as well as its text', async ({ baseURL }) => {
+  await browser.goto(`${baseURL}lab/world/`);
+  const measure = async () => {
+    Reflect.set(document.documentElement, 'requestFullscreen', undefined);
+    document.querySelector<HTMLElement>('[data-label="Full screen"]')?.click();
+    while (!document.querySelector('[data-full-screen]'))
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    return document.querySelector('[data-full-screen]')?.getBoundingClientRect().width;
+  };
+  const [width, height] = await browser.evaluate(() => [outerWidth, outerHeight] as const);
+  await browser.resize(1920, 1080);
+  expect(await browser.evaluate(measure)).toBeGreaterThan(1400);
+  await browser.resize(width, height);
+});
+
 for (const path of SAMPLE_WITH_CUES)
   test(`WebKit: ${path}: every cue shows its result`, { tag: '@long' }, async ({ baseURL }) => {
     for (const width of [1400, 800]) {

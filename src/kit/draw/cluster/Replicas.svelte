@@ -9,6 +9,7 @@ export interface ReplicaName {
 <script lang="ts">
 // The inside of a storage server: a slot for each range, with the balances of the ranges that it
 // holds. A replica can be dragged to an empty slot, or selected and then placed there.
+import { magnificationOf } from '../../ui/magnification.ts';
 import type { DatabaseState } from '../../worlds/database/state.ts';
 import { type AccountRange, balanceAt, lastWritten } from './balances.ts';
 import { accountName, machineName } from './names.ts';
@@ -62,8 +63,7 @@ function onpointermove({
   if (!drag || (!wasDragged && Math.abs(clientX - drag.fromPx) < DRAG_MIN_PX)) return;
   if (!wasDragged) onpick?.({ node, start: drag.start });
   wasDragged = true;
-  // Full screen zooms the figure, so a CSS pixel can be larger than a pixel of the viewport.
-  drag.byPx = (clientX - drag.fromPx) / (currentTarget.currentCSSZoom ?? 1);
+  drag.byPx = (clientX - drag.fromPx) / magnificationOf(currentTarget);
 }
 
 function onpointerup({

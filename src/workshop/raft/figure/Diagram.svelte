@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws the rows of diagram.ts up to the cursor. The rows after it are invisible but keep their
 // space, so nothing moves during playback. Each lane is two grid columns, and runs between them.
+import { magnificationOf } from '../../../kit/ui/magnification.ts';
 import { messageText, nodeName } from '../judge/explain/text.ts';
 import { lanesOf, type MessageRow, outagesOf, rowsOf } from './diagram.ts';
 import type { Servers } from './frames.ts';
@@ -62,7 +63,7 @@ $effect(() => {
   const { top } = current.getBoundingClientRect();
   // Rectangles are in pixels of the viewport, and `scrollTop` is in those of the zoomed figure.
   const aboveBottomPx = scroller.getBoundingClientRect().bottom - top;
-  scroller.scrollTop += belowPx - aboveBottomPx / (scroller.currentCSSZoom ?? 1);
+  scroller.scrollTop += belowPx - aboveBottomPx / magnificationOf(scroller);
 });
 
 /** Moves the cursor to a clicked event. The playback controls do the same by keyboard. */
