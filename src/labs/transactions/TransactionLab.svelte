@@ -45,7 +45,7 @@ const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
 
 /** The field follows the run's latest key, so that it is right after a link or a reload. */
 const latestKey = $derived(
-  player.run.history.actions.findLast((action) => 'key' in action)?.key ??
+  player.run.history.actions.flatMap((action) => ('key' in action ? action.key : [])).at(-1) ??
     lab.versions[0]?.key ??
     '',
 );
