@@ -56,6 +56,9 @@ test('PostgreSQL loads on the press, and continues from the figure', { tag: '@lo
   const trouble = watchForTrouble(page);
   const urls: string[] = [];
   context.on('request', (request) => urls.push(request.url()));
+  // In the margin, the figure would follow the text while the page scrolls to the editor.
+  const wide = page.viewportSize()!;
+  await page.setViewportSize({ ...wide, width: 1000 });
   await page.goto(PAGE);
   const figure = await startFigure(page, 'heap-page');
   await button(figure, 'Update 3 times').click();
@@ -67,6 +70,7 @@ test('PostgreSQL loads on the press, and continues from the figure', { tag: '@lo
   const editor = await startEditor(page);
   const versions = editor.locator('.version');
   await expect(versions).toHaveText(await figure.locator('.version').allTextContents(), LOADING);
+  await page.setViewportSize(wide);
   await run(editor, "UPDATE accounts SET balance = 7 WHERE name = 'Bob'; TABLE accounts");
   await expect(versions).toHaveCount(6);
   await expect(versions.last()).toContainText('Bob 7');
