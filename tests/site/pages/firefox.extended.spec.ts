@@ -16,6 +16,11 @@ import {
 } from '../../support/browser/edit-report.ts';
 import { figureHashes } from '../../support/browser/figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from '../../support/browser/firefox.ts';
+import {
+  hashOfFigure,
+  statusOfPostgres,
+  unrecordedSqliteLinks,
+} from '../../support/browser/other-databases.ts';
 import { builtPages } from '../../support/browser/pages.ts';
 import { hashedFigures, nodeHash } from '../../support/browser/scenario-hashes.ts';
 
@@ -83,6 +88,21 @@ test.describe('every page', { tag: '@long' }, () => {
       }
     });
   }
+});
+
+test('Firefox: SQLite gives the same events as in Node', { tag: '@long' }, async ({ baseURL }) => {
+  for (const { id, path, hash } of await unrecordedSqliteLinks()) {
+    await page.goto('about:blank'); // a link that differs only in its fragment would not load the page
+    await page.goto(`${baseURL}${path}`);
+    await expect
+      .poll(() => page.evaluate(hashOfFigure, id), { message: id, timeout: 100_000 })
+      .toBe(hash);
+  }
+});
+
+test('Firefox: PostgreSQL starts and runs a statement', { tag: '@long' }, async ({ baseURL }) => {
+  await page.goto(`${baseURL}sql/vacuum/`);
+  expect(await page.evaluate(statusOfPostgres)).toContain('UPDATE 1');
 });
 
 test('Firefox: a swarm run of the database ends at the same event as in Node', async ({

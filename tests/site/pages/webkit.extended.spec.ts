@@ -10,6 +10,11 @@ import {
   STORAGE_REFUSED,
 } from '../../support/browser/edit-report.ts';
 import { figureHashes } from '../../support/browser/figure-hashes.ts';
+import {
+  hashOfFigure,
+  statusOfPostgres,
+  unrecordedSqliteLinks,
+} from '../../support/browser/other-databases.ts';
 import { builtPages } from '../../support/browser/pages.ts';
 import { hashedFigures, nodeHash } from '../../support/browser/scenario-hashes.ts';
 import { hasWebKit, noWebKit, WebKit } from '../../support/browser/webkit.ts';
@@ -101,6 +106,21 @@ test.describe('every page', { tag: '@long' }, () => {
       }
     });
   }
+});
+
+test('WebKit: SQLite gives the same events as in Node', { tag: '@long' }, async ({ baseURL }) => {
+  for (const { id, path, hash } of await unrecordedSqliteLinks()) {
+    await browser.goto('about:blank'); // a link that differs only in its fragment would not load the page
+    await browser.goto(`${baseURL}${path}`);
+    await expect
+      .poll(() => browser.evaluate(hashOfFigure, id), { message: id, timeout: 100_000 })
+      .toBe(hash);
+  }
+});
+
+test('WebKit: PostgreSQL starts and runs a statement', { tag: '@long' }, async ({ baseURL }) => {
+  await browser.goto(`${baseURL}sql/vacuum/`);
+  expect(await browser.evaluate(statusOfPostgres)).toContain('UPDATE 1');
 });
 
 test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {
