@@ -5,6 +5,8 @@
 // 2. A menu, a slider or a text field changes at once. Hydration may reset its value, so the replay
 //    restores the value before it repeats the events.
 // 3. A `<details>` element opens at once, and only its event is repeated.
+// 4. Each replay has its own timer, so that the island renders between two replays. Browsers handle
+//    input before timers, so clicks and edits continue to join the queue until it is empty.
 
 import { LOAD_FAILED, showLoadFailure } from './load-failure.ts';
 
@@ -23,6 +25,10 @@ interface Edit {
 
 /** The edit that is last in the queue, unless a click follows it. */
 let lastEdit: Edit | undefined;
+/** The number of replays that each hydrated island has yet to receive. */
+const replaysDue = new WeakMap<Element, number>();
+/** Identifies the events of a replay, some of which the browser marks as trusted. */
+let isReplaying = false;
 
 export function queueEarlyInput(): void {
   document.addEventListener('pointerdown', showPending, { passive: true });
@@ -31,23 +37,27 @@ export function queueEarlyInput(): void {
   document.addEventListener('toggle', queueToggle, true);
 }
 
-/** Returns the pressed control and its island, if the island has not hydrated yet. */
-function unhydratedControl(
-  target: EventTarget | null,
-): { pressed: HTMLElement; island: Element } | undefined {
-  if (!(target instanceof Element) || target.matches(FIELD)) return undefined;
-  const pressed = target.closest<HTMLElement>('button, label');
-  const island = pressed?.closest(UNHYDRATED);
-  return pressed && island ? { pressed, island } : undefined;
+/** Returns the island of an event's target, if the event must be queued. */
+function waitingIsland({ target, isTrusted }: Event): Element | undefined {
+  const island = (target as Element).closest('astro-island');
+  if (!island) return undefined;
+  const wouldOvertake = isTrusted && !isReplaying && replaysDue.get(island);
+  return island.matches(UNHYDRATED) || wouldOvertake ? island : undefined;
+}
+
+function pressedControl({ target }: Event): HTMLElement | null {
+  if (!(target instanceof Element) || target.matches(FIELD)) return null;
+  return target.closest<HTMLElement>('button, label');
 }
 
 /** Shows immediate feedback for a press that cannot be handled yet. */
-function showPending({ target }: Event): void {
-  const { pressed, island } = unhydratedControl(target) ?? {};
-  if (!pressed) return;
+function showPending(event: Event): void {
+  const pressed = pressedControl(event);
+  const island = pressed?.closest(UNHYDRATED);
+  if (!pressed || !island) return;
   pressed.dataset.taken = '';
   const done = () => delete pressed.dataset.taken;
-  island?.addEventListener('astro:hydrate', done, { once: true });
+  island.addEventListener('astro:hydrate', done, { once: true });
   addEventListener('pointercancel', () => queued.has(pressed) || done(), { once: true }); // a scroll
 }
 
@@ -55,8 +65,9 @@ const queued = new WeakSet<HTMLElement>();
 
 /** Queues a click on a figure that is still loading, and replays it after hydration. */
 function queueClick(event: MouseEvent): void {
-  const { pressed, island } = unhydratedControl(event.target) ?? {};
-  if (!pressed) return;
+  const pressed = pressedControl(event);
+  const island = pressed && waitingIsland(event);
+  if (!pressed || !island) return;
   event.preventDefault();
   event.stopPropagation();
   showPending(event);
@@ -64,28 +75,32 @@ function queueClick(event: MouseEvent): void {
   if (queued.has(pressed) && pressed.dataset.control === 'play') return;
   queued.add(pressed);
   lastEdit = undefined;
-  const press = () => setTimeout(() => pressed.click());
+  const cancel = enqueue(island, () => pressed.click());
   const fail = () => {
-    island?.removeEventListener('astro:hydrate', press);
+    cancel();
     queued.delete(pressed);
     delete pressed.dataset.taken;
     showLoadFailure();
   };
-  island?.addEventListener('astro:hydrate', press, { once: true });
-  island?.addEventListener(LOAD_FAILED, fail, { once: true });
+  island.addEventListener(LOAD_FAILED, fail, { once: true });
 }
 
-function queueEdit({ target, type, isTrusted }: Event): void {
-  const field = target as Field;
-  if (!field.matches(FIELD)) return;
-  const change = { value: field.value, isCommitted: type === 'change' };
-  const island = field.closest(UNHYDRATED);
-  // The reader may also continue an edit between the hydration and the replay.
-  if (lastEdit?.field === field && (island || isTrusted)) Object.assign(lastEdit, change);
-  else if (island) {
-    const edit = { field, ...change };
+function queueEdit(event: Event): void {
+  const field = event.target as Field;
+  const island = field.matches(FIELD) && waitingIsland(event);
+  if (!island) return;
+  const continuesEdit = lastEdit?.field === field;
+  // An edit that is alone in the queue overtakes nothing, and a key handler may need its text now.
+  const replaysAhead = (replaysDue.get(island) ?? 0) - (continuesEdit ? 1 : 0);
+  if (replaysAhead > 0) event.stopPropagation();
+  const edit = { field, value: field.value, isCommitted: event.type === 'change' };
+  if (continuesEdit) Object.assign(lastEdit!, edit);
+  else {
     lastEdit = edit;
-    afterHydration(island, () => replayEdit(edit));
+    enqueue(island, () => {
+      if (lastEdit === edit) lastEdit = undefined;
+      replayEdit(edit);
+    });
   }
 }
 
@@ -104,9 +119,22 @@ function replayEdit({ field, value, isCommitted }: Edit): void {
 function queueToggle({ target }: Event): void {
   const details = target as Element;
   const island = details.closest(UNHYDRATED);
-  if (island) afterHydration(island, () => details.dispatchEvent(new Event('toggle')));
+  if (island) enqueue(island, () => details.dispatchEvent(new Event('toggle')));
 }
 
-function afterHydration(island: Element, replay: () => void): void {
-  island.addEventListener('astro:hydrate', () => setTimeout(replay), { once: true });
+/** Adds a replay to an island's queue. Until hydration, the returned function cancels it. */
+function enqueue(island: Element, replay: () => void): () => void {
+  const schedule = () => {
+    replaysDue.set(island, (replaysDue.get(island) ?? 0) + 1);
+    setTimeout(() => {
+      replaysDue.set(island, replaysDue.get(island)! - 1);
+      isReplaying = true;
+      replay();
+      isReplaying = false;
+    });
+  };
+  if (island.matches(UNHYDRATED))
+    island.addEventListener('astro:hydrate', schedule, { once: true });
+  else schedule();
+  return () => island.removeEventListener('astro:hydrate', schedule);
 }

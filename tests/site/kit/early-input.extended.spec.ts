@@ -19,6 +19,14 @@ async function openUnhydrated(page: Page, path: string): Promise<() => void> {
   return release;
 }
 
+function lastTwoKeys(figure: Locator): Promise<string[] | undefined> {
+  return figure.evaluate((root) =>
+    Reflect.get(root, 'ferrisFigure')
+      ?.run.history.actions.slice(-2)
+      .map(({ key }: { key: string }) => key),
+  );
+}
+
 test.describe('before hydration', () => {
   test('a menu and a slider take effect', async ({ page }) => {
     const release = await openUnhydrated(page, 'transactions/retries/');
@@ -42,13 +50,7 @@ test.describe('before hydration', () => {
       await figure.getByRole('button', { name: 'Insert', exact: true }).click();
     }
     release();
-    const lastKeys = () =>
-      figure.evaluate((root) =>
-        Reflect.get(root, 'ferrisFigure')
-          ?.run.history.actions.slice(-2)
-          .map(({ key }: { key: string }) => key),
-      );
-    await expect.poll(lastKeys).toEqual(['q', 'x']);
+    await expect.poll(() => lastTwoKeys(figure)).toEqual(['q', 'x']);
   });
 
   test('a typed option stays, and Enter applies it afterward', async ({ page }) => {
@@ -86,6 +88,51 @@ test.describe('before hydration', () => {
     await page.getByText('Hint 1 of 2').click();
     release();
     await expect(page.getByText('Hint 2 of 2')).toBeVisible();
+  });
+});
+
+test.describe('between hydration and the replay', () => {
+  /** Lets the focused island hydrate, and holds later timers until the returned function is called. */
+  async function hydrateAndHoldTimers(page: Page, release: () => void) {
+    const island = page.locator('astro-island:focus-within');
+    const resume = await island.evaluateHandle((root) => {
+      const { setTimeout } = window;
+      const held: unknown[][] = [];
+      const holdTimers = () =>
+        Reflect.set(window, 'setTimeout', (...timer: unknown[]) => void held.push(timer));
+      root.addEventListener('astro:hydrate', holdTimers, { capture: true, once: true });
+      return () => {
+        window.setTimeout = setTimeout;
+        for (const timer of held) Reflect.apply(setTimeout, window, timer);
+      };
+    });
+    release();
+    await expect(island).not.toHaveAttribute('ssr');
+    return () => resume.evaluate((startTimers) => startTimers());
+  }
+
+  test('a press does not overtake the choice that it confirms', async ({ page }) => {
+    const release = await openUnhydrated(page, 'contribute/exercises/');
+    const prediction = page.locator('[data-prediction]');
+    await prediction.getByRole('radio').first().press('ArrowDown');
+    const resume = await hydrateAndHoldTimers(page, release);
+    await prediction.getByRole('button').press('Enter');
+    await resume();
+    await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
+  });
+
+  test('a second key is inserted after the first', async ({ page }) => {
+    const release = await openUnhydrated(page, 'tree/skip-list/');
+    const figure = page.locator('.figure').first();
+    const insert = async (key: string) => {
+      await figure.getByRole('textbox', { name: 'Key' }).fill(key);
+      await figure.getByRole('button', { name: 'Insert', exact: true }).click();
+    };
+    await insert('q');
+    const resume = await hydrateAndHoldTimers(page, release);
+    await insert('x');
+    await resume();
+    await expect.poll(() => lastTwoKeys(figure)).toEqual(['q', 'x']);
   });
 });
 
