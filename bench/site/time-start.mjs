@@ -1,9 +1,9 @@
 // node bench/site/time-start.mjs CHECKOUT PAGE...
 //
-// Runs `npm start` in a checkout whose packages are installed, and prints the seconds until Chromium
-// shows the home page. It then visits each page in turn, such as `tree/compaction/`, and prints the
-// seconds until its first figure responds. Use a new clone, because the server caches its work.
-// This script needs process groups, so it does not run on Windows.
+// Runs `npm start` in a checkout, which installs missing packages, and prints the seconds until
+// Chromium shows the home page. It then visits each page in turn, such as `tree/compaction/`, and
+// prints the seconds until its first figure responds. Use a new clone, because the server caches its
+// work. This script needs process groups, so it does not run on Windows.
 
 import { spawn } from 'node:child_process';
 import { chromium } from 'playwright';
