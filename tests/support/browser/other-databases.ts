@@ -4,6 +4,7 @@
 import { expect } from '@playwright/test';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
+import type { AnyAction } from '../../../src/kit/play/scenario.ts';
 import { scenarios } from './scenarios.ts';
 
 const TORN_TRANSFER = [
@@ -13,7 +14,7 @@ const TORN_TRANSFER = [
   { do: 'restart', survivors: 'torn' },
 ];
 
-const ACTIONS_BY_FIGURE = {
+const ACTIONS_BY_FIGURE: Record<string, (AnyAction & Record<string, unknown>)[]> = {
   'page-tree': [43, 44, 45, 999].map((key) => ({ do: 'insert', key })),
   'large-tree': [{ do: 'find', key: 1234 }],
   'rollback-journal': TORN_TRANSFER,
