@@ -7,6 +7,8 @@
 // 3. A `<details>` element opens at once, and only its event is repeated.
 // 4. Each replay has its own timer, so that the island renders between two replays. Browsers handle
 //    input before timers, so clicks and edits continue to join the queue until it is empty.
+// 5. A label focuses its input at once. The replay clicks the input, because a click on the label
+//    would take the focus back from wherever the reader has moved it.
 
 import { LOAD_FAILED, showLoadFailure } from './load-failure.ts';
 
@@ -68,6 +70,9 @@ function queueClick(event: MouseEvent): void {
   const pressed = pressedControl(event);
   const island = pressed && waitingIsland(event);
   if (!pressed || !island) return;
+  const control = pressed instanceof HTMLLabelElement ? pressed.control : pressed;
+  // The browser follows a click on a label with a click on its input, which is queued instead.
+  if (!control?.contains(event.target as Node)) return;
   event.preventDefault();
   event.stopPropagation();
   showPending(event);
@@ -75,7 +80,7 @@ function queueClick(event: MouseEvent): void {
   if (queued.has(pressed) && pressed.dataset.control === 'play') return;
   queued.add(pressed);
   lastEdit = undefined;
-  const cancel = enqueue(island, () => pressed.click());
+  const cancel = enqueue(island, () => control.click());
   const fail = () => {
     cancel();
     queued.delete(pressed);

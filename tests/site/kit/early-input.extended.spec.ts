@@ -83,6 +83,29 @@ test.describe('before hydration', () => {
       await expect(field).toHaveValue('7');
     });
 
+  test('a click on a field’s label focuses the field at once', async ({ page }) => {
+    await openUnhydrated(page, 'lab/workbench/');
+    const option = page.locator('[data-option="memtableBytes"]');
+    await option.locator('label').click();
+    await expect(option.getByRole('textbox')).toBeFocused();
+  });
+
+  for (const [input, choose] of [
+    ['a key', (prediction: Locator) => prediction.getByRole('radio').first().press('ArrowDown')],
+    ['a click', (prediction: Locator) => prediction.locator('label').nth(1).click()],
+  ] as const)
+    test(`a choice made with ${input} does not take the focus back`, async ({ page }) => {
+      const release = await openUnhydrated(page, 'contribute/exercises/');
+      const prediction = page.locator('[data-prediction]');
+      const choice = prediction.getByRole('radio').nth(1);
+      await choose(prediction);
+      await expect(choice).toBeFocused();
+      await prediction.getByRole('button').focus();
+      release();
+      await expect(choice).toBeChecked();
+      await expect(prediction.getByRole('button')).toBeFocused();
+    });
+
   test('an opened hint offers the next one', async ({ page }) => {
     const release = await openUnhydrated(page, 'tree/pages/');
     await page.getByText('Hint 1 of 2').click();
