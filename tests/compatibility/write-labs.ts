@@ -1,8 +1,10 @@
 // Creates the runs that no figure's buttons produce: those of the labs, the SQLite figures, the
 // consoles and the swarm. write.ts calls it.
 
+import type { AnyScenario } from '../../src/kit/play/scenario.ts';
 import type { LsmAction } from '../../src/kit/worlds/lsm/world.ts';
 import type { LiveMoment } from '../../src/labs/live/run/live-link.ts';
+import type { Preset } from '../../src/labs/transactions/presets.ts';
 import { importFrom } from './checkout.ts';
 import { scenariosIn } from './scenarios.ts';
 
@@ -30,24 +32,54 @@ const STORAGE_ACTIONS: readonly LsmAction[] = [
 const fragmentOf = (url: string): string => url.slice(url.indexOf('#'));
 const figureOf = (fragment: string): string => fragment.slice('#f='.length, fragment.indexOf('.'));
 
-/** Returns a run with every action of the storage lab, as a link and as session storage. */
-export async function storageLabRun(
-  checkout: string,
-): Promise<{ link: string; session: Record<string, string> }> {
+/** A lab's run, as a link and as session storage. */
+interface LabRun {
+  link: string;
+  session: Record<string, string>;
+}
+
+/** Returns a run with every action of the storage lab. */
+export async function storageLabRun(checkout: string): Promise<LabRun> {
   const { storageLab } = await importFrom(checkout, 'src/kit/worlds/lsm/scenario.ts');
+  return labRun(checkout, storageLab, STORAGE_ACTIONS, { do: 'cut' });
+}
+
+/** Returns a run of the transaction lab with every preset, isolation level and operation. */
+export async function transactionLabRun(checkout: string): Promise<LabRun> {
+  const from = (name: string) => importFrom(checkout, `src/labs/transactions/${name}.ts`);
+  const { transactionLab, startOf } = await from('scenario');
+  const { PRESETS } = await from('presets');
+  const { operationsOf } = await from('operations');
+  const [ann, bob] = ['Ann', 'Bob'].map(operationsOf);
+  const actions = [
+    ...PRESETS.flatMap(({ name, operations }: Preset) => [startOf(name), ...operations]),
+    { do: 'start', isolation: 'serializable', key: 'crab', value: 'red 🦀' },
+    ...[ann.scan('a..m'), bob.delete('crab'), bob.commit, ann.put('owl', ''), ann.commit],
+    ...[bob.scan(''), bob.add('visits', '-2'), bob.rollback],
+  ];
+  return labRun(checkout, transactionLab, actions, ann.get('stock'));
+}
+
+/** The saved run also has a second branch, which begins with `forkAction`. */
+async function labRun(
+  checkout: string,
+  scenario: AnyScenario,
+  actions: readonly object[],
+  forkAction: object,
+): Promise<LabRun> {
   const { fork, rootBranch } = await importFrom(checkout, 'src/kit/play/branches.ts');
   const { run, scriptOf } = await importFrom(checkout, 'src/kit/play/history.ts');
   const { encodeLink } = await importFrom(checkout, 'src/kit/play/link.ts');
   const { saveRun } = await importFrom(checkout, 'src/kit/play/saved-run.ts');
-  const history = { ...scriptOf(storageLab), actions: [...storageLab.script, ...STORAGE_ACTIONS] };
+  const history = { ...scriptOf(scenario), actions: [...scenario.script, ...actions] };
   const cursor = 40;
   const root = rootBranch(history, 'script');
-  const branches = fork(root, run(storageLab, history), cursor, { do: 'cut' }, storageLab);
+  const branches = fork(root, run(scenario, history), cursor, forkAction, scenario);
   const session = new Map<string, string>();
   const value = { setItem: session.set.bind(session) };
-  Object.defineProperty(globalThis, 'sessionStorage', { value });
-  saveRun(storageLab, { branches, cursor });
-  const link = encodeLink(storageLab.id, { history, cursor });
+  Object.defineProperty(globalThis, 'sessionStorage', { value, configurable: true });
+  saveRun(scenario, { branches, cursor });
+  const link = encodeLink(scenario.id, { history, cursor });
   return { link, session: Object.fromEntries(session) };
 }
 

@@ -31,6 +31,7 @@ import {
   raftLinks,
   sqliteLinks,
   storageLabRun,
+  transactionLabRun,
 } from './write-labs.ts';
 import { writeSql } from './write-sql.ts';
 import { writeSqlVersion2 } from './write-sql-version-2.ts';
@@ -216,14 +217,16 @@ async function writeLinks(): Promise<void> {
     links[id] = encodeLink(id, { history, cursor: 3 });
   }
   const storage = await storageLabRun(checkout);
+  const transactions = await transactionLabRun(checkout);
   saveJson('links.json', {
     ...links,
     ...(await raftLinks(checkout)),
     ...(await raftLabLinks(checkout)),
     ...(await sqliteLinks(checkout)),
     storage: storage.link,
+    transactions: transactions.link,
   });
-  saveJson('saved-runs.json', storage.session);
+  saveJson('saved-runs.json', { ...storage.session, ...transactions.session });
 }
 
 /** A reader who has tried every exercise, with the code of those that are answered by code. */
