@@ -2,7 +2,7 @@
 // while a build renders the pages. Otherwise Vite would transform over 600 modules one by one, and
 // the browser would request all of them for every page. The built site's scripts do not use it.
 //
-//     engine/index.ts   ─load─>   export * from 'node_modules/.cache/engine/index-HASH.mjs'
+//     engine/index.ts   ─load─>   export * from 'node_modules/.cache/engine/…/index-HASH.mjs'
 //
 // 1. Every engine module that the site imports is an entry point of one bundle, so that each class
 //    exists once.
@@ -30,12 +30,16 @@ const IMPORTERS = ['src/**/*.{ts,svelte,astro}', 'bench/*.ts'];
 export function bundledEngine() {
   /** @type {Promise<Bundle> | undefined} */
   let bundle;
+  /** The server has its own directory, so that a build never rewrites a file that it is reading. */
+  let directory = `${OUTPUT}build/`;
   return {
     name: 'bundled-engine',
     enforce: 'pre',
     applyToEnvironment: ({ name, config }) => name !== 'client' || config.command === 'serve',
-    configureServer() {
-      bundle ??= buildBundle();
+    configureServer({ config }) {
+      // A build also starts a server, in middleware mode, to load the content.
+      if (!config.server.middlewareMode) directory = `${OUTPUT}server/`;
+      bundle ??= buildBundle(directory);
       bundle.catch(() => {}); // `load` reports the error
     },
     load: {
@@ -46,9 +50,9 @@ export function bundledEngine() {
         if (path.startsWith(OUTPUT))
           return { code: readFileSync(path, 'utf8'), map: { mappings: '' } };
         if (!path.startsWith(ENGINE)) return undefined;
-        const chunk = (await (bundle ??= buildBundle())).get(path);
+        const chunk = (await (bundle ??= buildBundle(directory))).get(path);
         if (!chunk) this.error(`Import ${path} through src/kit/engine.ts.`);
-        return facadeOf(chunk, this.environment.name === 'client');
+        return facadeOf(directory, chunk, this.environment.name === 'client');
       },
     },
     hotUpdate({ file, modules }) {
@@ -75,8 +79,8 @@ function engineImportsOf(file) {
   return [...matches].map(([, path]) => ENGINE + path);
 }
 
-/** @returns {Promise<Bundle>} */
-async function buildBundle() {
+/** @param {string} directory @returns {Promise<Bundle>} */
+async function buildBundle(directory) {
   const imports = globSync(IMPORTERS, { cwd: root }).flatMap((file) =>
     engineImportsOf(root + file),
   );
@@ -98,7 +102,7 @@ async function buildBundle() {
       },
     ],
     output: {
-      dir: OUTPUT,
+      dir: directory,
       entryFileNames: '[name]-[hash].mjs',
       chunkFileNames: '[name]-[hash].mjs',
       comments: false,
@@ -109,9 +113,13 @@ async function buildBundle() {
   return new Map(entries.map((chunk) => [normalizePath(chunk.facadeModuleId), chunk]));
 }
 
-/** @param {import('rolldown').OutputChunk} chunk @param {boolean} isForBrowser */
-function facadeOf({ fileName, exports }, isForBrowser) {
-  const path = JSON.stringify(OUTPUT + fileName);
+/**
+ * @param {string} directory
+ * @param {import('rolldown').OutputChunk} chunk
+ * @param {boolean} isForBrowser
+ */
+function facadeOf(directory, { fileName, exports }, isForBrowser) {
+  const path = JSON.stringify(directory + fileName);
   if (isForBrowser) return `export * from ${path};`;
   return `import { createRequire } from 'node:module';
     export const { ${exports} } = createRequire(${path})(${path});`;

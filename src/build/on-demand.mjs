@@ -1,15 +1,23 @@
 // An Astro integration that lets the development server start without the library and the API
 // reference. It builds each of them when a browser asks for it (src/build/prebuild.mjs).
+//
+// A build generates the reference too, which must not reload the server's open pages. The server
+// therefore does not watch those files. It also creates a placeholder for each missing one, because
+// Astro keeps a single list of pages for the server and the build (.astro/content-modules.mjs).
 
 import { execFile } from 'node:child_process';
-import { createReadStream } from 'node:fs';
-import { relative } from 'node:path';
+import { createReadStream, existsSync, writeFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { normalizePath } from 'vite';
 import { refreshUntilConfirmed } from './refresh-content.ts';
 
 const LIBRARY = /\/(ferrisdb[\w-]*\.js)(\?|$)/;
 const TYPES = /\/ferrisdb\.d\.ts$/;
-const REFERENCE = /\/reference\/(api|drizzle|kysely|level|sql-api|sql-load)\//;
+const REFERENCE_PAGES = ['api', 'drizzle', 'kysely', 'level', 'sql-api', 'sql-load'];
+const REFERENCE = new RegExp(`/reference/(${REFERENCE_PAGES.join('|')})/`);
+const REFERENCE_FILES = REFERENCE_PAGES.map((name) => resolve(`content/docs/reference/${name}.md`));
+const PLACEHOLDER = '---\ntitle: API reference\npagefind: false\n---\n';
 const REFERENCE_INPUT = /^(cli|engine|package|src[\\/]build)[\\/]/;
 
 /**
@@ -30,14 +38,16 @@ export const prebuild = (part) =>
 
 /**
  * Astro's own invalidation is lost if it occurs while a page is loading the content. The server
- * would then keep its previous list of pages, and respond to the new ones with 404.
+ * would then keep the previous pages.
  * @param {import('vite').ViteDevServer} server
  */
 function invalidateContent(server) {
   for (const { moduleGraph } of Object.values(server.environments)) {
     const content = moduleGraph.getModuleById('\0astro:data-layer-content');
     if (content) moduleGraph.invalidateModule(content);
+    for (const path of REFERENCE_FILES) moduleGraph.onFileChange(normalizePath(path));
   }
+  for (const path of REFERENCE_FILES) server.watcher.emit('all', 'change', path); // for search
 }
 
 /** @returns {import('astro').AstroIntegration} */
@@ -45,13 +55,17 @@ export function onDemand() {
   return {
     name: 'on-demand',
     hooks: {
+      'astro:config:setup': ({ command, updateConfig }) => {
+        if (command !== 'dev' && command !== 'sync') return;
+        for (const path of REFERENCE_FILES) if (!existsSync(path)) writeFileSync(path, PLACEHOLDER);
+        updateConfig({ vite: { server: { watch: { ignored: REFERENCE_FILES } } } });
+      },
       'astro:server:setup': ({ server, refreshContent }) => {
         let inputVersion = 0;
         let generatedVersion;
         let generation;
-        server.watcher.on('all', (event, path) => {
-          const isDeletedPage = event === 'unlink' && path.endsWith('.md');
-          if (isDeletedPage || REFERENCE_INPUT.test(relative('.', path))) inputVersion++;
+        server.watcher.on('all', (_event, path) => {
+          if (REFERENCE_INPUT.test(relative('.', path))) inputVersion++;
         });
         const generateReference = async () => {
           const version = inputVersion;
@@ -69,7 +83,8 @@ export function onDemand() {
             return createReadStream(`public/${library}`).on('error', next).pipe(response);
           }
           if (TYPES.test(url)) await prebuild('types');
-          if (!REFERENCE.test(url) || generatedVersion === inputVersion) return next();
+          if (!REFERENCE.test(url)) return next();
+          if (generatedVersion === inputVersion && REFERENCE_FILES.every(existsSync)) return next();
           if (headers.accept?.includes('text/html'))
             return response.writeHead(503, { 'Content-Type': 'text/html' }).end(NOTICE);
           await (generation ??= generateReference().finally(() => (generation = undefined)));
