@@ -22,7 +22,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { base } from '../src/site/address.mjs';
-import { testLaunchOptions } from './browsers.mjs';
+import { testLaunchOptions } from './chromium.mjs';
 import { openPage } from './figure-pages.mjs';
 
 const OUT = 'screenshots/compare';

@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { parseArguments, usageError } from './arguments.mjs';
-import { runNode } from './toolchain.mjs';
+import { runNode } from './processes.mjs';
 
 const BIOME = 'node_modules/@biomejs/biome/bin/biome';
 const PRETTIER = 'node_modules/prettier/bin/prettier.cjs';

@@ -12,10 +12,11 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { target } from '../src/build/target.mjs';
-import { deferTools, hasDependencies, npmInstall } from './toolchain.mjs';
+import { hasDependencies } from './install/inventory.mjs';
+import { ensureBuildPackages } from './install/packages.mjs';
+import { deferTools } from './toolchain.mjs';
 
-// `npm pack` does not install dependencies, and the nested npm would inherit its --dry-run.
-if (!hasDependencies('package.json')) npmInstall('--ignore-scripts --no-dry-run --no-global');
+await ensureBuildPackages(); // `npm pack` does not install dependencies
 const { build } = await import('rolldown');
 
 const root = fileURLToPath(new URL('..', import.meta.url));

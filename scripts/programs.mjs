@@ -2,15 +2,35 @@
 // find a program, and are skipped if it is missing.
 
 import { existsSync, readdirSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { findFirefox, findWebKit } from './browsers.mjs';
+import { join } from 'node:path';
+import { fromEnv, isExecutable, onPath, PATH, WINDOWS_FOLDERS } from './executables.mjs';
 
-const PATH = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
 const USES_WINE = process.platform === 'linux' && process.arch === 'x64';
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
+const FIREFOX_PLACES = [
+  '/Applications/Firefox.app/Contents/MacOS/firefox',
+  ...WINDOWS_FOLDERS.map((folder) => join(folder, 'Mozilla Firefox/firefox.exe')),
+];
+const MACHINE = process.arch === 'arm64' ? 'aarch64' : 'x86_64';
+const WEBKIT_PLACES = [`/usr/lib/${MACHINE}-linux-gnu`, '/usr/libexec', '/usr/lib'].flatMap(
+  (folder) => ['webkit2gtk-4.1', 'webkitgtk-6.0'].map((name) => `${folder}/${name}/MiniBrowser`),
+);
 
 /** @param {string} name */
-const findOnPath = (name) => PATH.map((directory) => join(directory, name)).find(existsSync);
+const findOnPath = (name) => onPath([name])[0];
+
+/** Returns the path of Firefox, or undefined. */
+export function findFirefox() {
+  const [path] = [...fromEnv(['FIREFOX_PATH']), ...onPath(['firefox-esr', 'firefox'])];
+  return path ?? FIREFOX_PLACES.find(isExecutable);
+}
+
+/** Finds WebKitGTK's driver and browser, and Xvfb. Returns undefined if one is missing. */
+export function findWebKit() {
+  const [driver, display] = ['WebKitWebDriver', 'Xvfb'].map(findOnPath);
+  const browser = WEBKIT_PLACES.find(isExecutable);
+  return driver && display && browser ? { driver, display, browser } : undefined;
+}
 
 /** Returns the directory of PostgreSQL's server programs, or undefined. */
 export function findPostgres() {
@@ -35,7 +55,7 @@ export function findPromtool() {
 
 /** Returns the path of SQLite's shell, or undefined. */
 export function findSqlite() {
-  return findOnPath(process.platform === 'win32' ? 'sqlite3.exe' : 'sqlite3');
+  return findOnPath('sqlite3');
 }
 
 /** Each key is an option of setup.mjs. `packages` are Debian's names, with alternatives after `|`. */

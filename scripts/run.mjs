@@ -2,6 +2,7 @@
 //
 // The launcher of the npm scripts. Installs missing packages, then runs SCRIPT on the pinned Node.
 
-import { ensureToolchain, runNode } from './toolchain.mjs';
+import { runNode } from './processes.mjs';
+import { ensureToolchain } from './toolchain.mjs';
 
-await runNode(process.argv.slice(2), ensureToolchain());
+await runNode(process.argv.slice(2), await ensureToolchain());

@@ -7,7 +7,7 @@
 import { chromium } from 'playwright';
 import sharp from 'sharp';
 import { LABS, SUBJECTS, TOOLS } from '../src/site/pictures/pictures.ts';
-import { launchOptions } from './browsers.mjs';
+import { launchOptions } from './chromium.mjs';
 import { openPage, startFigure, stepsOfPress } from './figure-pages.mjs';
 
 const [address = 'http://localhost:4321/ferrisdb/', ...names] = process.argv.slice(2);

@@ -12,22 +12,18 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { outDir, site } from '../src/site/address.mjs';
 import { usageError } from './arguments.mjs';
-import { fail, runNode } from './toolchain.mjs';
+import { heapOptions, limitNativeHeaps } from './memory.ts';
+import { fail, runNode } from './processes.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
+limitNativeHeaps();
 
 // The commands in node_modules/.bin are batch files on Windows, which would need a shell and quoting.
 const ASTRO = 'node_modules/astro/bin/astro.mjs';
-/** Compilers allocate heavily; a larger initial heap avoids most garbage collections. */
-const HEAP = [
-  '--min-semi-space-size=128',
-  '--max-semi-space-size=128',
-  '--initial-old-space-size=1024',
-];
 const PREBUILD = 'src/build/prebuild.mjs';
 
 /** @param {string[]} args */
-const run = (...args) => runNode([...HEAP, ...args]);
+const run = (...args) => runNode([...heapOptions(128), ...args]);
 
 // `npm start -- -- --port 5000`, with a second separator, is also accepted.
 const [verb, ...options] = process.argv.slice(2).filter((argument) => argument !== '--');

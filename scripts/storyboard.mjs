@@ -9,7 +9,7 @@
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { readingMs } from '../src/kit/play/pace.ts';
-import { testLaunchOptions } from './browsers.mjs';
+import { testLaunchOptions } from './chromium.mjs';
 import { openPage, startFigure, stepsOfPress } from './figure-pages.mjs';
 
 const { values, positionals } = parseArgs({

@@ -2,7 +2,9 @@
 // `npm test -- --help` lists the options, and docs/testing.md explains the tiers.
 
 import { existsSync, globSync, rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { hasChromium } from './chromium.mjs';
+import { chromiumRemedy } from './install/system.mjs';
+import { limitNativeHeaps, memoryPlan } from './memory.ts';
 import { parseArguments, USAGE } from './test/arguments.ts';
 import { execute } from './test/execute.ts';
 import { count, summary } from './test/results.mjs';
@@ -32,6 +34,9 @@ function readArguments(args) {
 const { run, stages, hasPaths } = readArguments(process.argv.slice(2));
 /** @type {import('./test/results.mjs').StepResult[]} */
 const results = [];
+const memory = memoryPlan();
+/** How to get a browser, if the setup has found none. @type {string | undefined} */
+let browserRemedy;
 
 /** @param {string[]} names @returns {Step[]} */
 function stepsOf(...names) {
@@ -51,6 +56,13 @@ function repeatCommand({ stage, tests }) {
 /** @param {Step[]} steps */
 async function runSteps(steps) {
   for (const step of steps) {
+    if (browserRemedy && step.tests?.isInBrowser) {
+      const outcomes = [
+        { name: `${step.name}: all tests, which need Chromium`, status: 'skipped' },
+      ];
+      results.push({ name: step.name, seconds: 0, outcomes });
+      continue;
+    }
     // A spec takes a second to open its page, so only unit tests have a limit.
     const hasTimeLimit = step.tests?.run.tier === 'default' && step.stage !== 'e2e';
     results.push({ ...(await execute(step)), command: repeatCommand(step), hasTimeLimit });
@@ -61,7 +73,10 @@ async function runSteps(steps) {
 async function install(/** @type {Step[]} */ steps) {
   if (!steps.some(({ tests }) => tests?.needsChromium)) return;
   const [step] = setup(hasPaths && !run.isStrict ? { ...run, tier: 'default' } : run);
-  results.push(await execute(step));
+  const result = await execute(step);
+  results.push(result);
+  if (count(result.outcomes, 'failed') > 0 && !(await hasChromium()))
+    browserRemedy = await chromiumRemedy();
 }
 
 /** svelte-check keeps checking its copy of a component that has since been moved or deleted. */
@@ -71,14 +86,9 @@ function dropStaleTypeCache() {
   if (isStale) rmSync('.svelte-check', { recursive: true });
 }
 
-/**
- * Each of Vitest's workers loads and compiles the engine, so a worker that has to share a core only
- * adds work.
- * @param {Step} step
- */
-function leavingOneCore(step) {
-  const workers = Math.max(1, availableParallelism() - 1);
-  return { ...step, env: { ...step.env, VITEST_MAX_WORKERS: `${workers}` } };
+/** @param {Step} step */
+function besideBuild(step) {
+  return { ...step, env: { ...step.env, VITEST_MAX_WORKERS: `${memory.workersBesideBuild}` } };
 }
 
 /**
@@ -90,8 +100,12 @@ async function runAllStages() {
   const quick = tests.filter((step) => step.tests.run.tier === 'default');
   const checks = stepsOf(...staticChecksOf(run));
   await install(tests);
+  if (memory.isShort) {
+    console.log('Memory is short, so the stages run in turn.');
+    return runSteps([...stepsOf('build'), ...checks, ...tests]);
+  }
   const built = runSteps(stepsOf('build'));
-  const unitsDone = runSteps(quick.filter(({ stage }) => stage !== 'e2e').map(leavingOneCore));
+  const unitsDone = runSteps(quick.filter(({ stage }) => stage !== 'e2e').map(besideBuild));
   await Promise.all([
     built.then(() => runSteps(checks)),
     Promise.all([built, unitsDone]).then(() =>
@@ -112,7 +126,8 @@ async function runNamedStages() {
 const scope = run.others === 'rotation' ? 'The rotation' : `The ${run.tier} tier`;
 const slice = run.slice ? `, slice ${run.slice}` : '';
 console.log(`${scope}${slice}. Each step writes its output to .reports/.\n`);
+limitNativeHeaps();
 dropStaleTypeCache();
 await (stages.length > 0 ? runNamedStages() : runAllStages());
-console.log(summary(results, process.uptime()));
+console.log(summary(results, process.uptime(), browserRemedy));
 process.exitCode = results.some(({ outcomes }) => count(outcomes, 'failed') > 0) ? 1 : 0;

@@ -52,6 +52,19 @@ jobs:
           path: test-results
           if-no-files-found: ignore
 
+  # Unlike the runner, this image has neither a browser nor a browser's system libraries.
+  container:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container:
+      image: node:24-bookworm
+      options: --init --memory 4g --memory-swap 4g
+    steps:
+      - uses: actions/checkout@v7
+      - name: Let git read the checkout, which belongs to the runner's user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: npm test
+
   # This Node and its npm install the project and build the package, which then runs on it.
   oldest-node:
     runs-on: ubuntu-24.04

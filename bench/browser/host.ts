@@ -11,7 +11,7 @@ import { extname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright';
 import { build } from 'vite';
-import { launchOptions } from '../../scripts/browsers.mjs';
+import { launchOptions } from '../../scripts/chromium.mjs';
 import { FLOOR } from '../../src/labs/benchmarks/compare.ts';
 import type { Suite } from '../../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from '../handler.ts';

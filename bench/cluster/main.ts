@@ -9,7 +9,7 @@ import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArguments, positiveInteger } from '../../scripts/arguments.mjs';
-import { fail } from '../../scripts/toolchain.mjs';
+import { fail } from '../../scripts/processes.mjs';
 import {
   type Client,
   type Cluster,

@@ -15,7 +15,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { launchOptions } from '../../scripts/browsers.mjs';
+import { launchOptions } from '../../scripts/chromium.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
 import { base, outDir } from '../../src/site/address.mjs';
 

@@ -5,7 +5,7 @@
 // all from the same position.
 
 import { chromium } from 'playwright';
-import { launchOptions } from '../../scripts/browsers.mjs';
+import { launchOptions } from '../../scripts/chromium.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
 import { base, outDir } from '../../src/site/address.mjs';
 

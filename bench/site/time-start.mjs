@@ -7,7 +7,7 @@
 
 import { spawn } from 'node:child_process';
 import { chromium } from 'playwright';
-import { testLaunchOptions } from '../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { base } from '../../src/site/address.mjs';
 
 const PORT = 4340;

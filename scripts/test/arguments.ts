@@ -32,7 +32,7 @@ const OPTIONS = {
 
 export interface Request {
   readonly run: Run;
-  /** The stages to run, in order. If there are none, all stages run, and they overlap. */
+  /** The stages to run, in order. If there are none, all stages run, and they may overlap. */
   readonly stages: readonly string[];
   readonly hasPaths: boolean;
 }

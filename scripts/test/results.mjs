@@ -168,8 +168,9 @@ export function stepLine({ name, seconds, outcomes }) {
  * `N passed, N failed`, followed by `, N skipped` if any test was skipped.
  * @param {StepResult[]} results
  * @param {number} elapsedSeconds
+ * @param {string} [remedy] what the user must do before the next run
  */
-export function summary(results, elapsedSeconds) {
+export function summary(results, elapsedSeconds, remedy) {
   const all = results.flatMap(({ outcomes }) => outcomes);
   return [
     ...slowestFiles(all),
@@ -178,6 +179,7 @@ export function summary(results, elapsedSeconds) {
     ...listOf(all, 'flaky', 'Flaky, not counted as passed'),
     ...listOf(all, 'failed', 'Failed'),
     ...repeatCommands(results),
+    ...(remedy ? ['', remedy] : []),
     '',
     `Finished in ${Math.round(elapsedSeconds)} s`,
     totals(all),

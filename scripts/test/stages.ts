@@ -20,7 +20,10 @@ export interface Step {
   readonly tests?: {
     /** The runner's configuration reads this from the file that TEST_RUN names. */
     readonly run: Run;
+    /** Whether any of the tests may launch Chromium. */
     readonly needsChromium: boolean;
+    /** Whether all of them do. */
+    readonly isInBrowser: boolean;
     /** Parses the report, which the runner writes to the file that TEST_REPORT names. */
     readonly parse: (json: string) => Outcome[];
   };
@@ -54,16 +57,17 @@ function filter(run: Run, keeps: (path: string) => boolean): Run {
 
 /** Each file runs once, together with the others that run up to the same tier. */
 function vitest(place: 'node' | 'browser', whole: Run): Step[] {
-  const needsChromium = place === 'browser';
+  const isInBrowser = place === 'browser';
   const isHere = (path: string): boolean =>
-    !isSpec(path) && path.endsWith('.browser.test.ts') === needsChromium;
+    !isSpec(path) && path.endsWith('.browser.test.ts') === isInBrowser;
   const step = (name: string, run: Run): Step => ({
     name,
     command: `vitest run${run.tier === 'default' ? ' --tags-filter=!extended' : ''}`,
     env: { TEST_TIER: run.tier, SLICE: `${run.slice ?? ''}` },
     tests: {
       run,
-      needsChromium: needsChromium || run.own.some((path) => tierOf(path) !== 'default'),
+      isInBrowser,
+      needsChromium: isInBrowser || run.own.some((path) => tierOf(path) !== 'default'),
       parse: (json) => vitestOutcomes(JSON.parse(json), run),
     },
   });
@@ -90,7 +94,7 @@ const e2e: Stage = (run) => {
   if (specs.length === 0) return [];
   const parse = (json: string): Outcome[] => playwrightOutcomes(JSON.parse(json));
   const command = `playwright test ${specs.join(' ')}`;
-  return [{ name: 'e2e', command, tests: { run, needsChromium: true, parse } }];
+  return [{ name: 'e2e', command, tests: { run, isInBrowser: true, needsChromium: true, parse } }];
 };
 
 const build: Stage = (run) => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright';
 import { build, type Rolldown } from 'vite';
 import type { Database } from '../../engine/api/database.ts';
-import { testLaunchOptions } from '../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { DATABASE_NAME, type Recorded, type Recording, type Storage } from './tab-recording.ts';
 
 declare global {

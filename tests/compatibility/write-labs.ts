@@ -50,7 +50,7 @@ export async function transactionLabRun(checkout: string): Promise<LabRun> {
   const { transactionLab, startOf } = await from('scenario');
   const { PRESETS } = await from('presets');
   const { operationsOf } = await from('operations');
-  const [ann, bob] = ['Ann', 'Bob'].map(operationsOf);
+  const [ann, bob] = [operationsOf('Ann'), operationsOf('Bob')];
   const actions = [
     ...PRESETS.flatMap(({ name, operations }: Preset) => [startOf(name), ...operations]),
     { do: 'start', isolation: 'serializable', key: 'crab', value: 'red 🦀' },

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { testLaunchOptions } from '../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { build, createProject, serve } from './todo-project.ts';
 
 /** All the gzipped JavaScript that the app fetches, including Svelte and the worker. A second store adds over 50 kB. */

@@ -19,7 +19,7 @@ import { dirname, extname, join } from 'node:path';
 import { type BrowserContext, chromium, type Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Database } from '../../engine/api/database.ts';
-import { testLaunchOptions } from '../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { type App, NEXT, NO_BUNDLER, SVELTEKIT, WEBPACK } from './apps.ts';
 import { pack, run } from './project.ts';
 

@@ -10,7 +10,8 @@ export { ROOT };
 /** The files from which the package is built. */
 const SOURCES = [
   ...['cli', 'engine', 'package'],
-  ...['scripts/package.mjs', 'scripts/toolchain.mjs', 'src/build/target.mjs'],
+  ...['scripts/install', 'scripts/package.mjs', 'scripts/processes.mjs', 'scripts/toolchain.mjs'],
+  'src/build/target.mjs',
   ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
 

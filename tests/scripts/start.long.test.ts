@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
-import { testLaunchOptions } from '../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
 import { freshClone, withNpm } from '../package/clone.ts';
 import { run } from '../package/project.ts';

@@ -1,14 +1,15 @@
-// Search, listings and the Code panel follow edits in the development server. The server runs in a
-// copy of the working tree.
+// Search, listings and the Code panel follow edits in the development server, and a build does not
+// disturb it. The server runs in a copy of the working tree.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { chromium, type Page } from 'playwright';
+import { promisify } from 'node:util';
+import { type BrowserContext, chromium, type Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
-import { testLaunchOptions } from '../../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../../scripts/chromium.mjs';
 import { freePorts } from '../../engine/conformance/drivers/free-ports.ts';
 
 const TIMEOUT_MS = 900_000;
@@ -18,7 +19,7 @@ const BASE = '/some/book/';
 function copyProject(): string {
   const copy = fs.realpathSync.native(fs.mkdtempSync(join(tmpdir(), 'ferrisdb copy ')));
   onTestFinished(() => fs.rmSync(copy, { recursive: true, maxRetries: 10 }), TIMEOUT_MS);
-  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', ':!tests'];
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
   for (const path of execFileSync('git', list, { encoding: 'utf8' }).split('\0'))
     if (fs.existsSync(path)) fs.cpSync(path, join(copy, path));
   // A link to node_modules would share the caches, and Vite would refuse to serve its files.
@@ -27,13 +28,14 @@ function copyProject(): string {
   return copy;
 }
 
+const inherited = Object.entries(process.env).filter(
+  ([name]) => !/^(VITEST.*|NODE_ENV|BASE_URL)$/.test(name),
+);
+const env = { ...Object.fromEntries(inherited), BASE_PATH: BASE, ASTRO_TELEMETRY_DISABLED: '1' };
+
 /** Starts the server, and returns the address of its home page. */
 async function startServer(cwd: string): Promise<string> {
   const [port] = await freePorts(1);
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(VITEST.*|NODE_ENV|BASE_URL)$/.test(name),
-  );
-  const env = { ...Object.fromEntries(inherited), BASE_PATH: BASE, ASTRO_TELEMETRY_DISABLED: '1' };
   // Without --ignore-lock, Astro may move itself to the background.
   const args = ['node_modules/astro/bin/astro.mjs', 'dev', '--ignore-lock', '--port', `${port}`];
   const server = spawn(process.execPath, args, { cwd, env });
@@ -97,17 +99,61 @@ async function expectCodeToFollowEdit(page: Page, copy: string): Promise<void> {
   expect(await problem.count()).toBe(0);
 }
 
+async function serve(copy: string): Promise<BrowserContext> {
+  const baseURL = await startServer(copy);
+  const browser = await chromium.launch(await testLaunchOptions());
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext({ baseURL });
+  context.setDefaultTimeout(STEP_TIMEOUT_MS);
+  return context;
+}
+
 test.skipIf(!fs.existsSync('.git'))(
   'search, listings, source pages and an open Code panel follow edits',
   { timeout: TIMEOUT_MS },
   async () => {
     const copy = copyProject();
-    const baseURL = await startServer(copy);
-    const browser = await chromium.launch(await testLaunchOptions());
-    onTestFinished(() => browser.close());
-    const context = await browser.newContext({ baseURL });
-    context.setDefaultTimeout(STEP_TIMEOUT_MS);
+    const context = await serve(copy);
     await expectSearchToFollowEdit(await context.newPage(), copy);
     await expectCodeToFollowEdit(await context.newPage(), copy);
+  },
+);
+
+test.skipIf(!fs.existsSync('.git'))(
+  'a build neither reloads an open page nor replaces the server’s packages',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const cwd = copyProject();
+    const page = await (await serve(cwd)).newPage();
+    let messages: string[] = [];
+    await page.routeWebSocket(/./, (socket) =>
+      socket.connectToServer().onMessage((message) => messages.push(`${message}`)),
+    );
+    await page.goto('', { waitUntil: 'networkidle' });
+    expect(messages.join()).toContain('connected');
+    messages = []; // Vite saves a reload from its startup for the first client
+    await promisify(execFile)(process.execPath, ['scripts/site.mjs', 'build'], { cwd, env });
+    expect.soft(messages.filter((message) => message.includes('reload'))).toEqual([]);
+
+    // With two copies of Svelte's runtime, a component silently misses changes of state.
+    const runtimes = new Set<string>();
+    page.on('request', (request) => {
+      if (request.url().includes('/deps/runtime-')) runtimes.add(request.url());
+    });
+    await page.goto('lab/sql/', { waitUntil: 'networkidle' });
+    await page.locator('[data-figure="sql-lab"]').hover();
+    const lab = page.locator('[data-figure="sql-lab"][data-state="ready"]');
+    await lab.getByRole('textbox', { name: 'SQL statement' }).fill('SELECT ? + 7');
+    expect([...runtimes]).toHaveLength(1);
+    await lab.getByPlaceholder('missing').fill('41000');
+    await lab.getByRole('button', { name: 'Run', exact: true }).click();
+    await lab.getByText('41007').first().waitFor();
+
+    // The reference still follows edits, even if another command has generated it first.
+    const reference = async () => (await page.request.get('reference/level/')).text();
+    expect(await reference()).toContain('FerrisLevel');
+    edit(join(cwd, 'engine/level.ts'), '@example', 'A quokka.\n * @example');
+    execFileSync(process.execPath, ['src/build/prebuild.mjs', 'reference'], { cwd });
+    await expect.poll(reference, { timeout: STEP_TIMEOUT_MS }).toContain('quokka');
   },
 );

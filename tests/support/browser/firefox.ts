@@ -2,7 +2,7 @@
 // whereas puppeteer-core drives the release that readers use.
 
 import { type Browser, launch } from 'puppeteer-core';
-import { findFirefox } from '../../../scripts/browsers.mjs';
+import { findFirefox } from '../../../scripts/programs.mjs';
 
 /** Path of the Firefox to test in, or undefined: then skip, and say `noFirefox`. */
 export const firefoxPath: string | undefined = findFirefox();

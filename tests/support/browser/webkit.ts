@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { Readable } from 'node:stream';
-import { findWebKit } from '../../../scripts/browsers.mjs';
+import { findWebKit } from '../../../scripts/programs.mjs';
 
 const found = findWebKit();
 export const hasWebKit = found !== undefined;

@@ -7,7 +7,7 @@ import { extname, join } from 'node:path';
 import { type Browser, launch, type Page } from 'puppeteer-core';
 import { build, type Rolldown } from 'vite';
 import { afterAll, beforeAll, describe, type TestContext } from 'vitest';
-import { testLaunchOptions } from '../../../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../../../scripts/chromium.mjs';
 import { firefoxPath, launchFirefox } from '../../../support/browser/firefox.ts';
 import type {} from './page.ts';
 

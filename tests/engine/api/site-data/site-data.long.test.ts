@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { type Browser, launch, type Page } from 'puppeteer-core';
 import { build, type Rolldown } from 'vite';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { testLaunchOptions } from '../../../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../../../scripts/chromium.mjs';
 import { firefoxPath, launchFirefox } from '../../../support/browser/firefox.ts';
 import type {} from './page.ts';
 import type { Scenario } from './scenario.ts';

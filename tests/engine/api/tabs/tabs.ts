@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type BrowserContext, chromium, type Page } from 'playwright';
 import { build, type Rolldown } from 'vite';
-import { testLaunchOptions } from '../../../../scripts/browsers.mjs';
+import { testLaunchOptions } from '../../../../scripts/chromium.mjs';
 import type { Bank, BankOptions, Storage } from './bank.ts';
 
 declare global {
