@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { OURS } from '../src/labs/benchmarks/compare.ts';
 import { type Sizes, suiteKey } from '../src/labs/benchmarks/results.ts';
 import type { LongOptions } from './long.ts';
-import { README } from './summary.ts';
+import { MAIN_RESULTS } from './summary.ts';
 import { PLANS, type Plan, WORKLOADS } from './workloads.ts';
 
 const LATEST = fileURLToPath(new URL('./results/latest.json', import.meta.url));
@@ -20,7 +20,7 @@ const SUITES: readonly Part[] = ['node', 'page', 'worker'];
 const PUBLIC_API_ALIASES = ['ferrisdb (page)', 'ferrisdb (promises)', 'ferrisdb (async get)'];
 
 /** The median of three rounds does not repeat on a machine whose speed varies. */
-const README_ROUNDS = 25;
+const MAIN_ROUNDS = 25;
 
 export const LONG: Record<'browser' | 'node', LongOptions> = {
   browser: { records: 200_000, overwrites: 1_000_000, samples: 50 },
@@ -71,7 +71,7 @@ export function parseOptions(args: string[]): Options {
   const plans = longAlone ? [] : plansFor(parts, wanted, countOf('records', values.records), quick);
   return {
     parts: longAlone ? parts.filter((part) => SUITES.includes(part)) : parts,
-    plans: quick || values.rounds ? plans : plans.map(withReadmeRounds),
+    plans: quick || values.rounds ? plans : plans.map(withMainRounds),
     peers: list(values.peers)?.map((peer) => (PUBLIC_API_ALIASES.includes(peer) ? OURS : peer)),
     record,
     rounds: countOf('rounds', values.rounds) ?? (quick ? 1 : 3),
@@ -82,9 +82,9 @@ export function parseOptions(args: string[]): Options {
   };
 }
 
-function withReadmeRounds(plan: Plan): Plan {
-  const rows = README.filter(([key]) => key === suiteKey(plan));
-  return { ...plan, rounds: Object.fromEntries(rows.map(([, name]) => [name, README_ROUNDS])) };
+function withMainRounds(plan: Plan): Plan {
+  const rows = MAIN_RESULTS.filter(([key]) => key === suiteKey(plan));
+  return { ...plan, rounds: Object.fromEntries(rows.map(([, name]) => [name, MAIN_ROUNDS])) };
 }
 
 function partsNamed(name: string): Part[] {

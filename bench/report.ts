@@ -12,7 +12,7 @@ import { timesWithRange } from '../src/labs/benchmarks/views.ts';
 import type { Results } from './results.ts';
 import type { SimSpeeds } from './sim/run.ts';
 import { floorTable, listenerTable, speedTable } from './sim/tables.ts';
-import { readmeRows, summaryRows } from './summary.ts';
+import { mainRows, summaryRows } from './summary.ts';
 
 export function printSuite({ suite, sizes, settings, workloads }: SuiteResult): void {
   const peers = Object.keys(settings);
@@ -68,14 +68,14 @@ export function printBundles(bundles: readonly BundleResult[]): void {
   table(bundles.map(({ name, bytes, gzippedBytes }) => [name, kB(gzippedBytes), kB(bytes)]));
 }
 
-/** Prints the main ratios, and the rows of the README's table that these results determine. */
+/** Prints the main ratios, and the rows of bench/README.md that these results determine. */
 export function printSummary(results: Results): void {
   const rows = summaryRows(results);
   if (rows.length === 0) return;
   console.log('\nSummary: the public API relative to the best other store\n');
   table(rows, 'left');
-  const readme = readmeRows(results);
-  if (readme.length > 0) console.log(`\nRows for README.md\n\n${readme.join('\n')}`);
+  const main = mainRows(results);
+  if (main.length > 0) console.log(`\nRows for bench/README.md\n\n${main.join('\n')}`);
 }
 
 export function printSim(sim: SimSpeeds): void {

@@ -4,7 +4,7 @@
 //                                      `browser` is short for `page,worker`
 //   --peers ferrisdb,idb,...           stores to run             (all)
 //   --workloads fillseq,...            workloads to run          (all)
-//   --rounds N                         rounds of each workload   (3, or 25 for the README's rows)
+//   --rounds N                         rounds of each workload   (3, or 25 for the main results)
 //   --records N                        records in each store     (20000 and 200000 in the browser,
 //                                                                 100000 and 1000000 in Node)
 //   --quick                            one round at the smaller sizes, a third of a second each

@@ -1,4 +1,4 @@
-// The main figures of a run: the summary that the benchmark prints, and the README's table.
+// The main figures of a run: the summary that the benchmark prints, and the table in bench/README.md.
 // Figures that the results do not contain are omitted.
 
 import { comparisons, OURS, OURS_SYNC, ratio } from '../src/labs/benchmarks/compare.ts';
@@ -16,8 +16,8 @@ const SUMMARY: Record<string, string[]> = {
   'page 200000': ['readrandom', 'readcold'],
 };
 
-/** The suite, workload and label of each row in the README's table. */
-export const README = [
+/** The suite, workload and label of each row in the table in bench/README.md. */
+export const MAIN_RESULTS = [
   ['page 20000', 'fillsync', 'Durable single-key writes from a Chromium page'],
   ['page 20000', 'readrandom', 'Random reads from a Chromium page, one at a time'],
   ['worker 20000', 'readrandom', 'Random reads in a Chromium worker'],
@@ -52,9 +52,9 @@ export function summaryRows(results: Results): string[][] {
   return rows;
 }
 
-/** Returns the Markdown rows that the README's performance table must contain. */
-export function readmeRows(results: Results): string[] {
-  return README.flatMap(([key, name, label]) => {
+/** Returns the Markdown rows that the table of main results must contain. */
+export function mainRows(results: Results): string[] {
+  return MAIN_RESULTS.flatMap(([key, name, label]) => {
     const cells = [OURS, OURS_SYNC].map((row) => {
       const found = bestIn(results, key, name, row);
       return found ? `${timesWithRange(found)} \`${found.peer}\`` : '';

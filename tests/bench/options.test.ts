@@ -21,7 +21,7 @@ test('--workloads runs a workload that the suite omits by default', () => {
   expect(plans.map(({ workloads }) => workloads.map(({ name }) => name))).toEqual([['fillseq']]);
 });
 
-test('the README’s rows get more rounds, unless an option sets the number', () => {
+test('the main results get more rounds, unless an option sets the number', () => {
   expect(parse('--only node').plans[0]?.rounds).toEqual({ fillsync: 25, readseq: 25 });
   for (const line of ['--rounds 2', '--quick'])
     expect(parse(line).plans[0]?.rounds).toBeUndefined();

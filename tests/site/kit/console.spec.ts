@@ -1,10 +1,12 @@
 // Tests `ferrisdb` in the devtools console. It is available on every kind of page and loads on
 // first use.
 
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
 import { FerrisConsole } from '../../../engine/index.ts';
-import { consoleOf } from '../../support/browser/samples.ts';
+import { consoleOf, typed } from '../../support/browser/samples.ts';
+import { codeBlocks } from '../../support/code-blocks.ts';
 
 const KINDS = {
   home: '',
@@ -152,6 +154,16 @@ test('data survives a reload, and the output says where it is stored', {
     ferrisdb.scan({ prefix: 'key', reverse: true, limit: 2 }),
   );
   expect(found.map(([key]) => key)).toEqual(['key 49', 'key 48']);
+});
+
+test('the README’s value survives a reload, on OPFS', { tag: '@extended' }, async ({ page }) => {
+  const blocks = codeBlocks(readFileSync('README.md', 'utf8'));
+  const { code } = blocks.find((block) => block.code.startsWith('ferrisdb.'))!;
+  const lines = code.replace(/ \/\/.*/g, '').trim();
+  await page.goto('');
+  expect((await consoleOf(page, () => typed(page, lines))).join()).toContain('OPFS');
+  await page.reload();
+  expect(await typed(page, lines.split('\n').at(-1)!)).toEqual(['orange']);
 });
 
 test('a database is named after a reload, listed, and deleted in every tab', {

@@ -6,22 +6,42 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Results } from '../../../bench/results.ts';
 import { floorTable, listenerTable, speedTable } from '../../../bench/sim/tables.ts';
-import { readmeRows } from '../../../bench/summary.ts';
+import { MAIN_RESULTS, mainRows } from '../../../bench/summary.ts';
 import { plain } from '../../../src/labs/benchmarks/views.ts';
 import { codeBlocks } from '../../support/code-blocks.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const readme = read('README.md');
+const benchmarks = read('bench/README.md');
+const recorded: Results = JSON.parse(read('bench/results/recorded.json'));
 const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples,src}/README.md']).sort();
 const { scripts } = JSON.parse(read('package.json'));
 
 test('the embedded figures match the recorded benchmark', () => {
-  const rows = readme.split('\n').filter((line) => /^\|.*\d× /.test(line));
-  expect(rows).toEqual(readmeRows(JSON.parse(read('bench/results/recorded.json'))));
+  const rows = benchmarks.split('\n').filter((line) => /^\|.*\d× \(.*`/.test(line));
+  expect(rows).toEqual(mainRows(recorded));
+  for (const [suite] of MAIN_RESULTS)
+    for (const text of [readme, benchmarks])
+      expect(text).toContain(`measured on ${recorded.runs[suite]?.date}`);
+});
+
+test('the README’s headlines are among the main results, and include a loss', () => {
+  const headlines = readme.split('\n').filter((line) => line.includes('×'));
+  const results = mainRows(recorded).map((row) =>
+    row.replace(/^\| (.+?) \| (\S+) \(.+?\) (`.+?`).*/, '- $1: $2 $3'),
+  );
+  expect(results).toEqual(expect.arrayContaining(headlines));
+  expect(headlines.join()).toMatch(/ 0\.\d+×/);
+});
+
+test('the README names five chapters by their titles', () => {
+  const titles = [...readme.matchAll(/^- \*\*(.+?):\*\*/gm)].map(([, title]) => title);
+  const pages = globSync('content/docs/*/*.mdx').map(read).join();
+  expect(titles.filter((title) => pages.includes(`\ntitle: ${title}\n`))).toHaveLength(5);
 });
 
 test('the microbenchmark and simulator figures match the recorded benchmark', () => {
-  const { micro, sim, runs }: Results = JSON.parse(read('bench/results/recorded.json'));
+  const { micro, sim, runs } = recorded;
   const rows = [
     ...micro.flatMap(({ unit, rows }) =>
       rows.map((row) => [row.name, `${plain(row.value)} ${unit}`]),
@@ -32,8 +52,7 @@ test('the microbenchmark and simulator figures match the recorded benchmark', ()
     ...rows.map((cells) => `| ${cells.join(' | ')} |`),
     ...['micro', 'sim'].map((part) => `measured on ${runs[part]?.date}`),
   ];
-  const guide = read('bench/README.md');
-  expect(expected.filter((text) => !guide.includes(text))).toEqual([]);
+  expect(expected.filter((text) => !benchmarks.includes(text))).toEqual([]);
 });
 
 test('the cluster figures match the recorded benchmark', () => {
@@ -45,7 +64,7 @@ test('the cluster figures match the recorded benchmark', () => {
       .find(({ system }) => system.startsWith(name))
       ?.perSecond.toLocaleString('en');
   for (const count of [1, 100])
-    expect(readme).toContain(
+    expect(benchmarks).toContain(
       `, ${count} in flight | ${writes('FerrisDB', count)} per second; etcd reaches ${writes('etcd', count)} |`,
     );
 });
