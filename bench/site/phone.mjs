@@ -261,12 +261,14 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
         console.log(`${name}: nothing to play yet`);
         continue;
       }
-      const tabs = await figure.locator('.figure-tab').all();
-      for (const tab of hasAllTabs ? tabs : tabs.slice(0, 1)) {
-        await tab.dispatchEvent('click');
+      const tabs = hasAllTabs ? await figure.locator('.figure-tab[role="tab"]').all() : [];
+      // Most figures have no tabs, and are measured in their only view.
+      for (const tab of tabs.length > 0 ? tabs : [undefined]) {
+        await tab?.dispatchEvent('click');
         await figure.getByText('Loading this view.').first().waitFor({ state: 'detached' });
         const { frames, frameMs } = await glance(figure, devtools);
-        console.log(`${name}, ${await tab.textContent()}: ${formatSpeed(frames, frameMs)}`);
+        const view = tab ? `, ${await tab.textContent()}` : '';
+        console.log(`${name}${view}: ${formatSpeed(frames, frameMs)}`);
         all.push(frames);
       }
     }
