@@ -154,7 +154,11 @@ export interface FilesSource {
    * @throws FERRIS_LOCKED if it is open elsewhere; FERRIS_UNSUPPORTED if the platform lacks it
    */
   mount(): Promise<Volume>;
-  /** Permanently deletes all files, if there are any. @throws FERRIS_LOCKED if it is open */
+  /**
+   * Permanently deletes the database, if there is one. `nodeFiles` can share its directory with an
+   * application, so it deletes only the files that FerrisDB writes. The other backends delete all.
+   * @throws FERRIS_LOCKED if it is open
+   */
   destroy(options?: DestroyOptions): Promise<void>;
 }
 

@@ -7,18 +7,11 @@
 // `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and version 0.1.0 preserves unknown
 // fields of server.json, so an upgraded server can be rolled back.
 
-import {
-  closeSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
 import { type Identity, isIdentity } from '../../distributed/identity/roster.ts';
+import { syncDirectory } from '../../env/node/files-node.ts';
 import type { NodeId } from '../../env/program.ts';
 import {
   type AddressMap,
@@ -104,15 +97,5 @@ function replaceFile(path: string, contents: string, sync?: (directory: string) 
     sync?.(dirname(path));
   } catch (error) {
     throw new FerrisError('FERRIS_IO', `could not write ${path}: ${(error as Error).message}`);
-  }
-}
-
-function syncDirectory(directory: string): void {
-  if (process.platform === 'win32') return; // NTFS journals directory changes
-  const descriptor = openSync(directory, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
   }
 }

@@ -36,6 +36,7 @@ import { escapeName, unescapeName } from '../name-escape.ts';
 import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
 import { attempt, failureOf, readOnlyError } from './errors.ts';
 import { NodeFile } from './file.ts';
+import { ownFiles } from './own-files.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
 import { finishDeletions, unlinkInBackground } from './unlink.ts';
 
@@ -54,7 +55,8 @@ export interface NodeFilesOptions {
 }
 
 /**
- * Returns a storage backend that keeps its files in `directory`, which is created if necessary.
+ * Returns a storage backend that keeps its files in `directory`, which is created if necessary. Its
+ * `destroy` deletes only the files that FerrisDB writes, and the directory if it is then empty.
  * @throws (from `mount`) FERRIS_LOCKED if a running process has it open; FERRIS_IO;
  *   FERRIS_NOT_FOUND if `readOnly` is set and the directory does not exist
  * @example
@@ -139,9 +141,13 @@ function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume 
 /** Deletes the database's files, and then the directory if it is empty. */
 function destroy(path: string): void {
   const lock = new DirectoryLock(path);
-  for (const name of namesIn(path)) unlinkSync(join(path, escapeName(name)));
-  finishDeletions(path);
-  lock.release();
+  try {
+    for (const name of ownFiles(path, namesIn(path))) unlinkSync(join(path, name));
+    finishDeletions(path);
+    syncDirectory(path);
+  } finally {
+    lock.release();
+  }
   if (readdirSync(path).length === 0) rmdirSync(path);
 }
 
@@ -238,7 +244,8 @@ function makeDirectory(path: string): void {
     syncDirectory(dirname(child));
 }
 
-function syncDirectory(path: string): void {
+/** Makes the creations, renames and deletions in a directory durable; see (3). */
+export function syncDirectory(path: string): void {
   const descriptor = openDirectory(path);
   if (descriptor === undefined) return;
   try {

@@ -241,11 +241,11 @@ lasting.source('closing a volume twice does not release another mount', async (s
   });
 });
 
-lasting.source('destroy deletes everything, and only when nobody has it open', async (source) => {
+lasting.source('destroy deletes the database, and only when nobody has it open', async (source) => {
   await mounted(source, async (files) => {
-    files.create('a').append(pattern(5000, 1));
+    files.create('000001.wal').append(pattern(5000, 1));
     await rejects('FERRIS_LOCKED', source.destroy());
-    equal(files.open('a').size, 5000, 'size');
+    equal(files.open('000001.wal').size, 5000, 'size');
   });
   await source.destroy();
   await source.destroy();

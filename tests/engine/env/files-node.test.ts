@@ -114,18 +114,29 @@ test('a deletion that a crash interrupted is finished by the next writable mount
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test('unrelated files are neither listed nor destroyed', async () => {
-  const source = nodeFiles(directory);
-  const volume = await source.mount();
-  volume.files.create('a');
-  mkdirSync(join(directory, 'folder'));
-  writeFileSync(join(directory, 'README'), 'mine');
+test('names that the backend cannot create are not listed', async () => {
+  mkdirSync(join(directory, 'folder'), { recursive: true });
+  for (const name of ['a', 'README']) writeFileSync(join(directory, name), 'mine');
+  const volume = await nodeFiles(directory).mount();
+  expect(volume.files.list()).toEqual(['a']);
   await volume.close();
-  const again = await source.mount();
-  expect(again.files.list()).toEqual(['a']);
-  await again.close();
-  await source.destroy();
-  expect(readdirSync(directory).sort()).toEqual(['README', 'folder']);
+});
+
+test('destroy deletes only the files that the engine writes', async () => {
+  const mine = [
+    '1.wal',
+    'README',
+    'app.js',
+    'base.backup',
+    'receipts',
+    'server.json',
+    'shop.backup',
+  ];
+  const rare = ['rebuild-2.000003.sst', 'rebuild-2.superblock-1', 'log-loss', 'diverged'];
+  mkdirSync(directory);
+  for (const name of [...mine, ...rare]) writeFileSync(join(directory, name), '{}');
+  await nodeFiles(directory).destroy();
+  expect(readdirSync(directory).sort()).toEqual(mine);
 });
 
 test('closing a volume releases the descriptors of handles that are still open', async (context) => {

@@ -1,0 +1,24 @@
+// Recognizes the files that any release writes to a directory, so that `destroy` can leave the
+// application's files alone. LevelDB's DestroyDB also goes by the names.
+//
+// The layers that choose these names are above this one. A test therefore checks the patterns
+// against the directories of every release.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** A server's later stores have the prefix of their generation. */
+const STORE_FILE = /^(rebuild-\d+\.|g\d{6,}-)?(\d{6,}\.(wal|sst|man|btree)|superblock-[01])$/;
+const SERVER_FILE = /^(\d{6,}\.(rft|snp|run|val)|(identity|watermark)-\d+|log-loss|diverged)$/;
+const ARCHIVE_FILE = /^(\d{6,}\.seg|last-segment-\d{6,})$/;
+
+/** Returns those of the files in `directory` that the engine has written. */
+export function ownFiles(directory: string, names: readonly string[]): string[] {
+  return names.filter((name) => {
+    // An application may use these two names too, so they need more evidence.
+    if (name === 'base.backup') return names.some((other) => ARCHIVE_FILE.test(other));
+    if (name === 'server.json')
+      return readFileSync(join(directory, name)).includes('"coordinators":');
+    return [STORE_FILE, SERVER_FILE, ARCHIVE_FILE].some((pattern) => pattern.test(name));
+  });
+}
