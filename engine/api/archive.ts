@@ -16,12 +16,19 @@ import { type ErrorCode, FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Files, FilesSource, Volume } from '../env/files.ts';
 import { DirectoryCheck } from '../env/node/directory-check.ts';
 import { mountIgnoringLock, nodeFiles } from '../env/node/files-node.ts';
-import { formatPosition, notRetained, type Position, parsePosition } from '../lsm/change-log.ts';
+import {
+  comparePositions,
+  formatPosition,
+  notRetained,
+  type Position,
+  parsePosition,
+} from '../lsm/change-log.ts';
 import { copyOptions, optionsOf } from './arguments.ts';
 import type { Administration, Backend } from './backend.ts';
 import { Database } from './database.ts';
 import type { KeyEncoding, ValueEncoding } from './encoding.ts';
 import { formatTime, parseTime } from './iso-time.ts';
+import { newIdentity } from './local/new-identity.ts';
 import { throwIfReplaced } from './read-log.ts';
 import { SYSTEM_CLOCK, sleep, yieldIfDue } from './scheduling.ts';
 import { backupChunks } from './streams.ts';
@@ -29,7 +36,7 @@ import { backupChunks } from './streams.ts';
 export interface WriteArchiveOptions {
   /** With false, the call ends when the archive has caught up. Default true. */
   readonly follow?: boolean | undefined;
-  /** Ends the call after one more read of the change log. During the backup, the call rejects. */
+  /** Ends the call once it has copied the commits so far. During the backup, the call rejects. */
   readonly signal?: AbortSignal | undefined;
   /** Called each time the archive is known to be up to date. */
   readonly onCaughtUp?: ((position: string) => void) | undefined;
@@ -77,7 +84,8 @@ const DEAD_ENDS: Partial<Record<ErrorCode, string>> = {
  * is aborted. It continues an existing archive. For a new one, it turns on retention if necessary.
  * @throws FERRIS_LOCKED if another follower has the archive; FERRIS_POSITION_EXPIRED,
  *   FERRIS_POSITION_UNKNOWN, FERRIS_NOT_FOUND or FERRIS_CORRUPTION if it cannot be continued;
- *   FERRIS_EXISTS if the directory has other files; FERRIS_NO_SPACE, FERRIS_IO
+ *   FERRIS_EXISTS if the directory has other files; FERRIS_NO_SPACE, FERRIS_IO; with
+ *   `follow: false`, FERRIS_CLOSED if `db` is closed before the archive has caught up
  * @example
  * writeArchive(db, 'archive').catch(console.error);
  */
@@ -101,7 +109,9 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
       ? await resumeArchive(volume.files, given.signal)
       : await retrying(start, given);
     await copyCommits(backend.admin, writer, check, given).catch((error: unknown) => {
-      if (!Database.isClosed(db) && error !== given.signal?.reason) throw explained(error);
+      const isClosing = Database.isClosed(db) && isFerrisError(error, 'FERRIS_CLOSED');
+      const isEnd = given.follow !== false && (isClosing || error === given.signal?.reason);
+      if (!isEnd) throw explained(error);
     });
     return { position: formatPosition(writer.position), timeMs: writer.position.timeMs };
   } finally {
@@ -152,16 +162,20 @@ async function copyCommits(
 ): Promise<void> {
   const { follow = true, signal, onCaughtUp } = options;
   let markDueMs = 0;
+  /** The newest commit after the signal was aborted. Later writes cannot postpone the end. */
+  let last: Position | undefined;
   for (let waitMs = 0; ; ) {
-    const isLast = signal?.aborted === true;
+    const isAborted = signal?.aborted === true;
     const askedMs = SYSTEM_CLOCK.nowMs();
     const { commits, more } = await retrying(() => {
       requireFiles(check);
-      return admin.readChanges(writer.position, isLast ? 0 : waitMs);
+      return admin.readChanges(writer.position, isAborted ? 0 : waitMs);
     }, options);
     requireFiles(check);
-    const isEnding = isLast || (!follow && !more);
     writer.append(commits);
+    if (isAborted && more) last ??= (await retrying(() => admin.changeLog(), options))?.newest;
+    const hasLast = last !== undefined && comparePositions(writer.position, last) >= 0;
+    const isEnding = more ? hasLast : isAborted || !follow;
     if (commits.length > 0) markDueMs = 0;
     // In its own append, the mark also shows that the commits before it were durable.
     if (!more && (isEnding || (commits.length === 0 && askedMs >= markDueMs))) {
@@ -224,7 +238,7 @@ export async function restoreArchive(
   let volume: Volume | undefined;
   try {
     volume = await target.mount();
-    const steps = restoreUntil(archive.files, volume.files, point, formatTime);
+    const steps = restoreUntil(archive.files, volume.files, point, formatTime, newIdentity());
     const { position, commits } = await runYielding(steps, signal);
     return { position: formatPosition(position), timeMs: position.timeMs, commits };
   } finally {

@@ -566,8 +566,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   /**
    * Copies a consistent snapshot of the database to `target` without blocking reads or writes.
    * Repeating a checkpoint to the same target copies only the new files. Calls run in turn.
-   * @throws FERRIS_EXISTS if the target contains something else; FERRIS_UNSUPPORTED if the store
-   *   runs in a worker or on a cluster, where `backup` works instead
+   * @throws FERRIS_EXISTS if the target contains anything but an unmodified checkpoint of this
+   *   database; FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, where `backup`
+   *   works instead
    */
   checkpoint(target: FilesSource): Promise<CheckpointReport> {
     return this.self().#backend.admin.checkpoint(target);

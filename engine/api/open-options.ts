@@ -13,7 +13,7 @@ export interface OpenOptions<
   D extends Encoding = 'bytes',
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
-> extends Omit<StoreOptions, 'files' | 'heights'>,
+> extends Omit<StoreOptions, 'files' | 'heights' | 'newIdentity'>,
     DatabaseEncodings<D, K, V> {
   /**
    * The storage backend: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)` or

@@ -73,15 +73,16 @@ export class Replay {
     this.store.work();
   }
 
-  /** Makes the target a database. */
-  finish(): void {
+  /** Makes the target a database, with this identity (lsm/manifest/identity.ts). */
+  finish(identity?: number): void {
     while (!this.store.flush());
     const { version } = this.store.pinTables();
     this.store.close();
     syncNames(this.#target);
     const lastSequence = Math.max(version.lastSequence, this.#position.version);
     const memory = new MemoryFiles();
-    for (const { name } of writeManifestFiles({ ...version, lastSequence }, memory, this.#clock)) {
+    const written = writeManifestFiles({ ...version, lastSequence }, memory, this.#clock, identity);
+    for (const { name } of written) {
       const file = this.#target.create(name);
       file.append(readWholeFile(memory, name));
       syncFile(file);

@@ -39,6 +39,7 @@ export function* restoreUntil(
   target: Files,
   until?: Until,
   formatTime: TimeFormat = (timeMs) => `${timeMs} ms`,
+  identity?: number,
 ): Generator<void, Restored, void> {
   const search = new ArchiveReader(archive);
   const position = yield* findTarget(search, until);
@@ -53,7 +54,7 @@ export function* restoreUntil(
       replay.apply(commit);
       yield;
     }
-    replay.finish();
+    replay.finish(identity);
     return { position, commits: reader.extent.commits };
   } catch (error) {
     replay.undo();

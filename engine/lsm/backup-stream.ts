@@ -12,10 +12,12 @@ import { text, utf8 } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { layout, readU64, u8, u64, viewOf } from '../base/layout.ts';
 import type { File, Files } from '../env/files.ts';
+import { HEADER_BYTES } from '../env/header.ts';
 import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { isSuperblock } from './backup.ts';
 import { ChunkReader, ChunkWriter, type StreamFormat } from './chunk-stream.ts';
 import { parseFileName } from './file-names.ts';
+import { withIdentity } from './manifest/superblock.ts';
 
 export const BACKUP_FORMAT: StreamFormat = { magic: 'FDB_BAK\0', version: 1, noun: 'a backup' };
 
@@ -68,20 +70,25 @@ export interface RestoreReport {
 /** Unpacks a backup into an empty directory as the stream arrives. */
 export class Restorer {
   readonly #files: Files;
+  readonly #identity: number;
   readonly #chunks = new ChunkReader(BACKUP_FORMAT);
   readonly #created: string[] = [];
   #file: File | undefined;
   #left = 0;
   #bytes = 0;
 
-  /** @throws FERRIS_EXISTS if the directory is not empty */
-  constructor(files: Files) {
+  /**
+   * @param identity that of the restored database (manifest/identity.ts)
+   * @throws FERRIS_EXISTS if the directory is not empty
+   */
+  constructor(files: Files, identity = 0) {
     const [name] = files.list();
     if (name !== undefined) {
       const message = `cannot restore: the destination already contains ${name}; use an empty destination`;
       throw new FerrisError('FERRIS_EXISTS', message, { file: name });
     }
     this.#files = files;
+    this.#identity = identity;
   }
 
   /** @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_NO_SPACE, FERRIS_IO; then call `undo` */
@@ -139,7 +146,9 @@ export class Restorer {
 
   #append(bytes: Uint8Array): void {
     if (bytes.length > this.#left) throw corrupt('contains a file longer than its declared size');
-    this.#file?.append(bytes);
+    const file = this.#file as File;
+    const isWholeSuperblock = isSuperblock(file.name) && bytes.length === HEADER_BYTES;
+    file.append(isWholeSuperblock ? withIdentity(bytes, file.name, this.#identity) : bytes);
     this.#left -= bytes.length;
     this.#bytes += bytes.length;
   }

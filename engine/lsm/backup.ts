@@ -10,7 +10,8 @@
 // 2. Tables keep their file numbers, which seed their checksums. A database never reuses a number,
 //    so a table in the target's manifest with the same number, size, header and tail is the same
 //    table and is skipped. Repeated copies to one target are therefore incremental.
-// 3. A target that contains unrelated files is rejected rather than overwritten.
+// 3. A target that contains anything but an earlier copy of this database is rejected rather than
+//    overwritten. The identity in its superblock (manifest/identity.ts) shows what it is.
 // 4. The copy has no change log, so every release can read it.
 // 5. A copy that is opened can compact its tables, even if it is only read. It therefore numbers its
 //    own files far ahead of the source's, and the next checkpoint replaces them.
@@ -26,12 +27,15 @@ import { HEADER_BYTES } from '../env/header.ts';
 import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { parseFileName, tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
+import { checkpointIdentity } from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 
 /** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
   readonly version: Version;
+  /** The identity of their database, if it has one. */
+  readonly identity?: number;
   readonly files: Files;
   release(): void;
 }
@@ -56,7 +60,7 @@ const TAIL_BYTES = 1024;
  * Copies the pinned tables into `target` and makes them a database there. Yields after about each
  * megabyte.
  * @param numbersAhead the number of file numbers that the copy leaves to the source (5)
- * @throws FERRIS_EXISTS if the target contains unrelated files, FERRIS_NO_SPACE, FERRIS_IO,
+ * @throws FERRIS_EXISTS if the target contains other data, FERRIS_NO_SPACE, FERRIS_IO,
  *   FERRIS_CORRUPTION if the target's manifest is corrupt
  */
 export function* checkpoint(
@@ -65,9 +69,10 @@ export function* checkpoint(
   clock: Clock,
   numbersAhead = 0,
 ): Generator<void, CheckpointReport, void> {
-  const { version, files } = pinned;
+  const { version, files, identity: source = 0 } = pinned;
   const manifest = openTarget(target, clock);
   try {
+    if (!mayBeCopyOf(source, version, manifest)) throw anotherDatabase();
     const kept = new Set<number>();
     for (const table of manifest.version.tables)
       if (isSame(table, version, files, target)) kept.add(table.number);
@@ -78,7 +83,8 @@ export function* checkpoint(
     manifest.reserveFileNumber(version.nextFileNumber + numbersAhead - 1);
     const { tables, lastSequence, logNumber } = version;
     // Remove and re-add every table, because a shared table may have moved to another level.
-    manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off' });
+    const identity = checkpointIdentity(source, lastSequence);
+    manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off', identity });
     if (manifest.settled) dropOld(target, manifest);
     const copiedBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const copiedTables = missing.length;
@@ -142,8 +148,9 @@ export function writeManifestFiles(
   { tables, nextFileNumber, lastSequence, logNumber }: Version,
   into: Files,
   clock: Clock,
+  newIdentity?: number,
 ): readonly BackupFile[] {
-  const manifest = Manifest.open({ files: into, clock }, false);
+  const manifest = Manifest.open({ files: into, clock, newIdentity }, false);
   manifest.reserveFileNumber(nextFileNumber - 1);
   manifest.apply({ added: tables, lastSequence, logNumber });
   manifest.close();
@@ -178,6 +185,13 @@ function openTarget(target: Files, clock: Clock): Manifest {
     if (file !== undefined) manifest.reserveFileNumber(file.number);
   }
   return manifest;
+}
+
+/** A target without an identity gets the benefit of the doubt, unless it is ahead of the source. */
+function mayBeCopyOf(source: number, { lastSequence }: Version, target: Manifest): boolean {
+  const copied = target.version.lastSequence;
+  if (target.identity === 0) return source === 0 || copied <= lastSequence;
+  return target.identity === checkpointIdentity(source, copied);
 }
 
 /**
@@ -242,6 +256,12 @@ function dropOld(target: Files, manifest: Manifest): void {
     if (file?.kind === 'table' && !tables.has(file.number)) discard(target, name);
     if (file?.kind === 'manifest' && file.number !== manifest.number) discard(target, name);
   }
+}
+
+function anotherDatabase(): FerrisError {
+  const message =
+    'the checkpoint destination contains another database, or a copy that has been written to; use an empty destination';
+  return new FerrisError('FERRIS_EXISTS', message);
 }
 
 function notEmpty(name: string): FerrisError {

@@ -114,6 +114,8 @@ export interface StoreOptions extends TuningOptions {
    * Called during compaction for each put that no snapshot can see. Return 'remove' to delete it.
    */
   readonly compactionFilter?: CompactionFilter | undefined;
+  /** The identity for a database that has none (manifest/identity.ts). `open` always sets it. */
+  readonly newIdentity?: number | undefined;
 }
 
 /** Tuning options with all defaults filled in. */
@@ -143,6 +145,7 @@ export interface Settings {
   readonly driven: boolean;
   readonly merge: UserMerge | undefined;
   readonly filter: CompactionFilter | undefined;
+  readonly newIdentity: number | undefined;
   current: Tuning;
 }
 
@@ -177,6 +180,7 @@ export function settingsOf(options: StoreOptions): Settings {
     driven: options.driven ?? false,
     merge: options.merge,
     filter: options.compactionFilter,
+    newIdentity: options.newIdentity,
     current: tuned(DEFAULTS, options),
   };
 }

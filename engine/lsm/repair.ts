@@ -48,6 +48,8 @@ export interface RepairOptions {
   readonly clock: Clock;
   /** The user-defined merge function. Without it, merges that need it are kept unapplied. */
   readonly merge?: UserMerge | undefined;
+  /** The identity for a database that has lost its own (manifest/identity.ts). */
+  readonly newIdentity?: number | undefined;
 }
 
 /** The outcome of a repair for one file. */
@@ -134,12 +136,12 @@ class Repair {
     const opened = this.#tryOpen(hasTables);
     if (opened !== undefined && opened.number > 0) return { manifest: opened, state: 'sound' };
     opened?.close();
-    const { files, clock } = this.#options;
+    const { files, clock, newIdentity } = this.#options;
     const hasManifests = this.#numbers('manifest').length + this.#numbers('superblock').length > 0;
     // Remove the unusable superblocks, which would prevent a new manifest from being opened.
     for (const slot of [0, 1]) discard(files, superblockName(slot));
     syncNames(files);
-    const manifest = Manifest.open({ files, clock }, false);
+    const manifest = Manifest.open({ files, clock, newIdentity }, false);
     return { manifest, state: hasTables || hasManifests ? 'lost' : 'none' };
   }
 

@@ -249,8 +249,8 @@ export class Store {
    */
   pinTables(): PinnedTables {
     this.#assertOpen();
-    const { version } = this.#manifest;
-    return { version, files: this.#settings.files, release: this.#reader.pin() };
+    const { version, identity } = this.#manifest;
+    return { version, identity, files: this.#settings.files, release: this.#reader.pin() };
   }
 
   /** Exposes internals to the rest of the engine. Throws if the store is not writable. */

@@ -154,6 +154,8 @@ export class LocalAdmin implements Administration {
     await this.flush();
     const pinned = this.#usable().pinTables();
     try {
+      // Otherwise a power cut could undo the identity and the file numbers that the copy relies on.
+      await this.#driver.runSteps(retryAfterSyncs(() => this.#usable().parts().manifest.settled));
       return await this.#checkpoints.run(() => this.#copy(pinned, target));
     } finally {
       pinned.release();

@@ -8,6 +8,7 @@ import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import { type Clock, SYSTEM_CLOCK } from '../scheduling.ts';
 import { LocalBackend } from './local-backend.ts';
+import { newIdentity } from './new-identity.ts';
 import { Receipts } from './receipts.ts';
 
 export interface LocalOptions extends Omit<StoreOptions, 'files'> {
@@ -21,8 +22,15 @@ export async function openLocal(source: Mountable, options: LocalOptions): Promi
   const volume = await source.mount();
   try {
     const clock = options.clock ?? SYSTEM_CLOCK;
-    const store = Store.open({ ...options, clock, driven: true, files: volume.files });
-    const receipts = options.keepsReceipts ? new Receipts(volume.files, store) : undefined;
+    const { files } = volume;
+    const store = Store.open({
+      ...options,
+      clock,
+      driven: true,
+      files,
+      newIdentity: newIdentity(),
+    });
+    const receipts = options.keepsReceipts ? new Receipts(files, store) : undefined;
     return new LocalBackend(volume, store, clock, options.trace, receipts);
   } catch (error) {
     await volume.close().catch(() => {}); // report the original error
@@ -38,7 +46,7 @@ export async function repairLocal(
 ): Promise<RepairReport> {
   const volume = await source.mount();
   try {
-    return repair({ files: volume.files, clock, merge });
+    return repair({ files: volume.files, clock, merge, newIdentity: newIdentity() });
   } finally {
     await volume.close();
   }

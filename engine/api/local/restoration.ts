@@ -3,6 +3,7 @@
 import type { Mountable, Volume } from '../../env/files.ts';
 import { type RestoreReport, Restorer } from '../../lsm/backup-stream.ts';
 import { yieldIfDue } from '../scheduling.ts';
+import { newIdentity } from './new-identity.ts';
 
 /** A restore in progress. */
 export class Restoration {
@@ -13,7 +14,7 @@ export class Restoration {
   static async begin(target: Mountable): Promise<Restoration> {
     const volume = await target.mount();
     try {
-      return new Restoration(volume, new Restorer(volume.files));
+      return new Restoration(volume, new Restorer(volume.files, newIdentity()));
     } catch (error) {
       await volume.close();
       throw error;

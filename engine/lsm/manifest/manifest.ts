@@ -52,12 +52,16 @@ export interface Change {
   readonly changeLog?: RetainedLog | 'off' | undefined;
   /** Starts a new manifest. Set it only while the manifest is `settled`. */
   readonly startsManifest?: boolean;
+  /** Replaces the database's identity. Set it only in the first edit after `open`. */
+  readonly identity?: number;
 }
 
 export interface ManifestOptions {
   readonly files: Files;
   readonly clock: Clock;
   readonly trace?: Trace | undefined;
+  /** The identity for a database that has none (identity.ts). */
+  readonly newIdentity?: number | undefined;
 }
 
 /** Holds the current version and appends edits to the manifest file. */
@@ -120,6 +124,11 @@ export class Manifest {
     return this.#superblock?.manifestNumber ?? 0;
   }
 
+  /** The identity in the current superblock, or 0 if it has none. */
+  get identity(): number {
+    return this.#superblock?.identity ?? 0;
+  }
+
   /** Slots whose superblock is invalid or points to an unreadable manifest. */
   get damagedSlots(): readonly number[] {
     return this.#damagedSlots;
@@ -158,7 +167,8 @@ export class Manifest {
     const before = change.changeLog === 'off' ? withoutChangeLog(this.#version) : this.#version;
     const version = applyEdit(before, edit);
     const isNewFormat = formatOf(version) !== formatOf(this.#version);
-    if (this.#writer === undefined || isNewFormat || change.startsManifest) this.#begin(version);
+    if (this.#writer === undefined || isNewFormat || change.startsManifest)
+      this.#begin(version, change.identity ?? this.#identityFor(version));
     else {
       this.#writer.append(encodeEdit(edit));
       this.#writer.sync();
@@ -204,8 +214,14 @@ export class Manifest {
     };
   }
 
+  /** A database without an identity may be an old checkpoint, until it gets new entries. */
+  #identityFor({ lastSequence }: Version): number {
+    const isWritten = this.number === 0 || lastSequence > this.#version.lastSequence;
+    return this.identity || (isWritten ? (this.#options.newIdentity ?? 0) : 0);
+  }
+
   /** Writes a new manifest that starts with all of `version`, and switches to it. */
-  #begin(version: Version): void {
+  #begin(version: Version, identity: number): void {
     const { files, clock, trace } = this.#options;
     const number = this.takeFileNumber();
     const createdMs = clock.nowMs();
@@ -222,8 +238,8 @@ export class Manifest {
     try {
       writer.append(encodeEdit(snapshotEdit(whole)));
       writer.sync();
-      const before = this.#superblock;
-      const { superblock, file } = writeSuperblock(files, before, number, createdMs, trace);
+      const next = { manifestNumber: number, identity };
+      const { superblock, file } = writeSuperblock(files, this.#superblock, next, createdMs, trace);
       this.#switchTo(writer, superblock, file);
     } catch (error) {
       writer.close();

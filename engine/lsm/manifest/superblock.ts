@@ -14,8 +14,8 @@
 // With asynchronous syncs (env/files.ts, rule 2), a power failure can keep a superblock but lose
 // its manifest. By (3), nothing depended on that superblock yet, so the other one is used.
 //
-// A superblock consists of only a file header. The header's file number is the generation, and its
-// first link is the manifest's file number.
+// A superblock consists of only a file header. The header's file number is the generation, its
+// first link is the manifest's file number, and its second link is the identity (identity.ts).
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { File, Files } from '../../env/files.ts';
@@ -28,7 +28,7 @@ export const SUPERBLOCK_FORMAT: FileFormat = {
   magic: 'FDB_SUP\0',
   version: 1,
   noun: 'a superblock',
-  links: ['number of the current manifest', 'zero'],
+  links: ['number of the current manifest', 'identity of the database, or zero'],
 };
 
 /** A decoded superblock. */
@@ -37,6 +37,7 @@ export interface Superblock {
   /** Incremented on each switch. The valid superblock with the higher generation is current. */
   readonly generation: number;
   readonly manifestNumber: number;
+  readonly identity: number;
 }
 
 /** The contents of both slots. */
@@ -72,7 +73,7 @@ export function readSuperblocks(files: Files, trace?: Trace): Superblocks {
 export function writeSuperblock(
   files: Files,
   before: Superblock | undefined,
-  manifestNumber: number,
+  { manifestNumber, identity }: Pick<Superblock, 'manifestNumber' | 'identity'>,
   createdMs: number,
   trace?: Trace,
 ): { superblock: Superblock; file: File } {
@@ -81,7 +82,7 @@ export function writeSuperblock(
   const name = superblockName(slot);
   if (files.exists(name)) files.delete(name);
   const file = files.create(name);
-  const header = { fileNumber: generation, createdMs, linkA: manifestNumber, linkB: 0 };
+  const header = { fileNumber: generation, createdMs, linkA: manifestNumber, linkB: identity };
   try {
     file.append(encodeHeader(SUPERBLOCK_FORMAT, header));
     syncFile(file);
@@ -91,7 +92,13 @@ export function writeSuperblock(
     throw error;
   }
   trace?.({ type: 'superblock.write', slot, generation, manifest: manifestNumber });
-  return { superblock: { slot, generation, manifestNumber }, file };
+  return { superblock: { slot, generation, manifestNumber, identity }, file };
+}
+
+/** Returns a superblock's bytes with another identity. @throws as `decodeHeader` does */
+export function withIdentity(bytes: Uint8Array, name: string, identity: number): Uint8Array {
+  const header = decodeHeader(SUPERBLOCK_FORMAT, bytes, name);
+  return encodeHeader(SUPERBLOCK_FORMAT, { ...header, linkB: identity });
 }
 
 function readSlot(files: Files, slot: number): Superblock | undefined {
@@ -101,7 +108,8 @@ function readSlot(files: Files, slot: number): Superblock | undefined {
     const bytes = new Uint8Array(HEADER_BYTES);
     const length = file.read(0, bytes);
     const header = decodeHeader(SUPERBLOCK_FORMAT, bytes.subarray(0, length), name);
-    return { slot, generation: header.fileNumber, manifestNumber: header.linkA };
+    const { fileNumber: generation, linkA: manifestNumber, linkB: identity } = header;
+    return { slot, generation, manifestNumber, identity };
   } catch (error) {
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) return undefined;
     throw error;

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { Database } from '../../../engine/api/database.ts';
 import { sqlDatabase } from '../../../engine/sql/index.ts';
 import {
   memoryFiles,
@@ -238,3 +239,40 @@ test.each(['retain', 'archive', 'copy-rows'])(
     for (const [flag] of stdout.matchAll(/--[a-z-]+/g)) expect(pages.join()).toContain(flag);
   },
 );
+
+describe('an archive that is behind', () => {
+  async function setUp() {
+    const directory = new Workspace().path('archive');
+    const db = await open({ files: memoryFiles(), sync: 'none' });
+    await writeArchive(db, directory, { follow: false });
+    for (let n = 0; n < 4; n++) await db.put(`${n}`, new Uint8Array(600_000));
+    await db.flush();
+    return { db, directory };
+  }
+
+  test('is not reported as caught up if the database is closed', async () => {
+    const { db, directory } = await setUp();
+    const closing = db.close();
+    await expect(writeArchive(db, directory, { follow: false })).rejects.toThrow('FERRIS_CLOSED');
+    await closing;
+    await expect(writeArchive(db, directory)).resolves.toHaveProperty('position');
+  });
+
+  test('catches up before its signal ends the follower', async () => {
+    const { db, directory } = await setUp();
+    const stop = new AbortController();
+    const { admin } = Database.backendOf(db);
+    const readChanges = admin.readChanges.bind(admin);
+    const { newest } = (await db.changeLog())!;
+    let reads = 0;
+    admin.readChanges = async (...given) => {
+      stop.abort();
+      // Later writes must not postpone the end.
+      if (++reads < 20) await db.put('later', new Uint8Array(1_100_000), { sync: 'full' });
+      return readChanges(...given);
+    };
+    const { position } = await writeArchive(db, directory, { signal: stop.signal });
+    expect([position >= newest, reads < 20]).toEqual([true, true]);
+    await db.close();
+  });
+});

@@ -1,0 +1,26 @@
+// Earlier releases and this one take turns with one database and its checkpoint.
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import * as current from '../../package/node.ts';
+import { scratch } from '../cli/ferrisdb.ts';
+import { checkOut, importFrom } from './checkout.ts';
+
+test.for(['917b23dc', 'f130a809'])(
+  '%s and this release refresh one copy',
+  async (commit, context) => {
+    const earlier = await importFrom(checkOut(commit, context), 'package/node.ts');
+    const [data, copy] = ['data', 'copy'].map((name) => join(scratch(), name));
+    const turns = [earlier, current, current, earlier, current];
+    for (const [turn, { open, nodeFiles }] of turns.entries()) {
+      await using db = await open({ files: nodeFiles(data) });
+      await db.put('turn', `${turn}`);
+      await db.checkpoint(nodeFiles(copy));
+      for (const reader of [earlier, current]) {
+        await using opened = await reader.open({ files: reader.nodeFiles(copy), encoding: 'utf8' });
+        expect(await opened.get('turn')).toBe(`${turn}`);
+        expect((await opened.verify()).valid).toBe(true);
+      }
+    }
+  },
+);

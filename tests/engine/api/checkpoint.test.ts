@@ -1,0 +1,119 @@
+// Which destinations a checkpoint may replace.
+
+import { describe, expect, test } from 'vitest';
+import { checkpoint } from '../../../engine/lsm/backup.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
+import { Store } from '../../../engine/lsm/store.ts';
+import {
+  type Database,
+  type FilesSource,
+  memoryFiles,
+  open,
+  repair,
+  restore,
+  restoreArchive,
+  writeArchive,
+} from '../../../package/node.ts';
+import { scratch } from '../../cli/ferrisdb.ts';
+
+type Db = Database<'utf8'>;
+
+const openIn = (files = memoryFiles()) => open({ files, encoding: 'utf8' });
+
+async function use<T>(files: FilesSource, call: (db: Db) => Promise<T>): Promise<T> {
+  await using db = await openIn(files);
+  return await call(db);
+}
+
+/** Leaves the source ahead of any copy, and without a table that the copy also has. */
+async function advance(db: Db, value: string): Promise<void> {
+  for (let round = 0; round < 3; round++) {
+    await db.put('post', value);
+    await db.compact();
+  }
+}
+
+/** A store without a driver writes the same superblocks as a release before 0.6.0. */
+async function asEarlierRelease(files: FilesSource, writes: number, target: FilesSource) {
+  const [from, to] = [await files.mount(), await target.mount()];
+  const store = Store.open({ files: from.files });
+  for (let n = 0; n < writes; n++) store.write(new Batch().put(Uint8Array.of(n), Uint8Array.of(n)));
+  store.flush();
+  Array.from(checkpoint(store.pinTables(), to.files, { nowMs: () => 0 }, 500_000));
+  store.close();
+  await Promise.all([from.close(), to.close()]);
+}
+
+type Fill = (target: FilesSource, other: Db, source: Db) => Promise<unknown>;
+
+test.each<[string, Fill]>([
+  ['the checkpoint of another database', (target, other) => other.checkpoint(target)],
+  ['another database that was restored', (target, other) => restore(other.backup(), target)],
+  ['a restored backup of the source', (target, _, source) => restore(source.backup(), target)],
+  ['an imported database', (target, other) => use(target, (db) => db.import(other.export()))],
+  [
+    'a database that was restored from an archive',
+    async (target, other) => {
+      const directory = scratch();
+      await writeArchive(other, directory, { follow: false });
+      await restoreArchive(directory, target);
+    },
+  ],
+  [
+    'a database that was repaired without its manifest',
+    async (target, other) => {
+      await other.checkpoint(target);
+      const volume = await target.mount();
+      volume.files.delete('superblock-0');
+      await volume.close();
+      await repair(target);
+    },
+  ],
+  [
+    'its own checkpoint, after an import into it',
+    async (target, other, source) => {
+      await source.checkpoint(target);
+      await use(target, (db) => db.import(other.export()));
+    },
+  ],
+  [
+    'the checkpoint of an earlier release that is ahead of the source',
+    (target) => asEarlierRelease(memoryFiles(), 50, target),
+  ],
+])('a checkpoint does not replace %s', async (_, fill) => {
+  await using other = await openIn();
+  await using source = await openIn();
+  await other.put('order', 'two coffees');
+  await advance(source, 'one');
+  const target = memoryFiles();
+  await fill(target, other, source);
+  const before = await use(target, (db) => db.scan().all());
+  await advance(source, 'two');
+  await expect(source.checkpoint(target)).rejects.toThrow('FERRIS_EXISTS');
+  expect(await use(target, (db) => db.scan().all())).toEqual(before);
+});
+
+test('neither an empty database nor a copy replaces the source of a checkpoint', async () => {
+  const [files, copy] = [memoryFiles(), memoryFiles()];
+  await using other = await openIn();
+  await other.put('order', 'two coffees');
+  await use(files, (db) => db.import(other.export()).then(() => db.checkpoint(copy)));
+  for (const source of [copy, memoryFiles()])
+    await expect(use(source, (db) => db.checkpoint(files))).rejects.toThrow('FERRIS_EXISTS');
+});
+
+describe.each(['this', 'an earlier'])('a checkpoint of %s release', (release) => {
+  test('is refreshed after reopening, repair, and reading and copying the copy', async () => {
+    const [files, copy, second] = [memoryFiles(), memoryFiles(), memoryFiles()];
+    if (release === 'this') await use(files, (db) => db.checkpoint(copy));
+    else await asEarlierRelease(files, 2, copy);
+    for (const value of ['one', 'two', 'three']) {
+      await use(copy, (db) => db.compact().then(() => db.checkpoint(second)));
+      await use(files, (db) => db.checkpoint(copy));
+      await use(files, (db) => advance(db, value).then(() => db.checkpoint(copy)));
+      expect(await use(copy, (db) => db.get('post'))).toBe(value);
+      await repair(files);
+    }
+    expect(await use(second, (db) => db.get('post'))).toBe('two');
+  });
+});
