@@ -103,10 +103,17 @@ export class TaskQueue {
   }
 
   run<T>(task: () => Promise<T>): Promise<T> {
-    const started = this.#length++ === 0 ? task() : this.#last.then(task, task);
-    const result = started.finally(() => this.#length--);
-    this.#last = result;
-    return result;
+    const previous = this.#last;
+    let onEnd = (): void => {};
+    // This is set first, because the task may call `run` before it returns.
+    this.#last = new Promise<void>((resolve) => {
+      onEnd = resolve;
+    });
+    const started = this.#length++ === 0 ? task() : previous.then(task);
+    return started.finally(() => {
+      this.#length--;
+      onEnd();
+    });
   }
 }
 

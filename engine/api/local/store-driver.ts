@@ -425,18 +425,19 @@ export class StoreDriver {
     const sync = strongestSync(group);
     const parts = partsOf(group);
     if (parts.length === 1) this.#apply(group, sync);
+    else if (sync !== 'full') this.#applyParts(parts, sync);
     else {
-      this.#applyParts(parts);
-      this.#syncApplied(sync);
+      this.#applyParts(parts, 'none');
+      this.#syncApplied();
     }
     this.#isChanging = false;
     if (sync === 'normal') this.#deferredSync.wrote(performance.now());
   }
 
   /** Each part can fill a memtable, so the group ends early if the volume runs short of files. */
-  #applyParts(parts: readonly (readonly QueuedWrite[])[]): void {
+  #applyParts(parts: readonly (readonly QueuedWrite[])[], sync: SyncMode): void {
     let count = 0;
-    do this.#apply(parts[count++] as readonly QueuedWrite[], 'none');
+    do this.#apply(parts[count++] as readonly QueuedWrite[], sync);
     while (count < parts.length && !this.#volume.upkeepDue);
     if (count < parts.length) this.#writes.putBack(parts.slice(count).flat());
   }
@@ -461,8 +462,7 @@ export class StoreDriver {
   }
 
   /** Syncs all parts of a group at once, unless a log rotation has, and acknowledges them. */
-  #syncApplied(sync: SyncMode): void {
-    if (sync === 'none') return;
+  #syncApplied(): void {
     try {
       this.#store.sync();
       this.#onDurable();

@@ -1,6 +1,7 @@
 // Cases in which an embedded database's features meet, reduced from what the stress test covers.
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { TaskQueue } from '../../../engine/api/scheduling.ts';
 import { concatBytes } from '../../../engine/base/bytes.ts';
 import { type Database, memoryFiles, open, opfsFiles, restore } from '../../../engine/index.ts';
 import { Disk } from '../env/opfs-disk.ts';
@@ -174,6 +175,36 @@ test("a loop of transactSync with sync 'normal' syncs every second", async () =>
   }
   now.mockRestore();
   expect(await db.stats()).toMatchObject({ logSyncs: 5 });
+});
+
+test("concurrent transactions with sync 'normal' sync only when that is due", async () => {
+  await using db = await new Machine().open({ sync: 'normal', syncEveryBytes: 4096 });
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  const syncsAfter = async (...calls: [size: number, sync?: 'full'][]) => {
+    const put = ([size, sync]: (typeof calls)[number]) =>
+      db.transact((tx) => tx.put('a', 'x'.repeat(size)), { sync });
+    await Promise.all(calls.map(put));
+    return (await db.stats()).logSyncs;
+  };
+  expect(await syncsAfter([1], [1])).toBe(0);
+  expect(await syncsAfter([3000], [3000])).toBe(1);
+  expect(await syncsAfter([1, 'full'], [1])).toBe(2);
+  expect(await syncsAfter([1], [1])).toBe(2);
+  await expect.poll(async () => (await db.stats()).logSyncs).toBe(3);
+});
+
+test('a task that queues another task finishes first', async () => {
+  const queue = new TaskQueue();
+  const order: string[] = [];
+  let inner: Promise<unknown> | undefined;
+  await queue.run(async () => {
+    inner = queue.run(async () => order.push('inner'));
+    await nextTick();
+    order.push('outer');
+  });
+  await inner;
+  expect(order).toEqual(['outer', 'inner']);
 });
 
 describe('on OPFS, calls wait for the pool of files', () => {
