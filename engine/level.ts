@@ -38,7 +38,8 @@ import {
   type IteratorOptions,
 } from './level/iterators.ts';
 import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/location.ts';
-import type { RangeOptions } from './level/pages.ts';
+import { OrderedWriter } from './level/ordered-writer.ts';
+import { copyRange, type RangeOptions } from './level/pages.ts';
 import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/snapshots.ts';
 import {
   deleteKeys,
@@ -61,6 +62,10 @@ export interface FerrisLevelOptions<K, V>
 
 type Manifest = ConstructorParameters<typeof AbstractLevel>[0];
 
+interface Opened extends OpenedBackend {
+  readonly writer: OrderedWriter;
+}
+
 interface ReadOptions {
   readonly keyEncoding: Format;
   readonly valueEncoding: Format;
@@ -82,7 +87,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   VDefault
 > {
   readonly #location: LevelLocation;
-  #opened: OpenedBackend | undefined;
+  #opened: Opened | undefined;
 
   /**
    * Creates a database that opens automatically. `location` is an OPFS database name in browsers,
@@ -108,16 +113,29 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   /** Writes the memtable as a sorted table. @throws LEVEL_DATABASE_NOT_OPEN, LEVEL_IO_ERROR */
   flush(): Promise<void> {
-    return withLevelErrors(() => this.#backend.admin.flush());
+    if (this.status === 'opening') return this.deferAsync(() => this.flush());
+    return withLevelErrors(() => {
+      const { backend, writer } = this.#requireOpened();
+      return writer.submit(() => backend.admin.flush());
+    });
   }
 
   /** Returns the store's counters since it was opened. @throws LEVEL_DATABASE_NOT_OPEN */
   stats(): Promise<StoreStats> {
+    if (this.status === 'opening') return this.deferAsync(() => this.stats());
     return withLevelErrors(() => this.#backend.admin.stats());
   }
 
   get #backend(): Backend {
-    if (this.#opened !== undefined) return this.#opened.backend;
+    return this.#requireOpened().backend;
+  }
+
+  get #writer(): OrderedWriter {
+    return this.#requireOpened().writer;
+  }
+
+  #requireOpened(): Opened {
+    if (this.#opened !== undefined) return this.#opened;
     throw new LevelError('LEVEL_DATABASE_NOT_OPEN', 'the database is not open; await open() first');
   }
 
@@ -127,30 +145,31 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     await withLevelErrors(async () => {
       const sync = syncOf(options);
       const files = await filesAt(this.#location);
-      this.#opened = await openBackend({ ...options, sync, files });
+      const opened = await openBackend({ ...options, sync, files });
+      this.#opened = { ...opened, writer: new OrderedWriter(opened.backend) };
     });
   }
 
   async _close(): Promise<void> {
-    const backend = this.#backend;
+    const { backend, writer } = this.#requireOpened();
     this.#opened = undefined; // the backend is unusable even if closing fails
-    await withLevelErrors(() => backend.close());
+    await withLevelErrors(() => writer.submit(() => backend.close()));
   }
 
   _put(key: Formatted, value: Formatted, options: SyncOption): Promise<void> {
-    return writeAll(this.#backend, [{ type: 'put', key, value }], options);
+    return writeAll(this.#writer, [{ type: 'put', key, value }], options);
   }
 
   _del(key: Formatted, options: SyncOption): Promise<void> {
-    return writeAll(this.#backend, [{ type: 'del', key }], options);
+    return writeAll(this.#writer, [{ type: 'del', key }], options);
   }
 
   _batch(operations: readonly Operation[], options: SyncOption): Promise<void> {
-    return writeAll(this.#backend, operations, options);
+    return writeAll(this.#writer, operations, options);
   }
 
   _chainedBatch(): FerrisChainedBatch<this, KDefault, VDefault> {
-    return new FerrisChainedBatch(this, this.#backend);
+    return new FerrisChainedBatch(this, this.#writer);
   }
 
   async _get(key: Formatted, options: ReadOptions): Promise<Formatted | undefined> {
@@ -213,15 +232,18 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   }
 
   async _clear(options: RangeOptions & ReadOptions & SyncOption): Promise<void> {
-    const backend = this.#backend;
+    const { backend, writer } = this.#requireOpened();
     const given = snapshotOf(backend, options.snapshot);
-    if (given === undefined && options.limit < 0) return deleteRange(backend, options);
-    const snapshotId = given ?? takeSnapshot(backend);
-    try {
-      await deleteKeys({ backend, snapshotId }, options, options);
-    } finally {
-      if (given === undefined) await releaseSnapshot(backend, snapshotId);
-    }
+    if (given === undefined && options.limit < 0) return deleteRange(writer, options);
+    const range = copyRange(options);
+    await writer.runExclusively(async () => {
+      const snapshotId = given ?? takeSnapshot(backend);
+      try {
+        await deleteKeys({ backend, snapshotId }, range, options);
+      } finally {
+        if (given === undefined) await releaseSnapshot(backend, snapshotId);
+      }
+    });
   }
 
   _iterator(options: IteratorOptions): FerrisIterator<this, KDefault, VDefault> {

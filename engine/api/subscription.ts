@@ -140,6 +140,7 @@ class Subscription<T> {
     changed.catch(() => {}); // the watch may fail before it is awaited
     try {
       const { isChanged, isWatched } = await source.read(() => this.#hasEnded);
+      if (this.#wasClosedSince()) this.end();
       if (this.#hasEnded) return;
       if (isChanged) this.#deliver(source);
       if (!isWatched) return;

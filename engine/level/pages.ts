@@ -169,6 +169,11 @@ function rangeAfter({ gte, gt, lte, lt, reverse }: ScanRange, key: Uint8Array): 
   return reverse ? { gte, gt, lt: from, reverse } : { gt: from, lte, lt, reverse };
 }
 
+/** Copies the bounds of a range that will be read later. */
+export function copyRange(options: RangeOptions): RangeOptions {
+  return { ...rangeOf(options), reverse: options.reverse, limit: options.limit } as RangeOptions;
+}
+
 /** Keeps one bound on each side. In Level, `gte` overrides `gt`, and `lte` overrides `lt`. */
 function rangeOf({ gte, gt, lte, lt, reverse }: RangeOptions): ScanRange {
   return {

@@ -11,6 +11,8 @@ import { withLevelErrors } from './errors.ts';
 import { type Formatted, toBytes, toKey } from './formats.ts';
 import { type PageReading, Pages, type RangeOptions } from './pages.ts';
 
+type Writer = Pick<Backend, 'write'>;
+
 /** The sync mode of a write. Level's `sync: true` means 'full', and `false` means 'none'. */
 export interface SyncOption {
   /** Default: the database's mode, which is 'full' unless its constructor sets another. */
@@ -32,7 +34,7 @@ export function syncOf({ sync }: SyncOption): SyncMode | undefined {
 
 /** Applies the operations atomically. @throws as `Backend.write` does, with Level's codes */
 export function writeAll(
-  backend: Backend,
+  writer: Writer,
   operations: readonly Operation[],
   options: SyncOption,
 ): Promise<void> {
@@ -43,12 +45,12 @@ export function writeAll(
       if (operation.type === 'put') batch.put(key, toBytes(operation.value));
       else batch.delete(key);
     }
-    return backend.write(batch.bytes, syncOf(options));
+    return writer.write(batch.bytes, syncOf(options));
   });
 }
 
 /** Deletes a range with a single range tombstone. Throws the same errors as `writeAll`. */
-export function deleteRange(backend: Backend, options: RangeOptions & SyncOption): Promise<void> {
+export function deleteRange(writer: Writer, options: RangeOptions & SyncOption): Promise<void> {
   return withLevelErrors(() => {
     const { gte, lte } = options;
     const gt = gte === undefined ? options.gt : undefined; // in Level, inclusive bounds win
@@ -60,7 +62,7 @@ export function deleteRange(backend: Backend, options: RangeOptions & SyncOption
       EncodingPair.of({}),
       nowMs,
     );
-    return backend.write(payload, syncOf(options), openEnded);
+    return writer.write(payload, syncOf(options), openEnded);
   });
 }
 
@@ -93,12 +95,12 @@ export async function deleteKeys(
  * The result of `db.batch()`. It encodes operations as they are added, so buffers can be reused.
  */
 export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TDatabase, K, V> {
-  readonly #backend: Backend;
+  readonly #writer: Writer;
   readonly #batch = new Batch();
 
-  constructor(db: TDatabase, backend: Backend) {
+  constructor(db: TDatabase, writer: Writer) {
     super(db);
-    this.#backend = backend;
+    this.#writer = writer;
   }
 
   _put(key: Formatted, value: Formatted): void {
@@ -114,6 +116,6 @@ export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TD
   }
 
   _write(options: SyncOption): Promise<void> {
-    return withLevelErrors(() => this.#backend.write(this.#batch.bytes, syncOf(options)));
+    return withLevelErrors(() => this.#writer.write(this.#batch.bytes, syncOf(options)));
   }
 }

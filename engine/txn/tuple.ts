@@ -146,7 +146,11 @@ export function packStamped(items: readonly TupleItem[]): Stamped {
  */
 export function unpack(key: Uint8Array): TupleItem[] {
   assertBinaryKey(key);
-  return new Unpacker(key).items(false);
+  try {
+    return new Unpacker(key).items(false);
+  } catch (error) {
+    throw explainOverflow(error);
+  }
 }
 
 /**
@@ -194,7 +198,11 @@ class Packer {
     assertTuple(items);
     const first = this.#buffer;
     sparePackBuffer = undefined; // a getter or a proxy among the items may call `pack` too
-    for (const item of exactItemsOf(items)) this.#item(item, false);
+    try {
+      for (const item of exactItemsOf(items)) this.#item(item, false);
+    } catch (error) {
+      throw explainOverflow(error);
+    }
     sparePackBuffer = first;
     return copyAt(this.#buffer, 0, this.#size);
   }
@@ -444,6 +452,12 @@ function floatFlip(index: number, isNegative: boolean): number {
 
 function assertTuple(items: readonly TupleItem[]): void {
   if (!Array.isArray(items)) throw invalid('a tuple must be an array, such as ["user", 7]');
+}
+
+/** Gives a code to a stack overflow, which is a RangeError or, in Firefox, an InternalError. */
+function explainOverflow(error: unknown): unknown {
+  if (!(error instanceof Error) || !/call stack|recursion/i.test(error.message)) return error;
+  return invalid('the tuple is nested too deeply, or contains itself; flatten it');
 }
 
 function unsupportedItem(item: unknown): FerrisError {

@@ -270,3 +270,15 @@ test('invalid arguments throw at once', async () => {
   ];
   for (const call of calls) expect(call).toThrow('FERRIS_INVALID_ARGUMENT');
 });
+
+test.each(BACKENDS)(
+  'the first result is not delivered after close was called (%s)',
+  async (backend) => {
+    const db = await openEmpty(backend);
+    const listener = vi.fn();
+    db.subscribe({}, listener, { onError: listener });
+    await db.close();
+    await nextTick();
+    expect(listener).not.toHaveBeenCalled();
+  },
+);

@@ -211,3 +211,22 @@ test('the store is accessible only while it is open', async () => {
   await db.open();
   await expect(db.flush()).resolves.toBeUndefined();
 });
+
+test('a clear with a limit keeps its place among other writes, and close waits for it', async () => {
+  const db = fresh();
+  await db.batch([...'bcd'].map((key) => ({ type: 'put', key, value: 'old' })));
+  const bound = Buffer.from('a');
+  const calls = [db.put('a', 'old'), db.clear({ gte: bound, keyEncoding: 'buffer', limit: 2 })];
+  bound.fill('z');
+  calls.push(db.put('b', 'new'), db.batch().put('c', 'new').write());
+  await Promise.all([...calls, db.clear({ reverse: true, limit: 1 }), db.close()]);
+  await db.open();
+  expect(Object.fromEntries(await db.iterator().all())).toEqual({ b: 'new', c: 'new' });
+});
+
+test('flush and stats wait for the automatic open', async () => {
+  const db = fresh();
+  const [, , stats] = await Promise.all([db.put('a', '1'), db.flush(), db.stats()]);
+  expect(stats.snapshots).toBe(0);
+  expect((await db.stats()).flushes).toBe(1);
+});

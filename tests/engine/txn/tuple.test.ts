@@ -112,3 +112,10 @@ test('unsupported values and malformed keys are rejected with a reason', () => {
   expect(() => unpack(Uint8Array.of(2, 0x61))).toThrow('unexpected end at byte 2');
   expect(() => unpack(Uint8Array.of(0x99))).toThrow('unknown type code 153');
 });
+
+test('a tuple that is nested too deeply is rejected with a code', () => {
+  const cycle: TupleItem[] = [];
+  cycle.push(cycle);
+  expect(() => pack(cycle)).toThrow('FERRIS_INVALID_ARGUMENT');
+  expect(() => unpack(new Uint8Array(100_000).fill(5))).toThrow('FERRIS_INVALID_ARGUMENT');
+});
