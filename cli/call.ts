@@ -13,7 +13,7 @@ import type { Answer, Session } from './session.ts';
 
 export const DONE = 0;
 const NO = 1;
-const FAILED = 2;
+export const FAILED = 2;
 
 /** Runs a command on the session's database. */
 export function call(session: Session, given: readonly string[]): Promise<number> {

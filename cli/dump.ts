@@ -6,7 +6,7 @@ import { describeAnyFile } from '../engine/console/describe-any-file.ts';
 import { dumpLines, partsOf } from '../engine/lsm/dump-file.ts';
 import { useDeflate } from '../engine/lsm/table/deflate.ts';
 import { FerrisError } from '../package/node.ts';
-import { counted, printable, tell, write } from './terminal.ts';
+import { counted, isOutputClosed, printable, tell, write } from './terminal.ts';
 
 export interface DumpOptions {
   /** Print one line per part, without its bytes. */
@@ -35,6 +35,7 @@ export async function dump(
   const lines = facts.isDirectory() ? filesIn(path, options) : linesOf(path, options);
   let count = 0;
   for (const line of lines) {
+    if (isOutputClosed()) return;
     if (++count > (options.max ?? Infinity)) {
       tell(`Stopped after ${counted(count - 1, 'line')}; leave out --max to see all.`);
       return;

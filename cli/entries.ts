@@ -7,7 +7,7 @@ import { confirm } from './confirm.ts';
 import { type DataOptions, jsonOf, type RangeOptions, rangeOf, typed } from './data.ts';
 import { Interrupted } from './interrupt.ts';
 import type { Session } from './session.ts';
-import { counted, printable, tell, warn, write } from './terminal.ts';
+import { counted, isOutputClosed, printable, tell, warn, write } from './terminal.ts';
 
 /** Returns whether the key exists. */
 export async function get(
@@ -36,9 +36,10 @@ export async function put(
   options: DataOptions & { readonly ttl?: number },
 ): Promise<void> {
   const bytes = value === undefined ? await standardInput(session) : typed(value, options.hex);
-  const database = session.transaction ?? (await session.writing());
+  const keyBytes = typed(key, options.hex);
   const ttlMs = options.ttl && options.ttl * 1000;
-  await database.put(typed(key, options.hex), bytes, { ttlMs });
+  if (session.transaction) session.transaction.write((tx) => tx.put(keyBytes, bytes, { ttlMs }));
+  else await (await session.writing()).put(keyBytes, bytes, { ttlMs });
 }
 
 /** Reads a value from standard input. */
@@ -77,8 +78,9 @@ export async function remove(
   if (bounds.length === 1 && options.from === '') await confirmDeleteAll(session, '--from');
   const { transaction } = session;
   const bytes = keys.map((key) => typed(key, options.hex));
-  if (isRange) await (transaction ?? (await session.writing())).deleteRange(range);
-  else if (transaction !== undefined) for (const key of bytes) transaction.delete(key);
+  if (transaction && isRange) transaction.write((tx) => tx.deleteRange(range));
+  else if (transaction) for (const key of bytes) transaction.write((tx) => tx.delete(key));
+  else if (isRange) await (await session.writing()).deleteRange(range);
   else await (await session.writing()).batch(bytes.map((key) => ({ type: 'delete', key })));
 }
 
@@ -101,8 +103,10 @@ interface ScanOptions extends DataOptions, RangeOptions {
 export async function scan(session: Session, options: ScanOptions): Promise<void> {
   const reader = await session.reader();
   const { limit, reverse } = options;
-  for await (const [key, value] of reader.scan({ ...rangeOf(options), limit, reverse }))
+  for await (const [key, value] of reader.scan({ ...rangeOf(options), limit, reverse })) {
+    if (isOutputClosed()) break;
     await write(`${lineOf(key, options.keys ? undefined : value, options)}\n`);
+  }
 }
 
 function lineOf(key: Uint8Array, value: Uint8Array | undefined, options: DataOptions): string {

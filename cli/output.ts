@@ -7,10 +7,11 @@
 import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { syncDirectory } from '../engine/env/node/files-node.ts';
 import { FerrisError } from '../package/node.ts';
 import { withOutcome } from './failure.ts';
 import { checkInterrupt, interruptible } from './interrupt.ts';
-import { write } from './terminal.ts';
+import { isOutputClosed, warn, write } from './terminal.ts';
 
 type Chunk = string | Uint8Array;
 type Chunks = AsyncIterable<Chunk>;
@@ -24,14 +25,14 @@ export function isStandardOutput(path: string): boolean {
  * @throws FERRIS_EXISTS if a file exists and `force` is not set
  */
 export async function writeOutput(path: string, chunks: Chunks, force = false): Promise<number> {
-  if (isStandardOutput(path)) return copy(chunks, write);
+  if (isStandardOutput(path)) return copy(chunks, write, isOutputClosed);
   const existing = statSync(path, { throwIfNoEntry: false });
   if (isStream(existing)) return writeStream(path, chunks);
   checkOutput(path, force);
 
   const target = existing ? realpathSync(path) : path;
   const temporary = `${target}.${process.pid}.part`;
-  return interruptible(async () => {
+  const written = await interruptible(async () => {
     try {
       const bytes = await writeNewFile(temporary, chunks, existing);
       await checkInterrupt();
@@ -43,6 +44,20 @@ export async function writeOutput(path: string, chunks: Chunks, force = false): 
       throw withOutcome(error, `${path} was not written`);
     }
   });
+  syncName(target);
+  return written;
+}
+
+/** Makes a rename durable, unless the directory may not be read or its file system cannot sync it. */
+function syncName(path: string): void {
+  try {
+    syncDirectory(dirname(path));
+  } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException;
+    if (!['EACCES', 'EINVAL', 'ENOTSUP', 'EPERM'].includes(code))
+      throw withOutcome(error, `${path} may not survive a power cut`);
+    warn(`could not sync the directory of ${path} (${code}), so a power cut may undo the write`);
+  }
 }
 
 /** Throws the error that `writeOutput` would throw for this path before it writes anything. */
@@ -90,10 +105,15 @@ async function copyPermissions(file: FileHandle, { uid, gid, mode }: Stats): Pro
   await file.chown(uid, -1).catch(() => {});
 }
 
-async function copy(chunks: Chunks, sink: (chunk: Chunk) => Promise<void>): Promise<number> {
+async function copy(
+  chunks: Chunks,
+  sink: (chunk: Chunk) => Promise<void>,
+  isClosed?: () => boolean,
+): Promise<number> {
   let bytes = 0;
   for await (const chunk of chunks) {
     await checkInterrupt();
+    if (isClosed?.()) break;
     await sink(chunk);
     bytes += Buffer.byteLength(chunk);
   }

@@ -6,26 +6,29 @@
 //
 // The lines between `transact` and `commit` form a transaction (typed-transaction.ts). History is
 // saved between runs, and Tab completes commands and keys. Piped input is run without prompts.
+// No user can react to an error in it, so a line that fails also aborts its transaction.
 
 import { basename, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { FerrisError } from '../package/node.ts';
-import { call, DONE, explain } from './call.ts';
+import { call, DONE, explain, FAILED } from './call.ts';
 import { COMMANDS } from './commands.ts';
 import { HISTORY_LINES, readHistory, remember } from './history.ts';
 import { interrupt, isTerminating } from './interrupt.ts';
 import type { Session } from './session.ts';
-import { printable, tell, warn } from './terminal.ts';
+import { counted, printable, tell, warn } from './terminal.ts';
 import { TypedTransaction } from './typed-transaction.ts';
 
 const COMPLETIONS_MAX = 50;
+/** Several times the length of the largest key and value in hexadecimal. */
+const LINE_BYTES_MAX = 1 << 26;
 
 /** Runs lines until the input ends. Resolves with the exit code of the last command that failed. */
 export async function prompt(session: Session): Promise<number> {
   // A new database is created by the first write.
   if (session.exists) await (session.mayWrite ? session.writing() : session.reading());
   const isTerminal = process.stdin.isTTY === true;
-  const commands = new Lines(session);
+  const commands = new Lines(session, isTerminal);
   const name = printable(basename(resolve(session.directory)));
   const history = isTerminal ? readHistory() : [];
   const lines = createInterface({
@@ -38,6 +41,12 @@ export async function prompt(session: Session): Promise<number> {
     completer: (line: string) => complete(session, line),
   });
   session.prompt = lines;
+  let failure: FerrisError | undefined;
+  if (!isTerminal)
+    onLongLine((error) => {
+      failure = error;
+      lines.close();
+    });
   // Ctrl+C cancels a running import, export, backup or restore. Otherwise it closes the prompt.
   lines.on('SIGINT', () => {
     if (!interrupt()) lines.close();
@@ -59,17 +68,34 @@ export async function prompt(session: Session): Promise<number> {
     if (isOpen) lines.prompt();
   }
   lines.close();
-  if (commands.isInTransaction)
-    warn('the input ended before "commit"; the transaction was discarded');
+  if (failure !== undefined) throw failure;
+  if (!commands.isInTransaction) return code;
+  const message = 'the input ended before "commit"; the transaction was discarded';
+  if (!isTerminal) throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  warn(message);
   return code;
+}
+
+/** Watches the length of the line that readline is collecting, because it has no limit itself. */
+function onLongLine(fail: (error: FerrisError) => void): void {
+  let lineBytes = 0;
+  process.stdin.on('data', (chunk: Buffer) => {
+    const end = Math.max(chunk.lastIndexOf('\n'), chunk.lastIndexOf('\r'));
+    lineBytes = end < 0 ? lineBytes + chunk.length : chunk.length - end - 1;
+    if (lineBytes <= LINE_BYTES_MAX) return;
+    const message = `a line is over the limit of ${counted(LINE_BYTES_MAX, 'byte')}; write one command on each line, or use import`;
+    fail(new FerrisError('FERRIS_TOO_LARGE', message));
+  });
 }
 
 class Lines {
   readonly #session: Session;
+  readonly #isTerminal: boolean;
   #transaction: TypedTransaction | undefined;
 
-  constructor(session: Session) {
+  constructor(session: Session, isTerminal: boolean) {
     this.#session = session;
+    this.#isTerminal = isTerminal;
   }
 
   get isInTransaction(): boolean {
@@ -77,21 +103,24 @@ class Lines {
   }
 
   async run(line: string): Promise<number> {
-    try {
-      const words = wordsOf(line);
-      return words.length === 0 ? DONE : await this.#do(words);
-    } catch (error) {
-      return explain(error);
-    }
+    const code = await this.#do(line).catch((error: unknown) => explain(error));
+    if (code === FAILED && this.#transaction && !this.#isTerminal)
+      this.#transaction.isAborted = true;
+    return code;
   }
 
-  async #do(words: readonly string[]): Promise<number> {
+  async #do(line: string): Promise<number> {
+    const words = wordsOf(line);
+    if (words.length === 0) return DONE;
     const run = (given: readonly string[]) => call(this.#session, given);
     const transaction = this.#transaction;
     const isAlone = words.length === 1;
     if (transaction === undefined) {
-      if (!isAlone || words[0] !== 'transact') return run(words);
-      this.#transaction = new TypedTransaction(this.#session, run);
+      if (words[0] !== 'transact') return run(words);
+      // In a script, the lines after a mistyped `transact` must not commit one by one.
+      if (isAlone || !this.#isTerminal)
+        this.#transaction = new TypedTransaction(this.#session, run);
+      if (!isAlone) throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'transact takes no arguments');
       tell('Transaction started. Use get, put, delete, scan and count, then "commit" or "cancel".');
       return DONE;
     }

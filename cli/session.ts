@@ -22,6 +22,13 @@ import {
 } from '../package/node.ts';
 import { printable } from './terminal.ts';
 
+/** A command's access to a transaction of the prompt. */
+export interface CommandTransaction {
+  readonly reader: Reader<'bytes'>;
+  /** Calls `apply` now, and again whenever the transaction is replayed. */
+  write(apply: (tx: Transaction) => void): void;
+}
+
 export class Session {
   /** The directory, or the addresses of a cluster. */
   readonly directory: string;
@@ -32,7 +39,7 @@ export class Session {
   /** The prompt that is reading standard input, if there is one. */
   prompt: Interface | undefined;
   /** The transaction that the running command belongs to. */
-  transaction: Transaction | undefined;
+  transaction: CommandTransaction | undefined;
   #database: Database | undefined;
   #isWritable = false;
 
@@ -56,7 +63,7 @@ export class Session {
 
   /** Returns the transaction if there is one, and otherwise the database. */
   async reader(): Promise<Reader<'bytes'>> {
-    return this.transaction ?? this.reading();
+    return this.transaction?.reader ?? this.reading();
   }
 
   /** Closes the database and returns its files. @throws FERRIS_NOT_FOUND */

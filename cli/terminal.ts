@@ -2,6 +2,9 @@
 //
 // Keys and values are untrusted. Their control characters could move the cursor, change colors or
 // rename the window, so they are escaped on a terminal.
+//
+// If the reader closes the pipe, later output is discarded and the command still does all of its
+// work. Only a loop that does nothing but print ends early, by checking `isOutputClosed`.
 
 import { once } from 'node:events';
 import {
@@ -30,6 +33,16 @@ export function quotedList(texts: readonly string[]): string {
 /** The output that `written` is capturing, or undefined if it is not running. */
 let kept: Uint8Array[] | undefined;
 let isQuiet = false;
+let isClosed = false;
+
+export function onOutputClosed(): void {
+  isClosed = true;
+}
+
+/** Reports whether `write` discards its data. */
+export function isOutputClosed(): boolean {
+  return isClosed && kept === undefined;
+}
 
 /**
  * Captures and returns the standard output of `run`. Calls must not overlap.
@@ -56,7 +69,8 @@ export async function write(data: string | Uint8Array): Promise<void> {
     kept.push(bytes);
     return;
   }
-  if (!process.stdout.write(bytes)) await once(process.stdout, 'drain');
+  if (isClosed || process.stdout.write(bytes)) return;
+  await once(process.stdout, 'drain').catch(() => {}); // main.ts handles the error
 }
 
 /** Writes a line to standard error. */

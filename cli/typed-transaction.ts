@@ -6,30 +6,40 @@
 //     data*> commit             ok, or a conflict if the value has changed
 //
 // A cluster retains versions for only five seconds, so no transaction stays open between lines.
-// Each new line replays all earlier ones in a transaction that is then aborted. `commit` replays
-// them once more, and commits only if they print the same output as before.
+// Each line runs in a transaction that is then aborted, and a read first replays the earlier writes.
+// `commit` replays all lines, and commits only if the reads print the same output as before.
 
 import { FerrisError, type Transaction } from '../package/node.ts';
+import { DONE, FAILED } from './call.ts';
 import type { Session } from './session.ts';
 import { write, written } from './terminal.ts';
 
-interface Line {
-  readonly words: readonly string[];
+type Write = (tx: Transaction) => void;
+
+interface Result {
+  readonly code: number;
   readonly output: Buffer;
+}
+
+interface Read extends Result {
+  readonly words: readonly string[];
 }
 
 /** Runs one command. @returns its exit code */
 export type RunWords = (words: readonly string[]) => Promise<number>;
 
-const ALLOWED = ['get', 'put', 'delete', 'scan', 'count'];
+const READS = ['get', 'scan', 'count'];
+const WRITES = ['put', 'delete'];
 
 /** Thrown to abort a transaction. */
 class Leave extends Error {}
 
 export class TypedTransaction {
+  /** Set if a line has failed and no user can correct it, so that `commit` writes nothing. */
+  isAborted = false;
   readonly #session: Session;
   readonly #run: RunWords;
-  readonly #lines: Line[] = [];
+  readonly #steps: (Read | Write)[] = [];
 
   constructor(session: Session, run: RunWords) {
     this.#session = session;
@@ -39,54 +49,79 @@ export class TypedTransaction {
   /** @throws FERRIS_UNSUPPORTED for a command that cannot be part of a transaction */
   async add(words: readonly string[]): Promise<number> {
     const [name = ''] = words;
-    if (!ALLOWED.includes(name)) {
+    const isRead = READS.includes(name);
+    if (!isRead && !WRITES.includes(name)) {
       const message = `${name} can’t be part of a transaction: commit it first, or cancel it`;
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
-    let code = 0;
-    await this.#inOne(async () => {
-      await this.#again();
-      const output = await written(async () => {
-        code = await this.#run(words);
-      });
-      if (code < 2) this.#lines.push({ words, output });
-      await write(output);
+    let result: Result = { code: FAILED, output: Buffer.alloc(0) };
+    let writes: Write[] = [];
+    await this.#transact(async (tx) => {
+      if (isRead) for (const step of this.#steps) if (typeof step === 'function') step(tx);
+      writes = [];
+      result = await this.#runIn(tx, words, writes);
       throw new Leave();
     }).catch((error) => {
       if (!(error instanceof Leave)) throw error;
     });
-    return code;
+    if (result.code !== FAILED)
+      for (const step of isRead ? [{ ...result, words }] : writes) this.#steps.push(step);
+    await write(result.output);
+    return result.code;
   }
 
-  /** @throws FERRIS_CONFLICT if a value that was read has changed */
+  /** @throws FERRIS_CONFLICT if a value that was read has changed; the errors of `transact` */
   async commit(): Promise<void> {
-    await this.#inOne(async () => {
-      const changed = await this.#again();
-      if (changed === undefined) return;
-      const message = `"${changed.words.join(' ')}" now returns a different result, so nothing was written; retry the transaction`;
-      throw new FerrisError('FERRIS_CONFLICT', message);
-    });
-  }
-
-  /** Replays all lines, and returns the first one whose output has changed. */
-  async #again(): Promise<Line | undefined> {
-    let changed: Line | undefined;
-    for (const line of this.#lines) {
-      const output = await written(async () => void (await this.#run(line.words)), true);
-      if (!output.equals(line.output)) changed ??= line;
+    if (this.isAborted) {
+      const message = 'a line since "transact" failed, so nothing was written; correct that line';
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
-    return changed;
-  }
-
-  async #inOne(run: () => Promise<void>): Promise<void> {
-    const database = await this.#session.writing();
-    await database.transact(async (tx: Transaction) => {
-      this.#session.transaction = tx;
-      try {
-        await run();
-      } finally {
-        this.#session.transaction = undefined;
+    await this.#transact(async (tx) => {
+      for (const step of this.#steps) {
+        if (typeof step === 'function') step(tx);
+        else await this.#repeatRead(tx, step);
       }
     });
+  }
+
+  async #repeatRead(tx: Transaction, read: Read): Promise<void> {
+    const { code, output } = await this.#runIn(tx, read.words, [], true);
+    if (code === read.code && output.equals(read.output)) return;
+    const message = `"${read.words.join(' ')}" now returns a different result, so nothing was written; retry the transaction`;
+    throw new FerrisError('FERRIS_CONFLICT', message);
+  }
+
+  /** Runs a command in `tx`, captures its output, and appends its writes to `writes`. */
+  async #runIn(
+    tx: Transaction,
+    words: readonly string[],
+    writes: Write[],
+    quietly = false,
+  ): Promise<Result> {
+    const record = (apply: Write): void => {
+      apply(tx);
+      writes.push(apply);
+    };
+    let code = DONE;
+    this.#session.transaction = { reader: tx, write: record };
+    try {
+      const output = await written(async () => {
+        code = await this.#run(words);
+      }, quietly);
+      return { code, output };
+    } finally {
+      this.#session.transaction = undefined;
+    }
+  }
+
+  /** After a timeout, it waits for `run`, whose output would otherwise mix with the next line's. */
+  async #transact(run: (tx: Transaction) => Promise<void>): Promise<void> {
+    const database = await this.#session.writing();
+    let running: Promise<void> | undefined;
+    try {
+      await database.transact((tx) => (running = run(tx)));
+    } finally {
+      await running?.catch(() => {});
+    }
   }
 }

@@ -28,7 +28,7 @@ import type { Row } from '../../engine/sql/values/value.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
 import { Failure, failureOf } from '../failure.ts';
 import type { Session } from '../session.ts';
-import { counted, printable, quoted, tell, write } from '../terminal.ts';
+import { counted, isOutputClosed, printable, quoted, tell, write } from '../terminal.ts';
 import { type LimitFlags, sqlOptionsOf, withFlagNames } from './flags.ts';
 import { caretLines, JsonPrinter, type RowPrinter, TablePrinter } from './print.ts';
 import { printRelations } from './schema-commands.ts';
@@ -145,7 +145,10 @@ export class Shell {
     const pages = streamSteps(sql, function* (context) {
       ({ columns, plan } = yield* executeStatement(statement, parameters, context));
     });
-    for await (const page of pages) await printer.add(page.columns, page.rows);
+    for await (const page of pages) {
+      if (isOutputClosed()) return;
+      await printer.add(page.columns, page.rows);
+    }
     await printer.finish(columns);
     this.#advise(plan);
   }

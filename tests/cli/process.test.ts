@@ -2,7 +2,7 @@
 
 import { type SpawnSyncReturns, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { compiled } from '../support/compiled.ts';
@@ -125,5 +125,44 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
     await cli([await databaseWith([['a', 'b']]), 'export', fifo, '--force']);
     expect(statSync(fifo).isFIFO()).toBe(true);
     expect(String(await received)).toBe('{"key":"a","value":"b"}\n');
+  });
+});
+
+describe('if the reader closes the pipe', { tags: 'extended' }, () => {
+  /** Returns the exit code and the messages. */
+  async function unread(words: string[], input = '', closesErrors = false) {
+    const child = spawn(process.execPath, [compiled('cli/main.ts'), ...words]);
+    let stderr = '';
+    child.stderr.on('data', (text) => (stderr += text));
+    child.stdout.destroy();
+    if (closesErrors) child.stderr.destroy();
+    child.stdin.end(input);
+    return [(await once(child, 'close'))[0], stderr];
+  }
+
+  test('a script still runs to its end', async () => {
+    const data = scratch();
+    const endless = 'WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n;';
+    const inserts = 'INSERT INTO t VALUES (1) RETURNING a;'.repeat(20);
+    expect(await unread([data, 'sql'], `CREATE TABLE t (a); ${endless} ${inserts}`)).toEqual([
+      0,
+      '',
+    ]);
+    expect((await cli([data, 'sql', '--json', 'SELECT count(*) n FROM t'])).stdout).toBe(
+      '{"n":20}\n',
+    );
+    const lines = 'transact\nput a 1\nget a\ncommit\n'.repeat(5);
+    expect(await unread([data], `${lines}put last 1\n`, true)).toEqual([0, '']);
+    expect((await cli([data, 'get', 'last'])).stdout).toBe('1\n');
+  });
+
+  test('a listing ends quietly, and a check keeps its exit code', async () => {
+    const data = scratch();
+    await cli([data, 'import', '-'], { input: TABLE });
+    for (const words of [['scan'], ['export'], ['backup', '-']])
+      expect(await unread([data, ...words])).toEqual([0, '']);
+    const table = readdirSync(data).find((name) => name.endsWith('.sst'))!;
+    writeFileSync(join(data, table), 'damaged');
+    expect(await unread([data, 'verify', '--json'])).toEqual([1, '']);
   });
 });
