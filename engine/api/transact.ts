@@ -138,9 +138,12 @@ export async function runAttempts<T>(
     } catch (error) {
       const { isSnapshotLost } = attempt;
       attempt.abandon();
-      if (!isSnapshotLost) throw error;
-      restart();
-      continue;
+      if (isSnapshotLost) {
+        restart();
+        continue;
+      }
+      for (const callback of attempt.onRollback ?? []) callback();
+      throw error;
     }
     const { conflict, versionstamp, isSnapshotLost } = await attempt.commit(sync);
     if (isSnapshotLost) {

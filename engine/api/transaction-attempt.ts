@@ -71,6 +71,8 @@ export class Attempt {
   readonly onCommit: ((committed: Pick<CommitResult, 'versionstamp'>) => void)[] = [];
   /** The callbacks to call if the commit fails because of a conflict on `key`. */
   onConflict: ((key: Uint8Array) => void)[] | undefined;
+  /** The callbacks to call if the function fails, and is not going to be run again. */
+  onRollback: (() => void)[] | undefined;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
   #reading = 0;

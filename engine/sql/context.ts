@@ -5,6 +5,7 @@ import { equalBytes } from '../base/bytes.ts';
 import { Random } from '../base/random.ts';
 import { SEQUENCE_MAX } from '../lsm/entry.ts';
 import type { OwnWrites } from '../txn/own-writes.ts';
+import { Counters } from './counters.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
 import { RaceHistory } from './query/race-history.ts';
 import type { Descriptor, ForeignKey, LoadMark, Table } from './storage/schema.ts';
@@ -21,6 +22,10 @@ export interface IdBlock {
   end: bigint;
   /** The number of reservations so far, which determines the size of the next one. */
   reservations: number;
+  /** The number of IDs that statements are waiting for. */
+  wanted: number;
+  /** True if it was reserved by the transaction that created the table, and so may be undone. */
+  isTentative: boolean;
 }
 
 /** The time and the randomness of a connection, which its driver supplies. */
@@ -33,22 +38,15 @@ export interface SqlEnv {
   utcOffsetMs?(timeMs: number): number;
 }
 
-/** The settings and counters of a connection. */
+/** The settings of a connection. */
 export interface Session {
   /** PRAGMA foreign_keys. If false, foreign keys are not checked and their actions do not run. */
   foreignKeys: boolean;
   /** PRAGMA defer_foreign_keys outside a transaction, which applies to the next transaction. */
   defersForeignKeys: boolean;
-  /** The ID of the last row inserted, or undefined if only SQLite would have given it one. */
-  lastInsertId: bigint | undefined;
-  /** The number of rows that the last INSERT, UPDATE or DELETE changed, for `changes()`. */
-  changes: number;
   /** In a load or an import, the mark for new tables and views (storage/load-marks.ts). */
   load?: LoadMark;
 }
-
-/** The values of `last_insert_rowid()` and `changes()`. */
-export type Counters = Pick<Session, 'lastInsertId' | 'changes'>;
 
 /** The values of a deferred foreign key that COMMIT must check (modify/deferred-keys.ts). */
 export interface DeferredCheck {
@@ -80,11 +78,7 @@ export interface SqlContext {
   readonly limits: SqlLimits;
   readonly env: SqlEnv;
   readonly session: Session;
-  /**
-   * An attempt's copy of the session's counters. Its statements update both, but read only the copy,
-   * because concurrent transactions can share a session.
-   */
-  readonly counters: Counters | undefined;
+  readonly counters: Counters;
   /** True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. */
   readonly inTransaction: boolean;
   /** Whether operators yield `PAUSE` (requests.ts) while they compute without reading. */
@@ -134,7 +128,7 @@ export function createContext(
     prefix: options.prefix ?? DEFAULT_PREFIX,
     limits: resolveLimits(options.limits),
     session: createSession(),
-    counters: undefined,
+    counters: new Counters(),
     inTransaction: false,
     isInterruptible: options.isInterruptible ?? false,
     measuresQueries: options.measuresQueries ?? false,
@@ -151,7 +145,7 @@ export function createContext(
 
 /** Returns the state of a new connection. Unlike in SQLite, foreign keys are enforced by default. */
 export function createSession(): Session {
-  return { foreignKeys: true, defersForeignKeys: false, lastInsertId: 0n, changes: 0 };
+  return { foreignKeys: true, defersForeignKeys: false };
 }
 
 /**
@@ -163,25 +157,17 @@ export function transactionContext(
   context: SqlContext,
   hasWrites: () => boolean,
   ageMsMax = Infinity,
+  counters = context.counters,
 ): SqlContext {
   const { defersForeignKeys } = context.session;
   const spareUntilMs = context.env.now() + ageMsMax / 4;
   const transaction = { defersForeignKeys, deferred: [], newTables: [], hasWrites, spareUntilMs };
-  const counters = countersOf(context.session);
   return { ...context, inTransaction: true, transaction, counters, conflictListeners: [] };
 }
 
 /** Returns the context for one attempt at a statement that is its own transaction. */
-export function autocommitContext(
-  context: SqlContext,
-  initial: Counters = context.session,
-): SqlContext {
-  return { ...context, counters: countersOf(initial), conflictListeners: [] };
-}
-
-/** Returns a copy of the counters. */
-export function countersOf({ lastInsertId, changes }: Counters): Counters {
-  return { lastInsertId, changes };
+export function autocommitContext(context: SqlContext, counters = context.counters): SqlContext {
+  return { ...context, counters, conflictListeners: [] };
 }
 
 /** Tells the statements of an attempt that its commit has conflicted on `key`. */

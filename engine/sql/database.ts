@@ -20,12 +20,13 @@ import { FerrisError } from '../base/errors.ts';
 import { Subspace } from '../txn/subspace.ts';
 import { streamChanges } from './api/changes.ts';
 import { ConnectionScope } from './api/connection.ts';
-import { autocommitScope, transactionScope } from './api/scopes.ts';
+import { autocommitScope, type Scope, transactionScope } from './api/scopes.ts';
 import { StatementCache } from './api/statement-cache.ts';
 import { createStatements, createStream, createSubscribe } from './api/statements.ts';
 import { SYSTEM_ENV } from './api/system-env.ts';
 import type { SqlConnection, SqlConnectOptions, SqlDatabase } from './api/types.ts';
 import { createContext } from './context.ts';
+import type { Counters } from './counters.ts';
 import { checkIsolation, TransactDriver } from './drivers/transact.ts';
 import { RaceHistory } from './query/race-history.ts';
 
@@ -44,7 +45,7 @@ const raceHistories = new WeakMap<object, RaceHistory>();
 const SQL_OPTIONS: KnownOptions<SqlOptions> = { subspace: true, limits: true, transaction: true };
 
 /** The key is a method of the interface, which is the same behind a proxy. */
-const drivers = new WeakMap<SqlDatabase['stream'], TransactDriver>();
+const scopes = new WeakMap<SqlDatabase['stream'], Scope>();
 
 /**
  * Returns the SQL interface of a database. The database can be embedded, shared or a cluster, and
@@ -81,7 +82,8 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
     transactOptions,
   );
   const cache = new StatementCache();
-  const sql = Object.assign(createStatements(autocommitScope(driver), cache), {
+  const scope = autocommitScope(driver);
+  const sql = Object.assign(createStatements(scope, cache), {
     stream: createStream(driver, cache, context.limits),
     subscribe: createSubscribe(driver, cache),
     changes: (given?: ChangeStreamOptions) => streamChanges(driver, given),
@@ -89,15 +91,20 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
     connect: (given?: SqlConnectOptions) =>
       createConnection(driver.newSession(optionsOf('sql.connect', given, CONNECT_OPTIONS)), cache),
   });
-  drivers.set(sql.stream, driver);
+  scopes.set(sql.stream, scope);
   return sql;
 }
 
 /** Returns the driver behind `sql`, for imports, dumps and adapters. @throws FERRIS_INVALID_ARGUMENT */
 export function driverOf(sql: SqlDatabase | SqlConnection): TransactDriver {
-  const driver = drivers.get(sql?.stream);
-  if (driver === undefined) throw invalidArgument('pass the object that sqlDatabase(db) returned');
-  return driver;
+  const scope = scopes.get(sql?.stream);
+  if (scope === undefined) throw invalidArgument('pass the object that sqlDatabase(db) returned');
+  return scope.driver;
+}
+
+/** Returns the counters that the next statement of a connection will see. */
+export function countersOf(connection: SqlConnection): Counters {
+  return (scopes.get(connection.stream) as ConnectionScope).counters;
 }
 
 function createConnection(driver: TransactDriver, cache: StatementCache): SqlConnection {
@@ -109,7 +116,7 @@ function createConnection(driver: TransactDriver, cache: StatementCache): SqlCon
     close,
     [Symbol.asyncDispose]: close,
   });
-  drivers.set(connection.stream, driver);
+  scopes.set(connection.stream, scope);
   return Object.defineProperty(connection, 'inTransaction', { get: () => scope.inTransaction });
 }
 

@@ -104,6 +104,11 @@ export interface SeparateRequest {
   failures: number;
   /** These steps yield only `get`, `scan` and `write` requests. */
   steps: Steps<unknown>;
+  /**
+   * The object that the result is for, if statements share it. While one request for it is in flight,
+   * a driver may answer others with undefined when that one has ended, without running their steps.
+   */
+  sharedBy?: object;
 }
 
 /** The response to a `SeparateRequest`: what the steps returned, or why they did not commit. */
@@ -114,7 +119,7 @@ export type Steps<T> = Generator<SqlRequest, T, unknown>;
 
 /**
  * A request without an effect. An operator that can compute for long without reading yields it if
- * `SqlContext.isInterruptible` is set, so that the driver gets a chance to abandon the statement.
+ * `SqlContext.isInterruptible` is set, so that the driver can yield or abandon the statement.
  */
 export const PAUSE: SqlRequest = { kind: 'rows', columns: [], rows: [] };
 
@@ -182,6 +187,8 @@ export function* separately<T>(
   purpose: SeparateRequest['purpose'],
   steps: Steps<T>,
   failures = 0,
+  sharedBy?: object,
 ): Steps<Outcome<T>> {
-  return (yield { kind: 'separately', purpose, failures, steps }) as Outcome<T>;
+  const request = { kind: 'separately', purpose, failures, steps } as const;
+  return (yield sharedBy ? { ...request, sharedBy } : request) as Outcome<T>;
 }

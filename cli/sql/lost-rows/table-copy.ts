@@ -5,9 +5,9 @@ import { bind } from '../../../engine/sql/api/script.ts';
 import { type SqlContext, transactionContext } from '../../../engine/sql/context.ts';
 import { driverOf } from '../../../engine/sql/database.ts';
 import type { SqlDatabase } from '../../../engine/sql/index.ts';
-import { idAfterLastRow } from '../../../engine/sql/modify/ids.ts';
+import { idAfterLastRow, readCounter } from '../../../engine/sql/modify/ids.ts';
 import { commitSeparately } from '../../../engine/sql/modify/retry.ts';
-import { readSequence, sequenceWrite } from '../../../engine/sql/modify/sequences.ts';
+import { sequenceWrite } from '../../../engine/sql/modify/sequences.ts';
 import { ROWID_NAMES } from '../../../engine/sql/plan/resolve/relation.ts';
 import { type Steps, write as writeKeys } from '../../../engine/sql/requests.ts';
 import { executeStatement } from '../../../engine/sql/statement.ts';
@@ -147,7 +147,7 @@ async function* pagesOf(sql: SqlDatabase, select: string): AsyncGenerator<Row[],
 
 function* lastIdOf(context: SqlContext, table: Table): Steps<bigint> {
   const largest = table.generatesIds ? (yield* idAfterLastRow(table)) - 1n : 0n;
-  const sequence = table.autoincrement && (yield* readSequence(context, table));
+  const sequence = table.autoincrement && (yield* readCounter(context, table));
   return sequence !== undefined && sequence > largest ? sequence : largest;
 }
 

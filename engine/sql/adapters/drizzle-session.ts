@@ -1,9 +1,10 @@
 // Drizzle's session. It extends that of Drizzle's proxy driver, which maps rows, and differs from it
-// in three ways:
+// in four ways:
 //
 // 1. Each transaction has its own connection, so other statements do not become part of it.
 // 2. A raw query returns objects, as it does with Drizzle's other SQLite drivers.
 // 3. A nested transaction that fails keeps its error, even if its savepoint no longer exists.
+// 4. After a nested transaction has been rolled back, its `tx` runs no more statements.
 
 import type { Logger, RelationalSchemaConfig, SQL, TablesRelationalConfig } from 'drizzle-orm';
 import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
@@ -13,9 +14,8 @@ import {
   SQLiteRemoteSession,
 } from 'drizzle-orm/sqlite-proxy';
 import { warnOnce } from '../../api/arguments.ts';
-import { isFerrisError } from '../../base/errors.ts';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
-import { borrowCounters } from '../api/session-counters.ts';
 import type {
   QueryResult,
   ResultRow,
@@ -29,6 +29,7 @@ import { checkStillOpen } from './arguments.ts';
 
 type Schema = Record<string, unknown>;
 type Transaction = SQLiteProxyTransaction<Schema, TablesRelationalConfig>;
+type Target = Pick<SqlStatements, 'query'>;
 type Query = Parameters<AsyncBatchRemoteCallback>[0][number];
 
 /** The state that the sessions of one Drizzle database share. */
@@ -44,7 +45,7 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
   private readonly setup: SessionSetup;
 
   /** @param target runs the session's statements */
-  constructor(setup: SessionSetup, target: SqlStatements) {
+  constructor(setup: SessionSetup, target: Target) {
     super(
       (sql, params, method) => runQuery(target, { sql, params, method }),
       setup.dialect,
@@ -81,11 +82,7 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
 }
 
 /** Returns a `tx` whose nested transactions are savepoints, named by depth as in Drizzle. */
-function createTransaction(
-  setup: SessionSetup,
-  connection: SqlStatements,
-  depth: number,
-): Transaction {
+function createTransaction(setup: SessionSetup, connection: Target, depth: number): Transaction {
   const session = new FerrisSession(setup, connection);
   const tx: Transaction = new SQLiteProxyTransaction('async', setup.dialect, session, setup.schema);
   const savepoint = `savepoint sp${depth}`;
@@ -107,12 +104,18 @@ function createTransaction(
   }
 
   async function runNested<T>(run: (nested: Transaction) => Promise<T>): Promise<T> {
+    // If one branch of a `Promise.all` fails, the others keep running after the rollback.
+    let hasFailed = false;
+    const nested: Target = {
+      query: (...given) => (hasFailed ? Promise.reject(rolledBack()) : connection.query(...given)),
+    };
     await execute(savepoint);
     try {
-      const result = await run(createTransaction(setup, connection, depth + 1));
+      const result = await run(createTransaction(setup, nested, depth + 1));
       await execute(`release ${savepoint}`);
       return result;
     } catch (error) {
+      hasFailed = true;
       await rollBack();
       throw error;
     }
@@ -128,8 +131,14 @@ function createTransaction(
   return tx;
 }
 
+function rolledBack(): FerrisError {
+  const message =
+    'this nested transaction was rolled back; use its tx only while its callback runs';
+  return new FerrisError('FERRIS_CLOSED', message);
+}
+
 /** For `get`, Drizzle expects `rows` to be the first row, or undefined. */
-async function runQuery(target: SqlStatements, query: Query): Promise<QueryResult<unknown>> {
+async function runQuery(target: Target, query: Query): Promise<QueryResult<unknown>> {
   const result = await target.query(query.sql, query.params);
   return query.method === 'get' ? { ...result, rows: result.rows[0] as ResultValue[] } : result;
 }
@@ -147,8 +156,8 @@ async function inTransaction<T>(
   run: (connection: SqlStatements) => Promise<T>,
 ): Promise<T> {
   const connection = sql.connect();
-  const { session } = driverOf(connection).context;
-  const returnCounters = borrowCounters(driverOf(sql).context.session, session);
+  const shared = driverOf(sql).context.counters;
+  const counters = driverOf(connection).context.counters.copyFrom(shared);
   try {
     await connection`BEGIN`;
     const result = await run(connection);
@@ -158,6 +167,6 @@ async function inTransaction<T>(
     return result;
   } finally {
     await connection.close();
-    returnCounters();
+    counters.publishTo(shared);
   }
 }

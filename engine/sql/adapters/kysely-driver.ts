@@ -18,11 +18,10 @@ import {
   SqliteQueryCompiler,
 } from 'kysely';
 import { warnOnce } from '../../api/arguments.ts';
-import { borrowCounters } from '../api/session-counters.ts';
 import type { ResultRow, SqlConnection, SqlDatabase, SqlParameter } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
-import { createSession, type Session } from '../context.ts';
-import { driverOf } from '../database.ts';
+import { Counters } from '../counters.ts';
+import { countersOf, driverOf } from '../database.ts';
 import { unsupported } from '../errors.ts';
 import { quoteName } from '../transfer/quote.ts';
 import { checkStillOpen } from './arguments.ts';
@@ -61,7 +60,6 @@ export class FerrisCompiler extends SqliteQueryCompiler {
 
 export class FerrisConnection implements DatabaseConnection {
   readonly sql: SqlConnection;
-  readonly returnCounters: () => void;
   readonly #acquiredAt = ++acquisitions;
   #statementCount = 0;
   /** True once the connection is known to belong to a callback, and not to a single statement. */
@@ -72,9 +70,8 @@ export class FerrisConnection implements DatabaseConnection {
   /** Present while a migrator uses the connection. */
   records: MigrationRecords | undefined;
 
-  constructor(sql: SqlConnection, shared: Session) {
+  constructor(sql: SqlConnection) {
     this.sql = sql;
-    this.returnCounters = borrowCounters(shared, driverOf(sql).context.session);
   }
 
   executeQuery<R>(compiled: CompiledQuery): Promise<QueryResult<R>> {
@@ -93,7 +90,7 @@ export class FerrisConnection implements DatabaseConnection {
     const rows = result.rows.map((row) => toResultObject(row, result.columns) as R);
     if (result.columns.length > 0) return { rows };
     // As in SQLite, a statement that inserts nothing reports the connection's previous ID.
-    const insertId = driverOf(this.sql).context.session.lastInsertId;
+    const insertId = countersOf(this.sql).lastInsertId;
     return {
       rows,
       numAffectedRows: BigInt(result.changes),
@@ -111,7 +108,7 @@ export class FerrisConnection implements DatabaseConnection {
 export class FerrisDriver implements Driver {
   readonly #sql: SqlDatabase;
   /** Holds `last_insert_rowid()` and `changes()` between connections. */
-  readonly #session = createSession();
+  readonly #counters = new Counters();
   /** Consecutive statements reuse a connection, with its plans. */
   #idle: SqlConnection | undefined;
 
@@ -126,7 +123,8 @@ export class FerrisDriver implements Driver {
   async acquireConnection(options?: object): Promise<DatabaseConnection> {
     const sql = this.#idle ?? this.#sql.connect();
     this.#idle = undefined;
-    const connection = new FerrisConnection(sql, this.#session);
+    driverOf(sql).context.counters.copyFrom(this.#counters);
+    const connection = new FerrisConnection(sql);
     connection.hasOptions = options !== undefined && 'signal' in options;
     return connection;
   }
@@ -134,13 +132,14 @@ export class FerrisDriver implements Driver {
   /** Closes a connection whose state would affect the next caller. */
   async releaseConnection(connection: FerrisConnection): Promise<void> {
     const { sql, isReserved, hasOptions } = connection;
-    connection.returnCounters();
     const { inTransaction } = sql;
-    if (!inTransaction && driverOf(sql).hasDefaultSettings) {
+    const isReusable = !inTransaction && driverOf(sql).hasDefaultSettings;
+    if (!isReusable) await sql.close();
+    driverOf(sql).context.counters.publishTo(this.#counters);
+    if (isReusable) {
       this.#idle = sql;
       return;
     }
-    await sql.close();
     const statement = inTransaction ? 'BEGIN' : 'this PRAGMA';
     const remedy = `run the statements in Kysely's ${inTransaction ? 'transaction' : 'connection'}().execute()`;
     if (!isReserved && !hasOptions)

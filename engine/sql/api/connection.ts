@@ -12,6 +12,7 @@
 //    The same applies after a script with a syntax error, whose BEGIN has not run.
 
 import { FerrisError } from '../../base/errors.ts';
+import type { Counters } from '../counters.ts';
 import { checkControl, isControl } from '../drivers/common.ts';
 import { isSavepoint, outsideTransaction } from '../drivers/savepoints.ts';
 import type { Bound, RowBatch, RowSink, TransactDriver } from '../drivers/transact.ts';
@@ -36,6 +37,10 @@ export class ConnectionScope implements Scope {
 
   get inTransaction(): boolean {
     return this.#open !== undefined;
+  }
+
+  get counters(): Counters {
+    return this.#open?.counters ?? this.driver.context.counters;
   }
 
   run<T>(bound: Bound, sink: RowSink, finish: (result: StatementResult) => T): Promise<T> {

@@ -23,6 +23,7 @@ import {
 } from '../../api/subscription.ts';
 import { hex } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
+import type { SqlContext } from '../context.ts';
 import type { Bound, TransactDriver } from '../drivers/transact.ts';
 import { invalid, SqlError } from '../errors.ts';
 import { executeStatement } from '../statement.ts';
@@ -88,10 +89,10 @@ class LiveQuery<R> implements SubscriptionSource<R[]> {
 
   /** Runs the query, and reports whether its outcome differs from the previous one. */
   async #run(ranges: ReadRanges): Promise<boolean> {
-    const { context } = this.#driver;
     const { statement, parameters } = this.#bound;
-    const sink = new RowCollector((row) => row, context.limits.memoryBytesMax);
-    const start = () => ranges.record(executeStatement(statement, parameters, context));
+    const sink = new RowCollector((row) => row, this.#driver.context.limits.memoryBytesMax);
+    const start = (context: SqlContext) =>
+      ranges.record(executeStatement(statement, parameters, context));
     try {
       const { columns } = await this.#driver.read(start, sink, true);
       return this.#setRows(columns, sink.rows);

@@ -3,6 +3,7 @@
 
 import type { Attempt } from '../../api/transaction-attempt.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import type { Counters } from '../counters.ts';
 import { isSavepoint, Savepoints } from '../drivers/savepoints.ts';
 import type { Bound, RowSink, TransactDriver } from '../drivers/transact.ts';
 import type { StatementResult } from '../statement.ts';
@@ -34,6 +35,10 @@ export class OpenTransaction {
   /** True if the transaction can no longer commit. */
   get isAborted(): boolean {
     return this.#isAborted;
+  }
+
+  get counters(): Counters | undefined {
+    return this.#attempt && this.#driver.countersOf(this.#attempt);
   }
 
   /** Runs a statement. Call it only after the previous one has ended. */

@@ -13,7 +13,6 @@ import { unsupported } from '../errors.ts';
 import type { StatementResult } from '../statement.ts';
 import { DISCARD } from './collector.ts';
 import { checkConnectionless, divideScript } from './script.ts';
-import { borrowCounters } from './session-counters.ts';
 
 /** Runs statements. Its methods may throw instead of rejecting. */
 export interface Scope {
@@ -70,11 +69,11 @@ async function runInOwnSession(
   statements: readonly Bound[],
 ): Promise<void> {
   const driver = shared.newSession();
-  const returnCounters = borrowCounters(shared.context.session, driver.context.session);
+  const counters = driver.context.counters.copyFrom(shared.context.counters);
   try {
     await runScript(driver, statements);
   } finally {
-    returnCounters();
+    counters.publishTo(shared.context.counters);
   }
 }
 

@@ -8,7 +8,8 @@
 //     any other            one `transact`, which retries after a conflict
 //     in `sql.in(tx)`      the caller's transaction, after the statements that were called before it
 //
-// On a store in this thread, a statement runs synchronously until it is due to yield.
+// On a store in this thread, a statement runs synchronously until it is due to yield. A SELECT on a
+// snapshot also yields while it only computes. In a transaction, that could make it run out of time.
 
 import { optionsOf } from '../../api/arguments.ts';
 import type { Backend, SnapshotId } from '../../api/backend.ts';
@@ -23,25 +24,30 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
 import { InsertQueues } from '../api/insert-queues.ts';
 import { OuterWrites } from '../api/outer-writes.ts';
-import { restoreCountersOnConflict } from '../api/session-counters.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
 import {
   autocommitContext,
-  countersOf,
   createSession,
   reportConflict,
-  type Session,
   type SqlContext,
   transactionContext,
 } from '../context.ts';
+import { Counters } from '../counters.ts';
 import { resolveLimits } from '../limits.ts';
 import { checkDeferredKeys } from '../modify/deferred-keys.ts';
-import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
+import {
+  type Outcome,
+  PAUSE,
+  type SeparateRequest,
+  type SqlRequest,
+  type Steps,
+} from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { changesSetting } from '../system/pragma.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { backoffMs } from './common.ts';
+import { runOrJoin } from './shared-requests.ts';
 
 /** A statement and the values of its parameters. */
 export interface Bound {
@@ -68,6 +74,8 @@ const latestStatements = new WeakMap<Attempt, Promise<unknown>>();
 
 export class TransactDriver {
   readonly context: SqlContext;
+  /** The context of the statements that read a snapshot. */
+  readonly #readContext: SqlContext;
   readonly #db: AnyDatabase;
   readonly #backend: Backend;
   readonly #transactionContexts = new WeakMap<Attempt, SqlContext>();
@@ -86,6 +94,7 @@ export class TransactDriver {
     this.#db = db;
     this.#backend = Database.backendOf(db);
     this.context = context;
+    this.#readContext = { ...context, isInterruptible: true };
     this.#options = optionsOf('transact', options, TRANSACT_OPTIONS);
     this.#inserts = inserts;
     this.#outerWrites = outerWrites;
@@ -116,6 +125,7 @@ export class TransactDriver {
     const context: SqlContext = {
       ...this.context,
       session: createSession(),
+      counters: new Counters(),
       limits: resolveLimits({ ...this.context.limits, ...limits }),
     };
     return new TransactDriver(this.#db, context, options, this.#inserts, this.#outerWrites);
@@ -126,14 +136,15 @@ export class TransactDriver {
     Nesting.checkAsync(this.#backend, NESTING_REMEDY);
     if (isReadOnly(bound.statement))
       return this.read(
-        () => executeStatement(bound.statement, bound.parameters, this.context),
+        (context) => executeStatement(bound.statement, bound.parameters, context),
         sink,
       );
     this.#outerWrites.onWrite();
     const { statement } = bound;
     if (statement.kind === 'create-index' || statement.kind === 'analyze')
       return this.#runInSteps(bound, sink);
-    const initial = { ...this.context.session };
+    const { defersForeignKeys } = this.context.session;
+    const initial = { defersForeignKeys, counters: new Counters().copyFrom(this.context.counters) };
     if (statement.kind !== 'insert') return this.#change(bound, sink, initial);
     return this.#inserts.run(statement.table.key, (onAttempt) =>
       this.#change(bound, sink, initial, onAttempt),
@@ -143,13 +154,12 @@ export class TransactDriver {
   /** Runs several statements in one transaction. */
   async runTogether(statements: readonly Bound[], sink: RowSink): Promise<void> {
     Nesting.checkAsync(this.#backend, NESTING_REMEDY);
-    const initial = countersOf(this.context.session);
-    await this.#db.transact(async (tx) => {
-      Object.assign(this.context.session, initial); // a takeover restarts without a conflict
+    const run = async (tx: Transaction<KeyEncoding, ValueEncoding>): Promise<void> => {
       const attempt = Transaction.attemptOf(tx);
       for (const bound of statements) await this.runIn(attempt, bound, sink);
       await this.checkDeferred(attempt);
-    }, this.#options);
+    };
+    await this.#db.transact(run, this.#options).catch(throwWithSqlRemedy);
     this.context.session.defersForeignKeys = false;
   }
 
@@ -182,6 +192,11 @@ export class TransactDriver {
     this.#outerWrites.onStatement(attempt, statement.text);
     const steps = executeStatement(statement, parameters, this.#contextOf(attempt));
     return this.#drive(steps, new AttemptAccess(attempt), sink);
+  }
+
+  /** Returns the counters that the next statement of a transaction will see. */
+  countersOf(attempt: Attempt): Counters {
+    return (this.#transactionContexts.get(attempt) ?? this.context).counters;
   }
 
   /** Returns the state of `tx`. @throws FERRIS_INVALID_ARGUMENT if SQL cannot run in it */
@@ -227,10 +242,11 @@ export class TransactDriver {
     Nesting.checkAsync(this.#backend, NESTING_REMEDY);
     const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
     try {
-      const steps = start(this.context);
+      const steps = start(this.#readContext);
       for (let step = steps.next(); !step.done; ) {
         const request = step.value;
-        if (request.kind === 'rows') yield request;
+        if (request === PAUSE) this.#backend.direct?.assertOpen();
+        else if (request.kind === 'rows') yield request;
         await yieldIfDue();
         step = steps.next(
           request.kind === 'rows' ? undefined : await this.#respond(request, access),
@@ -248,10 +264,14 @@ export class TransactDriver {
    * storage server, so a SELECT does that only after it has run out of time once.
    * @param isBackground see `Backend.markBackground`
    */
-  async read<T>(start: () => Steps<T>, sink: RowSink, isBackground = false): Promise<T> {
+  async read<T>(
+    start: (context: SqlContext) => Steps<T>,
+    sink: RowSink,
+    isBackground = false,
+  ): Promise<T> {
     let access = this.#snapshotAccess(undefined, isBackground);
     try {
-      const running = this.#drive(start(), access, sink);
+      const running = this.#drive(start(this.#readContext), access, sink);
       const result = running instanceof Promise ? await running : running;
       const committing = access.commit(this.#options.sync);
       if (committing !== undefined) await committing;
@@ -263,7 +283,7 @@ export class TransactDriver {
     access = this.#snapshotAccess(await this.#backend.snapshot(), isBackground);
     sink.clear();
     try {
-      return await this.#drive(start(), access, sink);
+      return await this.#drive(start(this.#readContext), access, sink);
     } finally {
       access.release();
     }
@@ -286,10 +306,15 @@ export class TransactDriver {
     if (context === undefined) {
       const { versionWindowMs = Infinity } = this.#backend.facts;
       const ageMsMax = Math.min(attempt.limits.ageMsMax, versionWindowMs);
-      context = transactionContext(this.context, () => attempt.state.writes.count > 0, ageMsMax);
+      const counters = new Counters().copyFrom(this.context.counters);
+      const hasWrites = (): boolean => attempt.state.writes.count > 0;
+      context = transactionContext(this.context, hasWrites, ageMsMax, counters);
       this.#transactionContexts.set(attempt, context);
       forwardConflict(attempt, context);
-      restoreCountersOnConflict(attempt, context);
+      const publish = (): void => counters.publishTo(this.context.counters);
+      attempt.onCommit.push(publish);
+      attempt.onRollback ??= [];
+      attempt.onRollback.push(publish);
     }
     return context;
   }
@@ -303,16 +328,18 @@ export class TransactDriver {
   #change(
     bound: Bound,
     sink: RowSink,
-    initial: Session,
+    initial: { readonly defersForeignKeys: boolean; readonly counters: Counters },
     onAttempt?: () => void,
   ): Promise<StatementResult> {
     let access: AttemptAccess;
+    const counters = new Counters();
     const run = (attempt: Attempt): StatementResult | Promise<StatementResult> => {
+      counters.copyFrom(initial.counters);
       onAttempt?.();
       attempt.checksAwaits = false; // the application has no access to this transaction
       sink.clear();
       this.context.session.defersForeignKeys = initial.defersForeignKeys;
-      const context = autocommitContext(this.context, initial);
+      const context = autocommitContext(this.context, counters);
       forwardConflict(attempt, context);
       const steps = executeStatement(bound.statement, bound.parameters, context);
       access = new AttemptAccess(attempt, true);
@@ -320,13 +347,18 @@ export class TransactDriver {
       // With a promise, the signal can still abort the statement right after it was called.
       return this.#options.signal === undefined ? result : Promise.resolve(result);
     };
-    const running = runAttempts({ backend: this.#backend, merge: undefined }, run, this.#options);
     const { kind } = bound.statement;
-    if (kind !== 'insert' && kind !== 'update' && kind !== 'delete') return running;
-    return running.then((result) => {
-      access.renewDescriptors();
-      return result;
-    });
+    return runAttempts({ backend: this.#backend, merge: undefined }, run, this.#options).then(
+      (result) => {
+        counters.publishTo(this.context.counters);
+        if (kind === 'insert' || kind === 'update' || kind === 'delete') access.renewDescriptors();
+        return result;
+      },
+      (error: unknown) => {
+        counters.publishTo(this.context.counters);
+        return throwWithSqlRemedy(error);
+      },
+    );
   }
 
   /** Answers each request of `steps`. It returns a promise only if it has to wait. */
@@ -355,10 +387,10 @@ export class TransactDriver {
     let step = from;
     while (!step.done) {
       const request = step.value;
-      const response =
-        request.kind === 'rows'
-          ? sink?.add(request.rows, request.columns)
-          : this.#respond(request, access);
+      let response: unknown;
+      if (request === PAUSE) this.#backend.direct?.assertOpen();
+      else if (request.kind === 'rows') sink?.add(request.rows, request.columns);
+      else response = this.#respond(request, access);
       if (response instanceof Promise) return response;
       const pause = returnAfterYield(response);
       if (pause instanceof Promise) {
@@ -379,7 +411,8 @@ export class TransactDriver {
       case 'write':
         return access.write(request.writes);
       case 'separately':
-        return this.#separately(request);
+        access.hold?.(); // throws if the statement's transaction has ended, which stops its retries
+        return runOrJoin(request, () => this.#separately(request));
     }
   }
 
@@ -422,6 +455,16 @@ export function checkIsolation(isolation: unknown = 'serializable'): void {
 function forwardConflict(attempt: Attempt, context: SqlContext): void {
   attempt.onConflict ??= [];
   attempt.onConflict.push((key) => reportConflict(context, key, attempt.state.writes));
+}
+
+/** The remedies that `transact` suggests after its last conflict apply only to keys and values. */
+function throwWithSqlRemedy(error: unknown): never {
+  if (!isFerrisError(error, 'FERRIS_CONFLICT')) throw error;
+  const [problem] = /transaction aborted after .*\);/.exec(error.message) ?? [];
+  if (problem === undefined) throw error;
+  const remedy =
+    'other transactions keep changing rows that it reads; add an index for its condition, change fewer rows at a time, or retry later';
+  throw new FerrisError('FERRIS_CONFLICT', `${problem} ${remedy}`);
 }
 
 function ownerChanged(): FerrisError {

@@ -103,10 +103,10 @@ export function checkUpdated(
   return checkRow(table, row, execution, or);
 }
 
-/** Runs a planned statement, and records its outcome in the session. */
+/** Runs a planned statement, and records its outcome in the counters. */
 export function* runChange(
   change: Change,
-  { session, counters = session, inTransaction }: SqlContext,
+  { session, counters, inTransaction }: SqlContext,
 ): Steps<ChangeResult> {
   let result: ChangeResult | undefined;
   try {
@@ -114,7 +114,6 @@ export function* runChange(
     return result;
   } finally {
     counters.changes = result?.changes ?? 0;
-    session.changes = counters.changes;
     // PRAGMA defer_foreign_keys lasts for one transaction.
     if (!inTransaction) session.defersForeignKeys = false;
   }

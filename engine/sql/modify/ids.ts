@@ -3,6 +3,7 @@
 // SQLite uses the largest ID plus one. Here, every insert would then read the end of the table,
 // which every other insert writes, so all concurrent inserts would conflict. Instead, a connection
 // reserves a block of IDs from a counter, in a separate transaction, and assigns them from memory.
+// Its concurrent statements share the block, and one reservation serves all that are waiting.
 //
 // A single connection gets the same IDs as in SQLite, including after explicit IDs, failed
 // statements and skipped rows. The differences are those of a PostgreSQL sequence:
@@ -29,6 +30,13 @@ const EXACT_RESERVATIONS = 16;
 const BLOCK_IDS_MAX = 1024;
 /** The `end` of a block whose connection has to look up the table's largest ID. */
 const UNKNOWN_END = INTEGER_MIN;
+const EMPTY_BLOCK: IdBlock = {
+  next: INTEGER_MIN,
+  end: UNKNOWN_END,
+  reservations: 0,
+  wanted: 0,
+  isTentative: false,
+};
 
 /** The source of an INSERT's IDs: `StatementIds`, or for AUTOINCREMENT, sequences.ts. */
 export interface IdGenerator {
@@ -66,7 +74,7 @@ export class StatementIds implements IdGenerator {
     this.#table = table;
     this.#pending = pending;
     const block = context.idBlocks.get(table.id);
-    this.#block = block ?? { next: INTEGER_MIN, end: UNKNOWN_END, reservations: 0 };
+    this.#block = block ?? { ...EMPTY_BLOCK };
     if (block === undefined) context.idBlocks.set(table.id, this.#block);
   }
 
@@ -102,6 +110,8 @@ export class StatementIds implements IdGenerator {
 
   *#claimMore(wanted: number): Steps<void> {
     const block = this.#block;
+    if (block.isTentative && block.next < block.end)
+      yield* confirm(this.#context, this.#table, block);
     while (max(block.next, this.#floor) >= block.end)
       yield* reserve(this.#context, this.#table, block, this.#floor, wanted);
     if (block.next !== this.#claim.end) this.#ownedFrom = block.next;
@@ -117,7 +127,10 @@ export class StatementIds implements IdGenerator {
   }
 }
 
-/** Extends or replaces `block`, so that it has at least `wanted` IDs that are not below `floor`. */
+/**
+ * Extends or replaces `block`, so that it has at least `wanted` IDs that are not below `floor`. If
+ * another statement is already doing that, it only waits for it, and the caller must check again.
+ */
 function* reserve(
   context: SqlContext,
   table: Table,
@@ -125,33 +138,72 @@ function* reserve(
   floor: bigint,
   wanted: number,
 ): Steps<void> {
-  // No other transaction can see a new table, and its counter must be rolled back with it.
-  const isNew = context.transaction?.newTables.includes(table.id);
-  const run = <T>(attempt: (failures: number) => Steps<T>): Steps<T> =>
-    isNew ? attempt(0) : commitSeparately('reserve ids', attempt);
   // Reading the end of the table in a read-only transaction avoids conflicts with inserts.
-  const lowest = block.end === UNKNOWN_END ? yield* run(() => idAfterLastRow(table)) : block.end;
-  const source: Source = { kind: 'ids', table: table.name };
-  const key = schemaKey(context.prefix, 'ids', table.id);
+  const lowest =
+    block.end === UNKNOWN_END
+      ? yield* forBlock(context, table, block, () => idAfterLastRow(table))
+      : block.end;
+  if (lowest === undefined) return;
 
-  const reserved = yield* run(function* (failures) {
+  block.wanted += wanted;
+  const reserved = yield* forBlock(context, table, block, function* (failures) {
     if (max(block.next, floor) < block.end) return undefined; // a concurrent statement refilled it
     if (failures > 0) block.reservations = Math.max(block.reservations + 1, EXACT_RESERVATIONS);
     const doublings = block.reservations - EXACT_RESERVATIONS;
     const size = doublings < 0 ? 0 : Math.min(16 * 2 ** doublings, BLOCK_IDS_MAX);
 
-    const [counter] = yield* getKeys(source, [key]);
-    const start = counter ? max((decodeValues(counter)[0] as bigint) + 1n, lowest) : lowest;
+    const counter = yield* readCounter(context, table);
+    const start = counter === undefined ? lowest : max(counter + 1n, lowest);
     const first = max(start, max(block.next, floor));
     if (first > INTEGER_MAX) throw outOfIds(table);
-    const last = min(first + BigInt(Math.max(wanted, size) - 1), INTEGER_MAX);
-    yield* write([{ kind: 'put', source, key, value: encodeValues([last]) }]);
+    const last = min(first + BigInt(Math.max(wanted, block.wanted, size) - 1), INTEGER_MAX);
+    yield* write([{ kind: 'put', ...locateCounter(context, table), value: encodeValues([last]) }]);
     return { start, end: last + 1n };
   });
   if (reserved === undefined) return;
   if (reserved.start !== block.end) block.next = max(block.next, reserved.start);
   block.end = reserved.end;
   block.reservations++;
+  block.wanted = 0;
+  block.isTentative = isNew(context, table);
+}
+
+/** Empties a tentative block if ROLLBACK or ROLLBACK TO has undone its reservation. */
+function* confirm(context: SqlContext, table: Table, block: IdBlock): Steps<void> {
+  yield* forBlock(context, table, block, function* () {
+    if ((yield* readCounter(context, table)) !== block.end - 1n)
+      block.end = min(block.end, block.next);
+    block.isTentative = isNew(context, table);
+  });
+}
+
+/** Runs steps in a separate transaction, or waits for another statement's and returns undefined. */
+function forBlock<T>(
+  context: SqlContext,
+  table: Table,
+  block: IdBlock,
+  attempt: (failures: number) => Steps<T | undefined>,
+): Steps<T | undefined> {
+  // No other transaction can see a new table, and its counter must be rolled back with it.
+  return isNew(context, table) ? attempt(0) : commitSeparately('reserve ids', attempt, block);
+}
+
+function isNew({ transaction }: SqlContext, table: Table): boolean {
+  return transaction?.newTables.includes(table.id) === true;
+}
+
+/** Reads the last ID that has been reserved or, with AUTOINCREMENT, used. */
+export function* readCounter(context: SqlContext, table: Table): Steps<bigint | undefined> {
+  const { source, key } = locateCounter(context, table);
+  const [value] = yield* getKeys(source, [key]);
+  return value && (decodeValues(value)[0] as bigint);
+}
+
+export function locateCounter(
+  { prefix }: SqlContext,
+  { name, id }: Table,
+): { source: Source; key: Uint8Array } {
+  return { source: { kind: 'ids', table: name }, key: schemaKey(prefix, 'ids', id) };
 }
 
 export function* idAfterLastRow({ primaryKey }: Table): Steps<bigint> {

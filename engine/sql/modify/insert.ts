@@ -19,7 +19,7 @@ import {
   resolveDuplicates,
 } from './conflicts.ts';
 import { checkForeignKeys } from './foreign-keys.ts';
-import { type IdGenerator, StatementIds } from './ids.ts';
+import { type IdGenerator, readCounter, StatementIds } from './ids.ts';
 import { planSource, type RowSource, targetColumns } from './insert-source.ts';
 import {
   checkRow,
@@ -29,7 +29,7 @@ import {
   newRow,
   replaceNulls,
 } from './row-rules.ts';
-import { readSequence, SequenceIds } from './sequences.ts';
+import { SequenceIds } from './sequences.ts';
 import type { KeyedRow } from './table-writer.ts';
 import { planUpsert, type Upsert } from './upsert.ts';
 
@@ -88,7 +88,7 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   const { context } = tables.execution;
   let ids: IdGenerator | undefined;
   if (table.autoincrement)
-    ids = new SequenceIds(context, table, pending, yield* readSequence(context, table));
+    ids = new SequenceIds(context, table, pending, yield* readCounter(context, table));
   else if (table.generatesIds) ids = new StatementIds(context, table, pending);
 
   const inserter = new Inserter(plan, ids);
@@ -105,10 +105,7 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   }
   const { changes, lastInsertId } = inserter;
   const rows = returning?.rows ?? [];
-  if (inserter.hasInserted && !table.withoutRowid) {
-    context.session.lastInsertId = lastInsertId;
-    if (context.counters !== undefined) context.counters.lastInsertId = lastInsertId;
-  }
+  if (inserter.hasInserted && !table.withoutRowid) context.counters.lastInsertId = lastInsertId;
   const isVisible = lastInsertId !== undefined && !table.columns[idColumn(table)]?.hidden;
   return isVisible ? { rows, changes, lastInsertId } : { rows, changes };
 }

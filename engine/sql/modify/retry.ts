@@ -14,13 +14,17 @@ const FAILURES_MAX: Partial<Record<ErrorCode, number>> = {
   FERRIS_NO_QUORUM: 3,
 };
 
-/** Commits the steps that `attempt` returns in their own transaction, and returns their result. */
+/**
+ * Commits the steps that `attempt` returns in their own transaction, and returns their result.
+ * @param sharedBy see `SeparateRequest`; `T` must then include undefined
+ */
 export function* commitSeparately<T>(
   purpose: SeparateRequest['purpose'],
   attempt: (failures: number) => Steps<T>,
+  sharedBy?: object,
 ): Steps<T> {
   for (let failures = 0; ; failures++) {
-    const outcome = yield* separately(purpose, attempt(failures), failures);
+    const outcome = yield* separately(purpose, attempt(failures), failures, sharedBy);
     if (outcome.ok) return outcome.value;
     const { error } = outcome;
     // A SqlError is the verdict of the steps themselves, and another attempt would repeat it.

@@ -6,20 +6,13 @@
 // cost is that concurrent inserts into the table conflict on that key.
 
 import type { SqlContext } from '../context.ts';
-import {
-  getKeys,
-  rangeAfter,
-  type Source,
-  type SqlWrite,
-  type Steps,
-  scanPage,
-} from '../requests.ts';
+import { getKeys, rangeAfter, type SqlWrite, type Steps, scanPage } from '../requests.ts';
 import { CATALOG, isTable, listRelations } from '../storage/catalog.ts';
 import { decodeValues, encodeValues } from '../storage/codec.ts';
-import { encodeKey, prefixRange, schemaKey } from '../storage/keys.ts';
+import { encodeKey, prefixRange } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
 import { INTEGER_MAX, type Row } from '../values/value.ts';
-import { type IdGenerator, outOfIds } from './ids.ts';
+import { type IdGenerator, locateCounter, outOfIds } from './ids.ts';
 import type { PendingWrites } from './pending-writes.ts';
 
 /** The IDs of one INSERT into an AUTOINCREMENT table. */
@@ -33,7 +26,7 @@ export class SequenceIds implements IdGenerator {
   #largest = 0n;
   #hasReadTable = false;
 
-  /** @param stored the result of `readSequence` */
+  /** @param stored the result of `readCounter` */
   constructor(
     context: SqlContext,
     table: Table,
@@ -77,19 +70,12 @@ export class SequenceIds implements IdGenerator {
   }
 }
 
-/** Reads a table's sequence, which does not exist until the first INSERT. */
-export function* readSequence(context: SqlContext, table: Table): Steps<bigint | undefined> {
-  const { source, key } = locate(context, table);
-  const [value] = yield* getKeys(source, [key]);
-  return value && (decodeValues(value)[0] as bigint);
-}
-
 /** Returns the rows of sqlite_sequence: the name of each table that has a sequence, and its value. */
 export function* readSequences(context: SqlContext): Steps<Row[]> {
   const tables = (yield* listRelations(context))
     .filter(isTable)
     .filter((table) => table.autoincrement);
-  const keys = tables.map((table) => locate(context, table).key);
+  const keys = tables.map((table) => locateCounter(context, table).key);
   const values = yield* getKeys(CATALOG, keys);
   return tables.flatMap(({ name }, i) => {
     const value = values[i];
@@ -99,10 +85,6 @@ export function* readSequences(context: SqlContext): Steps<Row[]> {
 
 /** Returns the write that sets a table's sequence, or without a value, removes it. */
 export function sequenceWrite(context: SqlContext, table: Table, value?: bigint): SqlWrite {
-  if (value === undefined) return { kind: 'delete', ...locate(context, table) };
-  return { kind: 'put', ...locate(context, table), value: encodeValues([value]) };
-}
-
-function locate({ prefix }: SqlContext, { name, id }: Table): { source: Source; key: Uint8Array } {
-  return { source: { kind: 'ids', table: name }, key: schemaKey(prefix, 'ids', id) };
+  if (value === undefined) return { kind: 'delete', ...locateCounter(context, table) };
+  return { kind: 'put', ...locateCounter(context, table), value: encodeValues([value]) };
 }

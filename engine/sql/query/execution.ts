@@ -1,6 +1,7 @@
 // The state that the operators of one statement share: parameters, tables and the memory budget.
 
-import type { Counters, SqlContext } from '../context.ts';
+import type { SqlContext } from '../context.ts';
+import type { Counters } from '../counters.ts';
 import type { Environment } from '../expression/scope.ts';
 import { memoryError, PLAN_BYTES_FREE } from '../limits.ts';
 import type { Steps } from '../requests.ts';
@@ -126,7 +127,7 @@ export class Execution implements Environment {
 
   get session(): Counters {
     this.hasReadSession = true;
-    return this.context.counters ?? this.context.session;
+    return this.context.counters;
   }
 }
 

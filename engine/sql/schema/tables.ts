@@ -100,12 +100,13 @@ function* nextId(context: SqlContext): Steps<{ id: number; writes: SqlWrite[] }>
   const { prefix } = context;
   const counterKey = schemaKey(prefix, 'tables');
   const [counter] = yield* getKeys(CATALOG, [counterKey]);
-  const id = yield* unusedTableId(context, counter ? Number(decodeValues(counter)[0]) : 0);
+  const lastId = counter ? Number(decodeValues(counter)[0]) : 0;
+  const { id, writes } = yield* unusedTableId(context, lastId);
   const put = (key: Uint8Array, value: bigint): SqlWrite => {
     return { kind: 'put', source: CATALOG, key, value: encodeValues([value]) };
   };
   const format = counter === undefined ? [put(schemaKey(prefix, 'format'), LAYOUT_VERSION)] : [];
-  return { id, writes: [...format, put(counterKey, BigInt(id))] };
+  return { id, writes: [...format, put(counterKey, BigInt(id)), ...writes] };
 }
 
 export function* dropTable(context: SqlContext, { name, ifExists }: Drop): Steps<void> {

@@ -1,20 +1,38 @@
 // The IDs of new tables and indexes. Each comes from a counter, which `db.import` of an earlier
 // export rewinds while the later tables and index entries remain. An ID is therefore used only if
 // no descriptor and no key has it.
+//
+// An import overwrites keys but deletes none. The last table ID is therefore also recorded in the
+// name of a key, the mark (0, 'tables', ID), so that CREATE TABLE need not read every descriptor. It
+// does that only if the mark is behind the counter, because an earlier release created the last table.
 
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
-import { type Steps, scanPage } from '../requests.ts';
+import { type SqlWrite, type Steps, scanPage } from '../requests.ts';
 import { CATALOG, listIds } from '../storage/catalog.ts';
+import { decodeValues } from '../storage/codec.ts';
 import { dataPrefix, prefixRange, schemaKey } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
 
-/** Returns an unused ID above `lastId` for a table or a view. */
-export function* unusedTableId(context: SqlContext, lastId: number): Steps<number> {
+/** Returns an unused ID above `lastId` for a table or a view, and the writes that move the mark. */
+export function* unusedTableId(
+  context: SqlContext,
+  lastId: number,
+): Steps<{ id: number; writes: SqlWrite[] }> {
   let id = lastId + 1;
-  if (!context.mayHaveImports) return id;
-  for (const used of yield* listIds(context)) id = Math.max(id, used.id + 1);
-  while (yield* hasKeys(dataPrefix(context.prefix, id))) id++;
-  return id;
+  if (!context.mayHaveImports) return { id, writes: [] };
+  const { prefix } = context;
+  const markOf = (tableId: number): Uint8Array => schemaKey(prefix, 'tables', tableId);
+  const marks = { start: markOf(lastId), end: markOf(Number.MAX_SAFE_INTEGER) };
+  const [mark] = yield* scanPage(CATALOG, marks, 1, true);
+  if (mark !== undefined) id = Number(decodeValues(mark[0], prefix.length).at(-1)) + 1;
+  else for (const used of yield* listIds(context)) id = Math.max(id, used.id + 1);
+  while (yield* hasKeys(dataPrefix(prefix, id))) id++;
+  const writes: SqlWrite[] = [
+    { kind: 'put', source: CATALOG, key: markOf(id), value: EMPTY_BYTES },
+  ];
+  if (mark !== undefined) writes.push({ kind: 'delete', source: CATALOG, key: mark[0] });
+  return { id, writes };
 }
 
 /** Returns an index ID that has neither entries nor the cursor of a build. */

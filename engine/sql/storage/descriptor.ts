@@ -1,7 +1,7 @@
 // The stored form of a table or a view: the format version, followed by the definition as JSON. The
 // version is repeated in every descriptor so that checking it costs a statement no extra read.
 
-import { fromHex, hex, text } from '../../base/bytes.ts';
+import { fromHex, hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { ForeignKeyAction, Select } from '../syntax/ast.ts';
 import { parse } from '../syntax/parse.ts';
@@ -76,12 +76,13 @@ export function decodeDescriptor(prefix: Uint8Array, value: Uint8Array): Descrip
   }
 }
 
-/**
- * Returns the ID of a table or a view, or 0 for a missing table. The ID precedes the other fields
- * except `kind`, so this decodes only the first bytes, and accepts any format version.
- */
+/** Returns the ID in a descriptor of any format version, or 0 if it has none or is malformed. */
 export function descriptorId(value: Uint8Array): number {
-  return Number(/"id":(\d+)/.exec(text(value.subarray(0, 48)))?.[1] ?? 0);
+  try {
+    return JSON.parse(decodeValues(value)[1] as string).id ?? 0;
+  } catch {
+    return 0;
+  }
 }
 
 /** Checks the version at the start of a descriptor or of the format key's value. */

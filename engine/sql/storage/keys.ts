@@ -4,6 +4,7 @@
 //     key                                        value
 //     (0, 'format')                              the format version
 //     (0, 'tables')                              the last table ID assigned
+//     (0, 'tables', table ID)                    empty; marks that ID (schema/unused-ids.ts)
 //     (0, 'table', name)                         the descriptor of a table or view (descriptor.ts)
 //     (0, 'index', name)                         the name of the index's table
 //     (0, 'ids', table ID)                       the last generated ID that has been reserved

@@ -7,8 +7,8 @@ import { utf8 } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
 import { DEFAULT_LIMITS } from '../limits.ts';
 import { foreignKeyViolations } from '../modify/foreign-key-check.ts';
+import { readCounter } from '../modify/ids.ts';
 import { WRITE_OVERHEAD_BYTES } from '../modify/pending-writes.ts';
-import { readSequence } from '../modify/sequences.ts';
 import { type Steps, scanAll } from '../requests.ts';
 import { dataPrefix, prefixRange } from '../storage/keys.ts';
 import { rowDecoder } from '../storage/rows.ts';
@@ -38,7 +38,7 @@ export function* planForSqlite(
 ): Steps<DumpPlan> {
   const epilogue: string[] = [];
   for (const table of tables) {
-    const sequence = table.autoincrement && (yield* readSequence(context, table));
+    const sequence = table.autoincrement && (yield* readCounter(context, table));
     if (sequence === undefined) continue;
     epilogue.push(
       `DELETE FROM sqlite_sequence WHERE name = ${literal(table.name)};`,

@@ -5,7 +5,7 @@
 // such as users_email_key, and avoids only those that already exist.
 
 import type { SqlContext } from '../../context.ts';
-import { readSequence } from '../../modify/sequences.ts';
+import { readCounter } from '../../modify/ids.ts';
 import type { Steps } from '../../requests.ts';
 import { type Column, declaredKey, type Index, type Table } from '../../storage/schema.ts';
 import { viewSql } from '../../storage/schema-sql.ts';
@@ -112,7 +112,7 @@ function* identityStatements(context: SqlContext, table: Table): Steps<string[]>
   if (column === undefined) return [];
   const name = quoteName(table.name);
   const sequence = `pg_get_serial_sequence(${postgresLiteral(name)}, ${postgresLiteral(truncated(column.name))})`;
-  const used = table.autoincrement && (yield* readSequence(context, table));
+  const used = table.autoincrement && (yield* readCounter(context, table));
   const largest = `max(${quoteName(column.name)})`;
   const last = used === undefined ? largest : `greatest(${largest}, ${used})`;
   return [

@@ -173,3 +173,24 @@ test.each(['COMMIT', 'ROLLBACK'])('a transaction reports a %s by its callback', 
   await expect(orm.transaction((tx) => tx.run(text))).rejects.toThrow(expected);
   await expect(orm.batch([orm.run(text)])).rejects.toThrow(expected);
 });
+
+test('a nested transaction that has failed runs no more statements, at any depth', async () => {
+  const { sql, orm } = await setUp();
+  let late: Promise<unknown> | undefined;
+  await orm.transaction(async (tx) => {
+    const failing = tx.transaction(async (nested) => {
+      const register = async (target: typeof tx, name: string) => {
+        await target.insert(users).values({ name });
+        await target.insert(posts).values({ author: 1, name });
+      };
+      const others = [register(nested, 'Bo'), nested.transaction((inner) => register(inner, 'Cy'))];
+      late = Promise.allSettled(others);
+      await register(nested, 'Ada');
+    });
+    await expect(failing).rejects.toThrow('params: Ada');
+    await late;
+    await tx.insert(users).values({ name: 'Di' });
+  });
+  const { rows } = await sql.query('SELECT name FROM users UNION ALL SELECT name FROM posts');
+  expect(rows.flat().sort()).toEqual(['Ada', 'Di', 'Notes']);
+});

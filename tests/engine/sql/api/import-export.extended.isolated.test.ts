@@ -1,7 +1,9 @@
 // `db.import` of an earlier export, which rewinds the counters of the catalog.
 
 import { expect, test, vi } from 'vitest';
+import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
+import { schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { collect, openEmpty } from '../../api/backends.ts';
 
 const warn = vi.spyOn(console, 'warn').mockReturnValue(undefined);
@@ -66,3 +68,21 @@ test('integrity_check reports tables that share an ID', async () => {
   expect((await sql.query('PRAGMA integrity_check')).rows).toEqual(both);
   expect((await sql.query('PRAGMA quick_check(notes)')).rows).toEqual([both[1]]);
 });
+
+test.each(['the export', 'the import'])(
+  'an empty table keeps its ID if an earlier release ran until %s',
+  async (until) => {
+    const { db, sql } = await setUp();
+    const marks = {
+      gt: schemaKey(DEFAULT_PREFIX, 'tables'),
+      lte: schemaKey(DEFAULT_PREFIX, 'tables', 99),
+    };
+    await db.deleteRange(marks);
+    const earlier = await collect(db.export());
+    await sqlDatabase(db).exec('CREATE TABLE users (a TEXT)');
+    if (until === 'the import') await db.deleteRange(marks);
+    await db.import(earlier);
+    await sql.exec('CREATE TABLE added (a TEXT)');
+    expect(await sql`PRAGMA integrity_check`).toEqual(OK);
+  },
+);

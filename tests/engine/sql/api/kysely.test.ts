@@ -270,3 +270,9 @@ test.each(['COMMIT', 'ROLLBACK'])('a transaction reports a %s by its callback', 
   const ended = orm.transaction().execute((tx) => raw.raw(text).execute(tx));
   await expect(ended).rejects.toThrow(/FERRIS_SQL_INVALID.*already ended/);
 });
+
+test('insertId is current inside a transaction', async () => {
+  const { orm } = await setUp();
+  const insert = raw`INSERT INTO users (id, name) VALUES (7, 'Bo')`;
+  expect((await orm.transaction().execute((tx) => insert.execute(tx))).insertId).toBe(7n);
+});

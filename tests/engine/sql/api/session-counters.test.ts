@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { Database } from '../../../../engine/index.ts';
 import { retryConflicts, type SqlDatabase, sqlDatabase } from '../../../../engine/sql/index.ts';
-import { openEmpty } from '../../api/backends.ts';
+import { nextTick, openEmpty } from '../../api/backends.ts';
 
 type Run = (sql: SqlDatabase, script: string, db: Database<'utf8'>) => Promise<unknown>;
 
@@ -71,4 +71,18 @@ test.each(RUNS)('the counters of %s remain after it fails, as in SQLite', async 
   const { db, sql } = await setUp();
   await expect(run(sql, `${CHILD}; ${CHILD}`, db)).rejects.toThrow('UNIQUE');
   expect((await sql.query('SELECT last_insert_rowid(), changes()')).rows).toEqual([[20, 0]]);
+});
+
+test('a conflict does not undo the counters of another caller', async () => {
+  const { db, sql } = await setUp();
+  const connection = sql.connect();
+  let attempts = 0;
+  await db.transact(async (tx) => {
+    await sql.in(tx)`INSERT OR IGNORE INTO t (id) VALUES (50)`;
+    await nextTick();
+    if (++attempts > 1) return;
+    await connection`INSERT INTO t (id) VALUES (50)`;
+    await sql`INSERT INTO t (id) VALUES (99)`;
+  });
+  expect([attempts, await sql`SELECT last_insert_rowid() AS id`]).toEqual([2, [{ id: 99 }]]);
 });

@@ -66,6 +66,17 @@ describe('generated IDs', () => {
     expect(db.sql.run(INSERT).lastInsertId).toBe(1n);
   });
 
+  test.each(['ROLLBACK TO s; COMMIT', 'ROLLBACK'])('%s voids the block of a new table', (end) => {
+    const create = 'CREATE TABLE IF NOT EXISTS users (id INTEGER PRIMARY KEY)';
+    const db = new TestDatabase(`BEGIN; ${create}; SAVEPOINT s; ${`${INSERT};`.repeat(17)} ${end}`);
+    const other = db.connect();
+    other.run(create);
+    db.sql.run(INSERT);
+    const deleted = db.sql.run(INSERT).lastInsertId!;
+    db.sql.run(`DELETE FROM users WHERE id = ${deleted}`);
+    expect(other.run(INSERT).lastInsertId).toBeGreaterThan(deleted);
+  });
+
   test('IDs that another connection has inserted explicitly are skipped', () => {
     const db = new TestDatabase(`${SHOP}; ${INSERT}`);
     db.connect().run('INSERT INTO users (id) VALUES (4), (5), (50)');
