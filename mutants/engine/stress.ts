@@ -65,4 +65,30 @@ export const STRESS_MUTANTS: readonly StressMutant[] = [
     failure: /recovery/,
     edits: one('api/local/deferred-sync.ts', 'DELAY_MS_MAX = 1000', 'DELAY_MS_MAX = Infinity'),
   },
+  {
+    name: 'transactSync does not schedule the deferred sync',
+    why: "its writes with sync 'normal' stay volatile until another write arrives",
+    failure: /recovery/,
+    edits: one(
+      'api/local/store-driver.ts',
+      "if (sync === 'normal') this.#deferredSync.wrote(beganMs);",
+      '',
+    ),
+  },
+  {
+    name: "a range's conflict check skips the frozen memtable",
+    why: 'a transaction commits although a key has appeared in a range that it read',
+    failure: /commit of \d+/,
+    edits: one('lsm/snapshots.ts', '[memtable, frozen, ...newer]', '[memtable, ...newer]'),
+  },
+  {
+    name: "a key's conflict check ignores range deletes in tables",
+    why: 'a transaction commits although a key that it read has been deleted',
+    failure: /commit of \d+/,
+    edits: one(
+      'lsm/snapshots.ts',
+      'run.rangeDeletes.covering(this.#key, SEQUENCE_MAX) > since;',
+      '(!(run instanceof TableRun) && run.rangeDeletes.covering(this.#key, SEQUENCE_MAX) > since);',
+    ),
+  },
 ];

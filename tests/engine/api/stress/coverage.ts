@@ -1,4 +1,5 @@
-// Counts the public methods that the runs call, and the kinds of background work that they cause.
+// Counts the public methods that the runs call, the kinds of background work that they cause, and
+// where their conflicts are found.
 
 import { Database } from '../../../../engine/api/database.ts';
 import { Housekeeper } from '../../../../engine/lsm/compaction/housekeeper.ts';
@@ -6,10 +7,11 @@ import { CompactionQueue } from '../../../../engine/lsm/compaction/queue.ts';
 import { Reclaimer } from '../../../../engine/lsm/compaction/reclaimer.ts';
 import { Flusher } from '../../../../engine/lsm/flusher.ts';
 import { Manifest } from '../../../../engine/lsm/manifest/manifest.ts';
+import { Changes } from '../../../../engine/lsm/snapshots.ts';
 
 export const counts: Record<string, number> = {};
 
-function count(name: string): void {
+export function count(name: string): void {
   counts[name] = (counts[name] ?? 0) + 1;
 }
 
@@ -63,4 +65,25 @@ wrap(Manifest.prototype, 'apply', (apply, change) => {
   if (change.added?.length > 1 && !change.removed && change.logNumber === undefined)
     count('import of several tables');
   apply(change);
+});
+
+let lastVisited: unknown;
+wrap(Changes.prototype, 'visit', (visit, run) => {
+  lastVisited = run;
+  return visit(run);
+});
+
+wrap(Changes.prototype, 'ofKey', (ofKey, runs, ...args) => {
+  const isChanged = ofKey(runs, ...args);
+  if (isChanged && lastVisited !== runs.memtable)
+    count(`key conflict: ${lastVisited === runs.frozen ? 'frozen' : 'flushed'}`);
+  return isChanged;
+});
+
+wrap(Changes.prototype, 'ofSpan', (ofSpan, runs, ...args) => {
+  const key = ofSpan(runs, ...args);
+  const isIn = (frozen: unknown) =>
+    ofSpan({ memtable: runs.memtable, frozen, tables: [] }, ...args);
+  if (key && !isIn(undefined)) count(`range conflict: ${isIn(runs.frozen) ? 'frozen' : 'flushed'}`);
+  return key;
 });

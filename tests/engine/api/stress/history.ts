@@ -17,6 +17,8 @@ export interface Step {
   commits: boolean;
   /** True if the step may never have taken place. */
   isOptional?: boolean;
+  /** True if the steps that follow an optional step may have taken place without it. */
+  mayBeSkipped?: boolean;
 }
 
 /** A valid history needs about one state for each commit. */
@@ -48,8 +50,10 @@ export function checkHistory(initial: Contents, history: readonly Step[]): void 
     const state = () => `${candidates.map((step) => ids.get(step))} ${hashOf(contents)}`;
     if (failed.size > STATES_MAX || (failed.size > 0 && failed.has(state()))) return false;
     for (const step of candidates.filter(({ commits }) => commits)) {
+      const rest = () => new Set([...left].filter((other) => other !== step));
+      if (step.mayBeSkipped && search(contents, rest())) return true;
       const next = tryStep(step);
-      if (next && search(next, new Set([...left].filter((other) => other !== step)))) return true;
+      if (next && search(next, rest())) return true;
     }
     failed.add(state());
     if (left.size < furthest.left) furthest = { left: left.size, reasons };

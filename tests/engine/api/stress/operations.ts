@@ -14,6 +14,7 @@ import { show, type Write } from './model.ts';
 import { check, type Session, type Target } from './session.ts';
 import {
   invalidCall,
+  overtakenTransaction,
   randomTransaction,
   slowTransaction,
   syncTransaction,
@@ -42,6 +43,7 @@ const EVERYWHERE: Operations = {
   readEverything,
   randomTransaction,
   slowTransaction,
+  overtakenTransaction,
   watchSeenValue,
   watchNextWrite,
   liveQuery,
@@ -89,7 +91,8 @@ const EVERYWHERE: Operations = {
   async verify(session) {
     const report = await session.db.verify();
     const isValid = report.valid && report.files.every(({ state }) => state !== 'missing');
-    check(isValid || session.hasLostPower, `verify must find no damage: ${show(report)}`);
+    const mayBeUnreadable = session.hasLostPower || session.hasIoError;
+    check(isValid || mayBeUnreadable, `verify must find no damage: ${show(report)}`);
   },
 };
 
@@ -131,6 +134,11 @@ const EMBEDDED: Operations = {
 const IN_THIS_THREAD: Operations = {
   syncTransaction,
   checkpoint,
+
+  async syncTransactionThenIdle(session) {
+    await syncTransaction(session);
+    await session.idle(2000);
+  },
 
   /** Scans over deleted keys often enough to make the housekeeper remove them. */
   async pollEmptyQueue(session) {

@@ -71,8 +71,27 @@ const JOB_QUEUE: Profile = {
   sessions: 1,
 };
 
+/** Commits without waiting, and then stays idle, so that only the timer can sync the log. */
+const EDITOR: Profile = {
+  operations: { syncTransactionThenIdle: 20 },
+  options: { ...ROOMY, sync: 'normal', compaction: 'none' },
+  sessions: 12,
+  losesPower: true,
+};
+
+/** Fills a memtable with almost every write, so that conflicts are found in frozen and flushed data. */
+const BOOKINGS: Profile = {
+  operations: { overtakenTransaction: 12, write: 2 },
+  options: { memtableBytes: 256 },
+  keyCount: 40,
+  valueSizes: [30, 250, 250],
+};
+
+const PROFILES = [
+  ...[JOURNAL, JOURNAL, BULK_LOADER, BULK_LOADER, BOOKINGS, BOOKINGS],
+  ...[SENSOR, EDITOR, JOB_QUEUE],
+];
+
 export function chooseProfile(random: Random): Profile {
-  return random.chance(1, 3)
-    ? random.pick([JOURNAL, JOURNAL, BULK_LOADER, BULK_LOADER, SENSOR, JOB_QUEUE])
-    : {};
+  return random.chance(2, 5) ? random.pick(PROFILES) : {};
 }

@@ -18,6 +18,7 @@ import { eraseValues, operationsOf, preload, readEverything, settleAll } from '.
 import { chooseProfile, type Profile } from './profiles.ts';
 import { type Run, Session, type Target } from './session.ts';
 
+const DISK_CALLS = ['create', 'append', 'read', 'sync', 'delete', 'syncDirectory'] as const;
 const OPERATIONS_PER_RUN = 120;
 /** An operation that takes longer than this hangs. */
 const OPERATION_MS_MAX = 300_000;
@@ -85,6 +86,10 @@ async function use(session: Session, operations: number): Promise<void> {
     const isLast = round === rounds;
     if (isLast && !session.mayBeFull && random.chance(1, 3))
       hardware?.cutPower(random.between(1, 200));
+    // An error can make the store read-only, which the checks between rounds do not expect.
+    if (isLast && hardware !== undefined && random.chance(1, 3))
+      for (const call of selection(random, DISK_CALLS, 3))
+        hardware.failNext(call, random.below(random.pick([3, 30])));
     await overlap(session, Math.ceil(operations / rounds), isLast);
     const checks = session.whenSettled.splice(0).map((check) => check());
     await withinLimit('the end of a listener', settleAll(session, checks));

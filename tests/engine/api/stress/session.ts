@@ -1,6 +1,7 @@
 // The record of one database handle, from `open` to its end: the history of its calls, and what they
 // have promised about the next recovery.
 
+import type { DiskCall } from '../../../../engine/env/simulated/faults.ts';
 import {
   type Database,
   isFerrisError,
@@ -27,6 +28,10 @@ export interface Target {
 export interface Hardware {
   /** The time at which the power failed, until the next `open`. */
   readonly cutAtMs: number | undefined;
+  /** The time of the first I/O error since the last `open`. */
+  readonly ioErrorAtMs: number | undefined;
+  /** Makes one call to the disk fail, after `skip` calls of that kind. */
+  failNext(call: DiskCall, skip: number): void;
   /** Cuts the power during a later call to the disk, or now if `calls` is 0. */
   cutPower(calls: number): void;
   /** Sets the free space. Undefined removes the limit. */
@@ -96,6 +101,8 @@ export class Session {
   readonly whenStarted: (() => void)[] = [];
   readonly #syncDeadlines = new Map<Step, number>();
   #ticks = 0;
+  /** The tick at which the database reported that an I/O error had made it read-only. */
+  #readOnlyAt = Number.POSITIVE_INFINITY;
 
   constructor(run: Run, db: Database) {
     this.db = db;
@@ -154,9 +161,11 @@ export class Session {
     if (sync === 'normal') this.#syncDeadlines.set(step, Date.now() + NORMAL_SYNC_MS);
   }
 
-  /** Records a failed commit, which has no effect unless a crash has interrupted it. */
+  /** Records a failed commit, which has no effect unless a crash or an I/O error has interrupted it. */
   reject(step: Step, items: Step['items']): void {
-    if (this.ending !== 'crash' && !this.hasLostPower) return;
+    if (step.invoked > this.#readOnlyAt) return;
+    if (this.ending !== 'crash' && !this.hasLostPower && !this.hasIoError) return;
+    step.mayBeSkipped = this.hasIoError;
     step.commits = true;
     step.items = items;
   }
@@ -176,10 +185,11 @@ export class Session {
 
   /** Call it once the session has ended. Only a power cut can lose an acknowledged write. */
   completeDurability(): void {
-    const cutAtMs = this.run.target.hardware?.cutAtMs;
+    const { cutAtMs, ioErrorAtMs } = this.run.target.hardware ?? {};
     if (cutAtMs === undefined) this.recovery.invoked = this.tick();
     else
-      for (const [step, atMs] of this.#syncDeadlines) if (atMs < cutAtMs) this.#makeDurable(step);
+      for (const [step, atMs] of this.#syncDeadlines)
+        if (atMs < (ioErrorAtMs ?? cutAtMs)) this.#makeDurable(step);
   }
 
   expiryAt(fromMs: number, toMs = fromMs): Period {
@@ -203,12 +213,19 @@ export class Session {
     return this.run.target.hardware?.cutAtMs !== undefined;
   }
 
+  get hasIoError(): boolean {
+    return this.run.target.hardware?.ioErrorAtMs !== undefined;
+  }
+
   /** Rethrows an error unless the test has caused it. */
   readonly excuse = (error: unknown): void => {
     if (!isFerrisError(error)) throw error;
     this.run.log(error.code);
     if (error.code === 'FERRIS_CLOSED' && this.ending !== undefined) return;
     if (error.code === 'FERRIS_NO_SPACE' && this.mayBeFull) return;
+    if (/an earlier write failed/.test(error.message))
+      this.#readOnlyAt = Math.min(this.#readOnlyAt, this.tick());
+    if (error.code === 'FERRIS_IO' && this.hasIoError) return;
     if (this.hasLostPower && ['FERRIS_POWER_CUT', 'FERRIS_IO'].includes(error.code)) return;
     throw error;
   };

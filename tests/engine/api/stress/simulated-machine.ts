@@ -1,8 +1,10 @@
 // The targets that run on virtual time: a simulated disk, and a worker on a simulated OPFS.
 
+import type { DiskCall } from '../../../../engine/env/simulated/faults.ts';
 import { FerrisError, faultyFiles, open, type Random } from '../../../../engine/index.ts';
 import { Disk } from '../../env/opfs-disk.ts';
 import { openOnOpfs } from '../simulated-opfs.ts';
+import { count } from './coverage.ts';
 import { check, type Hardware, sleep, type Target } from './session.ts';
 import { loop } from './virtual-time.ts';
 
@@ -55,6 +57,7 @@ export class SimulatedMachine implements Target, Hardware {
   readonly isVirtualTime = true;
   readonly hardware = this;
   cutAtMs: number | undefined;
+  ioErrorAtMs: number | undefined;
   readonly #files: ReturnType<typeof faultyFiles>;
   readonly #job: Job;
   /** If not 0, syncs complete asynchronously, as they do on IndexedDB. */
@@ -67,8 +70,11 @@ export class SimulatedMachine implements Target, Hardware {
       random,
       reserves: random.chance(1, 2),
       durability: this.#syncMs === 0 ? 'at-once' : 'manual',
-      trace: ({ type }) => {
-        if (type === 'power.cut') this.#onPowerCut();
+      trace: (event) => {
+        if (event.type === 'power.cut') this.#onPowerCut();
+        if (event.type !== 'disk.error' || event.code !== 'FERRIS_IO') return;
+        this.ioErrorAtMs ??= Date.now();
+        count(`I/O error: ${event.call}`);
       },
     });
   }
@@ -77,6 +83,7 @@ export class SimulatedMachine implements Target, Hardware {
     const files = this.#files;
     if (files.disk.isDead) files.restart();
     this.cutAtMs = undefined;
+    this.ioErrorAtMs = undefined;
     this.#job.start();
     const db = await open({ ...options, files });
     files.disk.completeSync();
@@ -117,6 +124,10 @@ export class SimulatedMachine implements Target, Hardware {
   cutPower(calls: number): void {
     if (calls === 0) this.#files.disk.powerCut();
     else this.#files.disk.cutAtCall(calls);
+  }
+
+  failNext(call: DiskCall, skip: number): void {
+    this.#files.disk.failNext(call, 'FERRIS_IO', skip);
   }
 
   leaveFree(bytes: number | undefined): void {

@@ -28,6 +28,13 @@ const BACKGROUND_WORK = [
   'Reclaimer: to rewrite one table',
 ];
 const RARE_BACKGROUND_WORK = ['Reclaimer: to merge small tables', 'call: to rewrite one table'];
+/** Each of these must occur often, because a single case seldom exposes a bug. */
+const FREQUENT_EVENTS = [
+  ...['key', 'range'].flatMap((read) => [`${read} conflict: frozen`, `${read} conflict: flushed`]),
+  ...['create', 'append', 'read', 'sync', 'delete', 'syncDirectory'].map(
+    (call) => `I/O error: ${call}`,
+  ),
+];
 
 interface Report {
   readonly hashes: number[];
@@ -70,4 +77,5 @@ test('more seeds pass, cause the rare work too, and replay exactly', {
   const { hashes, counts } = await runSeeds(SEEDS - 9, sampleSize(150, 450));
   expect(hashes.slice(0, 10)).toEqual(report.hashes.slice(-10));
   expect(RARE_BACKGROUND_WORK.filter((kind) => !counts[kind])).toEqual([]);
+  expect(FREQUENT_EVENTS.filter((kind) => (counts[kind] ?? 0) < 10)).toEqual([]);
 });

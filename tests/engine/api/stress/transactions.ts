@@ -8,6 +8,7 @@ import { ISOLATIONS, type Isolation } from '../../../../engine/txn/transaction-s
 import { INVALID_CALLS } from '../invalid-calls.ts';
 import {
   callWrite,
+  commit,
   encodeRange,
   randomRead,
   randomSyncRead,
@@ -50,6 +51,13 @@ class Attempt {
     const isProtected = this.#isolation === 'serializable';
     await this.#read(() => readKeys(this.#tx, [key]), isProtected);
     if (isProtected) this.#pointReads.push(key);
+    this.#session.end(this.snapshot);
+  }
+
+  /** Like `readKey`, for a serializable transaction. */
+  async scan(range: Range): Promise<void> {
+    this.#hasOtherReads = true;
+    await this.#read(() => readRange(this.#session, this.#tx, range), true);
     this.#session.end(this.snapshot);
   }
 
@@ -223,6 +231,27 @@ export function slowTransaction(session: Session): Promise<void> {
       await Promise.race([idle, new Promise<void>((wake) => session.whenStarted.push(wake))]);
     await attempt.write(inputs.put());
   });
+}
+
+/** Reads keys that another call then changes, and commits once that write has left the memtable. */
+export async function overtakenTransaction(session: Session): Promise<void> {
+  const { db, random, inputs } = session;
+  const keys = inputs.adjacentKeys(3);
+  const [range, key] = [{ gte: keys[0]!, lte: keys.at(-1)! }, random.pick(keys)];
+  let freezing: Promise<void> | undefined;
+  await transact(session, 'serializable', 1, async (attempt) => {
+    await (random.chance(1, 2) ? attempt.scan(range) : attempt.readKey(key));
+    await attempt.write(inputs.put());
+    const change = random.pick<Write>([
+      inputs.put(key),
+      { type: 'delete', key },
+      { type: 'deleteRange', range },
+    ]);
+    await commit(session, [change, inputs.put()]);
+    if (!session.isCluster && random.chance(1, 3)) await db.flush();
+    // This write joins the commit's group, and freezes a full memtable just before the check.
+    else freezing = commit(session, [inputs.put()]).catch(session.excuse);
+  }).finally(() => freezing);
 }
 
 export async function syncTransaction(session: Session): Promise<void> {
