@@ -104,23 +104,21 @@ class Lines {
 
   async run(line: string): Promise<number> {
     const code = await this.#do(line).catch((error: unknown) => explain(error));
-    if (code === FAILED && this.#transaction && !this.#isTerminal)
-      this.#transaction.isAborted = true;
+    if (code !== FAILED || this.#isTerminal) return code;
+    // The lines after a mistyped `transact` must not commit one by one.
+    if (/^\s*transact\b/.test(line)) this.#transaction ??= this.#begin();
+    if (this.#transaction !== undefined) this.#transaction.isAborted = true;
     return code;
   }
 
   async #do(line: string): Promise<number> {
     const words = wordsOf(line);
     if (words.length === 0) return DONE;
-    const run = (given: readonly string[]) => call(this.#session, given);
     const transaction = this.#transaction;
     const isAlone = words.length === 1;
     if (transaction === undefined) {
-      if (words[0] !== 'transact') return run(words);
-      // In a script, the lines after a mistyped `transact` must not commit one by one.
-      if (isAlone || !this.#isTerminal)
-        this.#transaction = new TypedTransaction(this.#session, run);
-      if (!isAlone) throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'transact takes no arguments');
+      if (!isAlone || words[0] !== 'transact') return call(this.#session, words);
+      this.#transaction = this.#begin();
       tell('Transaction started. Use get, put, delete, scan and count, then "commit" or "cancel".');
       return DONE;
     }
@@ -130,6 +128,10 @@ class Lines {
       return DONE;
     }
     return transaction.add(words);
+  }
+
+  #begin(): TypedTransaction {
+    return new TypedTransaction(this.#session, (words) => call(this.#session, words));
   }
 }
 

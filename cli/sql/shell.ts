@@ -4,6 +4,8 @@
 // 2. A SELECT streams its rows, so a result of any size can be piped to another program.
 // 3. A cluster retains versions for only five seconds, so no transaction stays open between lines.
 //    The statements after BEGIN are collected, and COMMIT runs them in one transaction.
+// 4. A SELECT stops once nothing reads its rows. An error in it would have ended the script, so it is
+//    run to its end before any later statement may write.
 
 import { RowCollector } from '../../engine/sql/api/collector.ts';
 import { ConnectionScope } from '../../engine/sql/api/connection.ts';
@@ -81,6 +83,8 @@ export class Shell {
   #transaction: Collected | undefined;
   /** Set if a statement since BEGIN was rejected, so that COMMIT does not run the others. */
   #isAborted = false;
+  /** The SELECTs that have stopped early; see (4). */
+  readonly #unfinished: Piece[] = [];
 
   constructor(session: Session, options: ShellOptions) {
     this.#session = session;
@@ -107,6 +111,7 @@ export class Shell {
     // A script that creates a database often starts with a PRAGMA.
     const isSetup = statement.kind === 'pragma' && !this.#session.exists;
     const mayWrite = isSetup || !isReadOnly(statement);
+    if (mayWrite) await this.#finishSelects();
     if (isControl(statement)) {
       checkControl(statement, this.isInTransaction);
       const collected = this.#transaction;
@@ -122,8 +127,18 @@ export class Shell {
       const { sql } = await this.#open(true);
       await this.#print(await runOn(new ConnectionScope(driverOf(sql)), bound));
     } else {
-      await this.#stream(bound);
+      const hasEnded = await this.#stream(bound, isOutputClosed);
+      if (!hasEnded) this.#unfinished.push(piece);
     }
+  }
+
+  async #finishSelects(): Promise<void> {
+    for (const piece of this.#unfinished.splice(0))
+      await this.#stream(bind(parse(piece.text, this.#options.memoryBytesMax))).catch(
+        (error: unknown) => {
+          throw this.#located(error, piece);
+        },
+      );
   }
 
   #collect(transaction: Collected, piece: Piece, mayWrite: boolean): void {
@@ -137,7 +152,8 @@ export class Shell {
     transaction.mayWrite ||= mayWrite;
   }
 
-  async #stream({ statement, parameters }: Bound): Promise<void> {
+  /** Returns false if `mayStop` has ended a result of several pages early. */
+  async #stream({ statement, parameters }: Bound, mayStop?: () => boolean): Promise<boolean> {
     const { sql } = await this.#open(false);
     const printer = this.#printer();
     let columns: readonly string[] = [];
@@ -145,12 +161,14 @@ export class Shell {
     const pages = streamSteps(sql, function* (context) {
       ({ columns, plan } = yield* executeStatement(statement, parameters, context));
     });
+    let count = 0;
     for await (const page of pages) {
-      if (isOutputClosed()) return;
+      if (count++ > 0 && mayStop?.()) return false;
       await printer.add(page.columns, page.rows);
     }
     await printer.finish(columns);
     this.#advise(plan);
+    return true;
   }
 
   async #commit({ pieces, mayWrite }: Collected): Promise<void> {

@@ -106,12 +106,11 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
       return startArchive(backend, volume.files, given.signal);
     };
     writer = isStarted(volume.files)
-      ? await resumeArchive(volume.files, given.signal)
+      ? await resumeArchive(volume.files)
       : await retrying(start, given);
     await copyCommits(backend.admin, writer, check, given).catch((error: unknown) => {
-      const isClosing = Database.isClosed(db) && isFerrisError(error, 'FERRIS_CLOSED');
-      const isEnd = given.follow !== false && (isClosing || error === given.signal?.reason);
-      if (!isEnd) throw explained(error);
+      const isStopped = Database.isClosed(db) || error === given.signal?.reason;
+      if (!isStopped || given.follow === false) throw explained(error);
     });
     return { position: formatPosition(writer.position), timeMs: writer.position.timeMs };
   } finally {
@@ -149,8 +148,8 @@ async function startArchive(
   return base.finish(position);
 }
 
-async function resumeArchive(files: Files, signal?: AbortSignal): Promise<ArchiveWriter> {
-  const reader = await runYielding(inspectArchive(files), signal);
+async function resumeArchive(files: Files): Promise<ArchiveWriter> {
+  const reader = await runYielding(inspectArchive(files), undefined);
   return ArchiveWriter.resume({ files, clock: SYSTEM_CLOCK }, reader);
 }
 

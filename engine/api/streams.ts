@@ -3,11 +3,11 @@
 // Each page of a scan becomes one chunk of an export, and each chunk is imported as one batch. A
 // backup is read file by file. In all three cases, only one chunk is in memory at a time.
 
-import { copyOf, isBytes, utf8 } from '../base/bytes.ts';
+import { concatBytes, copyOf, isBytes, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import type { Clock } from '../env/clock.ts';
 import { BackupWriter } from '../lsm/backup-stream.ts';
-import { walkBatch } from '../lsm/batch.ts';
+import { Batch, walkBatch } from '../lsm/batch.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import { warnOnce } from './arguments.ts';
@@ -53,14 +53,16 @@ export async function importChunks(backend: Backend, stream: ByteStream): Promis
   const reader = new ExportReader();
   const chunks = chunksOf(stream);
   const id = await admin.beginImport();
+  const counters: Uint8Array[] = [];
   try {
     for await (const chunk of chunks)
       for (const batch of reader.push(chunk)) {
-        await warnAboutTables(backend, batch);
+        counters.push(...(await replacedTableCounters(backend, batch)));
         await admin.addToImport(id, batch);
       }
     const entries = reader.finish();
     await admin.endImport(id);
+    if (counters.length > 0) await deleteTableMarks(backend, counters);
     return entries;
   } catch (error) {
     await admin.cancelImport(id).catch(() => {}); // report the original error
@@ -68,8 +70,8 @@ export async function importChunks(backend: Backend, stream: ByteStream): Promis
   }
 }
 
-/** Warns if a batch brings SQL tables into a subspace that already has some. */
-async function warnAboutTables(backend: Backend, batch: Uint8Array): Promise<void> {
+/** Returns the counters of SQL tables that a batch overwrites, and warns if there are any. */
+async function replacedTableCounters(backend: Backend, batch: Uint8Array): Promise<Uint8Array[]> {
   // Every such subspace has a key that ends in (0, 'tables'); see sql/storage/keys.ts.
   const suffix = utf8('\x14\x02tables\0');
   const keys: Uint8Array[] = [];
@@ -78,13 +80,24 @@ async function warnAboutTables(backend: Backend, batch: Uint8Array): Promise<voi
     if (at >= keyAt && suffix.every((byte, i) => batch[at + i] === byte))
       keys.push(copyOf(batch.subarray(keyAt, keyEnd)));
   });
-  if (keys.length === 0) return;
+  if (keys.length === 0) return keys;
   // An import can replace damaged data, so it must not depend on this read.
   const values = await backend.getMany(keys, undefined).catch(() => []);
   if (values.some(Boolean))
     warnOnce(
       'importing SQL tables into a database that already has some can overwrite or mix their rows; run PRAGMA integrity_check, and use a SQL dump to copy tables',
     );
+  return keys.filter((_, index) => values[index]);
+}
+
+/** Makes the next CREATE TABLE check every table's ID; see sql/schema/unused-ids.ts. */
+async function deleteTableMarks(backend: Backend, counters: readonly Uint8Array[]): Promise<void> {
+  const batch = new Batch();
+  // A mark extends its counter's key with a positive integer, whose type code is in this range.
+  for (const key of counters)
+    batch.deleteRange(concatBytes(key, Uint8Array.of(0x15)), concatBytes(key, Uint8Array.of(0x1d)));
+  // The import has succeeded, and the marks mislead only if an earlier release has created a table.
+  await backend.write(batch.bytes, 'full').catch(() => {});
 }
 
 /** The maximum number of file bytes in one chunk. */

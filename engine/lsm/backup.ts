@@ -27,14 +27,14 @@ import { HEADER_BYTES } from '../env/header.ts';
 import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { parseFileName, tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
-import { checkpointIdentity } from './manifest/identity.ts';
+import { checkpointIdentity, isCheckpointOf } from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 
 /** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
   readonly version: Version;
-  /** The identity of their database, if it has one. */
+  /** The identity of their database. It is absent in a store that assigns none, as in a figure. */
   readonly identity?: number;
   readonly files: Files;
   release(): void;
@@ -69,10 +69,10 @@ export function* checkpoint(
   clock: Clock,
   numbersAhead = 0,
 ): Generator<void, CheckpointReport, void> {
-  const { version, files, identity: source = 0 } = pinned;
+  const { version, files } = pinned;
   const manifest = openTarget(target, clock);
   try {
-    if (!mayBeCopyOf(source, version, manifest)) throw anotherDatabase();
+    if (!mayBeCopyOf(pinned, manifest)) throw anotherDatabase();
     const kept = new Set<number>();
     for (const table of manifest.version.tables)
       if (isSame(table, version, files, target)) kept.add(table.number);
@@ -83,7 +83,7 @@ export function* checkpoint(
     manifest.reserveFileNumber(version.nextFileNumber + numbersAhead - 1);
     const { tables, lastSequence, logNumber } = version;
     // Remove and re-add every table, because a shared table may have moved to another level.
-    const identity = checkpointIdentity(source, lastSequence);
+    const identity = checkpointIdentity(pinned.identity ?? 0, lastSequence);
     manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off', identity });
     if (manifest.settled) dropOld(target, manifest);
     const copiedBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -188,10 +188,10 @@ function openTarget(target: Files, clock: Clock): Manifest {
 }
 
 /** A target without an identity gets the benefit of the doubt, unless it is ahead of the source. */
-function mayBeCopyOf(source: number, { lastSequence }: Version, target: Manifest): boolean {
+function mayBeCopyOf({ identity, version }: PinnedTables, target: Manifest): boolean {
   const copied = target.version.lastSequence;
-  if (target.identity === 0) return source === 0 || copied <= lastSequence;
-  return target.identity === checkpointIdentity(source, copied);
+  if (identity !== undefined && copied > version.lastSequence) return false;
+  return target.identity === 0 || isCheckpointOf(identity ?? 0, target.identity, copied);
 }
 
 /**
@@ -260,7 +260,7 @@ function dropOld(target: Files, manifest: Manifest): void {
 
 function anotherDatabase(): FerrisError {
   const message =
-    'the checkpoint destination contains another database, or a copy that has been written to; use an empty destination';
+    'the checkpoint destination contains another database, a newer copy, or a copy that has been written to; use an empty destination';
   return new FerrisError('FERRIS_EXISTS', message);
 }
 

@@ -250,7 +250,9 @@ export class Store {
   pinTables(): PinnedTables {
     this.#assertOpen();
     const { version, identity } = this.#manifest;
-    return { version, identity, files: this.#settings.files, release: this.#reader.pin() };
+    const { files, newIdentity } = this.#settings;
+    const hasIdentities = identity !== 0 || newIdentity !== undefined;
+    return { version, ...(hasIdentities && { identity }), files, release: this.#reader.pin() };
   }
 
   /** Exposes internals to the rest of the engine. Throws if the store is not writable. */

@@ -83,6 +83,8 @@ export interface SqlContext {
   readonly inTransaction: boolean;
   /** Whether operators yield `PAUSE` (requests.ts) while they compute without reading. */
   readonly isInterruptible: boolean;
+  /** How often an operator that works row by row pauses. Default 1. */
+  readonly rowsPerPause?: number;
   /** Whether every SELECT also returns the plan that EXPLAIN ANALYZE would. */
   readonly measuresQueries: boolean;
   /** Whether `db.import` can have rewound the catalog's counters (schema/unused-ids.ts). */

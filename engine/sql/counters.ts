@@ -6,13 +6,17 @@
 //     sql ──copy──> script ──copy──> attempt ──> statements
 //         <─publish─       <─publish─
 //
-// An attempt that is going to be retried publishes nothing, so the next one starts in the same way.
+// A transaction's attempt that is going to be retried publishes nothing, so the next one starts in
+// the same way. Of two values, the one from the later statement wins.
+
+/** A logical clock, which orders the statements of all callers. */
+let now = 0;
 
 export class Counters {
   #lastInsertId: bigint | undefined = 0n;
   #changes = 0;
-  #hasNewId = false;
-  #hasNewChanges = false;
+  #insertedAt = 0;
+  #changedAt = 0;
 
   /** The ID of the last row inserted, or undefined if only SQLite would have given it one. */
   get lastInsertId(): bigint | undefined {
@@ -21,7 +25,7 @@ export class Counters {
 
   set lastInsertId(id: bigint | undefined) {
     this.#lastInsertId = id;
-    this.#hasNewId = true;
+    this.#insertedAt = ++now;
   }
 
   /** The number of rows that the last INSERT, UPDATE or DELETE changed. */
@@ -31,20 +35,25 @@ export class Counters {
 
   set changes(count: number) {
     this.#changes = count;
-    this.#hasNewChanges = true;
+    this.#changedAt = ++now;
   }
 
   copyFrom(other: Counters): this {
     this.#lastInsertId = other.#lastInsertId;
     this.#changes = other.#changes;
-    this.#hasNewId = false;
-    this.#hasNewChanges = false;
+    this.#insertedAt = other.#insertedAt;
+    this.#changedAt = other.#changedAt;
     return this;
   }
 
-  /** Passes on only the values that have been set since `copyFrom`. */
   publishTo(other: Counters): void {
-    if (this.#hasNewId) other.lastInsertId = this.#lastInsertId;
-    if (this.#hasNewChanges) other.changes = this.#changes;
+    if (this.#insertedAt > other.#insertedAt) {
+      other.#lastInsertId = this.#lastInsertId;
+      other.#insertedAt = this.#insertedAt;
+    }
+    if (this.#changedAt > other.#changedAt) {
+      other.#changes = this.#changes;
+      other.#changedAt = this.#changedAt;
+    }
   }
 }

@@ -142,12 +142,14 @@ describe('if the reader closes the pipe', { tags: 'extended' }, () => {
 
   test('a script still runs to its end', async () => {
     const data = scratch();
-    const endless = 'WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n;';
     const inserts = 'INSERT INTO t VALUES (1) RETURNING a;'.repeat(20);
-    expect(await unread([data, 'sql'], `CREATE TABLE t (a); ${endless} ${inserts}`)).toEqual([
-      0,
-      '',
-    ]);
+    expect(await unread([data, 'sql'], `CREATE TABLE t (a); ${inserts}`)).toEqual([0, '']);
+    // A long SELECT stops early, unless its error has to keep a later statement from running.
+    const numbers = 'WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)';
+    const select = `${numbers} SELECT json(iif(i < 20000, '1', '{')) FROM n`;
+    expect(await unread([data, 'sql', select])).toEqual([0, '']);
+    const [code, message] = await unread([data, 'sql', `${select}; DELETE FROM t`]);
+    expect([code, message]).toEqual([2, expect.stringContaining('JSON')]);
     expect((await cli([data, 'sql', '--json', 'SELECT count(*) n FROM t'])).stdout).toBe(
       '{"n":20}\n',
     );

@@ -45,6 +45,7 @@ test.each([
   ['transact', 'compact'],
   ['transact', `put b ${'x'.repeat(100_001)}`],
   ['transact now', 'put b 50'],
+  ['transact "', 'put b 50'],
 ])('a script writes nothing of a transaction that has a failed line: %#', async (begin, line) => {
   const data = scratch();
   const after = ['transact', 'put c 1', 'commit'];

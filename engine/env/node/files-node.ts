@@ -19,6 +19,7 @@ import {
   existsSync,
   fsync,
   fsyncSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -43,7 +44,7 @@ import { finishDeletions, unlinkInBackground } from './unlink.ts';
 export interface NodeFilesOptions {
   /**
    * Opens the files read-only, so read permission is enough. Writes fail with FERRIS_READ_ONLY.
-   * Default false.
+   * It does not restrict `destroy`. Default false.
    */
   readonly readOnly?: boolean | undefined;
   /**
@@ -148,7 +149,11 @@ function destroy(path: string): void {
   } finally {
     lock.release();
   }
-  if (readdirSync(path).length === 0) rmdirSync(path);
+  try {
+    if (!lstatSync(path).isSymbolicLink()) rmdirSync(path);
+  } catch {
+    // It has other files, is a mount point, or is in a directory that this user cannot change.
+  }
 }
 
 class NodeFiles extends Directory<NodeFile> {

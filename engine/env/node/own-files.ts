@@ -16,7 +16,7 @@ const ARCHIVE_FILE = /^(\d{6,}\.seg|last-segment-\d{6,})$/;
 export function ownFiles(directory: string, names: readonly string[]): string[] {
   return names.filter((name) => {
     // An application may use these two names too, so they need more evidence.
-    if (name === 'base.backup') return names.some((other) => ARCHIVE_FILE.test(other));
+    if (name === 'base.backup') return names.some((other) => other.startsWith('last-segment-'));
     if (name === 'server.json')
       return readFileSync(join(directory, name)).includes('"coordinators":');
     return [STORE_FILE, SERVER_FILE, ARCHIVE_FILE].some((pattern) => pattern.test(name));

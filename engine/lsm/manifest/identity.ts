@@ -22,3 +22,12 @@ export function checkpointIdentity(source: number, lastSequence: number): number
   if (source === 0) return 0;
   return (Math.floor(source / SEQUENCE_PART) + 1) * SEQUENCE_PART + (lastSequence % SEQUENCE_PART);
 }
+
+/**
+ * Reports whether `target`, which ends with `lastSequence`, is an unmodified checkpoint of `source`.
+ * It also is if the source was recovered by copying the files of that checkpoint.
+ */
+export function isCheckpointOf(source: number, target: number, lastSequence: number): boolean {
+  if (target === source) return target % SEQUENCE_PART === lastSequence % SEQUENCE_PART;
+  return target === checkpointIdentity(source, lastSequence);
+}

@@ -162,13 +162,15 @@ export class Manifest {
    *   writing and reopen the database)
    */
   apply(change: Change): void {
+    const identity = change.identity ?? this.#identityAfter(change);
+    const isNewIdentity = identity !== this.identity && this.settled;
     this.#isSettled = false;
     const edit = this.#complete(change);
     const before = change.changeLog === 'off' ? withoutChangeLog(this.#version) : this.#version;
     const version = applyEdit(before, edit);
     const isNewFormat = formatOf(version) !== formatOf(this.#version);
-    if (this.#writer === undefined || isNewFormat || change.startsManifest)
-      this.#begin(version, change.identity ?? this.#identityFor(version));
+    if (this.#writer === undefined || isNewFormat || isNewIdentity || change.startsManifest)
+      this.#begin(version, identity);
     else {
       this.#writer.append(encodeEdit(edit));
       this.#writer.sync();
@@ -215,7 +217,7 @@ export class Manifest {
   }
 
   /** A database without an identity may be an old checkpoint, until it gets new entries. */
-  #identityFor({ lastSequence }: Version): number {
+  #identityAfter({ lastSequence = 0 }: Change): number {
     const isWritten = this.number === 0 || lastSequence > this.#version.lastSequence;
     return this.identity || (isWritten ? (this.#options.newIdentity ?? 0) : 0);
   }

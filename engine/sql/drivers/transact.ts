@@ -69,6 +69,9 @@ type AnyDatabase = Database<KeyEncoding, ValueEncoding>;
 
 const NESTING_REMEDY = 'use sql.in(tx), or run this statement after the transaction ends';
 
+/** A pause reads the clock, which costs about as much as computing a row. */
+const ROWS_PER_PAUSE = 64;
+
 /** The latest statement of each transaction. The promises never reject. */
 const latestStatements = new WeakMap<Attempt, Promise<unknown>>();
 
@@ -94,7 +97,7 @@ export class TransactDriver {
     this.#db = db;
     this.#backend = Database.backendOf(db);
     this.context = context;
-    this.#readContext = { ...context, isInterruptible: true };
+    this.#readContext = { ...context, isInterruptible: true, rowsPerPause: ROWS_PER_PAUSE };
     this.#options = optionsOf('transact', options, TRANSACT_OPTIONS);
     this.#inserts = inserts;
     this.#outerWrites = outerWrites;
@@ -344,6 +347,8 @@ export class TransactDriver {
       const steps = executeStatement(bound.statement, bound.parameters, context);
       access = new AttemptAccess(attempt, true);
       const result = this.#drive(steps, access, sink);
+      // The caller's next statement may start before this one has committed.
+      counters.publishTo(this.context.counters);
       // With a promise, the signal can still abort the statement right after it was called.
       return this.#options.signal === undefined ? result : Promise.resolve(result);
     };

@@ -118,7 +118,7 @@ export class RecursiveUnion extends Operator {
       const rows: Row[] = [];
       while (queue.size > 0 && rows.length < batchRows) rows.push(queue.pop());
       if (!(yield* this.emit(rows, sink))) break;
-      if (this.#execution.context.isInterruptible) yield PAUSE;
+      if (this.#execution.isPauseDue()) yield PAUSE;
       workTable.rows = rows;
       for (const step of steps) yield* step.run(enqueue, Infinity);
     }

@@ -59,6 +59,7 @@ export class Execution implements Environment {
   #parameters: readonly SqlValue[];
   #nowMs: number | undefined;
   readonly #resets: (() => void)[] = [];
+  #rowCount = 0;
 
   constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
     this.context = context;
@@ -123,6 +124,12 @@ export class Execution implements Environment {
 
   utcOffsetMs(timeMs: number): number {
     return this.context.env.utcOffsetMs?.(timeMs) ?? 0;
+  }
+
+  /** Call it for each row in an operator that works row by row. */
+  isPauseDue(): boolean {
+    const { isInterruptible, rowsPerPause = 1 } = this.context;
+    return isInterruptible && ++this.#rowCount % rowsPerPause === 0;
   }
 
   get session(): Counters {

@@ -64,7 +64,7 @@ export class SubPlan extends Operator {
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
-    if (this.#execution.context.isInterruptible) yield PAUSE;
+    if (this.#execution.isPauseDue()) yield PAUSE;
     this.#runs++;
     yield* this.#input.run((rows) => this.emit(rows, sink), wanted);
   }

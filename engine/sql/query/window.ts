@@ -109,7 +109,7 @@ export class WindowAggregate extends Operator {
     for (const [position, row] of rows.entries()) {
       row[planned.slot] = resultFor(position);
       this.#memory.add(valueBytes(row[planned.slot]!));
-      if (this.#execution.context.isInterruptible) yield PAUSE;
+      if (this.#execution.isPauseDue()) yield PAUSE;
     }
     this.#argumentMemory.release();
   }

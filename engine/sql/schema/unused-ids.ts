@@ -2,9 +2,9 @@
 // export rewinds while the later tables and index entries remain. An ID is therefore used only if
 // no descriptor and no key has it.
 //
-// An import overwrites keys but deletes none. The last table ID is therefore also recorded in the
-// name of a key, the mark (0, 'tables', ID), so that CREATE TABLE need not read every descriptor. It
-// does that only if the mark is behind the counter, because an earlier release created the last table.
+// CREATE TABLE reads every descriptor only if it cannot trust the counter. Each one leaves a mark
+// with its ID, the key (0, 'tables', ID), which an import cannot overwrite with a lower one. Earlier
+// releases advance the counter without a mark, and an import could hide that, so it deletes the marks.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';

@@ -1,6 +1,7 @@
 // Which destinations a checkpoint may replace.
 
 import { describe, expect, test } from 'vitest';
+import { readWholeFile } from '../../../engine/env/read-file.ts';
 import { checkpoint } from '../../../engine/lsm/backup.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
@@ -100,6 +101,41 @@ test('neither an empty database nor a copy replaces the source of a checkpoint',
   await use(files, (db) => db.import(other.export()).then(() => db.checkpoint(copy)));
   for (const source of [copy, memoryFiles()])
     await expect(use(source, (db) => db.checkpoint(files))).rejects.toThrow('FERRIS_EXISTS');
+});
+
+async function copyFiles(source: FilesSource): Promise<FilesSource> {
+  const target = memoryFiles();
+  const [from, to] = [await source.mount(), await target.mount()];
+  for (const name of from.files.list())
+    to.files.create(name).append(readWholeFile(from.files, name));
+  await Promise.all([from.close(), to.close()]);
+  return target;
+}
+
+test('a copy of the files refreshes a checkpoint only if it is not behind', async () => {
+  const [files, copy] = [memoryFiles(), memoryFiles()];
+  await use(files, (db) => advance(db, 'one'));
+  const stale = await copyFiles(files);
+  await use(files, (db) => advance(db, 'two').then(() => db.checkpoint(copy)));
+  await expect(use(stale, (db) => db.checkpoint(copy))).rejects.toThrow('FERRIS_EXISTS');
+  const recovered = await copyFiles(copy);
+  for (const value of ['three', 'four'])
+    await use(recovered, (db) => advance(db, value).then(() => db.checkpoint(copy)));
+  expect(await use(copy, (db) => db.get('post'))).toBe('four');
+});
+
+test('an upgraded database gets an identity, even if its first edit adds no entries', async () => {
+  const [files, copy] = [memoryFiles(), memoryFiles()];
+  await asEarlierRelease(files, 1, copy);
+  await using other = await openIn();
+  await expect(other.checkpoint(copy)).rejects.toThrow('FERRIS_EXISTS');
+  await use(files, async (db) => {
+    await db.retainChanges();
+    await db.put('order', 'two coffees');
+    await db.checkpoint(copy);
+  });
+  for (const value of ['one', 'two']) await advance(other, value);
+  await expect(other.checkpoint(copy)).rejects.toThrow('FERRIS_EXISTS');
 });
 
 describe.each(['this', 'an earlier'])('a checkpoint of %s release', (release) => {

@@ -258,6 +258,13 @@ describe('an archive that is behind', () => {
     await expect(writeArchive(db, directory)).resolves.toHaveProperty('position');
   });
 
+  test('catches up if the signal is aborted while the follower starts', async () => {
+    const { db, directory } = await setUp();
+    const { position } = await writeArchive(db, directory, { signal: AbortSignal.abort() });
+    expect(position).toBe((await db.changeLog())!.newest);
+    await db.close();
+  });
+
   test('catches up before its signal ends the follower', async () => {
     const { db, directory } = await setUp();
     const stop = new AbortController();

@@ -139,6 +139,14 @@ test('destroy deletes only the files that the engine writes', async () => {
   expect(readdirSync(directory).sort()).toEqual(mine);
 });
 
+test('destroy empties a directory through a link, and keeps the link', async () => {
+  mkdirSync(directory);
+  writeFileSync(join(directory, '000001.wal'), '');
+  symlinkSync(directory, `${directory}-link`, 'junction');
+  await nodeFiles(`${directory}-link`).destroy();
+  expect(readdirSync(`${directory}-link`)).toEqual([]);
+});
+
 test('closing a volume releases the descriptors of handles that are still open', async (context) => {
   const open = () => readdirSync('/proc/self/fd').length;
   context.skip(!existsSync('/proc/self/fd'), 'descriptors are counted in /proc');

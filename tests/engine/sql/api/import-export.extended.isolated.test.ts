@@ -69,20 +69,16 @@ test('integrity_check reports tables that share an ID', async () => {
   expect((await sql.query('PRAGMA quick_check(notes)')).rows).toEqual([both[1]]);
 });
 
-test.each(['the export', 'the import'])(
-  'an empty table keeps its ID if an earlier release ran until %s',
-  async (until) => {
-    const { db, sql } = await setUp();
-    const marks = {
-      gt: schemaKey(DEFAULT_PREFIX, 'tables'),
-      lte: schemaKey(DEFAULT_PREFIX, 'tables', 99),
-    };
-    await db.deleteRange(marks);
-    const earlier = await collect(db.export());
-    await sqlDatabase(db).exec('CREATE TABLE users (a TEXT)');
-    if (until === 'the import') await db.deleteRange(marks);
-    await db.import(earlier);
-    await sql.exec('CREATE TABLE added (a TEXT)');
+test.each([true, false])(
+  'a table of an earlier release keeps its ID (import: %s)',
+  async (imports) => {
+    const { db, sql, earlier } = await setUp();
+    await sql`CREATE TABLE users (a TEXT)`;
+    // An earlier release does not move the mark.
+    await db.delete(schemaKey(DEFAULT_PREFIX, 'tables', 2));
+    await db.put(schemaKey(DEFAULT_PREFIX, 'tables', 1), '');
+    if (imports) await db.import(earlier);
+    await sql`CREATE TABLE added (a TEXT)`;
     expect(await sql`PRAGMA integrity_check`).toEqual(OK);
   },
 );

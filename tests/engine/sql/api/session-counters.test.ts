@@ -1,6 +1,6 @@
 // `last_insert_rowid()` and `changes()` among concurrent callers, and after retries and rollbacks.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../../../engine/index.ts';
 import { retryConflicts, type SqlDatabase, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { nextTick, openEmpty } from '../../api/backends.ts';
@@ -85,4 +85,27 @@ test('a conflict does not undo the counters of another caller', async () => {
     await sql`INSERT INTO t (id) VALUES (99)`;
   });
   expect([attempts, await sql`SELECT last_insert_rowid() AS id`]).toEqual([2, [{ id: 99 }]]);
+});
+
+test('a rollback does not undo the counters of another caller', async () => {
+  const { db, sql } = await setUp();
+  const failing = db.transact(async (tx) => {
+    await sql.in(tx)`INSERT INTO t (id) VALUES (50)`;
+    await nextTick();
+    await sql`INSERT INTO t (id) VALUES (99)`;
+    throw new Error('mine');
+  });
+  await expect(failing).rejects.toThrow('mine');
+  expect(await sql`SELECT last_insert_rowid() AS id`).toEqual([{ id: 99 }]);
+});
+
+test('a statement sees the counters of one that has run, but has not committed yet', async () => {
+  const { sql } = await setUp();
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0); // so that no statement yields
+  onTestFinished(() => now.mockRestore());
+  await Promise.all([
+    sql`INSERT INTO t (id) VALUES (8)`,
+    sql`INSERT INTO t VALUES (20, NULL, last_insert_rowid())`,
+  ]);
+  expect(await sql`SELECT n FROM t WHERE id = 20`).toEqual([{ n: 8 }]);
 });
