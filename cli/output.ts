@@ -7,7 +7,7 @@
 import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '../engine/env/node/files-node.ts';
+import { syncDirectory } from '../engine/env/node/sync-directory.ts';
 import { FerrisError } from '../package/node.ts';
 import { withOutcome } from './failure.ts';
 import { checkInterrupt, interruptible } from './interrupt.ts';

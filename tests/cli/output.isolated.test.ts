@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { writeOutput } from '../../cli/output.ts';
-import { syncDirectory } from '../../engine/env/node/files-node.ts';
+import { syncDirectory } from '../../engine/env/node/sync-directory.ts';
 import { scratch } from './ferrisdb.ts';
 
-vi.mock('../../engine/env/node/files-node.ts', async (original) => ({
+vi.mock('../../engine/env/node/sync-directory.ts', async (original) => ({
   ...(await original()),
   syncDirectory: vi.fn(),
 }));

@@ -21,7 +21,8 @@ test.each(releasesWith('database'))('the files of %s are recognized', (release) 
     const [json] = Object.values(unzipSync(readFileSync(join(cwd, zip)), { filter }));
     if (json) writeFileSync(join(directory, 'server.json'), json);
   }
-  for (const files of Map.groupBy(paths, (path) => dirname(path)).values()) {
+  for (const parent of new Set(paths.map((path) => dirname(path)))) {
+    const files = paths.filter((path) => dirname(path) === parent);
     const names = files.map((path) => basename(path)).filter(unescapeName);
     expect(ownFiles(directory, names)).toEqual(names);
   }

@@ -11,7 +11,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
 import { type Identity, isIdentity } from '../../distributed/identity/roster.ts';
-import { syncDirectory } from '../../env/node/files-node.ts';
+import { syncDirectory } from '../../env/node/sync-directory.ts';
 import type { NodeId } from '../../env/program.ts';
 import {
   type AddressMap,

@@ -21,7 +21,6 @@ import {
   fsyncSync,
   lstatSync,
   mkdirSync,
-  openSync,
   readdirSync,
   rmdirSync,
   statSync,
@@ -38,6 +37,7 @@ import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
 import { attempt, failureOf, readOnlyError } from './errors.ts';
 import { NodeFile } from './file.ts';
 import { ownFiles } from './own-files.ts';
+import { openDirectory, syncDirectory } from './sync-directory.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
 import { finishDeletions, unlinkInBackground } from './unlink.ts';
 
@@ -247,20 +247,4 @@ function makeDirectory(path: string): void {
   // Sync the parent of each new directory, up to the first one that already existed.
   for (let child = path; child.length >= made.length; child = dirname(child))
     syncDirectory(dirname(child));
-}
-
-/** Makes the creations, renames and deletions in a directory durable; see (3). */
-export function syncDirectory(path: string): void {
-  const descriptor = openDirectory(path);
-  if (descriptor === undefined) return;
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-/** Opens a directory for syncing. Returns undefined on Windows; see (3). */
-function openDirectory(path: string): number | undefined {
-  return process.platform === 'win32' ? undefined : openSync(path, 'r');
 }

@@ -24,6 +24,7 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
 import { InsertQueues } from '../api/insert-queues.ts';
 import { OuterWrites } from '../api/outer-writes.ts';
+import { runOrJoin } from '../api/shared-requests.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
 import {
   autocommitContext,
@@ -47,7 +48,6 @@ import type { Statement } from '../syntax/ast.ts';
 import { changesSetting } from '../system/pragma.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { backoffMs } from './common.ts';
-import { runOrJoin } from './shared-requests.ts';
 
 /** A statement and the values of its parameters. */
 export interface Bound {

@@ -245,7 +245,7 @@ describe('an archive that is behind', () => {
     const directory = new Workspace().path('archive');
     const db = await open({ files: memoryFiles(), sync: 'none' });
     await writeArchive(db, directory, { follow: false });
-    for (let n = 0; n < 4; n++) await db.put(`${n}`, new Uint8Array(600_000));
+    for (let n = 0; n < 4; n++) await db.put(`${n}`, new Uint8Array(1_100_000));
     await db.flush();
     return { db, directory };
   }

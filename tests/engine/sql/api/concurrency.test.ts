@@ -40,14 +40,14 @@ describe('a burst of inserts', () => {
   });
 
   test('stops reserving once its callers have failed', async () => {
-    const { db, reservations } = await setUp();
+    const { db, sql, reservations } = await setUp();
     const stop = new AbortController();
-    reservations.mockImplementation(async () => {
+    const insert = db.transact((tx) => sql.in(tx).query(INSERT), { signal: stop.signal });
+    reservations.mockClear().mockImplementation(async () => {
       stop.abort('canceled');
       throw new FerrisError('FERRIS_CONFLICT', 'another client has reserved IDs');
     });
-    const sql = sqlDatabase(db, { transaction: { signal: stop.signal } });
-    await expect(sql.query(INSERT)).rejects.toBe('canceled');
+    await expect(insert).rejects.toBe('canceled');
     await nextTick();
     expect(reservations).toHaveBeenCalledOnce();
   });
