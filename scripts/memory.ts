@@ -48,7 +48,7 @@ export function heapOptions(semiSpaceMiB: number): string[] {
   ];
 }
 
-/** Where memory is short, makes the native allocators of child processes return what they free. */
+/** Makes the native allocators of child processes return freed memory, if memory is short. */
 export function limitNativeHeaps(): void {
   if (!memoryPlan().isShort) return;
   process.env['MIMALLOC_PURGE_DELAY'] ??= '0'; // Rolldown's allocator

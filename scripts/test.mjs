@@ -35,7 +35,7 @@ const { run, stages, hasPaths } = readArguments(process.argv.slice(2));
 /** @type {import('./test/results.mjs').StepResult[]} */
 const results = [];
 const memory = memoryPlan();
-/** How to get a browser, if the setup has found none. @type {string | undefined} */
+/** The instructions for getting a browser, if the setup has found none. @type {string | undefined} */
 let browserRemedy;
 
 /** @param {string[]} names @returns {Step[]} */

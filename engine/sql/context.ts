@@ -83,7 +83,7 @@ export interface SqlContext {
   readonly inTransaction: boolean;
   /** Whether operators yield `PAUSE` (requests.ts) while they compute without reading. */
   readonly isInterruptible: boolean;
-  /** How often an operator that works row by row pauses. Default 1. */
+  /** The number of rows between the pauses of an operator that works row by row. Default 1. */
   readonly rowsPerPause?: number;
   /** Whether every SELECT also returns the plan that EXPLAIN ANALYZE would. */
   readonly measuresQueries: boolean;

@@ -19,7 +19,7 @@ const POLL_INTERVAL_MS = 100;
 /** About 30 seconds. Polls are counted because a clock would also advance while a laptop sleeps. */
 const UNTOUCHED_POLLS_MAX = 300;
 
-/** How many polls have seen each claim with each modification time. @type {Map<string, number>} */
+/** Counts the polls that have seen each claim with each modification time. @type {Map<string, number>} */
 const pollCounts = new Map();
 
 /** Creates this process's claim, and returns a function that withdraws it. */

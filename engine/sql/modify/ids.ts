@@ -12,6 +12,8 @@
 // - Connections draw from different blocks, so IDs are not in commit order.
 // - The rest of a block is lost when its connection closes, which leaves a gap.
 //
+// The transaction that creates a table reserves its IDs itself, so a rollback undoes that.
+//
 // Uniqueness does not depend on the counter: an ID is used only if its key is absent.
 
 import type { IdBlock, SqlContext } from '../context.ts';

@@ -1,4 +1,4 @@
-// Which destinations a checkpoint may replace.
+// The destinations that a checkpoint may replace.
 
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';

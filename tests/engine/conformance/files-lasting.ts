@@ -241,7 +241,7 @@ lasting.source('closing a volume twice does not release another mount', async (s
   });
 });
 
-lasting.source('destroy deletes the database, and only when nobody has it open', async (source) => {
+lasting.source('destroy deletes the database, but not while it is open', async (source) => {
   await mounted(source, async (files) => {
     files.create('000001.wal').append(pattern(5000, 1));
     await rejects('FERRIS_LOCKED', source.destroy());

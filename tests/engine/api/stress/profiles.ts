@@ -89,9 +89,9 @@ const BOOKINGS: Profile = {
 
 const PROFILES = [
   ...[JOURNAL, JOURNAL, BULK_LOADER, BULK_LOADER, BOOKINGS, BOOKINGS],
-  ...[SENSOR, EDITOR, JOB_QUEUE],
+  ...[SENSOR, EDITOR, JOB_QUEUE, JOB_QUEUE],
 ];
 
 export function chooseProfile(random: Random): Profile {
-  return random.chance(2, 5) ? random.pick(PROFILES) : {};
+  return random.chance(1, 2) ? random.pick(PROFILES) : {};
 }

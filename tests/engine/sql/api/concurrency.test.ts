@@ -1,4 +1,4 @@
-// What concurrent statements cost each other: transactions, conflicts and time on the event loop.
+// The costs of concurrent statements: transactions, conflicts and time on the event loop.
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Database, FerrisError } from '../../../../engine/index.ts';
