@@ -60,7 +60,7 @@ export async function commit(
   } catch (error) {
     const isAbandoned = !ending && session.ending === 'close' && /FERRIS_CLOSED/.test(`${error}`);
     check(!isAbandoned, 'close must wait for an earlier write');
-    session.reject(step, writes);
+    session.reject(step, writes, error);
     throw error;
   }
   check(!ending, 'a write after close must fail');

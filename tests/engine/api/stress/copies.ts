@@ -54,7 +54,7 @@ export async function importKeys(session: Session, count: number): Promise<void>
   } catch (error) {
     if (isDamaged && isFerrisError(error, 'FERRIS_CORRUPTION')) return;
     if (isCluster) Object.assign(step, { commits: true, items: puts });
-    else session.reject(step, puts);
+    else session.reject(step, puts, error);
     throw error;
   }
   if (puts.length > 0) session.acknowledge(step, puts, 'full');

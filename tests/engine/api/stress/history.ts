@@ -17,8 +17,11 @@ export interface Step {
   commits: boolean;
   /** True if the step may never have taken place. */
   isOptional?: boolean;
-  /** True if the steps that follow an optional step may have taken place without it. */
-  mayBeSkipped?: boolean;
+  /**
+   * The error of an optional step without which later steps may have taken place. Steps with the
+   * same error were written together, so only a prefix of them can have taken effect.
+   */
+  error?: unknown;
 }
 
 /** A valid history needs about one state for each commit. */
@@ -50,10 +53,11 @@ export function checkHistory(initial: Contents, history: readonly Step[]): void 
     const state = () => `${candidates.map((step) => ids.get(step))} ${hashOf(contents)}`;
     if (failed.size > STATES_MAX || (failed.size > 0 && failed.has(state()))) return false;
     for (const step of candidates.filter(({ commits }) => commits)) {
-      const rest = () => new Set([...left].filter((other) => other !== step));
-      if (step.mayBeSkipped && search(contents, rest())) return true;
+      const { error } = step;
+      if (error && search(contents, new Set([...left].filter((other) => other.error !== error))))
+        return true;
       const next = tryStep(step);
-      if (next && search(next, rest())) return true;
+      if (next && search(next, new Set([...left].filter((other) => other !== step)))) return true;
     }
     failed.add(state());
     if (left.size < furthest.left) furthest = { left: left.size, reasons };

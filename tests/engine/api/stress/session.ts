@@ -162,10 +162,10 @@ export class Session {
   }
 
   /** Records a failed commit, which has no effect unless a crash or an I/O error has interrupted it. */
-  reject(step: Step, items: Step['items']): void {
+  reject(step: Step, items: Step['items'], error: unknown): void {
     if (step.invoked > this.#readOnlyAt) return;
     if (this.ending !== 'crash' && !this.hasLostPower && !this.hasIoError) return;
-    step.mayBeSkipped = this.hasIoError;
+    if (this.hasIoError) step.error = error;
     step.commits = true;
     step.items = items;
   }

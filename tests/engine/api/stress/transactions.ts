@@ -197,7 +197,7 @@ async function transact(
     check(callbacks === 0, 'onCommit must not run without a commit');
     if (isFerrisError(error, 'FERRIS_CONFLICT')) return attempt!.expectCause();
     if (error === ROLLBACK || (session.isCluster && isFerrisError(error, 'FERRIS_TOO_OLD'))) return;
-    if (attempt?.commit) session.reject(attempt.commit, attempt.items());
+    if (attempt?.commit) session.reject(attempt.commit, attempt.items(), error);
     throw error;
   }
   check(attempt?.commit && callbacks === 1, 'onCommit must run once');
@@ -279,7 +279,7 @@ export async function syncTransaction(session: Session): Promise<void> {
     if (isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME'))
       return session.acknowledge(step, items, 'none');
     if (error === ROLLBACK || isFerrisError(error, 'FERRIS_CONFLICT')) return;
-    session.reject(step, items);
+    session.reject(step, items, error);
     throw error;
   }
   session.acknowledge(step, items, sync);
