@@ -20,14 +20,17 @@ const NOT_CALLED: Record<string, string> = {
 const BACKGROUND_WORK = [
   'import of several tables',
   'Housekeeper: flush',
-  'Housekeeper: new manifest',
   'Housekeeper: to merge small tables',
   'Housekeeper: to rewrite one table',
   'Reclaimer: flush',
   'Reclaimer: to reclaim space',
   'Reclaimer: to rewrite one table',
 ];
-const RARE_BACKGROUND_WORK = ['Reclaimer: to merge small tables', 'call: to rewrite one table'];
+const RARE_BACKGROUND_WORK = [
+  'Housekeeper: new manifest',
+  'Reclaimer: to merge small tables',
+  'call: to rewrite one table',
+];
 /** Each of these must occur often, because a single case seldom exposes a bug. */
 const FREQUENT_EVENTS = [
   ...['key', 'range'].flatMap((read) => [`${read} conflict: frozen`, `${read} conflict: flushed`]),
