@@ -3,7 +3,7 @@
 
 import { fileURLToPath } from 'node:url';
 
-const play = fileURLToPath(new URL('../kit/play/', import.meta.url));
+const page = fileURLToPath(new URL('../kit/page/', import.meta.url));
 
 /** @returns {import('astro').AstroIntegration} */
 export function figures() {
@@ -11,8 +11,8 @@ export function figures() {
     name: 'figures',
     hooks: {
       'astro:config:setup': ({ addClientDirective, injectScript }) => {
-        addClientDirective({ name: 'use', entrypoint: `${play}client-use.ts` });
-        injectScript('page', `import ${JSON.stringify(`${play}page.ts`)};`);
+        addClientDirective({ name: 'use', entrypoint: `${page}client-use.ts` });
+        injectScript('page', `import ${JSON.stringify(`${page}page.ts`)};`);
       },
     },
   };

@@ -1,7 +1,7 @@
 // A run that a release's lab saved in a tab survives a reload into this version.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { savedRun } from '../../src/kit/play/saved-run.ts';
+import { savedRun } from '../../src/kit/page/saved-run.ts';
 import type { AnyScenario } from '../../src/kit/play/scenario.ts';
 import { storageLab } from '../../src/kit/worlds/lsm/scenario.ts';
 import { transactionLab } from '../../src/labs/transactions/scenario.ts';

@@ -70,7 +70,7 @@ async function labRun(
   const { fork, rootBranch } = await importFrom(checkout, 'src/kit/play/branches.ts');
   const { run, scriptOf } = await importFrom(checkout, 'src/kit/play/history.ts');
   const { encodeLink } = await importFrom(checkout, 'src/kit/play/link.ts');
-  const { saveRun } = await importFrom(checkout, 'src/kit/play/saved-run.ts');
+  const { saveRun } = await importFrom(checkout, 'src/kit/page/saved-run.ts');
   const history = { ...scriptOf(scenario), actions: [...scenario.script, ...actions] };
   const cursor = 40;
   const root = rootBranch(history, 'script');

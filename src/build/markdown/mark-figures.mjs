@@ -4,7 +4,7 @@
 // records its component there, from which the build draws the stills (src/site/stills/).
 //
 // If the chapter has a trial, the first wrapper has the ID `edit-code`. The ID changes the label of
-// the Code button, and a link to it opens the panel (src/kit/play/page.ts).
+// the Code button, and a link to it opens the panel (src/kit/page/page.ts).
 
 import { defineHastPlugin } from 'satteri';
 import { allChapters } from '../../site/contents.ts';

@@ -1,7 +1,7 @@
 // The page's side of a `CodeEngine`. It downloads a scenario's chunks (src/build/build-code.mjs), joins
 // them into one script, and calls the session (session.ts) that the script starts in a worker.
 
-import { WorkerClient, WorkerError } from '../play/worker-client.ts';
+import { WorkerClient, WorkerError } from '../page/worker-client.ts';
 import {
   type CodeEngine,
   type Editable,

@@ -1,9 +1,9 @@
 // The sandbox's side of a `CodeEngine`. It loads one scenario, with the reader's edit if there is
 // one, and passes the page's calls to judge.ts, replay.ts and search.ts.
 
+import { progressPoster, serveCalls } from '../page/worker-calls.ts';
 import type { History } from '../play/history.ts';
 import { type AnyAction, type AnyScenario, scenariosIn } from '../play/scenario.ts';
-import { progressPoster, serveCalls } from '../play/worker-calls.ts';
 import type { instrumentEdit } from './instrument.ts';
 import { judge, type Subject, scenarioOf } from './judge.ts';
 import { callCountOf, guard, replacements } from './probes.ts';

@@ -2,10 +2,10 @@
 // module on the console's first request.
 
 import { FerrisError, type FigureHandle, type PageFigure } from '../engine.ts';
-import { reveal as scrollTo } from '../play/link-figure.ts';
+import { reveal as scrollTo } from '../page/link-figure.ts';
+import { startedPlayer } from '../page/started-player.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import { startedPlayer } from '../play/started-player.ts';
 import { type FigureView, handleOf, liveHandleOf, type ShownControl } from './handles.ts';
 
 const FIGURES = '.figure:has([data-control="play"])';

@@ -2,10 +2,10 @@
 // connects the margin to the reading.
 
 import type { PredictionDeclaration } from '../exercise/prediction.ts';
-import { figureOfLink } from '../play/link-figure.ts';
-import { showLoadFailure } from '../play/load-failure.ts';
+import { figureOfLink } from '../page/link-figure.ts';
+import { showLoadFailure } from '../page/load-failure.ts';
+import { startedPlayer } from '../page/started-player.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import { startedPlayer } from '../play/started-player.ts';
 import type { FigureElement, SheetLink } from '../ui/figure-view.ts';
 import { connectSlider } from '../what-if/slider.ts';
 import { follow, restorePointing, yieldToCue, yieldToReader } from './follow.ts';

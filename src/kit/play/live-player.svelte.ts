@@ -5,8 +5,8 @@
 // 3. After a rewind, playback repeats the later actions. A new action replaces them.
 
 import type { LiveAccess } from '../console/live-access.ts';
+import { savesData } from '../page/data-saver.ts';
 import { CaptionPacer } from './caption-pacer.ts';
-import { savesData } from './data-saver.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 
 interface Instant {

@@ -8,7 +8,7 @@
 //    it.
 // 3. Messages from the worker are displayed as text and never evaluated.
 
-import { WorkerClient, WorkerError } from '../play/worker-client.ts';
+import { WorkerClient, WorkerError } from '../page/worker-client.ts';
 import type { CaseResult, CodeMessage, CodeReport } from './harness.ts';
 import type { JudgeCalls } from './serve.ts';
 

@@ -6,7 +6,7 @@
 // The page sends the reader's code as module source (program-text.ts), and only when the reader
 // presses Run.
 
-import { progressPoster, serveCalls } from '../play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../page/worker-calls.ts';
 import type { CodeMessage, CodeReport, Harness } from './harness.ts';
 import { judgeCode } from './judge-code.ts';
 import { keepDeepStacks, loadInBrowser } from './program.ts';

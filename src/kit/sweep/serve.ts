@@ -6,7 +6,7 @@
 // The page sends a list of points. The worker measures them in order and posts each result as soon
 // as it is available. The page terminates the worker.
 
-import { progressPoster, serveCalls } from '../play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../page/worker-calls.ts';
 import { type Coordinates, measureAt, type Sweep, type Values } from './sweep.ts';
 
 /** The measurements of one point. */

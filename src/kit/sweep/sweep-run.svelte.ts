@@ -7,7 +7,7 @@
 // Each run has its own worker, which is terminated when the run ends or is canceled, when the
 // settings change, and when the component unmounts.
 
-import { WorkerClient, type WorkerError } from '../play/worker-client.ts';
+import { WorkerClient, type WorkerError } from '../page/worker-client.ts';
 import type { Measured, SweepCalls } from './serve.ts';
 import { type Coordinates, initialSettings, placesOf, type Sweep, type Values } from './sweep.ts';
 

@@ -1,4 +1,4 @@
-// The HTML that embeds a figure in another site (see src/kit/play/alone.ts).
+// The HTML that embeds a figure in another site (see src/kit/page/alone.ts).
 
 /** A phone, a narrow and a typical text column, and the widest layout. */
 const COLUMN_WIDTHS_PX = [358, 560, 700, 960];

@@ -1,8 +1,8 @@
 // The files of the storage lab, at the position where the reader left it.
 
+import { savedRun } from '../../kit/page/saved-run.ts';
 import { currentBranch } from '../../kit/play/branches.ts';
 import { run, scriptOf } from '../../kit/play/history.ts';
-import { savedRun } from '../../kit/play/saved-run.ts';
 import { filesAt } from '../../kit/worlds/lsm/files.ts';
 import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import { bytesOf } from '../../kit/worlds/projections/files.ts';

@@ -23,7 +23,7 @@ import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
 import Lazy, { preload } from '../../kit/ui/Lazy.svelte';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
-import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
 import {

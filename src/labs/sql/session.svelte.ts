@@ -2,8 +2,8 @@
 // and the files that the reader has opened. Presses and files wait in one queue, so none is lost or
 // reordered while the worker is busy.
 
+import { WorkerClient } from '../../kit/page/worker-client.ts';
 import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
-import { WorkerClient } from '../../kit/play/worker-client.ts';
 import { type LabAction, type OpenAction, startsDatabase } from './actions.ts';
 import { type LabEvent, type Progress, STOPPED_TEXT } from './events.ts';
 import { checksumsOf, type FileContents, readFiles } from './files.ts';

@@ -2,8 +2,8 @@
 // The storage lab: one store, the reader's own keys, and a run that survives a reload.
 import { onMount } from 'svelte';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
-import { carriedWrite } from '../../kit/play/carried-write.ts';
-import { isEmbedded, keepRun } from '../../kit/play/keep-run.svelte.ts';
+import { carriedWrite } from '../../kit/page/carried-write.ts';
+import { isEmbedded, keepRun } from '../../kit/page/keep-run.svelte.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import { storageLab } from '../../kit/worlds/lsm/scenario.ts';

@@ -1,7 +1,7 @@
 // The page's reactive state for the tabs lab: whether this tab is a server, the worker's latest
 // report, and the reader's commands.
 
-import { WorkerClient } from '../../kit/play/worker-client.ts';
+import { WorkerClient } from '../../kit/page/worker-client.ts';
 import { deleteFiles, isDeletionInterrupted } from './delete-files.ts';
 import type { Failure, Report } from './protocol.ts';
 import { isServer, SERVERS, type Slot, takeSlot } from './slots.ts';

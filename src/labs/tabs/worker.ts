@@ -1,7 +1,7 @@
 // The entry point of a tab's worker.
 
 import { isFerrisError } from '../../kit/engine.ts';
-import { progressPoster, serveCalls } from '../../kit/play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../../kit/page/worker-calls.ts';
 import { Host } from './host.ts';
 import type { Failure } from './protocol.ts';
 import { startServer } from './server.ts';

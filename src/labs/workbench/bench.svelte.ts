@@ -1,7 +1,7 @@
 // The page's reactive state for the workbench: its phase, the latest reading, and its commands.
 
 import type { Tuning, TuningOptions, VerifyReport } from '../../kit/engine.ts';
-import { WorkerClient, type WorkerError } from '../../kit/play/worker-client.ts';
+import { WorkerClient, type WorkerError } from '../../kit/page/worker-client.ts';
 import { download } from '../../kit/ui/download.ts';
 import { grouped } from '../../kit/ui/format.ts';
 import type { Host } from './host.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The lab's fields and buttons. None is disabled during playback, so a reader never has to wait.
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
 import TextField from '../../kit/ui/TextField.svelte';

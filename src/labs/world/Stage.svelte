@@ -4,7 +4,7 @@ import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { sidesOf } from '../../kit/draw/logs/layout.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';

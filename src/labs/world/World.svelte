@@ -4,8 +4,8 @@
 
 import { onMount } from 'svelte';
 import TermTape from '../../kit/draw/TermTape.svelte';
-import { carriedWrite } from '../../kit/play/carried-write.ts';
-import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
+import { carriedWrite } from '../../kit/page/carried-write.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import { plural } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';

@@ -3,7 +3,7 @@
 
 import { sidesOf } from '../../kit/draw/logs/layout.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
 import { type ClusterState, leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';

@@ -1,6 +1,6 @@
 // The search dialog of overrides/Search.astro. The index loads in a worker when the dialog opens.
 
-import { WorkerClient } from '../../kit/play/worker-client.ts';
+import { WorkerClient } from '../../kit/page/worker-client.ts';
 import type { Link } from './find.ts';
 import type { Calls, Found } from './worker.ts';
 

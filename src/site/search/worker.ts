@@ -4,7 +4,7 @@
 //    its global `fetch` can tell the difference.
 // 2. A browser does not retry a module that failed to load, except in a new worker.
 
-import { serveCalls } from '../../kit/play/worker-calls.ts';
+import { serveCalls } from '../../kit/page/worker-calls.ts';
 import { type Link, type PageData, PageFinder } from './find.ts';
 
 export interface Found {

@@ -3,10 +3,10 @@
 // each of its presses and then leads to the next stop.
 import { onMount, tick, untrack } from 'svelte';
 import Card from '../../kit/draw/lsm/Card.svelte';
-import { fragmentOf, TEXT_LENGTH_MAX } from '../../kit/play/carried-write.ts';
+import { fragmentOf, TEXT_LENGTH_MAX } from '../../kit/page/carried-write.ts';
+import { whenIdle } from '../../kit/page/idle.ts';
+import { showLoadFailure } from '../../kit/page/load-failure.ts';
 import { scriptOf } from '../../kit/play/history.ts';
-import { whenIdle } from '../../kit/play/idle.ts';
-import { showLoadFailure } from '../../kit/play/load-failure.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Icon from '../../kit/ui/Icon.svelte';
 import Prose from '../../kit/ui/Prose.svelte';

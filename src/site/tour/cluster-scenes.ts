@@ -4,8 +4,8 @@
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { entryParts } from '../../kit/draw/logs/layout.ts';
 import { FIRST_CLIENT } from '../../kit/engine.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
-import type { Write } from '../../kit/play/carried-write.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';

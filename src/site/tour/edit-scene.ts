@@ -2,7 +2,7 @@
 // compiled with the edit (src/build/engine-without.mjs), so the edit cannot outlast the stop.
 
 import { edits, LsmWorld } from 'virtual:store-without/a-write-counts-as-durable-without-a-sync';
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import { LOST } from '../../kit/play/concepts.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import EditedStore from './EditedStore.svelte';

@@ -2,8 +2,8 @@
 // caption is the stop's only text, so the scenario's prompt introduces it and its last step concludes.
 
 import type { Component } from 'svelte';
+import type { Write } from '../../kit/page/carried-write.ts';
 import type { Caption } from '../../kit/play/caption.ts';
-import type { Write } from '../../kit/play/carried-write.ts';
 import type { AnyPlayer } from '../../kit/play/player.svelte.ts';
 import type { AnyAction } from '../../kit/play/scenario.ts';
 import { sentence } from '../../kit/play/sentence.ts';

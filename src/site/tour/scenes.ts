@@ -1,6 +1,6 @@
 // The scene of each stop (stops.ts). Those that need more than a store load on demand.
 
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import type { Scene } from './scene.ts';
 import { flushWrite, loseWrite, recoverWrite, sortWrite, syncWrite } from './store-scenes.ts';
 

@@ -2,8 +2,8 @@
 
 import { searchLevels } from '../../kit/draw/lsm/layout.ts';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+import type { Write } from '../../kit/page/carried-write.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
-import type { Write } from '../../kit/play/carried-write.ts';
 import { DURABLE, LOST } from '../../kit/play/concepts.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';

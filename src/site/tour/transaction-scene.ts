@@ -1,7 +1,7 @@
 // The last stop of the tour: two transactions compete for the reader's key. Ann moves it to the other
 // storage server, while Bob updates it under its old name.
 
-import type { Write } from '../../kit/play/carried-write.ts';
+import type { Write } from '../../kit/page/carried-write.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';

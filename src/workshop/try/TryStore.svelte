@@ -1,7 +1,7 @@
 <script lang="ts">
 // A console for the reader's store. It runs typed statements, and shows their results and the files.
 import { onMount, tick } from 'svelte';
-import { WorkerClient, type WorkerError } from '../../kit/play/worker-client.ts';
+import { WorkerClient, type WorkerError } from '../../kit/page/worker-client.ts';
 import LineButton from '../../kit/runner/LineButton.svelte';
 import { piecesOf, statusOf } from './file-text.ts';
 import type { Action, FileState, Line, Response } from './protocol.ts';

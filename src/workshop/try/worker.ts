@@ -1,6 +1,6 @@
 // The worker of the "Try your store" panel. It sends one response for each command.
 
-import { serveCalls } from '../../kit/play/worker-calls.ts';
+import { serveCalls } from '../../kit/page/worker-calls.ts';
 import { keepDeepStacks, loadInBrowser } from '../../kit/runner/program.ts';
 import { programText } from '../../kit/runner/program-text.ts';
 import { Session } from './session.ts';

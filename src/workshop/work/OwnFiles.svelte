@@ -3,7 +3,7 @@
 
 import { onMount } from 'svelte';
 import FileView from '../../kit/draw/FileView.svelte';
-import type { WorkerError } from '../../kit/play/worker-client.ts';
+import type { WorkerError } from '../../kit/page/worker-client.ts';
 import Panel from '../../kit/ui/Panel.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';

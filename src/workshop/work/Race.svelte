@@ -2,7 +2,7 @@
 // Benchmarks the reader's store against the engine, with the same calls and storage backend.
 
 import { onMount } from 'svelte';
-import type { WorkerError } from '../../kit/play/worker-client.ts';
+import type { WorkerError } from '../../kit/page/worker-client.ts';
 import RunButton from '../../kit/runner/RunButton.svelte';
 import { cssPercent, grouped } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';

@@ -1,6 +1,6 @@
 // Loads the reader's store from this browser, or else the final solution, and runs it in a worker.
 
-import { WorkerClient } from '../../kit/play/worker-client.ts';
+import { WorkerClient } from '../../kit/page/worker-client.ts';
 import { programText } from '../../kit/runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';

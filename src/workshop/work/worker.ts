@@ -2,7 +2,7 @@
 // In each call, `text` is the reader's code as transformed by `programText`.
 
 import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../kit/engine.ts';
-import { progressPoster, serveCalls } from '../../kit/play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../../kit/page/worker-calls.ts';
 import { thrownText } from '../../kit/runner/harness.ts';
 import { loadInBrowser } from '../../kit/runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { DatabaseConsole, drawDatabase } from '../../../engine/index.ts';
 import { swarmRun } from '../../../engine/sim/swarms.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
-import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
+import { figureOfLink } from '../../../src/kit/page/link-figure.ts';
 import {
   liveLink,
   openLiveLink,

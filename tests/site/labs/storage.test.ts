@@ -14,12 +14,12 @@ import {
   utf8,
   walName,
 } from '../../../src/kit/engine.ts';
+import { savedRun, saveRun } from '../../../src/kit/page/saved-run.ts';
 import { rootBranch } from '../../../src/kit/play/branches.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
-import { savedRun, saveRun } from '../../../src/kit/play/saved-run.ts';
 import { filesAt } from '../../../src/kit/worlds/lsm/files.ts';
 import { findKey } from '../../../src/kit/worlds/lsm/find-key.ts';
 import { storageLab, TEXT_LENGTH_MAX } from '../../../src/kit/worlds/lsm/scenario.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { ClusterConsole, planSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
 import { isFailure, runSwarm } from '../../../engine/sim/run-swarm.ts';
+import { figureOfLink } from '../../../src/kit/page/link-figure.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
-import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
 import { clusterOfSize, OFFERED_SIZES, SIZES } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
 import { SWARM_TITLES, swarmId } from '../../../src/labs/world/swarm-names.ts';

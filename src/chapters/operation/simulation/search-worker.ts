@@ -2,7 +2,7 @@
 // and the page terminates it.
 
 import type { TimedRun } from '../../../kit/engine.ts';
-import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../../../kit/page/worker-calls.ts';
 import { BUGS, type Bug } from './bugs.ts';
 import { type Faults, lengthText, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
 

@@ -2,7 +2,7 @@
 // The SQL editor. It starts PostgreSQL in a worker at the reader's request, in the state of the
 // opening figure, and after each run draws the page that the run changed.
 import { onMount, tick } from 'svelte';
-import { WorkerClient, type WorkerError } from '../../../kit/play/worker-client.ts';
+import { WorkerClient, type WorkerError } from '../../../kit/page/worker-client.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import SqlEditor from '../../../kit/worlds/sql/editor/SqlEditor.svelte';
 import type { TextError } from '../../../kit/worlds/sql/editor/sql-view.ts';

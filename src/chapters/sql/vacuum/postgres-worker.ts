@@ -1,7 +1,7 @@
 // Downloads PGlite from the site and runs it, in memory. The page stops a runaway statement by
 // terminating this worker, because PGlite cannot cancel one.
 
-import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../../../kit/page/worker-calls.ts';
 import { type BINARIES, EXTENSION, GZIPPED } from './download.ts';
 import { SETTINGS } from './heap.ts';
 import { Session } from './session.ts';

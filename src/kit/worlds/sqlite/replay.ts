@@ -4,8 +4,8 @@
 //     content/recorded/sqlite/ ──┐
 //     preload ──► worker ────────┴──► Results ──► Replay ──► player
 
+import { WorkerClient } from '../../page/worker-client.ts';
 import type { AnyAction, Context } from '../../play/scenario.ts';
-import { WorkerClient } from '../../play/worker-client.ts';
 
 /** The events of each history's last action, by the history's key. */
 export type Recording<E> = Readonly<Record<string, readonly E[]>>;

@@ -1,6 +1,6 @@
 // The worker side of `Results` (replay.ts).
 
-import { serveCalls } from '../../play/worker-calls.ts';
+import { serveCalls } from '../../page/worker-calls.ts';
 import { Machine } from './machine.ts';
 
 export function serveSqlite<A, E>(

@@ -1,7 +1,7 @@
 // Runs the simulator off the main thread, so that no statement can freeze the page.
 
 import { FerrisError } from '../../../kit/engine.ts';
-import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
+import { progressPoster, serveCalls } from '../../../kit/page/worker-calls.ts';
 import type { LabAction } from '../actions.ts';
 import { type Progress, STOPPED_TEXT } from '../events.ts';
 import type { FileContents } from '../files.ts';

@@ -1,6 +1,6 @@
 // The page's end of the worker. A watchdog terminates the worker if a command takes too long.
 
-import { WorkerClient } from '../../../../kit/play/worker-client.ts';
+import { WorkerClient } from '../../../../kit/page/worker-client.ts';
 import type { Command, Response, Session } from './session.ts';
 
 /** Infinite loops are interrupted much sooner. This limit catches code that is slow in other ways. */

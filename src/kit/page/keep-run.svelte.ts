@@ -1,10 +1,10 @@
 // Connects a lab's player to its saved run (saved-run.ts).
 
 import { onMount } from 'svelte';
+import { decodeLink } from '../play/link.ts';
+import type { AnyPlayer } from '../play/player.svelte.ts';
 import { carriedWrite } from './carried-write.ts';
-import { decodeLink } from './link.ts';
 import { clearLink, figureOfLink } from './link-figure.ts';
-import type { AnyPlayer } from './player.svelte.ts';
 import { savedRun, saveRun } from './saved-run.ts';
 
 export const isEmbedded = (): boolean => document.documentElement.hasAttribute('data-alone');

@@ -1,8 +1,8 @@
 // Keeps a figure in sync with the page URL. Following a share link always shows the linked
 // position, and the Back button restores the previous one.
 
+import type { AnyPlayer } from '../play/player.svelte.ts';
 import { figureOfLink, onNewAddress, reveal } from './link-figure.ts';
-import type { AnyPlayer } from './player.svelte.ts';
 
 /**
  * Opens share links for figure `id`, now and on URL changes. Calls `opened` after the first check.

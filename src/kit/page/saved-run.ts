@@ -1,9 +1,9 @@
 // Keeps a figure's branches and cursor across reloads. They are stored for each browser tab, so two
 // tabs never overwrite each other's runs.
 
-import { currentBranch } from './branches.ts';
-import type { Place } from './player.svelte.ts';
-import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
+import { currentBranch } from '../play/branches.ts';
+import type { Place } from '../play/player.svelte.ts';
+import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
 
 const keyOf = ({ id, version }: { id: string; version: number }): string =>
   `ferrisdb:run:${id}:${version}`;

@@ -1,7 +1,7 @@
 // Tests the worker client against a fake worker that the test controls.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { WorkerClient } from '../../../../src/kit/play/worker-client.ts';
+import { WorkerClient } from '../../../../src/kit/page/worker-client.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
