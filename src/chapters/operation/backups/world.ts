@@ -22,8 +22,8 @@ import {
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { bare } from '../../../kit/worlds/sql/events.ts';
-import { storedTable } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { literalsOf } from '../../../kit/worlds/sql/request-events.ts';
+import { storedTable } from '../../../kit/worlds/sql/stored.ts';
 import { Cluster, SERVERS } from './cluster.ts';
 import {
   BACKUP_TIME,

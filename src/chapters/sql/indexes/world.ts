@@ -6,9 +6,9 @@ import {
   openDatabase,
   planOf,
   RecordedConnection,
-  storedKeys,
 } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
+import { storedKeys } from '../../../kit/worlds/sql/stored.ts';
 
 export const CONDITIONS = {
   status: "status = 'new'",

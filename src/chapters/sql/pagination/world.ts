@@ -9,8 +9,8 @@ import {
   rangesIn,
   type ShownKey,
 } from '../../../kit/worlds/sql/events.ts';
-import { storedKeys } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
+import { storedKeys } from '../../../kit/worlds/sql/stored.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';
 
 const PAGE_ROWS = 3;

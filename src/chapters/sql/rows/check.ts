@@ -10,8 +10,8 @@ import {
   readsIn,
   type ShownKey,
 } from '../../../kit/worlds/sql/events.ts';
-import { storedKeys, storedTable } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { insertStatements, type Order, orderRows } from '../../../kit/worlds/sql/shop.ts';
+import { storedKeys, storedTable } from '../../../kit/worlds/sql/stored.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';
 
 export const START = `CREATE TABLE orders (

@@ -13,13 +13,10 @@ import {
 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
-import {
-  openDatabase,
-  RecordedConnection,
-  storedEntries,
-} from '../../../kit/worlds/sql/recorded-connection.ts';
+import { openDatabase, RecordedConnection } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { literalsOf, showKey } from '../../../kit/worlds/sql/request-events.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
+import { storedEntries } from '../../../kit/worlds/sql/stored.ts';
 
 /** The columns that can be indexed. Each index is named `by_` and then its column. */
 export const INDEXED_COLUMNS: readonly string[] = ['customer_id', 'status'];

@@ -3,20 +3,13 @@
 //     const store = openDatabase(shopStatements({ customers: 4, orders: 18 }));
 //     const ann = new RecordedConnection(store, trace, 'Ann');
 //     ann.run('SELECT * FROM orders');    // sql.statement, sql.read, ..., sql.result
-//     storedKeys(store, 'orders');        // the keys for a KeyStrip
 
-import { createContext } from '../../../../engine/sql/context.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
-import type { Entry } from '../../../../engine/sql/requests.ts';
-import { isTable } from '../../../../engine/sql/storage/catalog.ts';
-import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
-import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
-import { findIndex, foldName, type Table } from '../../../../engine/sql/storage/schema.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import { Committer, FerrisError, MemoryFiles, Store } from '../../engine.ts';
-import type { ErrorEvent, ResultEvent, ShownKey, SqlEvent } from './events.ts';
-import { LISTED_MAX, requestEvent, showKey } from './request-events.ts';
+import type { ErrorEvent, ResultEvent, SqlEvent } from './events.ts';
+import { LISTED_MAX, requestEvent } from './request-events.ts';
 
 type SqlParameters = Parameters<SqlConnection['run']>[1];
 type SqlResult = ReturnType<SqlConnection['run']>;
@@ -85,32 +78,6 @@ export function openDatabase(
 export function planOf(store: Store, text: string, parameters?: SqlParameters): PlanNode {
   const connection = new SqlConnection(store, new Committer(store));
   return connection.run(`EXPLAIN ${text}`, parameters).plan as PlanNode;
-}
-
-/** Returns a table's committed definition, or undefined if there is no such table. */
-export function storedTable(store: Store, name: string): Table | undefined {
-  const { prefix } = createContext();
-  const descriptor = store.get(schemaKey(prefix, 'table', foldName(name)));
-  const decoded = descriptor && decodeDescriptor(prefix, descriptor);
-  return isTable(decoded) ? decoded : undefined;
-}
-
-/** Returns the committed entries of a table's rows or of one of its indexes, in key order. */
-export function storedEntries(store: Store, tableName: string, indexName?: string): Entry[] {
-  const table = storedTable(store, tableName);
-  const index = table && (indexName === undefined ? table.primaryKey : findIndex(table, indexName));
-  if (index === undefined) return [];
-  const { start, end } = prefixRange(index.prefix);
-  const scan = store.scan({ gte: start, lt: end });
-  const entries: Entry[] = [];
-  while (scan.next()) entries.push([scan.key.slice(), scan.value.slice()]);
-  scan.close();
-  return entries;
-}
-
-/** Like `storedEntries`, but returns the decoded keys. */
-export function storedKeys(store: Store, tableName: string, indexName?: string): ShownKey[] {
-  return storedEntries(store, tableName, indexName).map(([key]) => showKey(key));
 }
 
 function resultEvent(who: string, { columns, rows, changes, plan }: SqlResult): ResultEvent {

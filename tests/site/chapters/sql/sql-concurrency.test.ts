@@ -41,9 +41,9 @@ import {
   openDatabase,
   planOf,
   RecordedConnection,
-  storedTable,
 } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
+import { storedTable } from '../../../../src/kit/worlds/sql/stored.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { pageOf } from '../../pages/listings.ts';
 import { sentencesAfter } from '../sentences.ts';

@@ -7,9 +7,9 @@ import { idOf, isData, type SqlEvent } from '../../../../kit/worlds/sql/events.t
 import {
   openDatabase,
   RecordedConnection,
-  storedKeys,
 } from '../../../../kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../kit/worlds/sql/shop.ts';
+import { storedKeys } from '../../../../kit/worlds/sql/stored.ts';
 
 export const SIZE = { customers: 30, orders: 120 };
 export const FIRST_CUSTOMER = 14;

@@ -13,9 +13,9 @@ import {
 import {
   openDatabase,
   RecordedConnection,
-  storedKeys,
 } from '../../../../kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../kit/worlds/sql/shop.ts';
+import { storedKeys } from '../../../../kit/worlds/sql/stored.ts';
 
 export const SHOP = { customers: 4, orders: 12 };
 export const INDEX = 'new_index';
