@@ -47,7 +47,7 @@ const groups = [
     'src/kit/ui/((Lazy|Prose).svelte|format.ts)',
     'src/kit/play/(caption|concepts).ts',
     'src/kit/page/(data-saver|idle).ts',
-    'src/kit/draw/(nodes|cluster/names).ts',
+    'src/kit/(worlds/nodes|draw/cluster/names).ts',
   ),
   only(
     'player',

@@ -23,6 +23,15 @@ test('chapters, labs and workshops import the kit and not each other, and the ki
   expectNone(problems, 'Move the shared part to src/kit, or combine the parts in the page.');
 });
 
+test('a world imports no drawing and no component', () => {
+  const problems = sources('src/kit/worlds/**/*.{ts,svelte}').flatMap((source) =>
+    importsOf(source)
+      .filter(({ target = '' }) => /^src\/kit\/draw\/|\.svelte$/.test(target))
+      .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`),
+  );
+  expectNone(problems, 'Move the drawing to src/kit/draw, or the shared part to src/kit/worlds.');
+});
+
 test('the site imports only recorded data from bench/, and nothing from scripts/', () => {
   const problems = sources('src/**/*.{ts,mjs,svelte,astro}', 'content/docs/**/*.mdx').flatMap(
     (source) =>

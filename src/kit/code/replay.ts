@@ -1,8 +1,8 @@
 // Replays a history in the sandbox while a recording (recording.ts) follows its events.
 
-import { letterOf } from '../draw/nodes.ts';
 import { type History, run } from '../play/history.ts';
 import type { AnyAction, AnyScenario } from '../play/scenario.ts';
+import { letterOf } from '../worlds/nodes.ts';
 import { guard } from './probes.ts';
 import type { CallRequest, Replay } from './protocol.ts';
 import { Recording } from './recording.ts';

@@ -1,11 +1,11 @@
 // Connects the browser console to the two kinds of player.
 
-import { letterOf } from '../draw/nodes.ts';
 import type { FigureControl, FigureHandle } from '../engine.ts';
 import { captionText } from '../play/caption.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import type { AnyAction } from '../play/scenario.ts';
+import { letterOf } from '../worlds/nodes.ts';
 import { inspectAt } from './inspect-at.ts';
 import { withIds, withNames } from './node-names.ts';
 

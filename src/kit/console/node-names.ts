@@ -1,6 +1,6 @@
 // Translates between the node IDs in an action and the names that a figure draws.
 
-import { isClient } from '../draw/nodes.ts';
+import { isClient } from '../worlds/nodes.ts';
 
 type NodeName = (node: number) => string;
 

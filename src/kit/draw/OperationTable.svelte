@@ -1,7 +1,8 @@
 <script lang="ts">
 // A table of client requests, the servers contacted and the responses, newest first.
+
+import { letterOf, msText, operationText } from '../worlds/nodes.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import { letterOf, msText, operationText } from './nodes.ts';
 
 interface Props {
   operations: readonly OperationView[];

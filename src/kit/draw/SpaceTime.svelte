@@ -8,9 +8,9 @@
 // playback frame needs no layout. It is laid out again when the view nears its edge.
 import '../styles/cluster.css';
 import { type Snippet, untrack } from 'svelte';
+import { isClient, letterOf } from '../worlds/nodes.ts';
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { Selection } from './cluster-selection.ts';
-import { isClient, letterOf } from './nodes.ts';
 import SpaceTimeSheet from './SpaceTimeSheet.svelte';
 import { lanePlace, MessageLayout, RULER, type Sheet, sheetSize } from './space-time.ts';
 

@@ -3,9 +3,9 @@
 //
 //     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
 import { plural } from '../ui/format.ts';
+import { letterOf } from '../worlds/nodes.ts';
 import type { NodeView } from '../worlds/projections/cluster-node.ts';
 import { isSplit, type TermView } from '../worlds/projections/cluster-terms.ts';
-import { letterOf } from './nodes.ts';
 
 interface Props {
   terms: readonly TermView[];

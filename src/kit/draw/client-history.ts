@@ -2,8 +2,8 @@
 // The input comes from the engine's `drawHistory` for a checked history, or from `liveHistory` for
 // a run in progress.
 
+import { letterOf, operationText } from '../worlds/nodes.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import { letterOf, operationText } from './nodes.ts';
 
 /** The subset of the engine's `Bar` needed for layout. */
 export interface HistoryBar {

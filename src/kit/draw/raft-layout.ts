@@ -5,6 +5,7 @@
 //          E       B             servers clockwise, with A on top
 //            D   C               messages travel on the right of their link
 
+import { groupsOf } from '../worlds/raft/sides.ts';
 import type { Link } from './raft-view.ts';
 
 /** A position, in percent of the drawing's width and height. */
@@ -81,25 +82,6 @@ export function transformOf(
   const onLink = `${(x + dx * part).toFixed(2)}cqw, ${(y + dy * part).toFixed(2)}cqh`;
   const lane = [-dy, dx].map((side) => `${((LANE_PX * side) / length).toFixed(1)}px`);
   return `translate(${onLink}) translate(${lane})`;
-}
-
-/** Returns the groups of directly or indirectly connected servers. A healthy cluster has one. */
-export function groupsOf(servers: readonly number[], severed: readonly Link[]): number[][] {
-  const apart = new Set(severed.map(([from, to]) => `${from}>${to}`));
-  const groups: number[][] = [];
-  const left = new Set(servers);
-  for (const first of servers) {
-    if (!left.delete(first)) continue;
-    const group = [first];
-    for (const one of group)
-      for (const other of [...left]) {
-        if (apart.has(`${one}>${other}`) && apart.has(`${other}>${one}`)) continue;
-        left.delete(other);
-        group.push(other);
-      }
-    groups.push(group);
-  }
-  return groups;
 }
 
 /**

@@ -1,5 +1,5 @@
 // What RaftCluster.svelte draws. It is plain data that says nothing about its source, which may be
-// the engine's Raft (../worlds/raft/view.ts) or the reader's own.
+// the engine's Raft (./raft/view.ts) or the reader's own.
 
 import type { MessageKind } from '../worlds/projections/cluster-network.ts';
 

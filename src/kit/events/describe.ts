@@ -1,9 +1,9 @@
 // Finds the sentence for an event. Every event type of the engine is described once, in this
 // directory. A figure describes only the event types that it defines itself (`Scenario.events`).
 
-import { letterOf } from '../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../engine.ts';
 import { type Caption, type CaptionSource, captionOf } from '../play/caption.ts';
+import { letterOf } from '../worlds/nodes.ts';
 import { DATABASE_EVENTS, SQL_CLIENT_EVENTS } from './database.ts';
 import type { Descriptions, EventContext } from './description.ts';
 import { FILE_EVENTS } from './files.ts';

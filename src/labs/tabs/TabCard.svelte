@@ -1,9 +1,9 @@
 <script lang="ts">
 // One tab's server: its Raft role, and the progress of its replica.
 
-import { letterOf } from '../../kit/draw/nodes.ts';
 import Server from '../../kit/draw/Server.svelte';
 import { grouped } from '../../kit/ui/format.ts';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import type { TabView } from './protocol.ts';
 import { isSilent } from './situation.ts';
 import { isServer } from './slots.ts';

@@ -2,8 +2,8 @@
 // meet one that still has it. All slots are therefore acquired first, and a deletion that was
 // interrupted by closing the tab is completed before any server starts.
 
-import { letterOf } from '../../kit/draw/nodes.ts';
 import { opfsFiles } from '../../kit/engine.ts';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import { filesOf, SERVERS, takeAllSlots, takenSlots } from './slots.ts';
 
 const MARK = 'ferrisdb:tabs:deleting';

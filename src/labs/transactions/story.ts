@@ -1,7 +1,6 @@
 // The lab's sentences. An operation plays as one sentence, so that the reader can press on at once.
 // Step and Back visit each stage of a commit, and a commit with a crash plays all of them.
 
-import { letterOf } from '../../kit/draw/nodes.ts';
 import type { Isolation, Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
@@ -9,6 +8,7 @@ import { code, sentence } from '../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../kit/play/steps.ts';
 import { listText, plural } from '../../kit/ui/format.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import { contains, isRead, spanOf, targetText } from './operations.ts';
 import { presetOf } from './presets.ts';
 import {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The newest entries of each log, beside the ring. An entry shows its term, as in the Raft paper.
 import { colorOfTerm } from '../../kit/draw/logs/layout.ts';
-import { letterOf } from '../../kit/draw/nodes.ts';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 

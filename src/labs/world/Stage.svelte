@@ -2,16 +2,16 @@
 // The lab's drawing, with a menu at the selected server or message. Time stops while a menu is open.
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
-import { sidesOf } from '../../kit/draw/logs/layout.ts';
-import { letterOf } from '../../kit/draw/nodes.ts';
+import { buttonsFor } from '../../kit/draw/raft/selection-buttons.ts';
 import type { Write } from '../../kit/page/carried-write.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
 import Actions from '../../kit/ui/Actions.svelte';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
 import { crash, moveServer, requestIn, restart } from '../../kit/worlds/raft/moves.ts';
-import { buttonsFor } from '../../kit/worlds/raft/selection-buttons.ts';
+import { sidesOf } from '../../kit/worlds/raft/sides.ts';
 import { fieldsOf, titleOf } from './messages.ts';
 import type { RaftPlayer } from './player.svelte.ts';
 

@@ -3,13 +3,13 @@
 // the main actions, and a panel below it has the presets and the choice of cluster.
 
 import { onMount } from 'svelte';
+import ClusterFigure from '../../kit/draw/raft/ClusterFigure.svelte';
 import TermTape from '../../kit/draw/TermTape.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import { plural } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
-import ClusterFigure from '../../kit/worlds/raft/ClusterFigure.svelte';
 import Controls from './Controls.svelte';
 import LogTails from './LogTails.svelte';
 import { RaftPlayer } from './player.svelte.ts';

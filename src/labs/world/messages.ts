@@ -1,6 +1,5 @@
 // Describes a single message: its fields, and the effect of its arrival.
 
-import { isClient, letterOf } from '../../kit/draw/nodes.ts';
 import { peekMessage, type Recorded, text, type WorldEvent } from '../../kit/engine.ts';
 import type { Caption } from '../../kit/play/caption.ts';
 import { actionsAt } from '../../kit/play/history.ts';
@@ -8,6 +7,7 @@ import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import { capitalize } from '../../kit/ui/format.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
+import { isClient, letterOf } from '../../kit/worlds/nodes.ts';
 import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
 import { WAIT } from '../../kit/worlds/raft/moves.ts';
 import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';

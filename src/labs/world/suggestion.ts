@@ -1,10 +1,9 @@
 // The lab's suggested press. It leads through a write, a crash, an election, a partition, a repair and
 // a refused vote. It depends on the cluster's state, so it also continues whatever the reader began.
 
-import { sidesOf } from '../../kit/draw/logs/layout.ts';
-import { letterOf } from '../../kit/draw/nodes.ts';
 import type { Write } from '../../kit/page/carried-write.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
+import { letterOf } from '../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
@@ -21,6 +20,7 @@ import {
   WAIT,
   workingLeader,
 } from '../../kit/worlds/raft/moves.ts';
+import { sidesOf } from '../../kit/worlds/raft/sides.ts';
 import { reachOf } from '../../kit/worlds/raft/situation.ts';
 import { FAILOVER_SERVERS_MIN } from './scenario.ts';
 

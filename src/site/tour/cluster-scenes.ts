@@ -2,7 +2,6 @@
 // write, so the reader sees that a majority suffices, and why the next leader still has the write.
 
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
-import { entryParts } from '../../kit/draw/logs/layout.ts';
 import { FIRST_CLIENT } from '../../kit/engine.ts';
 import type { Write } from '../../kit/page/carried-write.ts';
 import type { CaptionSource } from '../../kit/play/caption.ts';
@@ -10,6 +9,7 @@ import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
 import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { entryParts } from '../../kit/worlds/raft/entries.ts';
 import {
   CHOSEN_CANDIDATES,
   request,

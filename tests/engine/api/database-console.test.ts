@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ClusterConsole, DatabaseConsole } from '../../../engine/index.ts';
-import { letterOf } from '../../../src/kit/draw/nodes.ts';
+import { letterOf } from '../../../src/kit/worlds/nodes.ts';
 
 const HOME = 'https://example.org/ferrisdb/';
 let d: DatabaseConsole;

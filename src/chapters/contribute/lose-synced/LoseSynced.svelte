@@ -1,9 +1,9 @@
 <script lang="ts">
 // Exercise: lose synced bytes. The reader discovers that a file's name must be synced too.
 import type { Snippet } from 'svelte';
+import Disk from '../../../kit/draw/Disk.svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import { losesSynced, SOLUTION } from '../../../kit/worlds/disk/check.ts';
-import Disk from '../../../kit/worlds/disk/Disk.svelte';
 import { disk } from '../../../kit/worlds/disk/scenario.ts';
 
 let { children }: { children?: Snippet | undefined } = $props();

@@ -1,6 +1,5 @@
 // The sentences of the opening commit figure.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
@@ -12,6 +11,7 @@ import {
 } from '../../../kit/play/steps.ts';
 import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { auditedTotal, commitVersion, outageCause, PAYER } from './bank.ts';
 import type { CrashState } from './crash-projection.ts';
 import { hasEntry, type TransferStep } from './recorder.ts';

@@ -1,6 +1,5 @@
 // The exercise on how many crashes block a transfer that commits through a replicated log.
 
-import { lettersText } from '../../../kit/draw/nodes.ts';
 import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
@@ -11,6 +10,7 @@ import { databaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { DatabaseState, TransactionView } from '../../../kit/worlds/database/state.ts';
 import { type DatabasePassage, narrateDatabase } from '../../../kit/worlds/database/story.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
+import { lettersText } from '../../../kit/worlds/nodes.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import {
   AMOUNT,

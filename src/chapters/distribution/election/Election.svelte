@@ -7,7 +7,7 @@ await prepare(election);
 </script>
 
 <script lang="ts">
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
 import { buttonsOf } from './story.ts';
 import VoteScene from './VoteScene.svelte';
 </script>

@@ -8,8 +8,8 @@ await prepare(preVote);
 
 <script lang="ts">
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';
-import { labeledView } from '../../../kit/worlds/raft/view.ts';
+import PairFigure from '../../../kit/draw/raft/PairFigure.svelte';
+import { labeledView } from '../../../kit/draw/raft/view.ts';
 </script>
 
 <PairFigure

@@ -1,15 +1,16 @@
 <script lang="ts">
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
-import { letterOf } from '../../../kit/draw/nodes.ts';
+
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import Tally from '../../../kit/draw/raft/Tally.svelte';
+import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import TermTape from '../../../kit/draw/TermTape.svelte';
 import { majority } from '../../../kit/engine.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { candidatesOf } from '../../../kit/worlds/raft/situation.ts';
-import Tally from '../../../kit/worlds/raft/Tally.svelte';
-import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { statusOf, votersOf } from './story.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';

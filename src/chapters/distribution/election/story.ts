@@ -1,9 +1,9 @@
 // The buttons and the narration of the election drawing.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';

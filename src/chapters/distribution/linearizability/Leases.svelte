@@ -7,7 +7,7 @@ await prepare(leases);
 </script>
 
 <script lang="ts">
-import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';
+import PairFigure from '../../../kit/draw/raft/PairFigure.svelte';
 import { eventsOf } from '../../../kit/worlds/raft/pair.ts';
 import ReadScene from './ReadScene.svelte';
 import VerdictStamp from './VerdictStamp.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Draws three servers, each with its value of x, and their clients.
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import { labeledView } from '../../../kit/draw/raft/view.ts';
 import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { isStale } from '../../../kit/worlds/raft/narrate-pair.ts';
-import { labeledView } from '../../../kit/worlds/raft/view.ts';
 
 interface Props {
   state: ClusterState;

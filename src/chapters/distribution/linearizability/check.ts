@@ -1,8 +1,8 @@
 // The check for the "break a lease" exercise, which uses the linearizability checker.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';

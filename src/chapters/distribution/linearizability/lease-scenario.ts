@@ -6,8 +6,8 @@
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { buttonOf, type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';

@@ -1,6 +1,5 @@
 // Checks a cluster's client history, and explains a verdict as a caption or as steps.
 
-import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import {
   ClientHistory,
   checkLinearizable,
@@ -12,6 +11,7 @@ import {
 import type { Caption } from '../../../kit/play/caption.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
+import { letterOf, msText } from '../../../kit/worlds/nodes.ts';
 
 /** Runs the checker on the client history in a cluster's events. */
 export function judge(entries: readonly Recorded<WorldEvent>[]) {

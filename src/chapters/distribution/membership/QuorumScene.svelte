@@ -2,12 +2,12 @@
 // Draws a membership change: an outline around the old voters and another around the new voters,
 // with the progress toward a majority of each.
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import Tally from '../../../kit/draw/raft/Tally.svelte';
+import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import { ringLayout, type Spots } from '../../../kit/draw/raft-layout.ts';
 import type { DrawnServer } from '../../../kit/draw/raft-view.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
-import Tally from '../../../kit/worlds/raft/Tally.svelte';
-import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { changeOf, currentOf, electionIn } from './quorums.ts';
 import { FIVE, THREE } from './scenario.ts';
 

@@ -1,8 +1,8 @@
 // The check for the two-leaders exercise, which uses the engine's election safety invariant.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';

@@ -5,8 +5,8 @@
 // 2. A timeout is triggered by advancing the server's clock, so the real timer fires.
 // 3. A message is delivered early with the simulator's `fire`.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { World } from '../../../kit/engine.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
 /** Options for a cluster that advances only by moves. */

@@ -1,7 +1,7 @@
 // The majorities that a membership change needs, and those that an election needs during one.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type ConfigurationView, majority } from '../../../kit/engine.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import { confirmedBy } from '../../../kit/worlds/raft/scene.ts';

@@ -1,9 +1,9 @@
 // Scenarios for the membership figures: a live cluster that grows and shrinks, and a cluster whose
 // servers disagree about the membership.
 
-import { lettersText } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, type Founders, type ReplicaView } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
+import { lettersText } from '../../../kit/worlds/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';

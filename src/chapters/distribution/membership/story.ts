@@ -1,8 +1,8 @@
 // The narration of the membership figures.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import { captionOf } from '../../../kit/play/caption.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
 import {

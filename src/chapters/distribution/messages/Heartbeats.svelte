@@ -1,11 +1,11 @@
 <script lang="ts">
 // Figure: C's heartbeats traveling to A and B, and what each of them concludes.
 
-import { lettersText } from '../../../kit/draw/nodes.ts';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
+import { lettersText } from '../../../kit/worlds/nodes.ts';
 import Monitor from './Monitor.svelte';
 import { messages } from './scenario.ts';
 import { conditionOf, suspectsOf } from './story.ts';

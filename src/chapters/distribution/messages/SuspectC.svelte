@@ -4,11 +4,11 @@
 import type { Snippet } from 'svelte';
 import type { Selection } from '../../../kit/draw/cluster-selection.ts';
 import LaneBars from '../../../kit/draw/LaneBars.svelte';
-import { letterOf } from '../../../kit/draw/nodes.ts';
+import { beforeActing } from '../../../kit/draw/raft/selection-buttons.ts';
 import SpaceTime from '../../../kit/draw/SpaceTime.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { beforeActing } from '../../../kit/worlds/raft/selection-buttons.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { FOR_TICKS } from './actions.ts';
 import { disagree, SOLUTION, SOLUTION_DISAGREE, suspectsLiveServer } from './check.ts';

@@ -1,9 +1,9 @@
 // The actions and buttons of the failure detector figures. An action can be followed by a period of
 // virtual time.
 
-import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
 import { actionParser, integer } from '../../../kit/play/action-schema.ts';
+import { letterOf, msText } from '../../../kit/worlds/nodes.ts';
 import {
   clusterLabel,
   parseClusterAction,

@@ -1,9 +1,9 @@
 // The narration of the failure detector, which contrasts a server's state with what its peers see.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';

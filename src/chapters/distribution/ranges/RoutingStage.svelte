@@ -3,10 +3,10 @@
 // between them, and the requests of a client that follows its cached map.
 
 import Laptop from '../../../kit/draw/Laptop.svelte';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import Server from '../../../kit/draw/Server.svelte';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-range.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClientRequest, holderIn, joiningIn, type RangesState } from './projection.ts';
 import { KEY, KEYS } from './world.ts';
 

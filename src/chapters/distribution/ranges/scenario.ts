@@ -1,10 +1,10 @@
 // Scenario: a range moves, and a client with a stale map sends a read to the previous server.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { holderIn, joiningIn, project, type RangesState } from './projection.ts';
 import { narrate, RANGES_EVENTS } from './story.ts';
 import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';

@@ -1,9 +1,9 @@
 // The sentences of the ranges figures.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { endOfDraft, keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { holderIn, joiningIn, type RangesState } from './projection.ts';
 import { KEY, type RangesAction, type RangesEvent } from './world.ts';
 

@@ -2,15 +2,15 @@
 // Draws the inside of server B: its state in memory and on disk, and the response that it holds
 // back until the two agree.
 import Medium from '../../../kit/draw/Medium.svelte';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { SavedView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
-import { type Labeler, labeledView } from '../../../kit/worlds/raft/view.ts';
 import { A, B, C } from './scenario.ts';
 import { heldBy, isRecovering, voterIn } from './story.ts';
 

@@ -1,10 +1,10 @@
 // The check for the exercise that elects two leaders in one term with a disk that ignores syncs. It
 // uses the engine's invariant.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { withLetters } from '../../../kit/events/violation-text.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';

@@ -1,9 +1,9 @@
 // The response that B holds back, and the narration of the drawing that shows its memory and disk.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';

@@ -1,8 +1,8 @@
 // The sentences that narrate a trial.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { seesUpdate } from './check.ts';
 import type { TrialView } from './projection.ts';
 import { ANN, BOB, type Call, NEW, OLD, type OwnEvent, type TrialEvent } from './trial.ts';

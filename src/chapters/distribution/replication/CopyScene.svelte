@@ -3,12 +3,12 @@
 // entry's copy in the log and the value in the state machine.
 import { appliedOn } from '../../../kit/draw/logs/layout.ts';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
+import Tally from '../../../kit/draw/raft/Tally.svelte';
+import { labeledView } from '../../../kit/draw/raft/view.ts';
 import type { Spots } from '../../../kit/draw/raft-layout.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import Tally from '../../../kit/worlds/raft/Tally.svelte';
-import { labeledView } from '../../../kit/worlds/raft/view.ts';
 import { copyOn, labelOf, latestWrite } from './story.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();

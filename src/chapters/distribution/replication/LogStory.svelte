@@ -1,8 +1,8 @@
 <script lang="ts">
 // Figures: the repair of conflicting logs, the election restriction, and Figure 8 of the Raft paper.
 import LogMap from '../../../kit/draw/logs/LogMap.svelte';
+import { storyButtons } from '../../../kit/draw/raft/story-buttons.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { storyButtons } from '../../../kit/worlds/raft/story-buttons.ts';
 import {
   A_CRASHES,
   A_STAYS,

@@ -7,7 +7,7 @@ await prepare(replication);
 </script>
 
 <script lang="ts">
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
 import CopyScene from './CopyScene.svelte';
 import { buttonsOf } from './story.ts';
 </script>

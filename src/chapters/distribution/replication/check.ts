@@ -1,9 +1,9 @@
 // The checks of the two exercises. An entry on a minority can be lost, and a committed one cannot.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { ClientHistory, checkLinearizable, FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';

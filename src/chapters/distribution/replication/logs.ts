@@ -4,13 +4,13 @@
 // A stage never sets state directly. It cuts links, drops messages, crashes servers, and advances a
 // clock so that a chosen server times out first.
 
-import { entryParts } from '../../../kit/draw/logs/layout.ts';
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, majority, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { keySteps, type StepDraft, type StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
+import { entryParts } from '../../../kit/worlds/raft/entries.ts';
 import { keyEventOf } from '../../../kit/worlds/raft/key-events.ts';
 import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';

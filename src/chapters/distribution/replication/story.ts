@@ -1,10 +1,11 @@
 // The buttons, message labels and narration of the replication drawing, which follows the latest write.
 
-import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
+import type { Labeler } from '../../../kit/draw/raft/view.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import {
   type ClusterState,
   type CommandView,
@@ -22,7 +23,6 @@ import {
 } from '../../../kit/worlds/raft/narrate.ts';
 import { confirmedBy, confirmsEntries, restartButton } from '../../../kit/worlds/raft/scene.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
-import type { Labeler } from '../../../kit/worlds/raft/view.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
 export interface Write {

@@ -1,9 +1,9 @@
 <script lang="ts">
 // Figure: throughput as servers are added, for each commit path or for each pattern of keys.
 import CostBars from '../../../kit/draw/CostBars.svelte';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Cost } from '../../../kit/engine.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { busiestOf, keyPatterns, percentOf, type ScalingState, scaling } from './scenario.ts';
 import { KEYS_CHART, PATHS_CHART } from './series.ts';
 import Throughput from './Throughput.svelte';

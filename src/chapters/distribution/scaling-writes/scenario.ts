@@ -1,11 +1,11 @@
 // Scenarios: load tests of clusters of several sizes. Each test starts a new cluster, and its result
 // is one event.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { DATABASE_BEHAVIOR_VERSION, FIRST_STORAGE, type ServerLoad } from '../../../kit/engine.ts';
 import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { resultOf } from './results.ts';
 import { KEYS, PATHS, type Series, SIZES } from './series.ts';
 import type { Measurement } from './trial.ts';

@@ -1,8 +1,8 @@
 // The progress of C's catch-up, and its narration.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { MessageView } from '../../../kit/worlds/projections/cluster-network.ts';

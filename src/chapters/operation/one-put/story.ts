@@ -1,10 +1,10 @@
 // The narration of a put's whole life, and of a put that is acknowledged before a disaster.
 
-import { letterOf, nameOf } from '../../../kit/draw/nodes.ts';
 import type { Descriptions, EventContext } from '../../../kit/events/description.ts';
 import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf, nameOf } from '../../../kit/worlds/nodes.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { type FileUse, type Phase, type PutEvent, phaseOf } from './phases.ts';
 import { filesOf, type PutState } from './projection.ts';

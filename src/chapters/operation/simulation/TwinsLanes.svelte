@@ -1,8 +1,9 @@
 <script lang="ts">
 // Draws two runs one above the other, each as lanes with messages. Differences are highlighted.
-import { isClient, letterOf } from '../../../kit/draw/nodes.ts';
+
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { isClient, letterOf } from '../../../kit/worlds/nodes.ts';
 import type { twins } from './scenario.ts';
 import { isElected, type Line, RUN_MS } from './twin-run.ts';
 

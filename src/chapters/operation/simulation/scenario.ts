@@ -1,11 +1,11 @@
 // Scenario: two runs of the same seed, compared event by event.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { integer, listOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { type Clocks, divergentClocks, isElected, type Line, runInSteps } from './twin-run.ts';
 

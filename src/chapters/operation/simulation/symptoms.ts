@@ -4,8 +4,8 @@
 //     election safety         two servers lead in the same term
 //     state-machine safety    two servers have applied different commands at the same log index
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Violation, WorldEvent } from '../../../kit/engine.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import type { Watch } from '../../../kit/worlds/raft/world.ts';
 
 /** An observation of a node, and the event that showed it. */

@@ -4,8 +4,8 @@
 import { Deployment as WithoutEviction } from 'virtual:database-without/a-dead-replica-pins-the-tail';
 import { Deployment as WithoutIdentity } from 'virtual:database-without/a-wiped-disk-is-admitted';
 import { Deployment as WithoutAvoidance } from 'virtual:database-without/reads-do-not-avoid-dead-replicas';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type Deployment, text } from '../../../kit/engine.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import {
   A,
   B,

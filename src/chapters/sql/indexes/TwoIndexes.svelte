@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: serve three queries with two indexes.
 import type { Snippet } from 'svelte';
+import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
+import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { plural } from '../../../kit/ui/format.ts';
-import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
-import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
 import { type IndexAttempt, QUERIES, SOLUTION, START, tryIndexes } from './check.ts';
 

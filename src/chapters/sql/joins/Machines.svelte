@@ -1,9 +1,9 @@
 <script lang="ts">
 // The application with its page, the database server, and the message that travels between them.
 import Server from '../../../kit/draw/Server.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
 import { ORDER_COUNT } from './methods.ts';
 import type { PageState } from './projection.ts';

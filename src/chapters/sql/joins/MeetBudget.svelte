@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: rewrite a query, and add indexes, until it meets a budget of round trips and keys.
 import type { Snippet } from 'svelte';
+import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
+import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
-import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { CREATE_CUSTOMERS, CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
 import { type Attempt, attempt, SOLUTION, START } from './budget.ts';
 

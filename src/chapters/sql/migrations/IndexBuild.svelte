@@ -10,7 +10,7 @@ await prepare(indexBuild);
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
-import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
+import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
 import { indexOf, tableOf, updateOf } from './build-lists.ts';
 import { SHOP } from './build-world.ts';
 import Writer from './Writer.svelte';

@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: order the steps that rename a column while two servers keep using it.
 import type { Snippet } from 'svelte';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import Server from '../../../kit/draw/Server.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Actions from '../../../kit/ui/Actions.svelte';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { rename, SOLUTION, staysCorrect } from './rename-scenario.ts';
 import type { OrderView } from './rename-world.ts';
 

@@ -1,6 +1,5 @@
 // The scenario and the check of the migration exercise: rename a column in six steps.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
@@ -10,6 +9,7 @@ import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import {
   FIRST_RELEASE,
   type RenameAction,

@@ -1,11 +1,11 @@
 <script lang="ts">
 // One client of the pagination figure: its query, the keys that it read, and its pages so far.
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import KeyStrip from '../../../kit/draw/sql/KeyStrip.svelte';
+import type { KeyState } from '../../../kit/draw/sql/row-list.ts';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
 import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
-import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
-import type { KeyState } from '../../../kit/worlds/sql/row-list.ts';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { type PaginationState, repeatedIds, skippedIds } from './scenario.ts';
 import { type Method, PAGES_MAX } from './world.ts';
 

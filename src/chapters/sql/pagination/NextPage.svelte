@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: write a keyset query that handles ties.
 import type { Snippet } from 'svelte';
+import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
 import { SOLUTION, START, tryNextPage } from './check.ts';
 

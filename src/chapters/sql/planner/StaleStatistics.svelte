@@ -11,7 +11,7 @@ await prepare(staleStatistics);
 import Table from '../../../kit/draw/Table.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Entries from './Entries.svelte';
 import { CONDITIONS, INDEXES, QUERY } from './world.ts';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: choose a primary key that stores each customer's orders together.
 import type { Snippet } from 'svelte';
+import KeyStrip from '../../../kit/draw/sql/KeyStrip.svelte';
+import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
-import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { type KeyAttempt, SOLUTION, START, tryTable } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

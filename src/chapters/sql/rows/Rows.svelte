@@ -1,12 +1,12 @@
 <script lang="ts">
 // Figure: an INSERT becomes keys, and the keys become one log record.
 import Medium from '../../../kit/draw/Medium.svelte';
+import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
+import type { Row, RowListData } from '../../../kit/draw/sql/row-list.ts';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { bare, idOf } from '../../../kit/worlds/sql/events.ts';
-import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
-import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import LogRecord from './LogRecord.svelte';
 import type { RowsState } from './projection.ts';
 import { firstInsert, rows } from './scenario.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
 // Exercise: choose the indexes and the fillfactor with which a job's updates are heap-only.
 import type { Snippet } from 'svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { BEST, checkDesign, START } from './check.ts';
 import { COLUMNS, FILLFACTORS, JOB, LOGIN } from './designs.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
 // Figure: two clients, the program that both run, and the committed rows.
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import { AMOUNTS, NAMES, PROGRAMS, programOf, type RaceId } from './programs.ts';
 import { type RaceView, TABLES } from './run.ts';
 import { begin, duplicateRace, isCorrect, isOver, lostUpdateRace, TOTAL } from './scenario.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The accounts' pages in memory, in the journal or log, and in the database file.
 import Card from '../../../kit/draw/lsm/Card.svelte';
+import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
+import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import PageBox from '../../../kit/worlds/sqlite/PageBox.svelte';
-import PageMap from '../../../kit/worlds/sqlite/PageMap.svelte';
 import type { journal } from './scenario.ts';
 import { AMOUNT, BALANCES, type Slot, shownRange, TOTAL } from './state.ts';
 import { dollars } from './story.ts';

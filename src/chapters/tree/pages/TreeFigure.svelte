@@ -1,13 +1,14 @@
 <script lang="ts">
 // Figure: lookups and inserts in a SQLite table, with the reader's own keys.
+
+import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
+import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { cssPercent, grouped, plural, sizeText } from '../../../kit/ui/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
 import { SuggestedValue } from '../../../kit/ui/suggested-value.svelte.ts';
 import { actingInOrder } from '../../../kit/worlds/sqlite/in-order.ts';
-import PageBox from '../../../kit/worlds/sqlite/PageBox.svelte';
-import PageMap from '../../../kit/worlds/sqlite/PageMap.svelte';
 import { suggestionAfter } from './histories.ts';
 import { KEY_MAX, largeTree, pageTree } from './scenario.ts';
 import { CACHE_PAGES, CACHED_SHOWN, LARGE_ROWS, readCountOf, SAMPLE_LOOKUPS } from './state.ts';

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The pages of a file, arranged as the tree that their pointers form. The keys lie above the leaves
 // in a separate layer, so that a key slides when it moves to another page.
+
+import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
 import { cssPercent, grouped } from '../../../kit/ui/format.ts';
-import PageBox from '../../../kit/worlds/sqlite/PageBox.svelte';
 import { type Box, boxesOf, linesOf, offsetIn, sidesWithLeaves } from './layout.ts';
 import { LEAF_ROWS, type PagesState } from './state.ts';
 

@@ -2,9 +2,10 @@
 
 <script lang="ts">
 // The call that the current step names: its function, its server, and the lines that ran.
-import { nameOf } from '../../draw/nodes.ts';
+
 import type { AnyScenario } from '../../play/scenario.ts';
 import Prose from '../../ui/Prose.svelte';
+import { nameOf } from '../../worlds/nodes.ts';
 import FunctionName from './FunctionName.svelte';
 import Rows from './Rows.svelte';
 import { rowsOf } from './rows.ts';

@@ -5,8 +5,8 @@
 //                         leader ──decided──> client         committed or aborted
 
 import type { DatabaseState, TransactionName } from '../../worlds/database/state.ts';
+import { isClient } from '../../worlds/nodes.ts';
 import type { MessageView } from '../../worlds/projections/cluster-network.ts';
-import { isClient } from '../nodes.ts';
 
 export interface Cargo {
   readonly kind: 'pending' | 'committed' | 'aborted' | 'read' | 'vote' | 'copy' | 'housekeeping';

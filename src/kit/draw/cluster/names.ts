@@ -1,6 +1,6 @@
 // The display names of the live cluster's accounts and machines.
 
-import { isClient, letterOf } from '../nodes.ts';
+import { isClient, letterOf } from '../../worlds/nodes.ts';
 
 const NAMES = 'Ann Bob Cy Dee Eve Fay Gus Hal Ida Jo Kim Lee Max Ned Oz Pam'.split(' ');
 

@@ -8,20 +8,19 @@
 import type { Snippet } from 'svelte';
 import { rovingStop } from '../../ui/roving-stop.ts';
 import { short } from '../../worlds/lsm/words.ts';
+import { faultText, isLearner, letterOf, nodeText } from '../../worlds/nodes.ts';
 import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { OperationView } from '../../worlds/projections/cluster-clients.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
 import type { Selection } from '../cluster-selection.ts';
 import Card from '../lsm/Card.svelte';
-import { faultText, isLearner, letterOf, nodeText } from '../nodes.ts';
 import { progressOf } from '../raft-layout.ts';
 import Server from '../Server.svelte';
 import {
   appliedKeysOn,
-  type Contents,
   colorOfTerm,
   columnsOf,
-  contentsOfRequest,
   cutOffRows,
   noteOf,
   recentlyDiscarded,

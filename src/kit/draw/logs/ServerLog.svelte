@@ -2,16 +2,14 @@
 // One log of LogMap.svelte. A band above the entries names their term. The prefix that the server
 // knows to be committed has solid bands and a bar below. A discarded entry lies after the log.
 import { untrack } from 'svelte';
+import { letterOf } from '../../worlds/nodes.ts';
 import type { ClusterState } from '../../worlds/projections/cluster.ts';
 import { type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
 import type { NodeView, PeerView } from '../../worlds/projections/cluster-node.ts';
+import { contentsOf, entryParts, mainEntry } from '../../worlds/raft/entries.ts';
 import Card from '../lsm/Card.svelte';
-import { letterOf } from '../nodes.ts';
 import {
   colorOfTerm,
-  contentsOf,
-  entryParts,
-  mainEntry,
   recentlyDiscarded,
   recentVerdict,
   type Stretch,

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The links and messages of LogMap.svelte. A message that carries a write looks like its entry.
 import '../../styles/cluster.css';
+import { isClient, messageText } from '../../worlds/nodes.ts';
 import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
 import Card from '../lsm/Card.svelte';
-import { isClient, messageText } from '../nodes.ts';
 import type { Link } from '../raft-view.ts';
 import { linksOf, parcelsOf, pathOf, spotOf } from './traffic.ts';
 

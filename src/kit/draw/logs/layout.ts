@@ -2,17 +2,13 @@
 // what its server knows, so a follower's committed prefix can be shorter than the leader's.
 
 import { plural } from '../../ui/format.ts';
+import { letterOf, lettersText } from '../../worlds/nodes.ts';
 import { type ClusterState, COMMANDS_MAX } from '../../worlds/projections/cluster.ts';
-import type { Request } from '../../worlds/projections/cluster-clients.ts';
 import { entryAt, type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
 import type { NodeView, Verdict } from '../../worlds/projections/cluster-node.ts';
-import type { Row } from '../../worlds/store/tables.ts';
+import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
+import { sidesOf } from '../../worlds/raft/sides.ts';
 import { ms } from '../../worlds/time.ts';
-import { letterOf, lettersText } from '../nodes.ts';
-import { groupsOf } from '../raft-layout.ts';
-
-/** The contents of an entry: a write, or else a word such as `no-op`. */
-export type Contents = Row | string;
 
 /** Consecutive elements of a list that have the same value, from `first` to `last` inclusive. */
 export interface Stretch {
@@ -28,11 +24,6 @@ const VERDICT_TICKS = ms(75);
 const DISCARDED_TICKS = ms(300);
 /** Neighboring terms differ widely, and none has the green of a committed entry. */
 const TERM_HUES = [120, 265, 60, 335];
-
-/** Returns the names by which a step highlights these servers' entries at an index. */
-export function entryParts(servers: readonly number[], index: number): string[] {
-  return servers.map((id) => `entry-${id}-${index}`);
-}
 
 export function colorOfTerm(term: number): string {
   return `oklch(var(--term-lightness) 0.12 ${TERM_HUES[term % TERM_HUES.length]})`;
@@ -55,21 +46,6 @@ export function stretchesOf(values: readonly number[], firstPosition = 0): Stret
     first: firstPosition + start,
     last: firstPosition + (starts[nth + 1] ?? values.length) - 1,
   }));
-}
-
-export function contentsOfRequest({ call, key, value }: Request): Contents {
-  return call === 'put' || call === 'delete' ? { key, value, sequence: 0 } : call;
-}
-
-export function contentsOf({ commands }: ClusterState, { index, term, kind }: LogEntry): Contents {
-  if (kind !== 'command') return kind === 'noop' ? 'no-op' : 'config';
-  const { operation } = commands.findLast((one) => one.index === index && one.term === term) ?? {};
-  return operation ? contentsOfRequest(operation) : 'entry';
-}
-
-/** Returns the entry that stands for several: the last command, if there is one. */
-export function mainEntry(entries: readonly LogEntry[]): LogEntry | undefined {
-  return entries.findLast(({ kind }) => kind === 'command') ?? entries.at(-1);
 }
 
 /** Returns the write that a server has applied last, to any key by default, or else its index. */
@@ -143,12 +119,6 @@ export function noteOf(
     'heard from leader': role === 'leader' ? 'no: still the leader' : 'no: just heard a leader',
   };
   return { text: texts[verdict.reason], isRefusal: !verdict.granted };
-}
-
-/** Returns the sides of a partition, largest first. A whole network has one. */
-export function sidesOf({ nodes, network }: ClusterState): number[][] {
-  const ids = nodes.map(({ id }) => id);
-  return groupsOf(ids, network.severed).sort((a, b) => b.length - a.length);
 }
 
 /** Divides the rows by side. A stretch's value is the position of its side in `sidesOf`. */

@@ -6,21 +6,20 @@
 //     │  ╰─ B
 //     ╰──── C
 
+import { isClient } from '../../worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../worlds/projections/cluster.ts';
 import { appendOf, type MessageView } from '../../worlds/projections/cluster-network.ts';
-import { shortLabel } from '../../worlds/raft/view.ts';
-import { ms } from '../../worlds/time.ts';
-import { isClient } from '../nodes.ts';
-import { progressOf, type Spot } from '../raft-layout.ts';
-import type { Link } from '../raft-view.ts';
 import {
   type Contents,
   contentsOf,
   contentsOfRequest,
   mainEntry,
-  rowsBySide,
-  type Stretch,
-} from './layout.ts';
+} from '../../worlds/raft/entries.ts';
+import { ms } from '../../worlds/time.ts';
+import { shortLabel } from '../raft/view.ts';
+import { progressOf, type Spot } from '../raft-layout.ts';
+import type { Link } from '../raft-view.ts';
+import { rowsBySide, type Stretch } from './layout.ts';
 
 /** The height of the client and the column headings, in rows. */
 export const HEAD_ROWS = 1.15;

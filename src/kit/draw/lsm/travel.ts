@@ -11,7 +11,7 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
   memtable: ['log', 'unsynced'],
   table: ['unsynced', 'memtable', 'table'],
   client: ['memtable', 'table'],
-  // The pages of a B-tree travel in the same way (src/kit/worlds/sqlite/PageBox.svelte).
+  // The pages of a B-tree travel in the same way (src/kit/draw/sqlite/PageBox.svelte).
   cache: ['journal', 'database'],
   journal: ['cache'],
   database: ['journal', 'cache'],

@@ -8,7 +8,6 @@
 //
 // `forTicks` and `events` are as in ../raft/actions.ts.
 
-import { letterOf } from '../../draw/nodes.ts';
 import {
   type AdminCall,
   COMMIT_PATHS,
@@ -17,6 +16,7 @@ import {
   type ProgramCall,
 } from '../../engine.ts';
 import { boolean, type Guard, integer, listOf, oneOf } from '../../play/action-schema.ts';
+import { letterOf } from '../nodes.ts';
 import { type ClusterAction, clusterLabel, parseClusterAction } from '../raft/actions.ts';
 
 /** These figures do not load the SQL layer. */

@@ -1,7 +1,7 @@
 // Descriptions of the `look.*` events, which the database's world emits (world.ts).
 
-import { letterOf } from '../../draw/nodes.ts';
 import type { Descriptions } from '../../events/description.ts';
+import { letterOf } from '../nodes.ts';
 import { keysText } from './key-range.ts';
 import type { LookEvent } from './world.ts';
 

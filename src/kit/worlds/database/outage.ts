@@ -1,7 +1,7 @@
 // What the cluster can no longer do while some of its servers are down.
 
-import { isClient, letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
+import { isClient, letterOf } from '../nodes.ts';
 import { nodeOf } from '../projections/cluster.ts';
 import { coordinatorsIn, type DatabaseState } from './state.ts';
 import type { RangeView } from './world.ts';

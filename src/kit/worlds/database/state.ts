@@ -7,7 +7,6 @@
 //     accounts       the balances according to the log
 //     cluster        machines, roles, terms and messages, as in any cluster figure
 
-import { letterOf } from '../../draw/nodes.ts';
 import {
   KIND_DELETE,
   KIND_DELETE_RANGE,
@@ -18,6 +17,7 @@ import {
   text,
   type WorldEvent,
 } from '../../engine.ts';
+import { letterOf } from '../nodes.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import type { DatabaseWorldEvent, LookEvent, RangeView } from './world.ts';

@@ -1,11 +1,11 @@
 // The default narration of a database action: what the reader did, the most important events that
 // followed, and the state in which the database is left.
 
-import { isClient, letterOf } from '../../draw/nodes.ts';
 import type { Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { plural } from '../../ui/format.ts';
+import { isClient, letterOf } from '../nodes.ts';
 import { leadersOf } from '../projections/cluster.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { msText } from '../time.ts';

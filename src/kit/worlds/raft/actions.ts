@@ -5,7 +5,6 @@
 //    its effect. It still counts as one action, one branch and one entry in a share link.
 // 2. Any action can be cut short (`events`), which is how a history is forked in the middle.
 
-import { letterOf } from '../../draw/nodes.ts';
 import {
   FIRST_CLIENT,
   isLinkWord,
@@ -23,6 +22,7 @@ import {
 } from '../../play/action-schema.ts';
 import type { ActionButton, AnyAction } from '../../play/scenario.ts';
 import { capitalize } from '../../ui/format.ts';
+import { letterOf } from '../nodes.ts';
 
 export type ClientCall =
   | {

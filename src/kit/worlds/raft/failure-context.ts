@@ -2,8 +2,8 @@
 // state only what happened, so they are true on any engine.
 
 import type { Failure, Finding } from '../../code/trial.ts';
-import { letterOf, lettersText } from '../../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { ClusterScenario } from './scenario.ts';
 import { candidatesOf, partsOf } from './situation.ts';

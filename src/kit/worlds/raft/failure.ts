@@ -7,7 +7,6 @@
 // that is safe is then checked for progress (stall.ts).
 
 import type { Failure, Finding, Trial } from '../../code/trial.ts';
-import { letterOf, lettersText } from '../../draw/nodes.ts';
 import {
   ClientHistory,
   checkLinearizable,
@@ -20,6 +19,7 @@ import {
 import { withLetters } from '../../events/violation-text.ts';
 import type { Run } from '../../play/history.ts';
 import { capitalize } from '../../ui/format.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../projections/cluster.ts';
 import { entryAt } from '../projections/cluster-log.ts';
 import type { ClusterAction } from './actions.ts';

@@ -1,15 +1,15 @@
 // Decides which events of a cluster deserve a step of their own, and how much each one matters.
 
-import { letterOf, lettersText } from '../../draw/nodes.ts';
-import { groupsOf } from '../../draw/raft-layout.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import { entryAt } from '../projections/cluster-log.ts';
 import type { ClusterAction } from './actions.ts';
+import { groupsOf } from './sides.ts';
 import { partsOf, reachOf } from './situation.ts';
 
 type Entry = Recorded<WorldEvent>;

@@ -1,22 +1,23 @@
 // The narration of the figures that LogMap.svelte draws. Unlike narrate.ts, it names the reader's
 // keys, gives the reason for each refusal, and keeps the key events that playback omits as details.
 
-import { contentsOf, entryParts, mainEntry, sidesOf } from '../../draw/logs/layout.ts';
-import { letterOf, lettersText } from '../../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { WorldEventOf } from '../../events/description.ts';
 import { type Caption, type CaptionSource, captionOf } from '../../play/caption.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../play/steps.ts';
 import { word } from '../lsm/words.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { OperationView, Request } from '../projections/cluster-clients.ts';
 import { entryAt, type LogEntry, lastIndex } from '../projections/cluster-log.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
+import { contentsOf, entryParts, mainEntry } from './entries.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
 import { isBehind, workingLeader } from './moves.ts';
 import { type ClusterPassage, outcomeCode, stepsAfter } from './narrate.ts';
 import { confirmedBy } from './scene.ts';
+import { sidesOf } from './sides.ts';
 import { partsOf, reachOf, situationOf } from './situation.ts';
 
 type Entry = Recorded<WorldEvent>;

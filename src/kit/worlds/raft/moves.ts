@@ -1,13 +1,13 @@
 // The actions of the figures that LogMap.svelte draws. A fault ends almost at once, so that the
 // reader decides what happens next, and a request runs until it has had its whole effect.
 
-import { sidesOf } from '../../draw/logs/layout.ts';
 import { FIRST_CLIENT } from '../../engine.ts';
 import { type ClusterState, leadersOf } from '../projections/cluster.ts';
 import { lastIndex } from '../projections/cluster-log.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import { ms } from '../time.ts';
 import type { ClusterAction } from './actions.ts';
+import { sidesOf } from './sides.ts';
 import { reachOf } from './situation.ts';
 
 /** Enough for several elections. */

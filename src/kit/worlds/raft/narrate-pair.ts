@@ -1,11 +1,11 @@
 // The narration of two clusters on one timeline: their common cause, the key events of either one,
 // and a comparison of the results.
 
-import { letterOf } from '../../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import { captionOf } from '../../play/caption.ts';
 import type { Passage, StepDraft } from '../../play/steps.ts';
 import { capitalize } from '../../ui/format.ts';
+import { letterOf } from '../nodes.ts';
 import { type ClusterState, leadersOf } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
 import type { ClusterAction } from './actions.ts';

@@ -7,9 +7,9 @@
 // Every sentence describes an event that occurred or the state that it left, so the narration
 // remains true after any history.
 
-import { letterOf } from '../../draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import { keySteps, type Passage, STEPS_MAX, type StepDraft } from '../../play/steps.ts';
+import { letterOf } from '../nodes.ts';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { msText } from '../time.ts';

@@ -1,7 +1,7 @@
 // Pure helpers for the opening drawings of the Raft chapters.
 
-import { letterOf } from '../../draw/nodes.ts';
 import type { ActionButton } from '../../play/scenario.ts';
+import { letterOf } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import { entryAt } from '../projections/cluster-log.ts';
 import type { MessageView } from '../projections/cluster-network.ts';

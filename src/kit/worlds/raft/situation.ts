@@ -1,10 +1,10 @@
 // Describes the state of a cluster in one sentence, with which an action's narration ends.
 
-import { letterOf, lettersText } from '../../draw/nodes.ts';
 import { majority } from '../../engine.ts';
 import { withLetters } from '../../events/violation-text.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
+import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, leadersOf, type ViolationView } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 

@@ -5,9 +5,9 @@
 // which a majority was up and no link was cut, and its sentences state only what was observed.
 
 import type { Failure, Finding } from '../../code/trial.ts';
-import { letterOf } from '../../draw/nodes.ts';
 import { majority, type WorldEvent } from '../../engine.ts';
 import type { Run } from '../../play/history.ts';
+import { letterOf } from '../nodes.ts';
 import { type ClusterState, leadersOf } from '../projections/cluster.ts';
 import { ms, msText } from '../time.ts';
 import type { ClusterAction } from './actions.ts';

@@ -3,10 +3,15 @@
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { problemOf, SqlError } from '../../../../engine/sql/errors.ts';
 import { parse, parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import type { Tables } from '../../draw/sql/editor/language.ts';
 import { Committer, FerrisError } from '../../engine.ts';
-import type { Tables } from './editor/language.ts';
-import type { TextError } from './editor/sql-view.ts';
 import { openDatabase } from './recorded-connection.ts';
+
+export interface TextError {
+  readonly message: string;
+  /** The index in the editor's text. An error without one is not marked. */
+  readonly offset?: number | undefined;
+}
 
 const EXPLAIN = 'EXPLAIN ';
 /** The statements that take no time on empty tables. A query could still run forever. */

@@ -1,7 +1,6 @@
 // The monitoring system of an incident. It counts what the application and the servers do in short
 // intervals, and summarizes the most recent ones.
 
-import { isClient } from '../../../kit/draw/nodes.ts';
 import {
   type CoordinatorView,
   type NodeUsage,
@@ -10,6 +9,7 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
+import { isClient } from '../../../kit/worlds/nodes.ts';
 import type { Outcomes } from './application.ts';
 
 export const INTERVAL_TICKS = 100 * TICKS_PER_MS;

@@ -1,11 +1,11 @@
 <script lang="ts">
 // One transaction's steps. The map highlights the machines of the selected step.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import type { JourneyStep } from './journey.ts';

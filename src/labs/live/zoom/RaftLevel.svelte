@@ -1,9 +1,9 @@
 <script lang="ts">
 // One coordinator's Raft log, and what its entries contain.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { recordNote } from '../../../kit/engine.ts';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import ChapterLink from './ChapterLink.svelte';
 import { valuePlace } from './file-part.ts';
 import type { Instant, ZoomPath } from './instant.ts';

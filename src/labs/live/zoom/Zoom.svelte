@@ -7,10 +7,10 @@
 import { onMount, tick, untrack } from 'svelte';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { accountName } from '../../../kit/draw/cluster/names.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
 import LinkButton from '../../../kit/ui/LinkButton.svelte';
 import { moneyIn, type TransactionView } from '../../../kit/worlds/database/state.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
 import type { DatabaseSource } from '../run/database-source.svelte.ts';
 import { unusedSpares } from '../view/faults.ts';
 import BytesLevel from './BytesLevel.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A field for each placeholder of the statement.
-import '../../../kit/worlds/sql/sql-text.css';
+import '../../../kit/draw/sql/sql-text.css';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
 import type { Draft } from '../draft.svelte.ts';
 

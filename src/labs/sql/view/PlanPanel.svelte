@@ -1,7 +1,8 @@
 <script lang="ts">
 // The plan of the latest statement, its first wrong estimate, and ANALYZE if that may correct it.
+
+import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
 import { firstMisestimate, misestimateText } from '../../../kit/worlds/sql/misestimate.ts';
-import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
 import type { StatementState } from '../state.ts';
 import Panel from './Panel.svelte';
 

@@ -18,11 +18,11 @@ import {
 } from '../../../../src/chapters/distribution/messages/scenario.ts';
 import { suspectsOf } from '../../../../src/chapters/distribution/messages/story.ts';
 import { falseSuspicions } from '../../../../src/chapters/distribution/messages/sweeps.ts';
-import { letterOf } from '../../../../src/kit/draw/nodes.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';
+import { letterOf } from '../../../../src/kit/worlds/nodes.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Lists a run's suspicions in order, in the form "C suspects A". */

@@ -12,9 +12,10 @@ import {
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import { put } from '../../../../src/chapters/distribution/replication/story.ts';
-import { contentsOf, cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
+import { cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */

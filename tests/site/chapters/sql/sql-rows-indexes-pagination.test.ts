@@ -12,11 +12,11 @@ import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination
 import { jsonCosts } from '../../../../src/chapters/sql/rows/facts.ts';
 import { recordParts } from '../../../../src/chapters/sql/rows/projection.ts';
 import { firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
+import { stretchesOf } from '../../../../src/kit/draw/sql/key-strip.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
-import { stretchesOf } from '../../../../src/kit/worlds/sql/key-strip.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { pageOf } from '../../pages/listings.ts';

@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { layoutBars, liveHistory } from '../../../../src/kit/draw/client-history.ts';
-import { operationText } from '../../../../src/kit/draw/nodes.ts';
 import {
-  groupsOf,
   partitionByLine,
   ringLayout,
   transformOf,
@@ -10,8 +8,10 @@ import {
 } from '../../../../src/kit/draw/raft-layout.ts';
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { operationText } from '../../../../src/kit/worlds/nodes.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
+import { groupsOf } from '../../../../src/kit/worlds/raft/sides.ts';
 
 const servers = [1, 2, 3, 4, 5];
 const { spots } = ringLayout(servers, [100, 101]);

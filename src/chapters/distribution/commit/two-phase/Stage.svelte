@@ -1,8 +1,9 @@
 <script lang="ts">
 // The stage of the two-phase commit figures: the coordinator, the participants with their accounts,
 // and between them the messages of the latest transaction.
-import { letterOf } from '../../../../kit/draw/nodes.ts';
+
 import Server from '../../../../kit/draw/Server.svelte';
+import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
 import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
 import { OPENING_BALANCE } from '../bank.ts';

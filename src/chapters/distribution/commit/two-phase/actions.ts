@@ -1,9 +1,9 @@
 // The actions of the two-phase commit figures: transfers and crashes.
 
-import { letterOf } from '../../../../kit/draw/nodes.ts';
 import { accountsOf } from '../../../../kit/engine.ts';
 import { actionParser, integer, oneOf } from '../../../../kit/play/action-schema.ts';
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
+import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import {
   clusterLabel,
   parseClusterAction,

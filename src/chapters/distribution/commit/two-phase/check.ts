@@ -1,10 +1,10 @@
 // The check of the exercise on blocking two-phase commit.
 
-import { lettersText } from '../../../../kit/draw/nodes.ts';
 import type { WorldEvent } from '../../../../kit/engine.ts';
 import type { Check } from '../../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../../kit/exercise/verdicts.ts';
+import { lettersText } from '../../../../kit/worlds/nodes.ts';
 import { inDoubt, type TwoPhaseState } from './projection.ts';
 import { PARTICIPANTS, type TwoPhaseAction } from './world.ts';
 

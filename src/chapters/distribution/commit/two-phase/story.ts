@@ -1,6 +1,5 @@
 // The narration of the two-phase commit figures.
 
-import { letterOf, lettersText } from '../../../../kit/draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../../../kit/engine.ts';
 import {
   keySteps,
@@ -8,6 +7,7 @@ import {
   type StepDraft,
   type StepDrafts,
 } from '../../../../kit/play/steps.ts';
+import { letterOf, lettersText } from '../../../../kit/worlds/nodes.ts';
 import { paymentText } from './actions.ts';
 import { inDoubt, type TwoPhaseState } from './projection.ts';
 import { PARTICIPANTS } from './world.ts';

@@ -1,10 +1,11 @@
 <script lang="ts">
 // The stage of the rebalancing figures: the storage servers with their loads and their ranges. Each
 // key has a bar for its requests per second, and the latest orders are cards in their ranges.
-import { letterOf } from '../../../../kit/draw/nodes.ts';
+
 import Server from '../../../../kit/draw/Server.svelte';
 import ServerRow from '../../../../kit/draw/ServerRow.svelte';
 import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import { PER_SECOND, PRODUCT_KEYS } from './load.ts';
 import { lastReport, type MovingState, recentOrders, requestRates } from './projection.ts';
 import { ordersIn, rowsOf } from './rebalance.ts';

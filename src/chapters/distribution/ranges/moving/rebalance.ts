@@ -1,10 +1,10 @@
 // The view model of the rebalancing figures: the load on each key, and the buttons that split and
 // move ranges.
 
-import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
 import { rangeAt } from '../../../../kit/worlds/database/key-range.ts';
 import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import { type LoadName, loadOf, ORDER_KEYS, PER_SECOND, PRODUCT_KEYS } from './load.ts';
 import { lastReport, type MovingState, recentOrders, requestRates } from './projection.ts';
 import type { BusyRange, MovingAction } from './world.ts';

@@ -1,9 +1,9 @@
 // Scenarios for the rebalancing figures, in which an operator splits and moves ranges under load.
 
-import { letterOf } from '../../../../kit/draw/nodes.ts';
 import { oneOf } from '../../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../../kit/play/scenario.ts';
 import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import { LOADS, ORDER_KEYS, PRODUCT_KEYS } from './load.ts';
 import { type MovingState, project } from './projection.ts';
 import { choicesIn } from './rebalance.ts';

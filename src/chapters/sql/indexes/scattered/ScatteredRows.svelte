@@ -9,7 +9,7 @@ await prepare(scatteredRows);
 // Figure: the rows that match a query are scattered in the table, and adjacent in an index.
 import Figure from '../../../../kit/ui/Figure.svelte';
 import { plural } from '../../../../kit/ui/format.ts';
-import Statement from '../../../../kit/worlds/sql/Statement.svelte';
+import Statement from '../../../../kit/draw/sql/Statement.svelte';
 import Grids from './Grids.svelte';
 import { conditionOf, queryOf } from './world.ts';
 

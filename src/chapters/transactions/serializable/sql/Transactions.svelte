@@ -1,6 +1,10 @@
 <script lang="ts">
 // Ann's and Bob's transactions, and the table that they share. A frame is a range that Ann read.
 import Laptop from '../../../../kit/draw/Laptop.svelte';
+import IndexedTable from '../../../../kit/draw/sql/IndexedTable.svelte';
+import { covers, stretchesOf } from '../../../../kit/draw/sql/key-strip.ts';
+import type { Row, RowListData } from '../../../../kit/draw/sql/row-list.ts';
+import Statement from '../../../../kit/draw/sql/Statement.svelte';
 import {
   bare,
   idOf,
@@ -9,10 +13,6 @@ import {
   readsIn,
   type ShownKey,
 } from '../../../../kit/worlds/sql/events.ts';
-import IndexedTable from '../../../../kit/worlds/sql/IndexedTable.svelte';
-import { covers, stretchesOf } from '../../../../kit/worlds/sql/key-strip.ts';
-import type { Row, RowListData } from '../../../../kit/worlds/sql/row-list.ts';
-import Statement from '../../../../kit/worlds/sql/Statement.svelte';
 import { orderRows } from '../../../../kit/worlds/sql/shop.ts';
 import type { RacePlayer } from './scenario.ts';
 import { overlaps } from './state.ts';

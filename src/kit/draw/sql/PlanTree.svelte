@@ -2,7 +2,7 @@
 // A query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { grouped } from '../../ui/format.ts';
-import { firstMisestimate } from './misestimate.ts';
+import { firstMisestimate } from '../../worlds/sql/misestimate.ts';
 
 interface Props {
   plan: PlanNode;

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Progress toward a majority: one slot for each server needed, filled as the servers are counted.
-import { letterOf } from '../../draw/nodes.ts';
+import { letterOf } from '../../worlds/nodes.ts';
 
 interface Props {
   label: string;

@@ -3,8 +3,8 @@
 // of its lines together.
 import './key-states.css';
 import type { Snippet } from 'svelte';
-import Table from '../../draw/Table.svelte';
 import { cssPercent, grouped } from '../../ui/format.ts';
+import Table from '../Table.svelte';
 import { fractionOf, type RowListData } from './row-list.ts';
 
 interface Props {

@@ -16,21 +16,21 @@ export type TabId = 'ring' | 'space-time' | 'logs' | 'clients';
 //     c p o k    the selected server: crash or restart, pause or resume, isolate, clock
 //     d l u      the selected message: drop, delay, duplicate
 import type { Snippet } from 'svelte';
-import { liveHistory } from '../../draw/client-history.ts';
-import type { Selection } from '../../draw/cluster-selection.ts';
-import LogMap from '../../draw/logs/LogMap.svelte';
-import RaftCluster from '../../draw/RaftCluster.svelte';
-import TermTape from '../../draw/TermTape.svelte';
+import { liveHistory } from '../client-history.ts';
+import type { Selection } from '../cluster-selection.ts';
+import LogMap from '../logs/LogMap.svelte';
+import RaftCluster from '../RaftCluster.svelte';
+import TermTape from '../TermTape.svelte';
 import type { Button } from '../../ui/Actions.svelte';
 import Figure from '../../ui/Figure.svelte';
 import Lazy from '../../ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
-import type { ClusterState } from '../projections/cluster.ts';
-import type { ClusterAction } from './actions.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../worlds/raft/actions.ts';
 import { beforeActing, buttonsFor } from './selection-buttons.ts';
 import SelectionPanel from './SelectionPanel.svelte';
 import Violation from './Violation.svelte';
-import type { ClusterScenario } from './scenario.ts';
+import type { ClusterScenario } from '../../worlds/raft/scenario.ts';
 import { fullView } from './view.ts';
 
 type ClusterPlayer = PlayerOf<ClusterScenario>;
@@ -182,7 +182,7 @@ const otherTabs = $derived(
 
 {#snippet spaceTime(player: ClusterPlayer)}
   <Lazy
-    load={() => import('../../draw/SpaceTime.svelte')}
+    load={() => import('../SpaceTime.svelte')}
     props={{ state: player.state, nowTicks: player.nowTicks, selected, onselect }}
   />
   <SelectionPanel {player} state={player.state} {selected} {forTicks} {act} />
@@ -196,10 +196,10 @@ const otherTabs = $derived(
   {@const { operations, clients: all, nowTicks } = player.state}
   <div class="ui-stack">
     <Lazy
-      load={() => import('../../draw/ClientHistory.svelte')}
+      load={() => import('../ClientHistory.svelte')}
       props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
     />
-    <Lazy load={() => import('../../draw/OperationTable.svelte')} props={{ operations }} />
+    <Lazy load={() => import('../OperationTable.svelte')} props={{ operations }} />
   </div>
 {/snippet}
 

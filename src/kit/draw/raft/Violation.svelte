@@ -2,7 +2,7 @@
 // Shows an invariant violation, with a button for each event that demonstrates it.
 
 import { withLetters } from '../../events/violation-text.ts';
-import type { ViolationView } from '../projections/cluster.ts';
+import type { ViolationView } from '../../worlds/projections/cluster.ts';
 
 interface Props {
   violation: ViolationView;

@@ -2,7 +2,7 @@
 
 import type { AnyPlayer } from '../../play/player.svelte.ts';
 import type { Button } from '../../ui/Actions.svelte';
-import type { ClusterAction } from './actions.ts';
+import type { ClusterAction } from '../../worlds/raft/actions.ts';
 
 export interface Move {
   readonly label: string;

@@ -2,9 +2,9 @@
 // A database that stores pages: its client, the pages in its memory, and its files. A page flies in
 // from the place that it was copied from.
 import { type Snippet, untrack } from 'svelte';
-import { Travel } from '../../draw/lsm/travel.ts';
-import Medium from '../../draw/Medium.svelte';
 import type { AnyPlayer } from '../../play/player.svelte.ts';
+import { Travel } from '../lsm/travel.ts';
+import Medium from '../Medium.svelte';
 
 interface Props {
   player: AnyPlayer;

@@ -1,15 +1,16 @@
 <script lang="ts">
 // Figure: which bytes of a file survive a power cut.
-import FileLanes from '../../draw/FileLanes.svelte';
-import { currentBytes } from '../../draw/file-lanes.ts';
-import { Player, type PlayerOf } from '../../play/player.svelte.ts';
-import type { Button } from '../../ui/Actions.svelte';
-import Figure, { type FigureOverrides } from '../../ui/Figure.svelte';
-import Lazy from '../../ui/Lazy.svelte';
-import { bytesOf, conceptAt } from '../projections/files.ts';
-import { piecesOf } from './pieces.ts';
-import { disk, FILE_BYTES_MAX } from './scenario.ts';
-import { type DiskAction, FILE_NAME, letterOf } from './world.ts';
+
+import { Player, type PlayerOf } from '../play/player.svelte.ts';
+import type { Button } from '../ui/Actions.svelte';
+import Figure, { type FigureOverrides } from '../ui/Figure.svelte';
+import Lazy from '../ui/Lazy.svelte';
+import { piecesOf } from '../worlds/disk/pieces.ts';
+import { disk, FILE_BYTES_MAX } from '../worlds/disk/scenario.ts';
+import { type DiskAction, FILE_NAME, letterOf } from '../worlds/disk/world.ts';
+import { bytesOf, conceptAt } from '../worlds/projections/files.ts';
+import FileLanes from './FileLanes.svelte';
+import { currentBytes } from './file-lanes.ts';
 
 interface Props extends FigureOverrides<PlayerOf<typeof disk>> {
   /** Defaults to the scenario's buttons. */
@@ -56,7 +57,7 @@ const drawn = $derived({
 {#snippet bytes()}
   {#if file}
     <Lazy
-      load={() => import('../../draw/HexGrid.svelte')}
+      load={() => import('./HexGrid.svelte')}
       props={{
         bytes: bytesOf(file),
         // A program cannot see that a power cut has damaged the bytes that it reads.

@@ -1,11 +1,12 @@
 <script lang="ts">
 // A panel that describes the selected server or message and offers its actions.
-import type { Selection } from '../../draw/cluster-selection.ts';
-import { letterOf, msText, nodeText } from '../../draw/nodes.ts';
+
 import type { AnyPlayer } from '../../play/player.svelte.ts';
 import Actions from '../../ui/Actions.svelte';
-import { type ClusterState, nodeOf } from '../projections/cluster.ts';
-import type { ClusterAction } from './actions.ts';
+import { letterOf, msText, nodeText } from '../../worlds/nodes.ts';
+import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../worlds/raft/actions.ts';
+import type { Selection } from '../cluster-selection.ts';
 import { buttonsFor } from './selection-buttons.ts';
 
 interface Props {

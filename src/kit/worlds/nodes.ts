@@ -1,9 +1,9 @@
 // Labels and descriptions for nodes and messages, shared by all cluster drawings.
 
 import { listText } from '../ui/format.ts';
-import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import type { MessageView } from '../worlds/projections/cluster-network.ts';
-import type { NodeView } from '../worlds/projections/cluster-node.ts';
+import type { OperationView } from './projections/cluster-clients.ts';
+import type { MessageView } from './projections/cluster-network.ts';
+import type { NodeView } from './projections/cluster-node.ts';
 
 const CLIENTS_FROM = 100;
 const STORAGE_FROM = 11;

@@ -1,6 +1,6 @@
 // The positions of key ranges in a list of keys, in which key `i` occupies `i` to `i + 1`.
 
-import type { KeyRange, ShownKey } from './events.ts';
+import type { KeyRange, ShownKey } from '../../worlds/sql/events.ts';
 
 /** The keys from `first` up to, but not including, `end`. If they are equal, a gap between keys. */
 export interface Stretch {

@@ -8,18 +8,18 @@ import {
   nameOf,
   nodeText,
   operationText,
-} from '../../draw/nodes.ts';
+} from '../../worlds/nodes.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import type { MessageView } from '../../worlds/projections/cluster-network.ts';
+import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import { confirmsEntries } from '../../worlds/raft/scene.ts';
 import {
   type DrawnClient,
   type DrawnMessage,
   type DrawnServer,
   LOST_TICKS,
   type RaftView,
-} from '../../draw/raft-view.ts';
-import type { ClusterState } from '../projections/cluster.ts';
-import type { MessageView } from '../projections/cluster-network.ts';
-import type { NodeView } from '../projections/cluster-node.ts';
-import { confirmsEntries } from './scene.ts';
+} from '../raft-view.ts';
 
 /** Returns a message's label, an empty string to draw it as a dot, or undefined to hide it. */
 export type Labeler = (message: MessageView, state: ClusterState) => string | undefined;

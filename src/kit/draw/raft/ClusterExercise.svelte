@@ -3,10 +3,10 @@
 import type { ComponentProps } from 'svelte';
 import type { WorldEvent } from '../../engine.ts';
 import HistoryExercise from '../../exercise/HistoryExercise.svelte';
-import type { ClusterState } from '../projections/cluster.ts';
-import type { ClusterAction } from './actions.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../worlds/raft/actions.ts';
+import type { ClusterWorld } from '../../worlds/raft/world.ts';
 import ClusterFigure from './ClusterFigure.svelte';
-import type { ClusterWorld } from './world.ts';
 
 type Exercise = typeof HistoryExercise<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
 type FigureProps = ComponentProps<typeof ClusterFigure>;

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The keys of a table in one line, with a frame around each range that a statement read.
 import './key-states.css';
-import Table from '../../draw/Table.svelte';
 import { cssPercent } from '../../ui/format.ts';
-import type { KeyRange, ShownKey } from './events.ts';
+import type { KeyRange, ShownKey } from '../../worlds/sql/events.ts';
+import Table from '../Table.svelte';
 import { covers, stretchesOf } from './key-strip.ts';
 import type { KeyState } from './row-list.ts';
 

@@ -1,11 +1,11 @@
 // The actions available for the selected server or message.
 
-import type { Selection } from '../../draw/cluster-selection.ts';
 import type { ActionButton } from '../../play/scenario.ts';
-import { type ClusterState, nodeOf } from '../projections/cluster.ts';
-import type { MessageView } from '../projections/cluster-network.ts';
-import type { NodeView } from '../projections/cluster-node.ts';
-import { type ClusterAction, VIOLATED } from './actions.ts';
+import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
+import type { MessageView } from '../../worlds/projections/cluster-network.ts';
+import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import { type ClusterAction, VIOLATED } from '../../worlds/raft/actions.ts';
+import type { Selection } from '../cluster-selection.ts';
 
 export interface KeyedButton extends ActionButton<ClusterAction> {
   /** Shorter than the action's own label, because the panel already names the target. */

@@ -3,8 +3,8 @@
 import type { Snippet } from 'svelte';
 import type { PlayerOf } from '../../play/player.svelte.ts';
 import Figure from '../../ui/Figure.svelte';
-import type { ClusterState } from '../projections/cluster.ts';
-import type { PairScenario, Side } from './pair.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import type { PairScenario, Side } from '../../worlds/raft/pair.ts';
 
 interface Props {
   scenario: PairScenario;

@@ -16,13 +16,8 @@ import {
 } from '@codemirror/view';
 import { codeLook } from '../../../runner/code-look.ts';
 import { runKeys, takeSuggestion } from '../../../runner/editor-keys.ts';
+import type { TextError } from '../../../worlds/sql/answer-schema.ts';
 import { sqlLanguage, type Tables } from './language.ts';
-
-export interface TextError {
-  readonly message: string;
-  /** The index in the editor's text. An error without one is not marked. */
-  readonly offset?: number | undefined;
-}
 
 interface Setup {
   readonly parent: HTMLElement;

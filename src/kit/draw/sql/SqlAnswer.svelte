@@ -2,9 +2,9 @@
 // The editor of an exercise whose answer is SQL text. It keeps the reader's draft.
 import DraftNotice from '../../exercise/DraftNotice.svelte';
 import { Draft } from '../../exercise/draft.svelte.ts';
-import { errorIn, tablesOf } from './answer-schema.ts';
+import type { TextError } from '../../worlds/sql/answer-schema.ts';
+import { errorIn, tablesOf } from '../../worlds/sql/answer-schema.ts';
 import SqlEditor from './editor/SqlEditor.svelte';
-import type { TextError } from './editor/sql-view.ts';
 
 const LENGTH_MAX = 2000;
 
