@@ -75,6 +75,18 @@ export function scriptOf<W, A extends AnyAction, S, E extends AnyEvent>(
   return { version, scenario: id, seed, actions: script };
 }
 
+/** Histories are plain JSON. */
+export function isSame<A extends AnyAction>(one: History<A>, other: History<A>): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+export function isScript<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  history: History<A>,
+): boolean {
+  return isSame(history, scriptOf(scenario));
+}
+
 /**
  * Runs a history. Deterministic, and never throws.
  * @param earlier a run of the scenario, which is continued if `history` extends it, but not changed

@@ -3,7 +3,7 @@
 import type { History, Run } from '../../play/history.ts';
 import { Narration } from '../../play/narration.ts';
 import type { Mark } from '../../play/playback.svelte.ts';
-import type { EditedEngine } from '../../play/player.svelte.ts';
+import type { EditedEngine } from '../../play/run-player.svelte.ts';
 import type { AnyAction, AnyEvent, AnyScenario } from '../../play/scenario.ts';
 import type { Step } from '../../play/steps.ts';
 import type { CheckedRun, CodeEngine } from '../protocol.ts';

@@ -1,0 +1,68 @@
+// A step in progress. It converts the time that has passed to a cursor position.
+
+import type { Recorded } from '../engine.ts';
+import type { Run } from './history.ts';
+import { type Timing, timingOf } from './pace.ts';
+import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
+import type { Step } from './steps.ts';
+
+type Pacing<A extends AnyAction> = Pick<Scenario<unknown, A, unknown>, 'ticksPerMs' | 'atOnce'>;
+
+export class Motion<A extends AnyAction> {
+  readonly step: Step;
+  readonly timing: Timing;
+  elapsedMs = 0;
+  readonly #entries: readonly Recorded<unknown>[];
+  /** The cursor position and virtual time at which the step began. */
+  readonly #from: number;
+  readonly #fromTicks: number;
+  /** The step's length in virtual time, or 0 if its events play at equal intervals. */
+  readonly #spanTicks: number;
+
+  /** @param msMax the longest time in which the step's events may play */
+  constructor(pacing: Pacing<A>, run: Run<A, AnyEvent>, step: Step, cursor: number, msMax: number) {
+    const { ticksPerMs } = pacing;
+    const from = Math.max(cursor, step.from ?? 0);
+    const isAtStart = run.spans[step.action]?.first === cursor && cursor < step.end;
+    const interrupts = isAtStart && pacing.atOnce?.(run.history.actions[step.action] as A);
+    this.step = step;
+    this.#entries = run.entries;
+    this.#from = from;
+    // A fault or a call takes effect at the press, so the idle time before its first event is skipped.
+    this.#fromTicks = this.#ticksAt(interrupts ? from + 1 : from);
+    this.#spanTicks = ticksPerMs ? this.#ticksAt(step.end) - this.#fromTicks : 0;
+    const { motionMs } = timingOf(step, step.end - from, this.#spanTicks / (ticksPerMs ?? 1));
+    this.timing = timingOf({ ...step, motionMs: Math.min(motionMs, msMax) }, step.end - from);
+  }
+
+  /** From 0 to 1. */
+  get progress(): number {
+    const { motionMs } = this.timing;
+    return motionMs > 0 ? Math.min(this.elapsedMs / motionMs, 1) : 1;
+  }
+  get isInVirtualTime(): boolean {
+    return this.#spanTicks > 0;
+  }
+  /** The position in virtual time, which may be between two events. */
+  get nowTicks(): number {
+    return this.#fromTicks + (this.elapsedMs > 0 ? this.progress * this.#spanTicks : 0);
+  }
+
+  /** Returns the position of the last event that is due, given the one that is shown. */
+  dueFrom(shown: number): number {
+    const { progress, nowTicks, step } = this;
+    if (progress === 1) return step.end;
+    if (!this.isInVirtualTime)
+      return Math.min(
+        this.#from + 1 + Math.floor(progress * (step.end - this.#from - 1)),
+        step.end,
+      );
+    let cursor = shown;
+    while (cursor < step.end && this.#ticksAt(cursor + 1) <= nowTicks) cursor++;
+    return cursor;
+  }
+
+  #ticksAt(cursor: number): number {
+    return this.#entries[cursor - 1]?.timeTicks ?? 0;
+  }
+}

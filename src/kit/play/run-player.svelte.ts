@@ -1,0 +1,458 @@
+// Plays one finite run. It holds the cursor and the step being narrated.
+//
+//     entries --fold at cursor--> state --> stage, tabs
+//        \----narrate----------> steps --> caption, highlights
+//
+// `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
+// state is derived, so a seek is one assignment. The caption is that of a step during playback and
+// at the end of a step. Anywhere else, it is that of the current event.
+
+import { Fold, type Recorded } from '../engine.ts';
+import { markOf } from '../events/marks.ts';
+import { type Caption, captionOf, captionText } from './caption.ts';
+import { type History, isScript, type Run, run, scriptOf } from './history.ts';
+import { type Moment, poseOf, type StepId } from './moment.ts';
+import { Motion } from './motion.ts';
+import { Narration } from './narration.ts';
+import { type Mark, Playback } from './playback.svelte.ts';
+import { whyEnded } from './press.ts';
+import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
+import { type HashMemory, stateHash } from './state-hash.ts';
+import type { Step } from './steps.ts';
+
+const TWEEN_MS = 200;
+/** The Step button answers promptly, so it plays the events of a step within this time. */
+const MANUAL_STEP_MS_MAX = 800;
+
+/** An engine that the reader has edited (src/kit/code/panel/). */
+export interface EditedEngine<W, A extends AnyAction, S, E extends AnyEvent> {
+  /** A copy of the scenario that tolerates any events. */
+  readonly scenario: Scenario<W, A, S, E>;
+  /** Never rejects. */
+  run(history: History<A>): Promise<Run<A, E>>;
+  narrate(run: Run<A, E>, stateAt: (cursor: number) => S): Narration<W, A, S, E>;
+  marksOf(run: Run<A, E>): readonly Mark[];
+  /** Returns the index of the action at which a replay of the run starts. */
+  startOf(run: Run<A, E>): number;
+  /** Returns the ID of the tab that shows the run's failure, if it has one. */
+  tabOf(run: Run<A, E>): string | undefined;
+}
+
+/** The caption's subject. `cursor` selects the step that ends there, or else the event. */
+export type Subject = Step | 'event' | 'cursor';
+
+export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> extends Playback {
+  readonly scenario: Scenario<W, A, S, E>;
+  protected edited: EditedEngine<W, A, S, E> | undefined = $state.raw();
+  /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
+  protected taken = 0;
+  readonly #hashes: HashMemory = new WeakMap();
+  #run: Run<A, E> = $state.raw() as Run<A, E>;
+  #cursor = $state(0);
+  #t = $state(1);
+  /** The playback position in virtual time, which may be between two events. */
+  #clockTicks = $state(0);
+  #narrated: Subject = $state.raw('cursor');
+  #motion: Motion<A> | undefined = $state.raw();
+  #previous: S = $state.raw() as S;
+  /** Set once a link or a cue has led into the setup of this run. */
+  #showsSetup = $state(false);
+  /** The latest fold, and the list of entries that it reads. */
+  #folded: { entries: Recorded<E>[]; rules: object; fold: Fold<S, Recorded<E>> } | undefined;
+
+  readonly #rules = $derived.by(() => this.edited?.scenario ?? this.scenario);
+  readonly #fold = $derived.by(() => this.#foldOf(this.#run.entries, this.#rules));
+  readonly #state = $derived.by(() => this.#fold.at(this.#cursor));
+  readonly #narration = $derived.by(() => {
+    const fold = this.#fold;
+    const stateAt = (cursor: number): S => fold.at(cursor);
+    return (
+      this.edited?.narrate(this.#run, stateAt) ?? new Narration(this.scenario, this.#run, stateAt)
+    );
+  });
+  readonly #isPrompting = $derived.by(
+    () =>
+      this.scenario.prompt !== undefined &&
+      !this.edited &&
+      this.#narrated === 'cursor' &&
+      this.#cursor === this.#openedAt &&
+      isScript(this.scenario, this.#run.history),
+  );
+  readonly #step = $derived.by(() => {
+    const narrated = this.#narrated;
+    if (typeof narrated === 'object') return narrated;
+    if (narrated === 'event' || this.#isPrompting || this.#cursor === 0) return undefined;
+    return this.#narration.endingAt(this.#cursor);
+  });
+  /** The sentence that stays on display while the first events of a press play. */
+  #heldCaption: Caption | undefined = $state.raw();
+  readonly #caption = $derived.by(
+    () =>
+      this.#heldCaption ??
+      (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
+      this.captionAt(this.#cursor),
+  );
+  readonly #ended = $derived.by(() => whyEnded(this.#rules, this.#run, this.#cursor, this.#state));
+  readonly #buttons = $derived.by(() => {
+    const buttons = this.#rules.buttons(this.#state);
+    const unavailable = this.#ended;
+    return unavailable ? buttons.map((button) => ({ unavailable, ...button })) : buttons;
+  });
+  readonly #marks = $derived.by(() => [
+    ...(this.edited?.marksOf(this.#run) ?? []),
+    ...marksOf(this.#run),
+  ]);
+
+  /** The initial cursor position. */
+  readonly #openedAt: number;
+  #tweenMs = 0;
+  /** The number of steps that playback may still begin. Only a cue limits it. */
+  #stepsLeft = Infinity;
+
+  constructor(scenario: Scenario<W, A, S, E>) {
+    super();
+    this.scenario = scenario;
+    const pose = poseOf(scenario.id);
+    this.#run = (pose?.run as Run<A, E> | undefined) ?? run(scenario, scriptOf(scenario));
+    this.#cursor = pose?.cursor ?? this.posterCursor;
+    this.#openedAt = pose ? -1 : this.#cursor;
+    this.#previous = this.#state;
+    if (pose) this.#narrated = this.endOf(pose);
+  }
+
+  // Displayed state.
+
+  /** Number of events applied. Equals `length` at the end. */
+  get cursor(): number {
+    return this.#cursor;
+  }
+  /** The position after the setup, at which Back and the slider stop. */
+  override get start(): number {
+    return this.#showsSetup ? 0 : this.#setupEnd;
+  }
+  get length(): number {
+    return this.#run.entries.length;
+  }
+  get run(): Run<A, E> {
+    return this.#run;
+  }
+  get entries(): readonly Recorded<E>[] {
+    return this.#run.entries;
+  }
+  /** The current event, or undefined before the first. */
+  get entry(): Recorded<E> | undefined {
+    return this.#run.entries[this.#cursor - 1];
+  }
+  get state(): S {
+    return this.#state;
+  }
+  /** The previously displayed state, for interpolation. */
+  get previous(): S {
+    return this.#previous;
+  }
+  /** Eased progress from `previous` (0) to `state` (1). Always 1 with reduced motion. */
+  get t(): number {
+    return this.#t;
+  }
+  /** Returns the state at any cursor position, for drawings that show several states. */
+  stateAt(cursor: number): S {
+    return this.#fold.at(cursor);
+  }
+  get caption(): Caption {
+    return this.#caption;
+  }
+  /** True while a step plays, as opposed to a jump. */
+  get isMoving(): boolean {
+    return this.#motion !== undefined;
+  }
+  /** True while the caption asks for the first press. */
+  get isPrompting(): boolean {
+    return this.#isPrompting;
+  }
+  /** True while the run on display comes from an edited engine. */
+  get isEdited(): boolean {
+    return this.edited !== undefined;
+  }
+  /** The ID of the tab that shows the failure of an edited engine's run. */
+  get failureTab(): string | undefined {
+    return this.edited?.tabOf(this.#run);
+  }
+  /** The step that the caption belongs to, if any. */
+  get step(): Step | undefined {
+    return this.#heldCaption ? undefined : this.#step;
+  }
+  /** The step that follows the current position, if any. */
+  get nextStep(): Step | undefined {
+    const position = this.#position;
+    const isUnfinished = typeof position === 'object' && this.#cursor < position.end;
+    return isUnfinished ? position : this.#narration.after(position);
+  }
+  /** True if Step has nothing more to show, so that Play replays. */
+  get isAtEnd(): boolean {
+    return this.nextStep === undefined;
+  }
+  stepsOf(action: number): readonly Step[] {
+    return this.#narration.stepsOf(action);
+  }
+  /** Returns the steps that playback would show from the current position to the end of the run. */
+  stepsAhead(): Step[] {
+    const steps: Step[] = [];
+    let step = this.#motion?.step ?? this.nextStep;
+    for (; step; step = this.#narration.after(step)) steps.push(step);
+    return steps.filter(({ isDetail }) => !isDetail);
+  }
+  sentencesAhead(): string[] {
+    return this.stepsAhead().map(({ caption }) => captionText(caption));
+  }
+  /** Returns the caption of the event at a cursor position. */
+  captionAt(cursor: number): Caption {
+    return this.#narration.captionAt(cursor);
+  }
+  get buttons(): readonly ActionButton<A>[] {
+    return this.#buttons;
+  }
+  /**
+   * The reason that no action is possible at this position, if any. Earlier positions may allow
+   * one.
+   */
+  get ended(): string | undefined {
+    return this.#ended;
+  }
+  get marks(): readonly Mark[] {
+    return this.#marks;
+  }
+  /** Virtual time of the current event, or slightly later during playback. */
+  get nowTicks(): number {
+    const atTicks = this.entry?.timeTicks ?? 0;
+    return this.#motion ? Math.max(this.#clockTicks, atTicks) : atTicks;
+  }
+  get posterCursor(): number {
+    const { poster } = this.scenario;
+    return poster ? clamp(poster(this.#run.entries), this.length) : this.length;
+  }
+  /** Hash of all events in the run. */
+  get hash(): string {
+    return this.#run.hash;
+  }
+  stateHash(): string {
+    return stateHash(this.#state, this.#hashes);
+  }
+
+  // Navigation.
+
+  /** Pauses and jumps to `cursor`. If `tween` is set, animates the transition. */
+  seek(cursor: number, tween = false): void {
+    this.pause();
+    this.taken = 0;
+    this.narrate('cursor');
+    this.moveTo(cursor, tween);
+  }
+  /** Plays the next step and pauses. If a step is still in motion, it completes first. */
+  forward(): void {
+    const moving = this.#motion?.step;
+    // During playback, a sentence that has not appeared yet is the next one.
+    const isUnseen = this.playing && moving !== this.#narrated;
+    if (moving) this.#showStep(moving);
+    if (isUnseen) return;
+    const step = this.nextStep;
+    this.pause();
+    this.taken = 0;
+    if (step) this.#begin(step, MANUAL_STEP_MS_MAX);
+  }
+  /** Pauses at the end of the previous step. */
+  back(): void {
+    const position = this.#position;
+    const isPast = typeof position === 'object' && this.#cursor > position.end;
+    const step = isPast ? position : this.#narration.before(position);
+    if (step && step.end >= this.start) this.#showStep(step);
+    else this.seek(this.start, true);
+  }
+  /** Moves by single events, and shows the event's own caption. */
+  moveByEvents(count: number): void {
+    this.seek(Math.max(this.#cursor + count, this.start), true);
+    this.narrate('event');
+  }
+  override nudge(direction: 1 | -1): void {
+    this.moveByEvents(direction);
+  }
+  /** Plays to the end. At the end, replays the reader's last action, or else the whole script. */
+  override play(): void {
+    this.taken = 0;
+    const step = this.#motion?.step ?? this.nextStep;
+    if (step) this.#startPlaying(step);
+    else if (this.edited) this.playAction(this.edited.startOf(this.#run));
+    else if (isScript(this.scenario, this.#run.history)) this.#playScript();
+    else this.playAction(this.#run.spans.length - 1);
+  }
+  override pause(): void {
+    super.pause();
+    this.#stepsLeft = Infinity;
+    this.#motion = undefined;
+    if (this.#heldCaption) this.narrate('cursor');
+  }
+
+  // Commands for the player that changes the run.
+
+  /** The scenario that projects the run and offers its buttons. */
+  protected get rules(): Scenario<W, A, S, E> {
+    return this.#rules;
+  }
+
+  /** Shows a position in another run, without a transition. */
+  protected showRun(shown: Run<A, E>, cursor: number): void {
+    this.narrate('cursor');
+    this.taken = 0;
+    this.#previous = this.#state;
+    this.#run = shown;
+    this.#cursor = clamp(cursor, this.length);
+    this.#showsSetup = this.#cursor < this.#setupEnd;
+    this.#t = 1;
+  }
+
+  /** Replaces the run with one that has the same events up to the cursor. */
+  protected swapRun(shown: Run<A, E>): void {
+    this.#run = shown;
+  }
+
+  /** Returns to the position at which the figure opens. */
+  protected showPoster(): void {
+    this.moveTo(this.posterCursor, false);
+    this.#showsSetup = false;
+  }
+
+  protected moveTo(cursor: number, tween: boolean): void {
+    const target = clamp(cursor, this.length);
+    if (target === this.#cursor) return;
+    this.#previous = this.#state;
+    this.#cursor = target;
+    this.#showsSetup ||= target < this.#setupEnd;
+    const moves = tween && !this.isStill;
+    this.#t = moves ? 0 : 1;
+    this.#tweenMs = 0;
+    if (moves) this.requestFrames();
+  }
+
+  protected narrate(subject: Subject): void {
+    this.#narrated = subject;
+    this.#heldCaption = undefined;
+  }
+
+  /** Several steps can end at one position, so a moment names its own. */
+  protected endOf({ steps }: Moment): Subject {
+    const last = steps.at(-1);
+    return (last && this.stepsOf(last.action)[last.index]) ?? 'cursor';
+  }
+
+  /** Plays `count` steps, starting with one step of an action. */
+  protected playSteps({ action, index }: StepId, count: number): void {
+    const steps = this.#narration.stepsOf(action);
+    this.seek(steps[index - 1]?.end ?? this.#run.spans[action]?.first ?? 0);
+    this.#stepsLeft = count;
+    this.#startPlaying(steps[index] as Step, []);
+  }
+
+  /**
+   * Plays from the start of an action. `held` stays on display until its first sentence appears. By
+   * default the caption is empty, because a new sentence would be replaced before it could be read.
+   */
+  protected playAction(action: number, held: Caption = []): void {
+    this.moveTo(this.#run.spans[action]?.first ?? 0, false);
+    this.narrate('cursor');
+    const step = this.#narration.firstFrom(action);
+    if (step) this.#startPlaying(step, held);
+  }
+
+  /** A run that continues the previous one (history.ts) also continues its fold. */
+  #foldOf(all: readonly Recorded<E>[], rules: Scenario<W, A, S, E>): Fold<S, Recorded<E>> {
+    const known = this.#folded;
+    if (known?.rules === rules && known.entries.at(-1) === all[known.entries.length - 1]) {
+      for (const entry of all.slice(known.entries.length)) known.entries.push(entry);
+      return known.fold;
+    }
+    const entries = [...all];
+    this.#folded = { entries, rules, fold: new Fold(rules.initial, rules.project, entries) };
+    return this.#folded.fold;
+  }
+
+  get #position(): Step | number {
+    return this.#step ?? this.#cursor;
+  }
+
+  /** A figure that opens before its first action, or on its first event, needs no `setupCount`. */
+  get #setupEnd(): number {
+    const { spans, history } = this.#run;
+    const openedAt = clamp(this.#openedAt, this.length);
+    if (openedAt <= Math.max(spans[0]?.first ?? this.length, 1)) return openedAt;
+    const setup = this.scenario.script.slice(0, this.scenario.setupCount ?? 0);
+    const hasSetup = setup.every((action, index) => action.do === history.actions[index]?.do);
+    return hasSetup ? Math.min(spans[setup.length - 1]?.end ?? 0, openedAt) : 0;
+  }
+
+  get #prompt(): Caption {
+    const { prompt = '' } = this.scenario;
+    return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
+  }
+
+  #showStep(step: Step): void {
+    this.seek(step.end, true);
+    this.narrate(step);
+  }
+
+  #playScript(): void {
+    const step = this.#narration.after(this.start);
+    if (!step) return;
+    this.seek(this.start);
+    this.#startPlaying(step, []);
+  }
+
+  #startPlaying(step: Step, held?: Caption): void {
+    super.play();
+    this.#stepsLeft--;
+    this.#begin(this.#narration.playedFrom(step), Number.POSITIVE_INFINITY, held);
+  }
+
+  #begin(step: Step, motionMsMax: number, held = this.#caption): void {
+    const msMax = this.isStill ? 0 : motionMsMax;
+    if (typeof this.#narrated !== 'object') this.#heldCaption = held;
+    this.#motion = new Motion(this.scenario, this.#run, step, this.#cursor, msMax);
+    this.#clockTicks = this.#motion.nowTicks;
+    this.requestFrames();
+  }
+
+  protected tick(elapsedMs: number): boolean {
+    this.#tweenMs += elapsedMs;
+    if (this.#t < 1) this.#t = ease(this.#tweenMs / TWEEN_MS);
+    if (this.#motion) this.#advance(this.#motion, elapsedMs * this.speed);
+    return this.#motion !== undefined || this.#t < 1;
+  }
+
+  #advance(motion: Motion<A>, elapsedMs: number): void {
+    const { step, timing } = motion;
+    motion.elapsedMs += elapsedMs;
+    this.#clockTicks = motion.nowTicks;
+    this.moveTo(motion.dueFrom(this.#cursor), !motion.isInVirtualTime);
+    if (motion.elapsedMs >= timing.captionMs) this.narrate(step);
+    if (motion.progress < 1) return;
+    const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
+    if (!next) this.pause();
+    else if (motion.elapsedMs >= timing.endMs) this.#startPlaying(next);
+  }
+}
+
+/** Marks the first event of each action, and the events that are notable in any figure. */
+function marksOf({ entries, spans }: Run<AnyAction, AnyEvent>): Mark[] {
+  const starts = new Set(spans.map(({ first }) => first));
+  return entries.flatMap(({ event, index }) => {
+    const kind = markOf(event) ?? (starts.has(index) ? 'action' : undefined);
+    return kind ? [{ kind, cursor: index + 1 }] : [];
+  });
+}
+
+function clamp(cursor: number, length: number): number {
+  return Math.min(Math.max(Math.trunc(cursor), 0), length);
+}
+
+function ease(progress: number): number {
+  const left = 1 - Math.min(Math.max(progress, 0), 1);
+  return 1 - left * left * left;
+}
