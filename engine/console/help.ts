@@ -62,6 +62,8 @@ export const EXAMPLES = {
     ['f.act(1)', 'plays an action: its number, its label, or an object'],
     ["f.put('crab', 'orange')", 'plays a write, if the figure takes your keys'],
     ["f.delete('crab')", 'plays a delete'],
+    ['f.step()', 'shows the next step, as Step does'],
+    ['f.back()', 'shows the previous step'],
     ['f.seek(5)', "moves to an event, or to 'start' or 'end'"],
     ["f.seek('end')", 'skips the rest of the playback'],
     ['f.scan()', 'lists the keys at the step that the figure shows'],

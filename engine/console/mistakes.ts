@@ -20,7 +20,9 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   dump: ['cat', 'hexdump'],
   crash: ['kill', 'stop'],
   act: ['press', 'click', 'do', 'play', 'crash', 'restart', 'flush'],
-  seek: ['step', 'rewind', 'back'],
+  step: ['next', 'forward'],
+  back: ['previous', 'prev', 'undo'],
+  seek: ['rewind'],
   link: ['share'],
 };
 

@@ -213,13 +213,22 @@ export class FigureConsole {
 
   /** Pauses the figure after a number of events, and returns its position and caption. */
   seek(position: number | 'start' | 'end'): Promise<string> {
-    return this.#inOrder(async () => {
+    return this.#move(() => {
       const cursor = position === 'start' ? 0 : position === 'end' ? Infinity : position;
       if (typeof cursor !== 'number' || !(cursor >= 0))
         throw invalid("seek takes a number of events, 'start' or 'end'");
-      await this.#figure.seek(cursor);
-      return `At ${this.#figure.position}. ${this.#figure.caption}`;
+      return this.#figure.seek(cursor);
     });
+  }
+
+  /** Presses Step, which may begin the suggested action, and returns the position and caption. */
+  step(): Promise<string> {
+    return this.#move(() => this.#figure.step('forward'));
+  }
+
+  /** Presses Back, and returns the position and caption. */
+  back(): Promise<string> {
+    return this.#move(() => this.#figure.step('back'));
   }
 
   /** Returns the share link of the step on display. */
@@ -236,6 +245,13 @@ export class FigureConsole {
 
   help(): void {
     printHelp('f');
+  }
+
+  #move(move: () => Promise<void>): Promise<string> {
+    return this.#inOrder(async () => {
+      await move();
+      return `At ${this.#figure.position}. ${this.#figure.caption}`;
+    });
   }
 
   #inOrder<T>(call: () => Promise<T>): Promise<T> {

@@ -64,6 +64,8 @@ export interface FigureHandle {
   played(): Promise<void>;
   /** Pauses at a position, which is clamped to the run. */
   seek(cursor: number): Promise<void>;
+  /** Does what Step or Back does, and resolves when that step is on display. */
+  step(direction: 'forward' | 'back'): Promise<void>;
   /** Calls `read` with the figure's systems as they are at the position on display. */
   inspect<T>(read: (systems: readonly FigureSystem[]) => T): Promise<T>;
   /** Returns the URL of the position on display, or undefined if the run cannot be shared. */

@@ -45,6 +45,14 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     };
     return { label, action, unavailable: button?.unavailable ?? player.ended, press };
   };
+  /** An action from the console plays to its end, even after a step. */
+  const inFull = (control: FigureControl): FigureControl => ({
+    ...control,
+    press() {
+      player.isStepping = false;
+      control.press();
+    },
+  });
   return {
     get position() {
       return `event ${player.cursor} of ${player.length}${player.isEdited ? ', on an edited engine' : ''}`;
@@ -80,12 +88,13 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
         );
         return { ...control, action: same?.action, alias: same?.label };
       });
-      return [...shown, ...own.filter(({ label }) => !shown.some(({ alias }) => alias === label))];
+      const hidden = own.filter(({ label }) => !shown.some(({ alias }) => alias === label));
+      return [...shown, ...hidden].map(inFull);
     },
     controlFor(given) {
       const action =
         player.scenario.parse(given) ?? player.scenario.parse(withIds(given, nodeName));
-      return action && controlOf(action);
+      return action && inFull(controlOf(action));
     },
     async played() {
       do await pause();
@@ -94,6 +103,12 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     async seek(cursor) {
       player.seek(cursor);
       await pause();
+    },
+    async step(direction) {
+      view.reveal();
+      player[direction]();
+      do await pause();
+      while ((player.isMoving || player.isPreloading) && view.isVisible);
     },
     async inspect(read) {
       if (player.isEdited) throw new Error(EDITED);
@@ -137,6 +152,11 @@ export async function liveHandleOf(player: LivePlayer, view: FigureView): Promis
     },
     async seek(cursor) {
       player.seek(Math.trunc(cursor));
+      await player.settle();
+      await pause();
+    },
+    async step(direction) {
+      player[direction]();
       await player.settle();
       await pause();
     },

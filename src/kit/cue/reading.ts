@@ -45,6 +45,15 @@ export function figureIdOf(mention: HTMLElement | undefined): string | undefined
   );
 }
 
+/** Reports whether a cue is the last picture above a prediction that is still unanswered. */
+export function isPremise(cue: HTMLElement): boolean {
+  const block = cue.closest('p, li, table') ?? cue;
+  const isLater = (stop: Element) =>
+    block.compareDocumentPosition(stop) === Node.DOCUMENT_POSITION_FOLLOWING;
+  const next = all(`h2, ${UNANSWERED}, .cue[data-main="follows"]`).find(isLater);
+  return next?.matches('.predict-choices') ?? false;
+}
+
 export function currentReading(): Reading {
   const linePx = innerHeight * READING_LINE;
   let [mention] = all('.figure-slot.opening-figure');

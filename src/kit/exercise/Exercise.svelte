@@ -6,7 +6,7 @@
 //
 // The styles are in src/site/styles/blocks.css. To add an exercise, see
 // content/docs/contribute/exercises.mdx.
-import { onMount, type Snippet } from 'svelte';
+import { onMount, type Snippet, setContext } from 'svelte';
 import type { Caption } from '../play/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import { type Check, type Verdict } from './check.ts';
@@ -34,6 +34,8 @@ interface Props {
   solution?: Snippet | undefined;
 }
 let { id, label, title, check, children, arena, layout, hints = [], solution }: Props = $props();
+
+setContext('exercise', true); // Step makes no press in its figure
 
 const uid = $props.id();
 const kept = $derived(progress.of(id));

@@ -72,7 +72,7 @@ function checkRun(result: HistoryResult<A, S, E>): Verdict {
     message: [
       'This run comes from a link, so it does not count as yours. Its verdict is “',
       ...captionOf(message),
-      '” To try the exercise, press More and then Start over.',
+      '” To try the exercise, press Start over.',
     ],
   };
 }
@@ -83,6 +83,7 @@ function playSolution(actions: readonly A[]): void {
   void player.afterPreload(actions, () => {
     solutionHistory = { ...scriptOf(scenario), actions };
     player.replace(solutionHistory, 'solution');
+    player.isStepping = false;
     player.play();
   });
 }

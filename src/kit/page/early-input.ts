@@ -80,7 +80,11 @@ function queueClick(event: MouseEvent): void {
   if (queued.has(pressed) && pressed.dataset.control === 'play') return;
   queued.add(pressed);
   lastEdit = undefined;
-  const cancel = enqueue(island, () => control.click());
+  // A figure tells a click from a key by its `detail`. Only a first click is never ignored.
+  const click = { bubbles: true, cancelable: true, detail: Math.min(event.detail, 1) };
+  const cancel = enqueue(island, () => {
+    if (!control.matches(':disabled')) control.dispatchEvent(new MouseEvent('click', click));
+  });
   const fail = () => {
     cancel();
     queued.delete(pressed);

@@ -327,7 +327,10 @@ export function actionsAt<A extends AnyAction, E extends AnyEvent>(
     if (long) kept.push(shorten?.(long, cursor - (last as ActionSpan).first) ?? long);
     return [...kept, action];
   }
-  const inside = last !== undefined && cursor < last.end && !isCut(kept.at(-1));
+  // An action that an earlier cut interrupted is still in progress at the end of its span.
+  const dropped = actions[done];
+  const isUnfinished = isCut(dropped) && dropped.after !== undefined;
+  const inside = last !== undefined && (cursor < last.end || isUnfinished) && !isCut(kept.at(-1));
   const { after: _, ...between } = action as A & Cut;
   return [...kept, (inside ? { ...between, after: cursor - last.first } : between) as A];
 }

@@ -1,12 +1,12 @@
 // The keyboard shortcuts shared by all figures:
 //
 //     Space                play or pause
-//     Left, Right          previous or next step
+//     Left, Right          previous or next step, which may begin the suggested action
 //     Shift + Left, Right  previous or next event, or sample of a live run
 //     Page Up, Page Down   previous or next step, in full screen (ui/full-screen.ts)
 //     Home, End            start or end of the run
 //     Up, Down             another playback control (together they are one tab stop)
-//     Escape               close the share options
+//     Escape               close the share options or More
 
 import type { Playback } from './playback.svelte.ts';
 

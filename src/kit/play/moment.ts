@@ -2,9 +2,7 @@
 
 import type { History, Run } from './history.ts';
 import type { AnyAction, AnyEvent } from './scenario.ts';
-import type { Step } from './steps.ts';
-
-export type StepId = Pick<Step, 'action' | 'index' | 'count'>;
+import type { StepId } from './steps.ts';
 
 export interface Moment<A extends AnyAction = AnyAction> {
   readonly history: History<A>;
@@ -13,6 +11,8 @@ export interface Moment<A extends AnyAction = AnyAction> {
   readonly cursor: number;
   /** The ID of the figure's tab. Default: the first. */
   readonly tab?: string | undefined;
+  /** Reports whether a prediction that the reader has not answered asks what happens next. */
+  readonly isPremise?: () => boolean;
 }
 
 export interface Pose extends Moment {

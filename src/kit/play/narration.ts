@@ -109,7 +109,8 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
 
   #narrate(action: number): Step[] {
     const { first, end } = this.#spanOf(action);
-    const declared = this.draftsOf(action);
+    const endsRun = action === this.#run.spans.length - 1;
+    const declared = this.draftsOf(action).filter(({ isFiller }) => endsRun || !isFiller);
     const last = declared.pop() ?? this.#fallback(action);
     if (!last) return [];
     const played = declared.filter(({ isDetail }) => !isDetail).slice(0, STEPS_MAX - 1);

@@ -10,15 +10,15 @@
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
-import { type History, isScript, type Run, run, scriptOf } from './history.ts';
-import { type Moment, poseOf, type StepId } from './moment.ts';
+import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
+import { type Moment, poseOf } from './moment.ts';
 import { Motion } from './motion.ts';
 import { Narration } from './narration.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 import { whyEnded } from './press.ts';
 import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
-import type { Step } from './steps.ts';
+import type { Step, StepId } from './steps.ts';
 
 const TWEEN_MS = 200;
 /** The Step button answers promptly, so it plays the events of a step within this time. */
@@ -43,6 +43,8 @@ export type Subject = Step | 'event' | 'cursor';
 
 export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> extends Playback {
   readonly scenario: Scenario<W, A, S, E>;
+  /** While set, playback shows one step and waits. */
+  isStepping = $state(false);
   protected edited: EditedEngine<W, A, S, E> | undefined = $state.raw();
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   protected taken = 0;
@@ -70,14 +72,10 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
       this.edited?.narrate(this.#run, stateAt) ?? new Narration(this.scenario, this.#run, stateAt)
     );
   });
-  readonly #isPrompting = $derived.by(
-    () =>
-      this.scenario.prompt !== undefined &&
-      !this.edited &&
-      this.#narrated === 'cursor' &&
-      this.#cursor === this.#openedAt &&
-      isScript(this.scenario, this.#run.history),
+  readonly #isAtPrompt = $derived.by(
+    () => this.#narrated === 'cursor' && this.#cursor === this.#openedAt && this.hasPrompt,
   );
+  readonly #isPrompting = $derived.by(() => this.scenario.prompt !== undefined && this.#isAtPrompt);
   readonly #step = $derived.by(() => {
     const narrated = this.#narrated;
     if (typeof narrated === 'object') return narrated;
@@ -90,7 +88,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     () =>
       this.#heldCaption ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
-      this.captionAt(this.#cursor),
+      this.captionAt(this.#isBeforeActions ? 0 : this.#cursor),
   );
   readonly #ended = $derived.by(() => whyEnded(this.#rules, this.#run, this.#cursor, this.#state));
   readonly #buttons = $derived.by(() => {
@@ -106,7 +104,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** The initial cursor position. */
   readonly #openedAt: number;
   #tweenMs = 0;
-  /** The number of steps that playback may still begin. Only a cue limits it. */
+  /** The number of steps that playback may still begin. A cue or stepping limits it. */
   #stepsLeft = Infinity;
 
   constructor(scenario: Scenario<W, A, S, E>) {
@@ -139,6 +137,10 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get entries(): readonly Recorded<E>[] {
     return this.#run.entries;
   }
+  /** The actions that a press would follow: all during playback, and otherwise those that have begun. */
+  get begun(): readonly ActionSpan[] {
+    return this.#run.spans.filter(({ first }) => this.playing || first < this.#cursor);
+  }
   /** The current event, or undefined before the first. */
   get entry(): Recorded<E> | undefined {
     return this.#run.entries[this.#cursor - 1];
@@ -164,6 +166,10 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** True while a step plays, as opposed to a jump. */
   get isMoving(): boolean {
     return this.#motion !== undefined;
+  }
+  /** True at the position at which the figure opens, even if the scenario has no `prompt`. */
+  get isAtPrompt(): boolean {
+    return this.#isAtPrompt && !this.#motion;
   }
   /** True while the caption asks for the first press. */
   get isPrompting(): boolean {
@@ -251,21 +257,20 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   forward(): void {
     const moving = this.#motion?.step;
     // During playback, a sentence that has not appeared yet is the next one.
-    const isUnseen = this.playing && moving !== this.#narrated;
+    const isUnseen = this.playing && !this.isStepping && moving !== this.#narrated;
     if (moving) this.#showStep(moving);
-    if (isUnseen) return;
-    const step = this.nextStep;
-    this.pause();
-    this.taken = 0;
-    if (step) this.#begin(step, MANUAL_STEP_MS_MAX);
+    if (!isUnseen) this.playNextStep();
   }
   /** Pauses at the end of the previous step. */
   back(): void {
-    const position = this.#position;
-    const isPast = typeof position === 'object' && this.#cursor > position.end;
-    const step = isPast ? position : this.#narration.before(position);
-    if (step && step.end >= this.start) this.#showStep(step);
+    const step = this.previousStep;
+    if (step) this.#showStep(step);
     else this.seek(this.start, true);
+  }
+  /** Reports whether a step ends at this position, or the run opens, starts or ends there. */
+  isStop(cursor: number): boolean {
+    if (cursor <= this.start || cursor >= this.length) return true;
+    return (cursor === this.#openedAt && this.hasPrompt) || !!this.#narration.endingAt(cursor);
   }
   /** Moves by single events, and shows the event's own caption. */
   moveByEvents(count: number): void {
@@ -297,6 +302,34 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   protected get rules(): Scenario<W, A, S, E> {
     return this.#rules;
   }
+
+  /** True if the run passes through the position at which the figure opens. */
+  protected get hasPrompt(): boolean {
+    return !this.edited && isScript(this.scenario, this.#run.history);
+  }
+  protected get openedAt(): number {
+    return this.#openedAt;
+  }
+  protected get narrated(): Subject {
+    return this.#narrated;
+  }
+  /** The step at which Back stops, unless the start comes first. */
+  protected get previousStep(): Step | undefined {
+    const position = this.#position;
+    const isPast = typeof position === 'object' && this.#cursor > position.end;
+    const step = isPast ? position : this.#narration.before(position);
+    return step && step.end >= this.start ? step : undefined;
+  }
+
+  protected playNextStep(): void {
+    const step = this.nextStep;
+    this.pause();
+    this.taken = 0;
+    if (step) this.#begin(step, MANUAL_STEP_MS_MAX);
+  }
+
+  /** Called when a step begins to play. */
+  protected abstract onStep(step: Step): void;
 
   /** Shows a position in another run, without a transition. */
   protected showRun(shown: Run<A, E>, cursor: number): void {
@@ -378,14 +411,23 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     return this.#step ?? this.#cursor;
   }
 
-  /** A figure that opens before its first action, or on its first event, needs no `setupCount`. */
+  /**
+   * The setup includes the creation of the world. A figure that opens before its first action, or on
+   * its first event, needs no `setupCount`.
+   */
   get #setupEnd(): number {
     const { spans, history } = this.#run;
     const openedAt = clamp(this.#openedAt, this.length);
-    if (openedAt <= Math.max(spans[0]?.first ?? this.length, 1)) return openedAt;
+    const createdAt = spans[0]?.first ?? this.length;
+    if (openedAt <= Math.max(createdAt, 1)) return openedAt;
     const setup = this.scenario.script.slice(0, this.scenario.setupCount ?? 0);
     const hasSetup = setup.every((action, index) => action.do === history.actions[index]?.do);
-    return hasSetup ? Math.min(spans[setup.length - 1]?.end ?? 0, openedAt) : 0;
+    return Math.min((hasSetup && spans[setup.length - 1]?.end) || createdAt, openedAt);
+  }
+
+  get #isBeforeActions(): boolean {
+    const createdAt = this.#run.spans[0]?.first ?? this.length;
+    return this.#narrated === 'cursor' && this.#cursor === createdAt;
   }
 
   get #prompt(): Caption {
@@ -407,8 +449,9 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
 
   #startPlaying(step: Step, held?: Caption): void {
     super.play();
-    this.#stepsLeft--;
-    this.#begin(this.#narration.playedFrom(step), Number.POSITIVE_INFINITY, held);
+    this.#stepsLeft = this.isStepping ? 0 : this.#stepsLeft - 1;
+    if (this.isStepping) this.#begin(step, MANUAL_STEP_MS_MAX, held);
+    else this.#begin(this.#narration.playedFrom(step), Number.POSITIVE_INFINITY, held);
   }
 
   #begin(step: Step, motionMsMax: number, held = this.#caption): void {
@@ -416,6 +459,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     if (typeof this.#narrated !== 'object') this.#heldCaption = held;
     this.#motion = new Motion(this.scenario, this.#run, step, this.#cursor, msMax);
     this.#clockTicks = this.#motion.nowTicks;
+    this.onStep(step);
     this.requestFrames();
   }
 

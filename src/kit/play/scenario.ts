@@ -47,6 +47,8 @@ export interface ActionButton<A> {
   readonly unavailable?: string | undefined;
   /** Marks the suggested press. By default, it is the first available button. */
   readonly isSuggested?: boolean | undefined;
+  /** Set if Step must leave the button to the reader, because it undoes the story. */
+  readonly isManual?: boolean | undefined;
   /** The keyboard shortcut, if the figure handles one. */
   readonly key?: string | undefined;
 }
@@ -116,7 +118,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   readonly initial: State;
   readonly project: Projection<State, Recorded<E>>;
 
-  /** The caption before the first event. Default: "Nothing has happened yet." */
+  /** The caption before the first action. Default: "Nothing has happened yet." */
   readonly opening: CaptionSource;
   /**
    * Divides one action into at most five steps, of which the last states the result (steps.ts).

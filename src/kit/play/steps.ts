@@ -103,6 +103,8 @@ export interface StepDraft {
   readonly motionMs?: number;
   /** Set for a step that only Step and Back visit. It does not count toward STEPS_MAX. */
   readonly isDetail?: boolean | undefined;
+  /** Set for a step that changes no picture. It is omitted unless its action ends the run. */
+  readonly isFiller?: boolean | undefined;
   /**
    * The code that the caption is about (src/kit/code/breakpoint.ts): the name of a breakpoint, an
    * event that has one, or a name and the event that selects the call. Default: the event `at`.
@@ -132,6 +134,12 @@ export interface Step extends Pick<StepDraft, 'at' | 'code' | 'isDetail'> {
   /** Whether the sentence appears before the events play, instead of after. */
   readonly describesMotion: boolean;
   readonly motionMs: number | undefined;
+}
+
+export type StepId = Pick<Step, 'action' | 'index' | 'count'>;
+
+export function precedes(one: StepId, other: StepId): boolean {
+  return (one.action - other.action || one.index - other.index) < 0;
 }
 
 /** Returns the cursor position at which a draft ends, if it names one. */

@@ -29,12 +29,19 @@ const reasonOf = ({ action, unavailable }: Button) =>
 const available = $derived(isSecondary ? [] : shown.filter((one) => reasonOf(one) === undefined));
 const suggested = $derived(available.find(({ isSuggested }) => isSuggested) ?? available[0]);
 
+/** The reason that the figure accepts no further action. The frame explains a run that has ended. */
+const whyFull = $derived.by(() => {
+  if (isSecondary || children || available.length > 0 || player.ended) return undefined;
+  return player.isAtEnd && !player.isMoving ? shown[0]?.unavailable : undefined;
+});
+
 let row: HTMLElement;
 /** The button that was last pressed with the keyboard. */
 let pressed: HTMLButtonElement | undefined;
 
 function press(event: MouseEvent & { currentTarget: HTMLButtonElement }, { action }: Button): void {
-  pressed = event.detail === 0 ? event.currentTarget : undefined;
+  const { detail, currentTarget } = event;
+  pressed = detail === 0 && currentTarget === document.activeElement ? currentTarget : undefined;
   if (typeof action === 'function') action();
   else player.act(action);
 }
@@ -52,13 +59,14 @@ $effect(() => {
 <div class="figure-actions" role="group" aria-label="Actions" bind:this={row}>
   <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
   {#each shown as button, place (place)}
-    {@const { action, kind, key, label = player.scenario.label(action) } = button}
+    {@const { action, kind, key, isManual, label = player.scenario.label(action) } = button}
     <button
       class="action"
       type="button"
       data-kind={kind}
       data-label={label}
       data-primary={button === suggested ? '' : undefined}
+      data-manual={isManual ? '' : undefined}
       disabled={reasonOf(button) !== undefined}
       title={reasonOf(button)}
       aria-keyshortcuts={key}
@@ -71,4 +79,5 @@ $effect(() => {
     </button>
   {/each}
   {@render children?.()}
+  {#if whyFull}<p class="figure-full" role="status"><Prose text={whyFull} /></p>{/if}
 </div>

@@ -22,13 +22,14 @@ export interface FigureOverrides<P> {
 // The figure of a scenario. From the top: the question and tabs, the drawing (stage), the caption,
 // the actions, and the playback controls (transport). The styles are in src/kit/styles/figure.css
 // and opening.css. For usage, see content/docs/contribute/figures.mdx.
-import { flushSync, onMount, setContext, tick, untrack } from 'svelte';
+import { flushSync, hasContext, onMount, setContext, tick, untrack } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
 import { captionText } from '../play/caption.ts';
+import { isScript } from '../play/history.ts';
 import type { FigureView, Sheet } from './figure-view.ts';
 import Frame from './Frame.svelte';
-import { SHORTCUTS } from '../play/keys.ts';
+import { closesPanel, SHORTCUTS } from '../play/keys.ts';
 import Icon from './Icon.svelte';
 import Lazy from './Lazy.svelte';
 import { followAddress } from '../page/follow-address.ts';
@@ -38,6 +39,7 @@ import { Player as PlayerClass } from '../play/player.svelte.ts';
 import type { Scenario } from '../play/scenario.ts';
 import Prose from './Prose.svelte';
 import SheetControls from './SheetControls.svelte';
+import { suggestedButton } from './suggested-button.ts';
 import type { TransportParts } from './Transport.svelte';
 
 interface Props {
@@ -63,8 +65,12 @@ interface Props {
   isRecording?: boolean;
   /** Set to false if the figure runs none of the engine, so that a Code panel would be empty. */
   hasCode?: boolean;
-  /** Shows “Start over” in the head, for a figure that a reload does not reset. */
-  offersReset?: boolean;
+  /** The number of suggested presses that Step makes before the story ends. An exercise has none. */
+  storyPresses?: number | undefined;
+  /** Set to false for a lab or a game whose actions always play in full, and which has no story. */
+  hasStory?: boolean | undefined;
+  /** Makes the slider stop at every event, as in an exercise, to choose the moment of a crash. */
+  stopsAtEvents?: boolean | undefined;
   /** A player owned by the caller, with its own scenario. By default the figure creates one. */
   player?: Player<W, A, S, E>;
 }
@@ -82,8 +88,21 @@ let {
   setting,
   isRecording = false,
   hasCode = !isRecording,
-  offersReset = false,
+  storyPresses = 1,
+  hasStory = !isRecording,
+  stopsAtEvents = false,
 }: Props = $props();
+
+const isExercise = hasContext('exercise');
+// svelte-ignore state_referenced_locally (a figure keeps its player and its story)
+if (hasStory)
+  player.story = {
+    pressCount: isExercise ? 0 : storyPresses,
+    suggestion() {
+      flushSync(); // the step that has just completed may change the buttons
+      return suggestedButton(root);
+    },
+  };
 
 const uid = $props.id();
 let root = $state() as HTMLElement;
@@ -147,18 +166,36 @@ $effect(() => {
 
 const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
-const { isAtEnd } = $derived(player);
+/** Until the figure has its elements, it assumes a suggested press. */
+let hasSuggestion = $state(true);
+$effect(() => {
+  void [player.state, player.run, buttons, tab, lazyLoads];
+  if (player.awaitsPress) hasSuggestion = suggestedButton(root) !== undefined;
+});
+
+const { isAtEnd, isAtPrompt } = $derived(player);
+const beginsPress = $derived(player.awaitsPress && hasSuggestion);
+const replays = $derived(isAtEnd && !(beginsPress && isAtPrompt));
+/** Set while a reader who is stepping is partway through an action. */
+const awaitsStep = $derived(player.isStepping && !isAtEnd && !isAtPrompt);
+const offersReset = $derived(
+  hasStory &&
+    !player.isFollowing &&
+    !player.hasRunAside &&
+    !isScript(player.scenario, player.run.history),
+);
+const snaps = $derived(hasStory && !stopsAtEvents && !isExercise && !areToolsOpen);
 const transport: TransportParts = $derived({
   back: {
     control: 'back',
     text: 'Back',
     icon: 'back',
     'aria-label': 'Step back',
-    'aria-disabled': player.cursor <= player.start && (player.start > 0 || !player.step),
+    'aria-disabled': !player.canGoBack,
   },
   play: {
-    ...(isAtEnd && !player.playing && { text: 'Replay' }),
-    'aria-disabled': isAtEnd && player.length === player.start,
+    ...(replays && !player.playing && { text: 'Replay' }),
+    'aria-disabled': replays && player.length === player.start,
   },
   afterPlay: {
     control: 'forward',
@@ -167,12 +204,16 @@ const transport: TransportParts = $derived({
     onclick: () => player.forward(),
     'aria-label': 'Step forward',
     'aria-keyshortcuts': SHORTCUTS.forward,
-    'aria-disabled': isAtEnd,
+    'aria-disabled': isAtEnd && !beginsPress && !player.isBeforePrompt,
   },
   scrubber: {
     label: 'Event',
     valueText: `${player.cursor} of ${player.length}: ${captionText(player.caption)}`,
+    isStop: snaps ? (cursor) => player.isStop(cursor) : undefined,
   },
+  afterScrubber: offersReset
+    ? { control: 'reset', text: 'Start over', icon: 'restart', onclick: startOver }
+    : undefined,
   last: {
     control: 'more',
     text: 'More',
@@ -218,6 +259,9 @@ function resumeFollowing(): void {
 
 onMount(() => {
   Object.assign(root, { ferrisView: view });
+  root.addEventListener('click', notePress, true);
+  root.addEventListener('keydown', closeTools);
+  root.addEventListener('pointerup', explainDisabled);
   const address = followAddress(root, id, player);
   void address.opened.finally(() => (ready = true));
   return address.stop;
@@ -225,7 +269,19 @@ onMount(() => {
 
 function startOver(): void {
   if (figureOfLink(location.hash) === id) clearLink();
+  if (!(document.activeElement as Element).closest('.figure-tools'))
+    root.focus({ preventScroll: true }); // the pressed button is about to disappear
   player.reset();
+}
+
+function notePress({ target }: MouseEvent): void {
+  player.notePress(suggestedButton(root)?.contains(target as Node) ?? false);
+}
+
+/** A touch screen has no tooltips, so a press on a disabled action shows its reason. */
+function explainDisabled({ target }: PointerEvent): void {
+  const reason = (target as Element).closest<HTMLElement>('.action:disabled')?.title;
+  if (reason && !player.isMoving) player.notify(reason);
 }
 
 function toggleCode({ currentTarget }: { currentTarget: HTMLElement }): void {
@@ -246,6 +302,13 @@ $effect(() => {
   redraw = undefined;
   reset?.();
 });
+
+function closeTools(event: KeyboardEvent): void {
+  if (!areToolsOpen || !closesPanel(event)) return;
+  event.preventDefault(); // the same key would also close a sheet
+  areToolsOpen = false;
+  root.querySelector<HTMLElement>('[data-control="more"]')?.focus({ preventScroll: true });
+}
 
 async function onTabKey(event: KeyboardEvent): Promise<void> {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -271,6 +334,8 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   data-figure={id}
   data-sheet={sheet && ''}
   data-width="full"
+  data-awaits-step={awaitsStep ? '' : undefined}
+  data-tools={areToolsOpen ? '' : undefined}
   data-preloading={player.isPreloading ? '' : undefined}
   data-edited={player.isEdited ? '' : undefined}
   style="--stage-height: {stageHeight}"
@@ -304,9 +369,6 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
         {/each}
       </div>
     {/if}
-    {#if offersReset}
-      <button class="figure-tab" type="button" onclick={startOver}>Start over</button>
-    {/if}
     {#if hasCode}
       <button class="figure-code" type="button" aria-expanded={isCodeOpen} onclick={toggleCode}>
         <Icon name={isCodeOpen ? 'close' : 'code'} size={18} />
@@ -333,7 +395,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   <div class="figure-side">
     <Caption {player} />
     {#if buttons.length > 0 || controls}
-      <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
+      <Actions {player} {buttons} children={controls && settings} />
     {/if}
   </div>
   {#if isCodeOpen}
@@ -354,7 +416,12 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
       {#if areToolsOpen}
         <Lazy
           load={() => import('./Tools.svelte')}
-          props={{ player, onstartover: isRecording ? undefined : startOver }}
+          props={{
+            player,
+            figure: root,
+            onstartover: isRecording ? undefined : startOver,
+            onclose: () => (areToolsOpen = false),
+          }}
         />
       {/if}
     </div>
@@ -362,13 +429,4 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   {/snippet}
 </Frame>
 
-<style>
-.figure-tools {
-  padding: var(--space-3) var(--figure-pad);
-  border-top: 1px solid var(--line);
-}
-
-[hidden] {
-  display: none;
-}
-</style>
+{#snippet settings()}{@render controls?.(player, tab)}{/snippet}

@@ -90,6 +90,13 @@ function dismiss(): void {
   root?.querySelector<HTMLElement>('[data-control="share"]')?.focus({ preventScroll: true });
 }
 
+/** After a click on an action, the figure takes the keys, so that Space pauses instead of repeating it. */
+function onclick({ target, detail }: MouseEvent): void {
+  const action = (target as Element).closest(':is(.figure-view, .figure-side) .action');
+  const hasFocus = [action, document.body].includes(document.activeElement);
+  if (action && detail > 0 && hasFocus) root?.focus({ preventScroll: true });
+}
+
 function onkeydown(event: KeyboardEvent): void {
   controlByKey(player, event);
   if (!shared || !closesPanel(event)) return;
@@ -116,6 +123,7 @@ function onkeydown(event: KeyboardEvent): void {
   tabindex="-1"
   bind:this={root}
   {onkeydown}
+  onclickcapture={onclick}
 >
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question"><Prose text={question} />{@render cover?.()}</p>

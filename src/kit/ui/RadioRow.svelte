@@ -6,9 +6,11 @@ interface Props {
   label: string;
   options: readonly (readonly [value: T, label: string])[];
   value: T | undefined;
+  /** The option that Step chooses, in a figure that has no suggested button. */
+  suggested?: T | undefined;
   onchoose: (value: T) => void;
 }
-let { label, options, value, onchoose }: Props = $props();
+let { label, options, value, suggested, onchoose }: Props = $props();
 
 const uid = $props.id();
 </script>
@@ -22,6 +24,7 @@ const uid = $props.id();
           type="radio"
           name={uid}
           data-label="{label.replace(/:$/, '')}: {text}"
+          data-suggested={option === suggested && option !== value ? '' : undefined}
           checked={option === value}
           onchange={() => onchoose(option)}
         />

@@ -1,18 +1,29 @@
 <script lang="ts">
-// The panel that More opens below a figure: single events, speed, branches and the list of events.
+// The panel that More opens: single events, speed, full screen, branches and the list of events.
+// Its place depends on the layout of the figure (src/kit/styles/tools.css).
 import EventList from '../draw/EventList.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import { showFullScreen } from './full-screen.ts';
 
 interface Props {
   player: AnyPlayer;
+  figure: HTMLElement;
+  onclose: () => void;
   /** Absent for a recorded run, which has no branches. */
   onstartover: (() => void) | undefined;
 }
-let { player, onstartover }: Props = $props();
+let { player, figure, onclose, onstartover }: Props = $props();
+
+function enlarge(): void {
+  figure.querySelector<HTMLElement>('[data-control="more"]')?.focus({ preventScroll: true });
+  onclose();
+  void showFullScreen(figure);
+}
 </script>
 
-<div class="ui-row">
+<!-- Below a figure, the panel may open outside the window. -->
+<div class="ui-row" {@attach (row) => row.scrollIntoView({ block: 'nearest' })}>
   <button
     class="action"
     type="button"
@@ -32,6 +43,7 @@ let { player, onstartover }: Props = $props();
   <button class="action" type="button" onclick={() => player.changeSpeed()}>
     Speed {player.speedText}
   </button>
+  <button class="action figure-enlarge" type="button" onclick={enlarge}>Full screen</button>
   <span class="transport-count">
     Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {(
         (player.entry?.timeTicks ?? 0) / 1000

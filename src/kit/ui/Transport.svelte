@@ -17,7 +17,14 @@ export interface TransportParts {
   /** Overrides the attributes of Play. */
   readonly play?: Partial<Control>;
   readonly afterPlay: Control;
-  readonly scrubber: { readonly label: string; readonly valueText: string };
+  readonly scrubber: {
+    readonly label: string;
+    readonly valueText: string;
+    /** Selects the positions at which the scrubber stops without Shift. Default: all. */
+    readonly isStop?: ((cursor: number) => boolean) | undefined;
+  };
+  /** Follows the scrubber, and may come and go. */
+  readonly afterScrubber?: Control | undefined;
   /** The displayed time, next to the scrubber. */
   readonly seconds?: string;
   readonly last: Control;
@@ -46,11 +53,13 @@ let { player, parts, onshare }: Props = $props();
 const uid = $props.id();
 let root: HTMLElement;
 /** The control that currently holds the tab stop. */
-let stop = $state('scrubber');
+let focused = $state('scrubber');
+let isShiftDown = false;
 /** Width of the scrubber. The initial value suits a phone, and applies until it is measured. */
 let linePx = $state(130);
 
 const { start } = $derived(player);
+const stop = $derived(focused === 'reset' && !parts.afterScrubber ? 'scrubber' : focused);
 const marks = $derived(player.marks.filter(({ cursor }) => cursor > start));
 const fractionOf = (cursor: number): number =>
   (cursor - start) / Math.max(player.length - start, 1);
@@ -66,12 +75,30 @@ function onkeydown(event: KeyboardEvent): void {
 
 function onfocusin({ target }: FocusEvent): void {
   const control = (target as HTMLElement).closest<HTMLElement>('[data-control]');
-  if (control?.dataset.control) stop = control.dataset.control;
+  if (control?.dataset.control) focused = control.dataset.control;
 }
 
-function grabScrubber(): void {
+/** A drag moves to the nearest stop. Any other input, such as a swipe, continues in its direction. */
+function scrub({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+  const { isStop } = parts.scrubber;
+  const wanted = input.valueAsNumber;
+  let [below, above] = [wanted, wanted];
+  while (isStop && !isShiftDown && !isStop(below)) below--;
+  while (isStop && !isShiftDown && !isStop(above)) above++;
+  const isAbove = player.isScrubbing ? above - wanted < wanted - below : wanted > player.cursor;
+  player.seek(isAbove ? above : below);
+  input.valueAsNumber = player.cursor;
+}
+
+function grabScrubber({ shiftKey }: PointerEvent): void {
+  isShiftDown = shiftKey;
   player.pause();
   player.isScrubbing = true;
+}
+
+function releaseScrubber(): void {
+  isShiftDown = false;
+  player.isScrubbing = false;
 }
 </script>
 
@@ -126,15 +153,17 @@ function grabScrubber(): void {
       tabindex={stop === 'scrubber' ? 0 : -1}
       aria-label={parts.scrubber.label}
       aria-valuetext={parts.scrubber.valueText}
-      oninput={(event) => player.seek(event.currentTarget.valueAsNumber)}
+      oninput={scrub}
       onpointerdown={grabScrubber}
-      onpointerup={() => (player.isScrubbing = false)}
-      onpointercancel={() => (player.isScrubbing = false)}
+      onpointermove={({ shiftKey }) => (isShiftDown = shiftKey && player.isScrubbing)}
+      onpointerup={releaseScrubber}
+      onpointercancel={releaseScrubber}
     />
   </div>
   {#if parts.seconds}
     <span class="transport-count" style:--digits="6ch"><b>{parts.seconds}</b> s</span>
   {/if}
+  {#if parts.afterScrubber}{@render button(parts.afterScrubber)}{/if}
   {#if onshare}
     {@render button({
       control: 'share',

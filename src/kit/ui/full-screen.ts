@@ -1,6 +1,7 @@
 // Enlarges a figure to fill the screen. The figure stays where it is in the document and is only
 // promoted to the browser's top layer, so it keeps its run, its inputs and any imported file.
 
+import { controlByKey } from '../play/keys.ts';
 import type { Playback } from '../play/playback.svelte.ts';
 import { coverPage } from './cover-page.ts';
 
@@ -20,7 +21,9 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   });
   const uncover = coverPage(figure);
   const listening = new AbortController();
+  const panels = new MutationObserver(() => fitToWindow(figure));
   const exit = () => {
+    panels.disconnect();
     listening.abort();
     exitButton.remove();
     uncover();
@@ -35,17 +38,19 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   fitToWindow(figure);
   figure.focus({ preventScroll: true });
 
+  panels.observe(figure, { attributeFilter: ['data-tools'] });
   const { signal } = listening;
   exitButton.addEventListener('click', exit);
   addEventListener('resize', () => fitToWindow(figure), { signal });
   addEventListener('keydown', ({ key }) => key === 'Escape' && exit(), { signal });
-  addEventListener('keydown', (event) => stepByRemote(figure, event), { signal });
+  addEventListener('keydown', (event) => controlFromAnywhere(figure, event), { signal });
   addEventListener('fullscreenchange', () => document.fullscreenElement || exit(), { signal });
 }
 
-/** A presentation remote sends Page Up and Page Down, whichever element has the focus. */
-function stepByRemote(figure: HTMLElement, event: KeyboardEvent): void {
+/** A presentation remote sends Page Up and Page Down, or arrows, whichever element has the focus. */
+function controlFromAnywhere(figure: HTMLElement, event: KeyboardEvent): void {
   const player: Playback | undefined = Reflect.get(figure, 'ferrisFigure');
+  if (player) controlByKey(player, event);
   const isTaken = event.defaultPrevented || (event.target as Element).matches('textarea, select');
   if (!player || isTaken || event.ctrlKey || !event.key.startsWith('Page')) return;
   event.preventDefault();
@@ -57,6 +62,10 @@ function stepByRemote(figure: HTMLElement, event: KeyboardEvent): void {
 function fitToWindow(figure: HTMLElement): void {
   figure.style.zoom = ''; // an embed may have been shrunk
   figure.style.removeProperty('--screen-scale');
-  const scale = Math.min(innerWidth / WIDTH_PX, innerHeight / (figure.scrollHeight + 8));
+  const toolsPx = Number.parseFloat(getComputedStyle(figure).paddingRight);
+  const scale = Math.min(
+    innerWidth / (WIDTH_PX + toolsPx),
+    innerHeight / (figure.scrollHeight + 8),
+  );
   figure.style.setProperty('--screen-scale', String(Math.max(1, scale)));
 }

@@ -280,6 +280,7 @@ function showLinked(): void {
     stageLabel="Query"
     tabs={[{ id: 'servers', label: 'Servers and crashes', body: servers }]}
     actions="none"
+    hasStory={false}
   >
     {#snippet controls()}
       <PlanPanel

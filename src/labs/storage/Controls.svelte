@@ -21,10 +21,7 @@ const RESTART = { do: 'restart' } as const;
 let form: HTMLFormElement;
 
 const put: Put = $derived({ do: 'put', key, value });
-/** The actions that a press would follow: all during playback, and otherwise those that have begun. */
-const done = $derived(
-  player.run.spans.filter(({ first }) => player.playing || first < player.cursor).length,
-);
+const done = $derived(player.begun.length);
 const end = $derived(player.run.spans[done - 1]?.end ?? 0);
 const { phase, isSyncing } = $derived(player.stateAt(end));
 const suggested: Suggestion | undefined = $derived(
@@ -87,7 +84,14 @@ function onsubmit(event: SubmitEvent): void {
 {/snippet}
 
 <form bind:this={form} inert={player.ended !== undefined} {onsubmit}>
-  <button class="action" type="button" data-primary style:grid-area="next" onclick={follow}>
+  <button
+    class="action"
+    type="button"
+    data-primary
+    data-manual={suggested ? undefined : ''}
+    style:grid-area="next"
+    onclick={follow}
+  >
     <span class="ui-ellipsis">
       {suggested
         ? (suggested.label ?? player.scenario.label(suggested.action))

@@ -33,7 +33,13 @@ $effect(() => {
 </script>
 
 <div class="storage-lab" bind:this={root}>
-  <Figure {player} question="Where does a write go?" stageHeight="0" actions="none" offersReset>
+  <Figure
+    {player}
+    question="Where does a write go?"
+    stageHeight="0"
+    actions="none"
+    storyPresses={Infinity}
+  >
     {#snippet stage()}<StoreMap {player} bind:followed={key} />{/snippet}
     {#snippet controls()}<Controls {player} bind:key bind:value />{/snippet}
   </Figure>

@@ -113,7 +113,13 @@ function clearRefusal(): void {
   oninput={clearRefusal}
   bind:this={root}
 >
-  <button class="action" type="button" data-primary onclick={follow}>
+  <button
+    class="action"
+    type="button"
+    data-primary
+    data-manual={suggested ? undefined : ''}
+    onclick={follow}
+  >
     <span class="ui-ellipsis" translate="no">{suggestedLabel}</span>
   </button>
   <div class="fields ui-row">

@@ -36,10 +36,7 @@ let value = $state('101');
 /** The start of a run without a preset. */
 let ownStart: LabAction = START;
 
-/** The actions that a press would follow: all during playback, and otherwise those that have begun. */
-const begun = $derived(
-  player.run.spans.filter(({ first }) => player.playing || first < player.cursor),
-);
+const { begun } = $derived(player);
 const last = $derived(player.run.history.actions[begun.length - 1]);
 const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
 
@@ -93,7 +90,13 @@ function replay(isolation: Isolation): void {
 </script>
 
 <div class="transaction-lab" bind:this={root}>
-  <Figure {player} question="Can both transactions commit?" stageHeight="0" actions="none">
+  <Figure
+    {player}
+    question="Can both transactions commit?"
+    stageHeight="0"
+    actions="none"
+    storyPresses={Infinity}
+  >
     {#snippet setting()}
       <RadioRow
         label="Isolation"

@@ -88,6 +88,7 @@ onMount(openLink);
       {player}
       question="Which faults can Raft survive?"
       openingLabel="Logs"
+      hasStory={false}
       openingButtons={() => []}
       tabs={['ring', 'space-time', 'clients']}
     >

@@ -9,6 +9,7 @@ import { twoPhase } from './two-phase/scenario.ts';
   scenario={twoPhase}
   id="two-phase-steps"
   question="How do two servers commit without a shared log?"
+  stopsAtEvents
   stageHeight="18.5rem"
 >
   {#snippet stage({ state })}<Stage {state} />{/snippet}

@@ -17,6 +17,7 @@ import VoteScene from './VoteScene.svelte';
   openingLabel="Votes"
   openingButtons={buttonsOf}
   question="How do five servers choose a leader?"
+  storyPresses={3}
 >
   {#snippet opening(player)}<VoteScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

@@ -16,6 +16,7 @@ import { labeledView } from '../../../kit/draw/raft/view.ts';
   scenario={preVote}
   names={PRE_VOTE_NAMES}
   question="Does a rejoining server disrupt the leader?"
+  storyPresses={2}
 >
   {#snippet cluster({ nowTicks }, side, state)}
     <RaftCluster view={labeledView(state, () => '')} {nowTicks} partPrefix="side-{side}-">

@@ -30,7 +30,7 @@ export const election = clusterScenario({
   raft: { preVote: false },
   narrate,
   script: [ELECT, CRASH, { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) }],
-  opening: 'Five servers have just started, and there is no leader yet.',
+  opening: 'This cluster of five servers is new, and has no leader yet.',
   buttons: ['run', 'isolate leader', 'split vote', 'heal'],
   /** Opens when the candidate has counted its third vote and the other two are in flight. */
   poster: (entries) =>

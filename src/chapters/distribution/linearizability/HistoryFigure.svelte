@@ -10,6 +10,7 @@ import { editor } from './scenario.ts';
 <Figure
   scenario={editor}
   question="Could a single copy have returned these results?"
+  storyPresses={2}
   stageLabel="History"
   stageHeight="17rem"
   tabs={[{ id: 'edit', label: 'Edit', body: editTab }]}

@@ -23,7 +23,12 @@ const LAYOUT: RaftLayout = {
 const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 </script>
 
-<Figure scenario={messages} question="If C goes silent, has it crashed?" stageHeight="20rem">
+<Figure
+  scenario={messages}
+  question="If C goes silent, has it crashed?"
+  storyPresses={2}
+  stageHeight="20rem"
+>
   {#snippet stage({ state: now, nowTicks })}
     <div class="pulse ui-narrow">
       <RaftCluster

@@ -24,6 +24,7 @@ const MOVES = [
 <Figure
   scenario={forgetful}
   question="B votes and then loses power. Does it vote again?"
+  storyPresses={MOVES.length}
   stageHeight="20rem"
   actions={(player) => storyButtons(player, MOVES)}
 >

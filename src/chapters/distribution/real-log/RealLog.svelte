@@ -29,6 +29,7 @@ function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
           label: 'Back to the vote',
           action: () => player.show(voteCursor),
           isSuggested: voter.boots > 1,
+          isManual: true,
         },
   ];
 }
@@ -37,6 +38,8 @@ function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
 <Figure
   {player}
   question="Why hasn’t B sent its vote yet?"
+  stopsAtEvents
+  storyPresses={2}
   stageHeight="20rem"
   actions={({ state }) => buttonsOf(state)}
 >

@@ -46,6 +46,12 @@ function actions(player: PlayerOf<TrialScenario>) {
 }
 </script>
 
-<Figure {scenario} {question} {actions} stageHeight={story === 'partition' ? '20rem' : '15rem'}>
+<Figure
+  {scenario}
+  {question}
+  storyPresses={Object.keys(variants).length}
+  {actions}
+  stageHeight={story === 'partition' ? '20rem' : '15rem'}
+>
   {#snippet stage({ state, nowTicks })}<Replicas view={state} {nowTicks} />{/snippet}
 </Figure>

@@ -56,6 +56,7 @@ const { scenario, question, moves } = $derived(STORIES[story]);
 <Figure
   {scenario}
   {question}
+  storyPresses={moves.length}
   stageHeight="20.5rem"
   actions={(player) => storyButtons(player, moves)}
 >

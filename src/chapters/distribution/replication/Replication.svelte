@@ -18,6 +18,7 @@ import { buttonsOf } from './story.ts';
   openingButtons={buttonsOf}
   tabs={['logs', 'ring']}
   question="When is a write safe to acknowledge?"
+  storyPresses={6}
 >
   {#snippet opening(player)}<CopyScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

@@ -48,6 +48,7 @@ const { scenario, chart, question } = $derived(FIGURES[compares]);
 <Figure
   {scenario}
   {question}
+  storyPresses={compares === 'paths' ? 5 : 3}
   stageLabel="Cluster"
   stageHeight="18rem"
   tabs={compares === 'paths' ? [{ id: 'profile', label: 'Busiest server', body: profile }] : []}

@@ -44,7 +44,7 @@ const buttons: Button<OrdersAction>[] = $derived([
 ]);
 </script>
 
-<Figure {player} {id} {question} stageHeight="12rem" actions={() => buttons}>
+<Figure {player} {id} {question} storyPresses={3} stageHeight="12rem" actions={() => buttons}>
   {#snippet stage()}
     <OrderRows state={player.state} isCompact={id !== acknowledgedWrites.id} />
   {/snippet}

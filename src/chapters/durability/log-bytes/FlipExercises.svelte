@@ -116,6 +116,7 @@ function showSolution(name: Task['name']): void {
   {player}
   id={FIGURE}
   question={openTask ?? 'Can you damage this log to get each outcome?'}
+  storyPresses={0}
   stageHeight="20rem"
   stageLabel="Bytes"
   tabs={[{ id: 'modes', label: 'Modes', body: modes }]}

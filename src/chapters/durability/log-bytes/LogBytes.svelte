@@ -55,6 +55,7 @@ function onsubmit(event: SubmitEvent): void {
 <Figure
   {player}
   question="How does the log keep a write safe?"
+  storyPresses={2}
   stageLabel="Records"
   stageHeight="20rem"
   actions="none"
@@ -77,6 +78,7 @@ function onsubmit(event: SubmitEvent): void {
           class="action"
           style="min-width: 8.5rem; justify-content: center"
           data-primary={suggestsFlip ? undefined : ''}
+          data-manual={isDamaged ? '' : undefined}
           data-label={isDamaged ? undefined : 'Append'}
         >
           {isDamaged ? 'Restore all bytes' : 'Append'}

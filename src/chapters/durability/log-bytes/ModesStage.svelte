@@ -18,7 +18,8 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
   if (recovery.phase !== 'opened') return [recovery.error ? 'refuses to open' : ''];
   const kept = keptWrites(recovery, log);
   const { length } = log.records;
-  if (kept === length) return [`opens with all ${length} writes`, true];
+  if (kept === length)
+    return [`opens with ${length === 1 ? 'its only write' : `all ${length} writes`}`, true];
   if (log.records.slice(0, kept).every(({ offset }) => recovery.replayed.includes(offset)))
     return [`opens with ${kept} of ${length} writes`];
   const wrong = listText(wrongKeys(recovery, log));

@@ -91,7 +91,7 @@ export const appendEvents = {
   'log.reject': ({ reason }) =>
     reason === 'damaged'
       ? 'The figure appends only to an undamaged log. Restore all bytes first.'
-      : `This record would exceed the figure’s limit of ${SHOWN_BYTES_MAX} bytes. Rewind to append it to a shorter log.`,
+      : `This record would exceed the figure’s limit of ${SHOWN_BYTES_MAX} bytes. Start over to append it to a shorter log.`,
 } satisfies Partial<Descriptions<LogFigureEvent, LogBytesState>>;
 
 /** Returns the one-based number of the record that holds a byte, or 0 if there is none. */

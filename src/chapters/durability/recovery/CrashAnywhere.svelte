@@ -24,7 +24,7 @@ const disk = $derived(diskOf(player));
 
 const buttons = $derived([
   player.cursor > cutCursorOf(player)
-    ? { action: () => rerun(player), label: 'Undo the cut' }
+    ? { action: () => rerun(player), label: 'Undo the cut', isManual: true }
     : { action: () => crash(player), label: 'Cut the power', kind: 'fault' as const },
   {
     action: () => crash(player, { lies: !disk.lies }),
@@ -33,7 +33,12 @@ const buttons = $derived([
 ]);
 </script>
 
-<Figure {player} question="If the power fails now, which writes survive?" actions={() => buttons}>
+<Figure
+  {player}
+  question="If the power fails now, which writes survive?"
+  stopsAtEvents
+  actions={() => buttons}
+>
   {#snippet stage()}<PrefixStage {player} />{/snippet}
   {#snippet controls()}
     <RadioRow

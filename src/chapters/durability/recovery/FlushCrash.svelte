@@ -10,10 +10,13 @@ import { flushCrash } from './flush-scenario.ts';
 <Figure
   scenario={flushCrash}
   question="Can a power cut during a flush lose a write?"
+  stopsAtEvents
+  storyPresses={2}
   actions={(player) => [
     {
       label: player.state.tables.length > 0 ? 'Replay the flush' : 'Start the flush',
       action: () => player.actInstead(flushCrash.script),
+      isManual: player.state.tables.length > 0,
     },
     {
       label: 'Cut the power',

@@ -14,9 +14,10 @@ import { recoverySteps } from './scenario.ts';
 <Figure
   scenario={recoverySteps}
   question="Where does recovery find the writes?"
+  stopsAtEvents
   stageHeight="21.5rem"
 >
-  {#snippet stage({ state })}
+  {#snippet stage({ state, cursor })}
     {@const { store, manifest, tableWrites } = state}
     {@const logs = store.logs.map((log) => ({
       name: `Log ${log.number}`,
@@ -26,7 +27,7 @@ import { recoverySteps } from './scenario.ts';
       store.phase !== 'off' &&
       logs.some(({ records }) => records.some(({ concept }) => concept === 'volatile'))}
     <div class="media ui-stack">
-      <Medium kind="memory" isOff={store.phase === 'off'}>
+      <Medium kind="memory" isOff={store.phase === 'off' && cursor > 0}>
         <Cells cells={memoryCells(state)} label="Writes in memory" />
       </Medium>
       <Medium

@@ -134,6 +134,7 @@ function resultOf(passage: CrashPassage): Caption {
     const why = before.disk.lies ? ', because the disk lied about its syncs' : '';
     return sentence`The guarantee is broken: recovery lost ${plural(promised - survived, 'write')} that had been acknowledged as ${DURABLE}${why}.`;
   }
+  if (asked === 0) return ['The store opens empty, because the client had not written anything.'];
   const last = livingWrites(before).at(-1);
   if (survived === asked && last?.stage === 'cut short')
     return [

@@ -27,6 +27,7 @@ function put(event: SubmitEvent): void {
   {player}
   {stage}
   question="How does a hash table find a key?"
+  storyPresses={3}
   stageLabel="Lookup"
   actions={(_, tab) => (tab === 'console' ? [] : hashTable.buttons(latest))}
   tabs={[{ id: 'console', label: 'Console', body: stage }]}

@@ -11,6 +11,11 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Recovery from './Recovery.svelte';
 </script>
 
-<Figure scenario={badDelete} question="Can you get every order back?" stageHeight="20rem">
+<Figure
+  scenario={badDelete}
+  question="Can you get every order back?"
+  storyPresses={3}
+  stageHeight="20rem"
+>
   {#snippet stage(player)}<Recovery {player} />{/snippet}
 </Figure>

@@ -45,7 +45,8 @@ function recoveryButtons(view: ShopView): ActionButton<ShopAction>[] {
   const unavailable = missingFrom(view).length > 0 ? undefined : 'The copy has no lost order.';
   const copyBack = { action: COPY, unavailable: repaired ?? unavailable };
   if (mistake === undefined) return [{ action: MISTAKE, kind: 'fault' }, copyBack];
-  const done = view.copy?.until === mistake - 1 ? 'The copy is from that moment.' : repaired;
+  const done =
+    repaired ?? (view.copy?.until === mistake - 1 ? 'The copy is from that moment.' : undefined);
   const label = `Restore to ${view.log[mistake - 1]?.time}`;
   return [{ action: restore(mistake - 1), label, unavailable: done }, copyBack];
 }

@@ -5,6 +5,11 @@ import Systems from './Systems.svelte';
 import { dualWrite } from './scenario.ts';
 </script>
 
-<Figure scenario={dualWrite} question="Does the cache match the database?" stageHeight="19rem">
+<Figure
+  scenario={dualWrite}
+  question="Does the cache match the database?"
+  storyPresses={3}
+  stageHeight="19rem"
+>
   {#snippet stage(player)}<Systems {player} />{/snippet}
 </Figure>

@@ -20,6 +20,12 @@ const actions = () => [
 ];
 </script>
 
-<Figure {player} question="What if the consumer crashes?" stageHeight="16rem" {actions}>
+<Figure
+  {player}
+  question="What if the consumer crashes?"
+  storyPresses={3}
+  stageHeight="16rem"
+  {actions}
+>
   {#snippet stage()}<Systems {player} isTrial />{/snippet}
 </Figure>

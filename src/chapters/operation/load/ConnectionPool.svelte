@@ -35,6 +35,7 @@ function isFailure(outcome: Outcome): boolean {
 <Figure
   {player}
   question="Why does a pool fail when the database is idle?"
+  storyPresses={4}
   stageHeight="15rem"
   actions={() => buttons}
   hasCode={false}

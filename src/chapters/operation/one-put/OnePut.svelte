@@ -12,7 +12,12 @@ import CopyMap from './CopyMap.svelte';
 import KeyForm from './KeyForm.svelte';
 </script>
 
-<Figure scenario={onePut} question="Where is a put when it is acknowledged?" stageHeight="21rem">
+<Figure
+  scenario={onePut}
+  question="Where is a put when it is acknowledged?"
+  storyPresses={2}
+  stageHeight="21rem"
+>
   {#snippet stage(player)}
     <CopyMap state={player.state} />
   {/snippet}

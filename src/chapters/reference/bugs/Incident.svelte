@@ -15,6 +15,7 @@ const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
 <Figure
   {scenario}
   {question}
+  storyPresses={0}
   actions={(player) => {
     const next = incident.steps[player.cursor + 1];
     return [

@@ -80,7 +80,7 @@ function rerun(where: QueryAction['where'], index: QueryAction['index']): void {
 }
 </script>
 
-<Figure {player} question="Can the query use this index?">
+<Figure {player} question="Can the query use this index?" storyPresses={2}>
   {#snippet stage()}
     <div class="stage ui-stack">
       <Statement text={queryText(query)} highlight={CONDITIONS[query.where]} />
@@ -101,6 +101,7 @@ function rerun(where: QueryAction['where'], index: QueryAction['index']): void {
       label="Index"
       options={INDEXES.map((name) => [name, name] as const)}
       value={query.index}
+      suggested={query.index === 'none' ? INDEXES[1] : INDEXES[2]}
       onchoose={(name) => rerun(query.where, name)}
     />
     <RadioRow

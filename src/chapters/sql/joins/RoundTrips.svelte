@@ -23,7 +23,7 @@ const pointsOf = ({ arrivalTicks }: Traffic): string =>
   [0, ...arrivalTicks].map((ticks, count) => `${ticks / SPAN_TICKS},${count % 2}`).join(' ');
 </script>
 
-<Figure scenario={roundTrips} question="How long does the page take to load?">
+<Figure scenario={roundTrips} question="How long does the page take to load?" storyPresses={3}>
   {#snippet stage({ state, nowTicks })}
     <div class="ui-stack" style:--gap="var(--space-1)">
       <Machines now={state} {nowTicks} />

@@ -36,7 +36,7 @@ function buttonLabel(state: TransferState, transaction: number): string {
 }
 </script>
 
-<Figure scenario={deadlock} question="Can both transfers finish?" actions="none">
+<Figure scenario={deadlock} question="Can both transfers finish?" storyPresses={6} actions="none">
   {#snippet stage(player)}
     <TwoTransactions view={player.state} ring={RING_OF_TWO}>
       {#snippet card(transaction)}

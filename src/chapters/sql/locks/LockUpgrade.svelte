@@ -21,7 +21,12 @@ const buttons = $derived([
 ]);
 </script>
 
-<Figure {player} question="What happens when two readers both write?" actions={() => buttons}>
+<Figure
+  {player}
+  question="What happens when two readers both write?"
+  storyPresses={2}
+  actions={() => buttons}
+>
   {#snippet stage()}
     {@const view = player.state}
     {@const end = view.setup.object === 'file' ? 'release locks' : 'COMMIT'}

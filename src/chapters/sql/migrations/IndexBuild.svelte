@@ -22,7 +22,7 @@ const STATES = [
 ] as const;
 </script>
 
-<Figure scenario={indexBuild} question="Can a write corrupt a new index?">
+<Figure scenario={indexBuild} question="Can a write corrupt a new index?" storyPresses={4}>
   {#snippet stage({ state: now })}
     {@const update = updateOf(now)}
     <div class="stage ui-stack ui-narrow">

@@ -15,6 +15,7 @@ const LABELS: Record<Status, string> = {
 <Figure
   scenario={lockQueue}
   question="Why does a quick migration block queries?"
+  storyPresses={4}
   stageHeight="17rem"
 >
   {#snippet stage({ state })}

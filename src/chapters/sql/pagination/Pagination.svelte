@@ -6,7 +6,7 @@ import { pagination } from './scenario.ts';
 import { METHODS } from './world.ts';
 </script>
 
-<Figure scenario={pagination} question="What is on the next page?">
+<Figure scenario={pagination} question="What is on the next page?" storyPresses={2}>
   {#snippet stage({ state })}
     <div class="ui-stack" style:--gap="var(--space-4)">
       {#each METHODS as method (method)}<Lane {method} {state} />{/each}

@@ -22,7 +22,7 @@ const PHASES = [
 ] as const;
 </script>
 
-<Figure scenario={staleStatistics} question="Which index does the planner choose?">
+<Figure scenario={staleStatistics} question="Which index does the planner choose?" storyPresses={3}>
   {#snippet stage({ state })}
     {@const countMax = state.actual.by_status}
     <div class="ui-stack" style:--gap="var(--space-1)">

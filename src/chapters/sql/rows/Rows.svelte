@@ -41,7 +41,7 @@ function listOf(state: RowsState, column?: string): RowListData {
 }
 </script>
 
-<Figure scenario={rows} question="Where does a row go?" stageHeight="21rem">
+<Figure scenario={rows} question="Where does a row go?" storyPresses={3} stageHeight="21rem">
   {#snippet stage({ state })}
     <div class="ui-stack">
       <!-- Non-breaking spaces keep the values on one line. -->

@@ -15,6 +15,7 @@ function conceptOf(id: number, { ids, next, duplicate }: SequenceState): string 
 <Figure
   scenario={sequence}
   question="Which ID does the next row get?"
+  storyPresses={4}
   stageHeight="7rem"
   hasCode={false}
 >

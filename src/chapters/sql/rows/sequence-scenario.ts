@@ -103,6 +103,6 @@ export const sequence = defineScenario<Orders, SequenceAction, SequenceState, Se
       isSuggested: name === suggestedIn(state),
       unavailable: fits(stateAfter(state, name))
         ? undefined
-        : `The figure has room for ${ID_MAX} IDs. Rewind to try something else.`,
+        : `The figure has room for ${ID_MAX} IDs. Start over to try something else.`,
     })),
 });

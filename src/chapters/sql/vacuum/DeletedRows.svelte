@@ -8,6 +8,7 @@ import FileMap from './FileMap.svelte';
 <Figure
   scenario={deletedRows}
   question="When does the file shrink?"
+  storyPresses={4}
   stageHeight="8rem"
   hasCode={false}
 >

@@ -12,7 +12,7 @@ $effect(() => {
 });
 </script>
 
-<Figure {player} question="What does an update leave behind?" hasCode={false}>
+<Figure {player} question="What does an update leave behind?" storyPresses={7} hasCode={false}>
   {#snippet stage({ state })}
     <HeapView heap={state.heap} room={BLOATED.pages} />
   {/snippet}

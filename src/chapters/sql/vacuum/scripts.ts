@@ -98,7 +98,7 @@ export const DELETES: Script<DeleteName> = {
   },
   refusal(name, done) {
     if (done.includes(name))
-      return 'The recording has this statement once. Rewind to try another order.';
+      return 'The recording has this statement once. Start over to try another order.';
     if (name !== 'delete' && !done.includes('delete')) return 'Delete the rows first.';
     return name === 'vacuum' && done.includes('vacuum-full')
       ? 'No dead versions remain.'

@@ -29,7 +29,12 @@ function nextButton() {
 }
 </script>
 
-<Figure {player} question="Can both doctors go home?" actions={() => [nextButton()]}>
+<Figure
+  {player}
+  question="Can both doctors go home?"
+  storyPresses={2}
+  actions={() => [nextButton()]}
+>
   {#snippet stage()}<Stage {player} />{/snippet}
   {#snippet controls()}
     <SelectField

@@ -13,7 +13,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 const TITLES = { none: 'For comparison', exact: 'FerrisDB’s rule', oldest: 'PostgreSQL’s rule' };
 </script>
 
-<Figure scenario={bloat} question="How much space does a forgotten reader cost?">
+<Figure scenario={bloat} question="How much space does a forgotten reader cost?" storyPresses={4}>
   {#snippet stage({ state: { versions, bytes, isHeld, isBehind } })}
     <div class="stores" style:--keys={KEYS_WRITTEN}>
       {#each RULES as rule (rule)}

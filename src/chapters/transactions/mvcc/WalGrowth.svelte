@@ -7,6 +7,7 @@ import { PAGES_MAX, walGrowth } from './wal-scenario.ts';
 <Figure
   scenario={walGrowth}
   question="Why does SQLite’s log keep growing?"
+  storyPresses={6}
   stageHeight="10rem"
   hasCode={false}
 >

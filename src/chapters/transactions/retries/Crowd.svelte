@@ -35,6 +35,7 @@ function nextButton() {
 <Figure
   {player}
   question="How fast can twenty clients update one counter?"
+  storyPresses={2}
   actions={() => [nextButton()]}
 >
   {#snippet stage()}<CrowdStage state={player.state} />{/snippet}

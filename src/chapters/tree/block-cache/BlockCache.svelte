@@ -11,7 +11,12 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import TwoCaches from './TwoCaches.svelte';
 </script>
 
-<Figure scenario={blockCache} question="Do hot blocks survive a scan?" stageHeight="22rem">
+<Figure
+  scenario={blockCache}
+  question="Do hot blocks survive a scan?"
+  storyPresses={2}
+  stageHeight="22rem"
+>
   {#snippet stage(player)}
     <TwoCaches {player} />
   {/snippet}

@@ -7,7 +7,11 @@ import { merge } from './merge-scenario.ts';
 import { READ_KEY, TABLES_MAX } from './merge-world.ts';
 </script>
 
-<Figure scenario={merge} question="Every flush adds a table. How do reads stay fast?">
+<Figure
+  scenario={merge}
+  question="Every flush adds a table. How do reads stay fast?"
+  storyPresses={2}
+>
   {#snippet stage({ state })}
     {@const isAboutReads =
       state.key === READ_KEY && (state.checks.length > 0 || !(state.snapshot || state.inputCount))}

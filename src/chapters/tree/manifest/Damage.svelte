@@ -75,6 +75,7 @@ function statusOf(name: string): [concept: string, note?: string] {
 <Figure
   {player}
   question="Which keys survive damage to a file?"
+  storyPresses={5}
   stageHeight="calc(22rem + var(--stage-spare) / 2)"
   actions={() => [...faults, ...player.buttons]}
 >

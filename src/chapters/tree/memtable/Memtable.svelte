@@ -11,6 +11,11 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import FlushStage from './FlushStage.svelte';
 </script>
 
-<Figure scenario={memtable} question="Where do writes and deletes go?" stageHeight="24rem">
+<Figure
+  scenario={memtable}
+  question="Where do writes and deletes go?"
+  storyPresses={3}
+  stageHeight="24rem"
+>
   {#snippet stage(player)}<FlushStage now={player.state} />{/snippet}
 </Figure>

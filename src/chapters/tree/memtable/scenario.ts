@@ -65,7 +65,7 @@ export const memtable = defineScenario<
   create: (context) => new MemtableWorld(context),
   cutPower: ({ store }) => cutPower(store),
 
-  initial: NO_STORE,
+  initial: { ...NO_STORE, isOff: false },
   project,
 
   opening: 'The store is empty, and a client is about to write.',

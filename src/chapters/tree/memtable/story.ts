@@ -39,7 +39,14 @@ export function narrate(passage: MemtablePassage): StepDrafts {
   if (passage.action.do !== 'work' || passage.find('store.flush.end')) return [last];
   // A slice continues after its last event, so no event selects the call.
   const code = passage.before.frozen ? { name: 'slice', at: undefined } : 'nothing';
-  return [{ ...last, caption: passage.describe(passage.entries[0]!), code }];
+  return [
+    {
+      ...last,
+      caption: passage.describe(passage.entries[0]!),
+      code,
+      isFiller: !passage.find('store.flush.begin'),
+    },
+  ];
 }
 
 function stepsOf(passage: MemtablePassage): StepDrafts {

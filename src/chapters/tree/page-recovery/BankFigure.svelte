@@ -55,14 +55,21 @@ const isRuined = $derived(audit?.outcome === 'corrupt' || audit?.outcome === 'wr
 const buttons = $derived(
   player.buttons.map(({ action, ...button }) => {
     if (action.do === 'transfer' && isRuined)
-      return { label: 'Start over', action: () => player.reset() };
+      return { label: 'Start over', action: () => player.reset(), isManual: true };
     const press = () => void act(action.do === 'restart' ? { ...action, survivors } : action);
     return { ...button, label: player.scenario.label(action), action: press };
   }),
 );
 </script>
 
-<Figure {player} {question} hasCode={false} actions={() => buttons}>
+<Figure
+  {player}
+  {question}
+  stopsAtEvents
+  storyPresses={of === 'journal' ? 1 : 2}
+  hasCode={false}
+  actions={() => buttons}
+>
   {#snippet stage()}<BankView {player} />{/snippet}
   {#snippet controls()}
     <div class="settings ui-row" class:both={mode !== 'OFF'}>

@@ -28,8 +28,9 @@ let {
 // svelte-ignore state_referenced_locally (a figure keeps its player)
 const act = actingInOrder(player);
 const now = $derived(player.state);
+const done = $derived(player.begun.length);
 const suggestion = $derived(
-  suggestionAfter(player.stateAt(player.length).table, player.run.history.actions),
+  suggestionAfter(player.stateAt(player.length).table, player.run.history.actions.slice(0, done)),
 );
 const key = new SuggestedValue(() => suggestion.key);
 const suggestedVerb = $derived((key.isEdited && suggestion.typedDo) || suggestion.do);
@@ -98,7 +99,7 @@ const memoryNote = $derived.by(() => {
   </div>
 {/snippet}
 
-<Figure {player} {question} hasCode={false} actions={() => buttons}>
+<Figure {player} {question} storyPresses={isLarge ? 3 : 5} hasCode={false} actions={() => buttons}>
   {#snippet stage()}
     <PageMap
       {player}

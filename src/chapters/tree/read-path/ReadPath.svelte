@@ -11,7 +11,12 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Levels from './Levels.svelte';
 </script>
 
-<Figure scenario={readPath} question="How many blocks are read?" stageHeight="24rem">
+<Figure
+  scenario={readPath}
+  question="How many blocks are read?"
+  storyPresses={3}
+  stageHeight="24rem"
+>
   {#snippet stage(player)}
     <Levels now={player.state} />
   {/snippet}

@@ -35,6 +35,7 @@ function insert(event: SubmitEvent, player: ListPlayer, key: string): void {
 <Figure
   scenario={skipList}
   question="How can coin flips speed up a search?"
+  storyPresses={3}
   stageLabel="List"
   stageHeight="22rem"
   tabs={[

@@ -58,7 +58,12 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
 }
 </script>
 
-<Figure scenario={threads} question="Can concurrent inserts lose a key?" stageHeight="19rem">
+<Figure
+  scenario={threads}
+  question="Can concurrent inserts lose a key?"
+  storyPresses={Infinity}
+  stageHeight="19rem"
+>
   {#snippet stage(player)}
     {@const now = player.state}
     <div class="ui-stack">

@@ -104,7 +104,7 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
   if (!grown) {
     const reason = passage.after.found
       ? 'it is already in the list'
-      : `the figure holds only ${NODES_MAX} keys. Rewind to make room`;
+      : `the figure holds only ${NODES_MAX} keys. Start over to make room`;
     return [
       {
         focus: 'list',

@@ -169,5 +169,5 @@ function buttons({ next, swap }: ThreadsState): ActionButton<ThreadsAction>[] {
       ? { action, unavailable: 'This thread has finished.' }
       : { action, isSuggested };
   });
-  return [...steps, { action: { do: 'begin', swap }, label: 'Start over' }];
+  return [...steps, { action: { do: 'begin', swap }, label: 'Start over', isManual: true }];
 }

@@ -16,7 +16,7 @@ let {
 }: FigureOverrides<PlayerOf<typeof compression>> = $props();
 </script>
 
-<Figure scenario={compression} {question} {...overrides} stageHeight="21rem">
+<Figure scenario={compression} {question} storyPresses={2} {...overrides} stageHeight="21rem">
   {#snippet stage(player)}<CompressionStage now={player.state} />{/snippet}
   {#snippet controls(player)}
     {@const write = player.run.history.actions.find((action) => action.do === 'write')}

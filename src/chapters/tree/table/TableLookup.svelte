@@ -25,6 +25,7 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
 <Figure
   scenario={tableLookup}
   question="How much does a lookup read?"
+  storyPresses={2}
   stageLabel="Blocks"
   stageHeight="23rem"
   {actions}

@@ -55,6 +55,9 @@ interface Props {
   controls?: Snippet;
   /** Content next to the ring, above the selection. Defaults to the term tape. */
   beside?: Snippet<[ClusterPlayer]> | undefined;
+  /** See Figure.svelte. */
+  storyPresses?: number;
+  hasStory?: boolean;
 }
 let {
   scenario,
@@ -71,6 +74,8 @@ let {
   forTicks = 400_000,
   controls,
   beside,
+  storyPresses,
+  hasStory,
 }: Props = $props();
 
 const LABELS: Readonly<Record<TabId, string>> = {
@@ -148,6 +153,8 @@ const otherTabs = $derived(
         : player.buttons}
     tabs={otherTabs}
     {controls}
+    {storyPresses}
+    {hasStory}
   />
 </div>
 

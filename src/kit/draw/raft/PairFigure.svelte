@@ -10,15 +10,16 @@ interface Props {
   scenario: PairScenario;
   names: readonly [string, string];
   question: string;
+  storyPresses?: number;
   /** Draws one cluster. */
   cluster: Snippet<[player: PlayerOf<PairScenario>, side: Side, state: ClusterState]>;
 }
-let { scenario, names, question, cluster }: Props = $props();
+let { scenario, names, question, storyPresses, cluster }: Props = $props();
 
 const SIDES = [0, 1] as const;
 </script>
 
-<Figure {scenario} {question} stageHeight="20rem">
+<Figure {scenario} {question} {storyPresses} stageHeight="20rem">
   {#snippet stage(player)}
     <div class="pair ui-equal">
       {#each SIDES as side (side)}

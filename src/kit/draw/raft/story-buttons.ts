@@ -26,5 +26,7 @@ export function storyButtons(player: AnyPlayer, moves: readonly Move[]): Button<
     label: isOver ? `${label} instead` : label,
     action: () => player.actInstead(actions),
   }));
-  return isOver ? [...buttons, { label: 'Start over', action: () => player.reset() }] : buttons;
+  return isOver
+    ? [...buttons, { label: 'Start over', action: () => player.reset(), isManual: true }]
+    : buttons;
 }

@@ -36,6 +36,12 @@ test('a cut inside the last action is a branch, even though no action is dropped
   expect(act(root, 10, { do: 'cut' }).list).toHaveLength(2);
 });
 
+test('a second cut at the event of the first interrupts the same action', () => {
+  const first = act(root, 10, { do: 'cut' });
+  const second = act(first, 10, { do: 'cut' });
+  expect(currentBranch(second).history.actions).toEqual(currentBranch(first).history.actions);
+});
+
 test('switching branches remembers the reader’s position', () => {
   const back = switchTo(act(root, 7, { do: 'cut' }), 0, 8);
   expect(back.currentId).toBe(0);

@@ -16,6 +16,7 @@ import ServersStage from './ServersStage.svelte';
 <Figure
   scenario={moving}
   question="One server does all the work. How can the others share it?"
+  storyPresses={2}
   stageHeight="17.5rem"
   actions={(player) => choicesIn(player.playing ? player.stateAt(player.length) : player.state)}
 >

@@ -26,7 +26,13 @@ const isOff = $derived(player.state.isOff);
 const cannotOrder = $derived(player.buttons[0]?.unavailable);
 </script>
 
-<Figure {player} question="Pull the plug at any moment. What is lost?" actions="none">
+<Figure
+  {player}
+  question="Pull the plug at any moment. What is lost?"
+  stopsAtEvents
+  storyPresses={2}
+  actions="none"
+>
   {#snippet stage({ state })}
     <div class="scene">
       <Power {isOff} onpress={() => player.act({ do: isOff ? 'restart' : 'cut' })} />

@@ -19,7 +19,7 @@ const COSTS = [
 ] as const;
 </script>
 
-<Figure scenario={scatteredRows} question="How many keys does the query read?">
+<Figure scenario={scatteredRows} question="How many keys does the query read?" storyPresses={2}>
   {#snippet stage({ state })}
     <div class="ui-stack" style:--gap="var(--space-1)">
       <Statement text={queryOf(state.customer)} highlight={conditionOf(state.customer)} />

@@ -20,7 +20,7 @@ const actions = () => [
 ];
 </script>
 
-<Figure {player} question="Can Ann and Bob both commit?" {actions}>
+<Figure {player} question="Can Ann and Bob both commit?" storyPresses={2} {actions}>
   {#snippet stage()}
     <Transactions {player} columns={['customer', 'total']} slots={SHOP.orders + 1} />
   {/snippet}

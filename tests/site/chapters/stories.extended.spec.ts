@@ -1,0 +1,110 @@
+// Steps every figure of every chapter forward and back, and checks the rules of a story
+// (docs/decisions/0077-stories.md). Set SHOW_STORIES to print each story.
+
+import { expect, type Locator, test } from '@playwright/test';
+import { openTools } from '../../support/browser/figure.ts';
+import { CHAPTERS } from '../../support/browser/opening-figures.ts';
+import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
+import { type Shown, shownBy, walk } from '../../support/browser/stepping.ts';
+
+/** This figure shows what the real clock does to a simulation. */
+const READS_THE_CLOCK = 'twins';
+
+const soft = expect.configure({ soft: true });
+const captions = (steps: readonly Shown[]) => steps.map(({ caption }) => caption);
+
+function expectNoRepetition(steps: readonly Shown[]): void {
+  const repeated = steps.filter(
+    ({ caption, picture }, at) =>
+      caption === steps[at - 1]?.caption && picture === steps[at - 1]?.picture,
+  );
+  soft(captions(repeated), 'steps that show nothing new').toEqual([]);
+}
+
+/** Returns the first elements of `wanted` that `list` has in the same order. */
+function foundInOrder(wanted: readonly string[], list: readonly string[]): string[] {
+  const found: string[] = [];
+  for (const one of list) if (one === wanted[found.length]) found.push(one);
+  return found;
+}
+
+async function checkStory(figure: Locator, id: string): Promise<void> {
+  const prompt = await shownBy(figure);
+  const story = await walk(figure, 'forward');
+  if (process.env['SHOW_STORIES']) console.log(captions([prompt, ...story]).join('\n  '));
+  soft(story.length, 'steps').toBeGreaterThan(0);
+  soft(story.at(-1)?.isAtEnd, 'the story ends').toBe(true);
+  expectNoRepetition([prompt, ...story]);
+  soft(
+    story.filter(({ isAtEnd, isStepFilled }) => isAtEnd === isStepFilled),
+    'Step is filled partway through an action',
+  ).toEqual([]);
+  await soft(figure.locator('[data-control="reset"]')).toBeVisible({
+    visible: !story.at(-1)?.isScript,
+  });
+  if ((await figure.locator('.figure-side :is(button, input, select):enabled').count()) === 0)
+    await soft(
+      figure.locator('.figure-full, .figure-note:has(.action)'),
+      'a full figure says so',
+    ).toBeVisible({ timeout: 1000 });
+
+  const back = await walk(figure, 'back', 'prompt');
+  const retraced = captions([prompt, ...story.slice(0, -1)]).reverse();
+  soft(foundInOrder(retraced, captions(back)), 'Back retraces the story').toEqual(retraced);
+  soft(back.at(-1)?.state, 'the state at the prompt').toBe(prompt.state);
+  const again = captions(await walk(figure, 'forward'));
+  if (id !== READS_THE_CLOCK) soft(again, 'the second telling').toEqual(captions(story));
+
+  const earlier = await walk(figure, 'back');
+  if (process.env['SHOW_STORIES']) console.log(`  start: ${earlier.at(-1)?.caption}`);
+  expectNoRepetition(earlier);
+  if (!earlier.at(-1)?.isAtPrompt) {
+    const [last] = captions(await walk(figure, 'forward', 'prompt')).slice(-1);
+    soft(last, 'Step from the start stops at the prompt').toBe(prompt.caption);
+  }
+}
+
+async function checkExercise(figure: Locator): Promise<void> {
+  const steps = await walk(figure, 'forward');
+  soft(
+    steps.filter(({ isScript }) => !isScript),
+    'Step makes no press',
+  ).toEqual([]);
+}
+
+async function checkMore(figure: Locator): Promise<void> {
+  const view = figure.locator('.figure-view');
+  const { height } = (await view.boundingBox())!;
+  const tools = await openTools(figure);
+  const [drawing, panel] = [(await view.boundingBox())!, (await tools.boundingBox())!];
+  soft(drawing.height, 'the height of the drawing').toBe(height);
+  const isClear = panel.x + panel.width <= drawing.x || panel.y >= drawing.y + drawing.height;
+  soft(isClear, 'More is clear of the drawing').toBe(true);
+  await soft(tools.getByRole('button', { name: 'Next event' })).toBeInViewport();
+  await figure.page().keyboard.press('Escape');
+  await expect(tools).toBeHidden();
+}
+
+for (const path of CHAPTERS)
+  test(`${path}: Step tells each figure's story, and Back retraces it`, async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    await useTheme(page, 'light');
+    await page.setViewportSize({ width: 1280, height: 650 });
+    await page.goto(path);
+    const address = page.url();
+    for (const [nth, figure] of (await page.locator('[data-figure]').all()).entries()) {
+      const id = String(await figure.getAttribute('data-figure'));
+      await test.step(id, async () => {
+        await start(figure);
+        if (process.env['SHOW_STORIES']) console.log(`${path} ${id}`);
+        const isExercise =
+          id.endsWith('-exercise') ||
+          (await figure.evaluate((root) => !!root.closest('.exercise')));
+        await (isExercise ? checkExercise(figure) : checkStory(figure, id));
+        if (nth === 0) await checkMore(figure);
+      });
+    }
+    expect(page.url()).toBe(address);
+    await expect(page.locator('.exercise .verdict[data-verdict="right"]')).toHaveCount(0);
+    expect(trouble).toEqual([]);
+  });

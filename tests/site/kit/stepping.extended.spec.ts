@@ -1,0 +1,162 @@
+// The controls of a reader who steps: keys, the slider, full screen, predictions and the labs.
+// chapters/stories.extended.spec.ts steps through every chapter.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  type Hooked,
+  moment,
+  openTools,
+  press,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
+import { useTheme } from '../../support/browser/pages.ts';
+import { shownBy, walk } from '../../support/browser/stepping.ts';
+
+const control = (figure: Locator, name: string) => figure.locator(`[data-control="${name}"]`);
+
+async function open(page: Page, path: string, id: string): Promise<Locator> {
+  await page.goto(path);
+  return startFigure(page, id);
+}
+
+/** Drags the slider from end to end, and returns the positions at which it stops. */
+async function dragAcross(figure: Locator): Promise<number> {
+  const { mouse } = figure.page();
+  const { x, y, width, height } = (await control(figure, 'scrubber').boundingBox())!;
+  const cursors = new Set<number>();
+  await mouse.move(x + 1, y + height / 2);
+  await mouse.down();
+  for (let part = 0; part <= 40; part++) {
+    await mouse.move(x + (width * part) / 40, y + height / 2);
+    cursors.add(await figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.cursor));
+  }
+  await mouse.up();
+  return cursors.size;
+}
+
+test('Step inserts the key that the reader has typed', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'tree/skip-list/', 'skip-list');
+  const prompt = String(await captionOf(figure).textContent());
+  await figure.getByLabel('Key', { exact: true }).fill('zoe');
+  await press(control(figure, 'forward'), hasTouch);
+  await expect(captionOf(figure)).toContainText('the position of zoe');
+  await expect(control(figure, 'play')).toHaveText('Play');
+  await press(control(figure, 'reset'), hasTouch);
+  await expect(captionOf(figure)).toHaveText(prompt);
+  await expect(control(figure, 'reset')).toBeHidden();
+  await expect(figure.locator('.transport [tabindex="0"]')).toHaveCount(1);
+});
+
+for (const [path, id] of [
+  ['durability/log-bytes/', 'log-bytes'],
+  ['distribution/election/', 'election'],
+] as const)
+  test(`${path}: Space pauses an action that was clicked`, async ({ page }) => {
+    const figure = await open(page, path, id);
+    await figure.locator('[data-primary]').click();
+    await expect(control(figure, 'play')).toHaveText('Pause');
+    const { length } = await moment(figure);
+    const scrolledPx = await page.evaluate(() => scrollY);
+    await page.keyboard.press('Space');
+    await expect(control(figure, 'play')).toHaveText('Play');
+    expect([(await moment(figure)).length, await page.evaluate(() => scrollY)]).toEqual([
+      length,
+      scrolledPx,
+    ]);
+  });
+
+test('the slider stops at steps, unless Shift is down or More is open', async ({ page }) => {
+  const figure = await open(page, 'distribution/election/', 'election');
+  expect(await dragAcross(figure)).toBeLessThan(16);
+  await page.keyboard.down('Shift');
+  expect(await dragAcross(figure)).toBeGreaterThan(35);
+  await page.keyboard.up('Shift');
+  await openTools(figure);
+  expect(await dragAcross(figure)).toBeGreaterThan(35);
+});
+
+test('the slider stops anywhere if the reader chooses the moment of a crash', async ({ page }) => {
+  const figure = await open(page, 'durability/recovery/', 'crash-anywhere');
+  expect(await dragAcross(figure)).toBeGreaterThan(35);
+});
+
+test('in full screen, a remote steps without any focus, and More opens in view', async ({
+  page,
+}) => {
+  const figure = await open(page, 'tree/memtable/', 'memtable');
+  await (await openTools(figure)).getByRole('button', { name: 'Full screen' }).click();
+  await expect(figure).toHaveAttribute('data-full-screen');
+  await figure.blur();
+  await page.keyboard.press('PageDown');
+  await expect(captionOf(figure)).toContainText('freezes the memtable');
+  await page.keyboard.press('ArrowRight');
+  await expect(captionOf(figure)).toContainText('A flush writes');
+  const tools = await openTools(figure);
+  for (const part of [tools.getByRole('listbox'), figure.locator('.figure-stage')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+});
+
+test('Step does not answer a prediction from the cue above it', async ({ page }) => {
+  await page.goto('distribution/election/');
+  const figure = page.locator('[data-figure="equal-timeouts"]');
+  await page.getByText('start together with the same election timeout').click();
+  await expect(figure).toHaveAttribute('data-state', 'ready');
+  await page.waitForFunction(
+    (root) => (root as unknown as Hooked).ferrisFigure.isCued,
+    await figure.elementHandle(),
+  );
+  const before = await moment(figure);
+  await control(figure, 'forward').click();
+  await expect(captionOf(figure)).toContainText('would answer the prediction');
+  expect(await moment(figure)).toEqual(before);
+});
+
+test('a full figure says so, and a disabled action explains itself', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'operation/change-streams/', 'dual-write');
+  await figure.getByRole('button', { name: 'Use a change stream' }).click();
+  await toTheEnd(figure);
+  const disabled = figure.locator('.action:disabled');
+  await (hasTouch ? disabled.tap({ force: true }) : disabled.click({ force: true }));
+  await expect(captionOf(figure)).toHaveText('The consumer is already running.');
+  for (let presses = 0; presses < 4; presses++) {
+    await figure.locator('[data-primary]').click();
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('.figure-full')).toHaveText(
+    'The figure has no more prices to change.',
+  );
+  await expect(control(figure, 'reset')).toBeInViewport();
+});
+
+test('the console steps forward and back, and its actions still play in full', async ({ page }) => {
+  await page.goto('tree/memtable/');
+  const captions = await page.evaluate<string[]>(`(async () => {
+    const f = await ferrisdb.figure();
+    return [await f.step(), await f.back(), await f.act('Flush')];
+  })()`);
+  expect(captions[0]).toContain('freezes the memtable');
+  expect(captions[1]).toContain('the memtable is full');
+  expect(captions[2]).toContain('deletes its log');
+});
+
+for (const lab of ['storage', 'transactions'])
+  test(`lab/${lab}/: Step follows the lesson to its end, and Back returns to the prompt`, async ({
+    page,
+  }) => {
+    await useTheme(page, 'light');
+    await page.goto(`lab/${lab}/`);
+    const id = await page.locator('[data-figure]').first().getAttribute('data-figure');
+    const figure = await startFigure(page, String(id));
+    const prompt = await shownBy(figure);
+    await walk(figure, 'forward');
+    await expect(figure.locator('[data-primary]')).toHaveText('Your turn: type any key');
+    expect((await walk(figure, 'back', 'prompt')).at(-1)?.caption).toBe(prompt.caption);
+  });

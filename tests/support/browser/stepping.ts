@@ -1,0 +1,59 @@
+// Presses Step or Back until it is disabled, and reports what the figure shows after each press.
+
+import type { Locator } from '@playwright/test';
+import type { Hooked } from './figure.ts';
+
+export interface Shown {
+  readonly caption: string;
+  /** A hash of the drawing's markup. */
+  readonly picture: number;
+  readonly state: string;
+  readonly isAtPrompt: boolean;
+  readonly isAtEnd: boolean;
+  readonly isScript: boolean;
+  readonly isStepFilled: boolean;
+}
+
+/** A story of more steps has probably entered a cycle. */
+const STEPS_MAX = 80;
+
+/** @throws if the button is still enabled after STEPS_MAX presses */
+export function walk(figure: Locator, control: 'forward' | 'back', until?: 'prompt') {
+  return figure.evaluate(pressAndLook, { control, until, stepsMax: STEPS_MAX });
+}
+
+export async function shownBy(figure: Locator): Promise<Shown> {
+  return (await figure.evaluate(pressAndLook, {}))[0]!;
+}
+
+/** Runs in the page, because a round trip for each press would take most of the time. */
+async function pressAndLook(
+  root: Element,
+  { control, until, stepsMax }: { control?: string; until?: string | undefined; stepsMax?: number },
+): Promise<Shown[]> {
+  const player = (root as Hooked).ferrisFigure;
+  const look = (): Shown => ({
+    caption: root.querySelector('.figure-caption')!.textContent.trim(),
+    picture: [...root.querySelector('.figure-stage')!.innerHTML].reduce(
+      (hash, sign) => (Math.imul(hash, 31) + sign.charCodeAt(0)) | 0,
+      0,
+    ),
+    state: player.stateHash(),
+    isAtPrompt: player.isAtPrompt,
+    isAtEnd: player.isAtEnd,
+    isScript: JSON.stringify(player.run.history.actions) === JSON.stringify(player.scenario.script),
+    isStepFilled: root.hasAttribute('data-awaits-step'),
+  });
+  const button = root.querySelector<HTMLElement>(`[data-control="${control}"]`);
+  if (!button) return [look()];
+  const steps: Shown[] = [];
+  while (button.ariaDisabled !== 'true' && !(until && steps.at(-1)?.isAtPrompt)) {
+    if (steps.length === stepsMax)
+      throw new Error(`No end: ${steps.slice(-9).map(({ caption }) => `\n${caption}`)}`);
+    button.click();
+    do await new Promise(requestAnimationFrame);
+    while (player.isMoving || player.isPreloading);
+    steps.push(look());
+  }
+  return steps;
+}
