@@ -39,7 +39,7 @@ const groups = [
   ofEngine('transaction', 'txn/(committer|retries|store-transaction)'),
   ofEngine('simulator', 'sim/world'),
   ofEngine('configuration', 'raft/configuration'),
-  ofEngine('raft', 'replication/(name-message|server)', 'wire/outbox'),
+  ofEngine('raft', 'replication/(name-message|server)', 'wire/(message-codec|outbox)'),
   ofEngine('cluster-world', 'sim/cluster-world'),
   ofEngine('database-world', 'sim/database/database-(world|oracle)'),
   only(

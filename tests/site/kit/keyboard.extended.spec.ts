@@ -85,7 +85,7 @@ for (const { path, id, tabsToTheRing } of FIGURES)
     });
 
     await test.step('shares its moment', async () => {
-      for (let presses = 0; presses < 4; presses++) await keyboard.press('Shift+Tab');
+      for (let presses = 0; presses < 5; presses++) await keyboard.press('Shift+Tab');
       await downTo(figure.locator('[data-control="share"]'));
       await keyboard.press('Enter');
       await expect(page).toHaveURL(new RegExp(`#f=${id}\\.`));

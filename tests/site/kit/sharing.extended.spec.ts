@@ -96,7 +96,7 @@ test('a shared solution does not solve the exercise for its recipient', async ({
   await expectUnsolved();
 
   await figure.locator('[data-control="more"]').click();
-  await figure.getByRole('button', { name: 'Start over' }).click();
+  await figure.locator('[data-control="reset"]').click();
   await solve(other);
   await other.context().close();
 });

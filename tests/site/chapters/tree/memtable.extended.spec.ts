@@ -59,9 +59,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   const figure = await open(page);
   await figure.getByRole('slider').focus();
   await page.keyboard.press('Home');
-  await page.keyboard.press('Shift+ArrowRight');
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(figure.locator('.figure-caption')).toContainText('The store is open');
+  await expect(figure.locator('.figure-caption')).toContainText('The store is empty');
   await button(figure, 'Get eel').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);

@@ -114,7 +114,7 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   await expect(two.locator('.harm')).toHaveText('Key d is lost.');
   await press(two.getByRole('radio', { name: 'Compare-and-swap' }), hasTouch);
   await expect(captionOf(two)).toContainText('finds every key');
-  await press(two.getByRole('button', { name: 'Start over' }), hasTouch);
+  await press(two.locator('.figure-actions').getByRole('button', { name: 'Start over' }), hasTouch);
   const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });
   for (const thread of ['A', 'B', 'B', 'A']) await press(turn(thread), hasTouch);
   await expect(two.locator('.threads section')).toContainText(['link from a', 'link from a']);
