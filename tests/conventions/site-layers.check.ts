@@ -32,6 +32,18 @@ test('a world imports no drawing and no component', () => {
   expectNone(problems, 'Move the drawing to src/kit/draw, or the shared part to src/kit/worlds.');
 });
 
+test('the player, the worlds and the projections do not import D3', () => {
+  const problems = sources(
+    'src/kit/{play,worlds}/**/*.ts',
+    'src/chapters/**/*{scenario,world,projection}.ts',
+  ).flatMap((source) =>
+    importsOf(source)
+      .filter(({ specifier }) => specifier === 'd3')
+      .map(({ line }) => `${source.path}:${line}`),
+  );
+  expectNone(problems, 'Compute positions in the drawing.');
+});
+
 test('the site imports only recorded data from bench/, and nothing from scripts/', () => {
   const problems = sources('src/**/*.{ts,mjs,svelte,astro}', 'content/docs/**/*.mdx').flatMap(
     (source) =>

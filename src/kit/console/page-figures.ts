@@ -63,7 +63,7 @@ function viewOf(root: HTMLElement): FigureView {
     },
     controls: () =>
       [...root.querySelectorAll<HTMLButtonElement | HTMLInputElement>(CONTROLS)]
-        .filter((element) => !element.closest(FRAME))
+        .filter((element) => !element.closest(FRAME) && !element.inert)
         .map((element) => controlOf(element, reveal)),
     link(fragmentOf) {
       if (!root.querySelector('[data-control="share"]')) return undefined;

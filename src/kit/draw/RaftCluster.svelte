@@ -40,7 +40,7 @@ interface Props {
   partPrefix?: string;
   selected?: Selection | undefined;
   /** If set, every server and message that has a description is a button. */
-  onselect?: (selection: Selection | undefined) => void;
+  onselect?: ((selection: Selection | undefined) => void) | undefined;
   /** If set, dragging a line across the drawing partitions the servers on either side. */
   onpartition?: (groups: number[][]) => void;
   /** If set, pressing a link cuts or restores it. */

@@ -14,6 +14,7 @@
 // 3. Shapes are grouped by message ID. Inserting an element restyles its siblings, so each parent
 //    is kept small.
 
+import { range, tickStep } from 'd3';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
 import type { NodeSpan, NodeView } from '../worlds/projections/cluster-node.ts';
 
@@ -191,10 +192,6 @@ export function bandsOf(
 
 /** Returns round times for the ruler in an interval, at least about `stepPx` apart. */
 export function ticksOf(sheet: Sheet, fromTicks: number, toTicks: number, stepPx = 90): number[] {
-  const rough = stepPx / sheet.scale;
-  const power = 10 ** Math.floor(Math.log10(rough));
-  const step = [1, 2, 5, 10].map((n) => n * power).find((n) => n >= rough) ?? rough;
-  const first = Math.max(0, Math.ceil(fromTicks / step));
-  const count = Math.max(0, Math.floor(toTicks / step) - first + 1);
-  return Array.from({ length: count }, (_, i) => (first + i) * step);
+  const step = tickStep(0, (Math.SQRT2 * stepPx) / sheet.scale, 1);
+  return range(Math.max(0, Math.ceil(fromTicks / step)) * step, toTicks + 1, step);
 }

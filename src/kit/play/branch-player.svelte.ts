@@ -13,7 +13,7 @@ import {
   switchTo,
   withActions,
 } from './branches.ts';
-import type { Caption } from './caption.ts';
+import { type Caption, type CaptionSource, captionOf } from './caption.ts';
 import {
   type History,
   isPrepared,
@@ -118,8 +118,9 @@ export abstract class BranchPlayer<W, A extends AnyAction, S, E extends AnyEvent
   }
 
   /** Shows a sentence instead of the caption, until the reader moves. */
-  notify(sentence: string): void {
-    this.#notice = [sentence];
+  notify(sentence: CaptionSource): void {
+    if (this.playing) this.seek(this.length);
+    this.#notice = captionOf(sentence);
   }
 
   // Navigation.

@@ -25,12 +25,13 @@ export type Concept =
   | 'version'
   | 'aborted';
 
-/** Plain text, a concept (with `text` to override its wording), a byte field, or code. */
+/** Plain text, a concept (with `text` to override its wording), a byte field, code or a link. */
 export type CaptionPart =
   | string
   | { readonly concept: Concept; readonly text?: string }
   | { readonly field: SpanKind; readonly text: string }
-  | { readonly code: string };
+  | { readonly code: string }
+  | { readonly href: string; readonly text: string };
 
 export type Caption = readonly CaptionPart[];
 
@@ -41,7 +42,7 @@ export type CaptionSource = Caption | string;
 function partText(part: CaptionPart): string {
   if (typeof part === 'string') return part;
   if ('code' in part) return part.code;
-  if ('field' in part) return part.text;
+  if ('field' in part || 'href' in part) return part.text;
   return part.text ?? part.concept;
 }
 
@@ -60,6 +61,7 @@ function partHtml(part: CaptionPart): string {
   const text = escaped(partText(part));
   if (typeof part === 'string') return text;
   if ('code' in part) return `<code translate="no">${text}</code>`;
+  if ('href' in part) return `<a href="${escaped(part.href)}">${text}</a>`;
   const [kind, name] = 'field' in part ? ['field', part.field] : ['concept', part.concept];
   return `<span class="${kind}" data-${kind}="${escaped(name)}">${text}</span>`;
 }

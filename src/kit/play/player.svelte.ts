@@ -10,7 +10,7 @@
 // 4. After Step, an action shows its first step and waits, until the reader presses Play.
 
 import { BranchPlayer, type Place } from './branch-player.svelte.ts';
-import type { History, Run } from './history.ts';
+import { type History, isScript, type Run } from './history.ts';
 import type { Moment } from './moment.ts';
 import type { Subject } from './run-player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
@@ -68,6 +68,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Branc
     return !nextStep || this.#followsPrompt(nextStep);
   }
 
+  /** A suggested press may produce the script's own history. */
+  get hasActed(): boolean {
+    return this.#presses.length > 0 || !isScript(this.scenario, this.run.history);
+  }
   get canGoBack(): boolean {
     if (this.cursor > this.start || (this.start === 0 && this.step)) return true;
     return (

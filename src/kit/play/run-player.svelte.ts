@@ -141,6 +141,10 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get begun(): readonly ActionSpan[] {
     return this.#run.spans.filter(({ first }) => this.playing || first < this.#cursor);
   }
+  /** The state after those actions. */
+  get stateAfterBegun(): S {
+    return this.stateAt(this.begun.at(-1)?.end ?? this.#cursor);
+  }
   /** The current event, or undefined before the first. */
   get entry(): Recorded<E> | undefined {
     return this.#run.entries[this.#cursor - 1];
@@ -379,7 +383,8 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** Plays `count` steps, starting with one step of an action. */
   protected playSteps({ action, index }: StepId, count: number): void {
     const steps = this.#narration.stepsOf(action);
-    this.seek(steps[index - 1]?.end ?? this.#run.spans[action]?.first ?? 0);
+    const previous = steps.slice(0, index).findLast(({ isDetail }) => !isDetail);
+    this.seek(previous?.end ?? this.#run.spans[action]?.first ?? 0);
     this.#stepsLeft = count;
     this.#startPlaying(steps[index] as Step, []);
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
 // A line chart of a sweep over one axis. Points are evenly spaced, so the x values should be too.
+import { line } from 'd3';
 import ChartFrame from '../draw/ChartFrame.svelte';
 import ChartKey from '../draw/ChartKey.svelte';
 import { isMouse, keepFocus, type PlotProps } from './plot.ts';
@@ -33,14 +34,11 @@ const tickText = (tick: number) => unit.show(tick).replace(/\.0+(?!\d)/, '');
 
 /** Returns the path of a measure, with gaps where values are missing. */
 function pathOf({ id }: Measure): string {
-  return run.values
-    .map((values, at) => {
-      const value = values?.[id];
-      if (value === undefined) return '';
-      const starts = run.values[at - 1]?.[id] === undefined;
-      return `${starts ? 'M' : 'L'}${at + 0.5} ${1 - scale.place(value)}`;
-    })
-    .join('');
+  const path = line<number | undefined>()
+    .defined((value) => value !== undefined)
+    .x((_, at) => at + 0.5)
+    .y((value = 0) => 1 - scale.place(value));
+  return path(run.values.map((values) => values?.[id])) ?? '';
 }
 
 function describe(index: number): string {

@@ -26,7 +26,6 @@ import { flushSync, hasContext, onMount, setContext, tick, untrack } from 'svelt
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
 import { captionText } from '../play/caption.ts';
-import { isScript } from '../play/history.ts';
 import type { FigureView, Sheet } from './figure-view.ts';
 import Frame from './Frame.svelte';
 import { closesPanel, SHORTCUTS } from '../play/keys.ts';
@@ -179,10 +178,7 @@ const replays = $derived(isAtEnd && !(beginsPress && isAtPrompt));
 /** Set while a reader who is stepping is partway through an action. */
 const awaitsStep = $derived(player.isStepping && !isAtEnd && !isAtPrompt);
 const offersReset = $derived(
-  hasStory &&
-    !player.isFollowing &&
-    !player.hasRunAside &&
-    !isScript(player.scenario, player.run.history),
+  hasStory && !player.isFollowing && !player.hasRunAside && player.hasActed,
 );
 const snaps = $derived(hasStory && !stopsAtEvents && !isExercise && !areToolsOpen);
 const transport: TransportParts = $derived({

@@ -38,7 +38,7 @@ let ownStart: LabAction = START;
 
 const { begun } = $derived(player);
 const last = $derived(player.run.history.actions[begun.length - 1]);
-const lab = $derived(player.stateAt(begun.at(-1)?.end ?? 0));
+const lab = $derived(player.stateAfterBegun);
 
 /** The field follows the run's latest key, so that it is right after a link or a reload. */
 const latestKey = $derived(

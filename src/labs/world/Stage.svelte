@@ -10,7 +10,7 @@ import { letterOf } from '../../kit/worlds/nodes.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { crash, moveServer, requestIn, restart } from '../../kit/worlds/raft/moves.ts';
+import { crash, linkMove, moveServer, requestIn, restart } from '../../kit/worlds/raft/moves.ts';
 import { sidesOf } from '../../kit/worlds/raft/sides.ts';
 import { fieldsOf, titleOf } from './messages.ts';
 import type { RaftPlayer } from './player.svelte.ts';
@@ -36,13 +36,9 @@ $effect(() => {
 });
 
 function serverButtons({ id, machine, role }: NodeView): ActionButton<ClusterAction>[] {
-  const sides = sidesOf(now);
-  const [largest = [], minority] = sides;
-  const peer = sides.find((side) => !side.includes(id))?.[0];
-  const isCutOff = sides.length > 1 && (!largest.includes(id) || largest.length === 1);
-  const link: ActionButton<ClusterAction> = isCutOff
-    ? { key: 'o', label: 'Reconnect', action: moveServer(now, id, peer) }
-    : { key: 'o', label: 'Isolate', action: moveServer(now, id) };
+  const [, minority] = sidesOf(now);
+  const { isCutOff, peer, ...move } = linkMove(now, id);
+  const link = { key: 'o', ...move };
   if (machine === 'down') return [{ key: 'c', label: 'Restart', action: restart(id) }, link];
   const join = { label: `Join ${letterOf(peer ?? 0)}`, action: moveServer(now, id, peer) };
   return [

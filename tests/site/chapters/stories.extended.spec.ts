@@ -39,9 +39,7 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
     story.filter(({ isAtEnd, isStepFilled }) => isAtEnd === isStepFilled),
     'Step is filled partway through an action',
   ).toEqual([]);
-  await soft(figure.locator('[data-control="reset"]')).toBeVisible({
-    visible: !story.at(-1)?.isScript,
-  });
+  await soft(figure.locator('[data-control="reset"]')).toBeInViewport();
   if ((await figure.locator('.figure-side :is(button, input, select):enabled').count()) === 0)
     await soft(
       figure.locator('.figure-full, .figure-note:has(.action)'),

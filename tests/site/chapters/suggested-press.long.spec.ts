@@ -5,6 +5,13 @@ import { captionOf, type Hooked, press } from '../../support/browser/figure.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
 import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
 
+/** Waits for the step to finish, and reports whether playback would have passed over it. */
+async function stopsAtDetail(root: Element): Promise<boolean> {
+  const player = (root as Hooked).ferrisFigure;
+  while (player.isMoving) await new Promise(requestAnimationFrame);
+  return player.step?.isDetail ?? false;
+}
+
 for (const path of CHAPTERS)
   test(`${path}: the suggested press plays one to five steps, and nothing shifts`, async ({
     page,
@@ -39,7 +46,9 @@ for (const path of CHAPTERS)
       expect(sentences.length).toBeGreaterThanOrEqual(1);
       expect(sentences.length).toBeLessThanOrEqual(5);
       for (const sentence of sentences) {
-        await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
+        do {
+          await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
+        } while (await figure.evaluate(stopsAtDetail));
         await expect(captionOf(figure)).toHaveText(sentence);
         const where = `at ${width} px: ${sentence}`;
         expect.soft(await figure.locator('[data-focus]').count(), where).toBeGreaterThan(0);

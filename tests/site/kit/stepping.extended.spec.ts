@@ -44,7 +44,7 @@ test('Step inserts the key that the reader has typed', { tag: '@phone' }, async 
   const prompt = String(await captionOf(figure).textContent());
   await figure.getByLabel('Key', { exact: true }).fill('zoe');
   await press(control(figure, 'forward'), hasTouch);
-  await expect(captionOf(figure)).toContainText('the position of zoe');
+  await expect(captionOf(figure)).toContainText('search for zoe');
   await expect(control(figure, 'play')).toHaveText('Play');
   await press(control(figure, 'reset'), hasTouch);
   await expect(captionOf(figure)).toHaveText(prompt);
@@ -95,7 +95,7 @@ test('in full screen, a remote steps without any focus, and More opens in view',
   await page.keyboard.press('PageDown');
   await expect(captionOf(figure)).toContainText('freezes the memtable');
   await page.keyboard.press('ArrowRight');
-  await expect(captionOf(figure)).toContainText('A flush writes');
+  await expect(captionOf(figure)).toContainText('writes crab = 5 first');
   const tools = await openTools(figure);
   for (const part of [tools.getByRole('listbox'), figure.locator('.figure-stage')])
     await expect(part).toBeInViewport({ ratio: 0.99 });

@@ -1,6 +1,8 @@
 <script lang="ts">
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
 
+import type { Snippet } from 'svelte';
+import type { Selection } from '../../../kit/draw/cluster-selection.ts';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import Tally from '../../../kit/draw/raft/Tally.svelte';
 import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
@@ -18,8 +20,13 @@ interface Props {
   nowTicks: number;
   /** Shows the outcomes of the latest terms instead of the count. */
   hasTape?: boolean;
+  selected?: Selection | undefined;
+  /** If set, each server is a button. */
+  onselect?: (selection: Selection | undefined) => void;
+  /** Absolutely positioned content above the ring. */
+  children?: Snippet;
 }
-let { state: now, nowTicks, hasTape = false }: Props = $props();
+let { state: now, nowTicks, hasTape = false, selected, onselect, children }: Props = $props();
 
 /** Split votes have too many messages to label. */
 const labelOf: Labeler = (message) =>
@@ -45,9 +52,13 @@ const favorite = $derived(
 {/if}
 <div class="ui-row">
   <div class="ring">
-    <RaftCluster view={{ ...view, servers }} {nowTicks}>
+    <RaftCluster view={{ ...view, servers }} {nowTicks} {selected} {onselect}>
       {#snippet inside({ id })}{statusOf(now, now.nodes[id - 1] as NodeView)}{/snippet}
       {#if now.nodes[0]?.timer}<p class="hint">election timer →</p>{/if}
+      {#if onselect && now.network.severed.length === 0}<p class="hint right">
+          ← select any server
+        </p>{/if}
+      {@render children?.()}
     </RaftCluster>
   </div>
   {#if hasTape}<div class="terms">
@@ -86,5 +97,10 @@ const favorite = $derived(
   inset: 17% calc(50% + 3.6em) auto auto;
   translate: 0 -50%;
   color: var(--ink-soft);
+}
+
+.right {
+  inset-inline: calc(50% + 3.6em) auto;
+  white-space: nowrap;
 }
 </style>

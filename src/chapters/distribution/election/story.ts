@@ -7,9 +7,10 @@ import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { linkMove } from '../../../kit/worlds/raft/moves.ts';
 import { type ClusterPassage, eventSteps } from '../../../kit/worlds/raft/narrate.ts';
 import { restartButton } from '../../../kit/worlds/raft/scene.ts';
-import { candidatesOf, partsOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
+import { candidatesOf, partsOf, reachOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
 import { ms, msText } from '../../../kit/worlds/time.ts';
 
 /** Enough for a timeout and an election, even after one split vote. */
@@ -29,6 +30,27 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
     state.network.severed.length > 0
       ? { action: { do: 'heal', forTicks: FOR_TICKS }, isSuggested: true }
       : restartButton(state, FOR_TICKS),
+  ];
+}
+
+/** Returns the actions on one server. */
+export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+  const name = letterOf(node);
+  const { label, action, isCutOff } = linkMove(state, node);
+  const isDown = nodeOf(state, node)?.machine === 'down';
+  return [
+    isDown
+      ? { label: `Restart ${name}`, action: { do: 'restart', node, forTicks: FOR_TICKS } }
+      : {
+          label: `Crash ${name}`,
+          action: { do: 'crash', node, forTicks: FOR_TICKS },
+          kind: 'fault',
+        },
+    {
+      label: `${label} ${name}`,
+      action: { ...action, forTicks: FOR_TICKS },
+      kind: isCutOff ? undefined : 'fault',
+    },
   ];
 }
 
@@ -54,8 +76,21 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const steps = stages ?? eventSteps(passage);
   const trouble = troubleOf(passage.after);
   if (trouble)
-    return [...steps, { ...trouble, caption: splitText(passage.after) ?? trouble.caption }];
-  const { id } = leadersOf(passage.after)[0] as NodeView;
+    return [
+      ...steps,
+      {
+        ...trouble,
+        caption: minorityText(passage.after) ?? splitText(passage.after) ?? trouble.caption,
+      },
+    ];
+  const leader = leadersOf(passage.after)[0] as NodeView;
+  const { id } = leader;
+  const { reached, voters } = reachOf(passage.after, leader);
+  const isSameLeader = leadersOf(passage.before)[0]?.term === leader.term;
+  if (isSameLeader && reached < voters) {
+    const caption = `${letterOf(id)} still reaches ${reached} of the ${voters} servers, counting itself. That is a majority, so it remains the leader.`;
+    return [...steps, { caption, focus: partsOf([id]), code: 'summary' }];
+  }
   const followers = passage.after.nodes.filter((node) => node.leader === id && node.id !== id);
   const caption =
     followers.length > 0
@@ -68,6 +103,17 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const result = { caption, until: passage.end, focus: partsOf([id]), code };
   const isFailover = stages && passage.action.do === 'crash';
   return [...steps, isFailover ? { ...result, motionMs: HEARTBEATS_MS } : result];
+}
+
+/** Explains that a cluster without a leader cannot elect one, if no majority is connected. */
+function minorityText(state: ClusterState): string | undefined {
+  const running = state.nodes.filter(({ machine }) => machine === 'up');
+  const most = Math.max(0, ...running.map((node) => reachOf(state, node).reached));
+  const hasStarted =
+    state.nodes.every(({ machine }) => machine !== 'off') && state.terms.length > 0;
+  if (most >= 3 || !hasStarted || state.violation || leadersOf(state).length > 0) return undefined;
+  if (running.length === 0) return 'No server is running, so there is no election.';
+  return `A candidate can get at most ${most} of the 5 votes, and needs 3. No election can succeed until a majority is running and connected.`;
 }
 
 /** Describes a split vote, once every running server has voted and no candidate can win. */

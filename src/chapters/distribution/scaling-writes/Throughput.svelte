@@ -8,6 +8,7 @@ cacheResults(recording as Measurement[]);
 
 <script lang="ts">
 // A chart of throughput against the number of servers, and the CPU usage of the current cluster.
+import { line as linePath, scaleLinear } from 'd3';
 import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
@@ -19,8 +20,9 @@ let { view, chart }: { view: ScalingState; chart: Chart } = $props();
 const SATURATED_PERCENT = 90;
 
 const { line: current, servers, result } = $derived(view.cluster);
-const x = (size: number) => 10 + (80 * SIZES.indexOf(size)) / (SIZES.length - 1);
-const y = (perSecond: number) => 100 - (100 * perSecond) / chart.perSecondMax;
+const column = scaleLinear([0, SIZES.length - 1], [10, 90]);
+const x = (size: number) => column(SIZES.indexOf(size));
+const y = $derived(scaleLinear([0, chart.perSecondMax], [100, 0]));
 const ticks = $derived(
   [0, chart.perSecondMax / 2, chart.perSecondMax].map((value) => ({
     percent: y(value),
@@ -55,7 +57,7 @@ const lines = $derived.by(() => {
         {#each lines as { line, points } (line)}
           <path
             class:current={line === current}
-            d="M{points.map(({ left, top }) => `${left} ${top}`).join('L')}"
+            d={linePath()(points.map(({ left, top }) => [left, top]))}
           />
         {/each}
       {/snippet}

@@ -3,6 +3,7 @@
 // the page cache and then to the disk, and a restart decides its outcome.
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
+import { plural } from '../../../kit/ui/format.ts';
 import type { WriteState } from '../../../kit/worlds/projections/store.ts';
 import {
   acknowledgmentOf,
@@ -40,8 +41,12 @@ const CONCEPTS = {
   torn: 'corrupt',
 };
 
+/** The drawing has room for only the latest orders. */
+const ROWS_MAX = 6;
+
 const { store, lies, unstored = [] } = $derived(state);
-const writes = $derived(clientWrites(store));
+const writes = $derived(clientWrites(store).slice(-ROWS_MAX));
+const hiddenCount = $derived(clientWrites(store).length - writes.length);
 const isOff = $derived(store.phase === 'off');
 /** After a restart, the middle column holds verdicts until the next write. */
 const isDecided = $derived(
@@ -59,7 +64,7 @@ function stateOf(write: WriteState) {
   class:compact={isCompact}
   style:--rows={Math.max(writes.length, isCompact ? 3 : 4)}
 >
-  <b class="ui-note">Clients</b>
+  <b class="ui-note">{hiddenCount > 0 ? `↑ ${plural(hiddenCount, 'more order')}` : 'Clients'}</b>
   <Medium kind="memory" name={isDecided ? 'Outcome' : 'Memory'} {isOff} />
   <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'} />
   <ol aria-label="Orders">

@@ -3,13 +3,14 @@
 // cut shows which acknowledgments were premature.
 import type { SyncMode } from '../../../kit/engine.ts';
 import { cutAndRestart } from '../../../kit/play/crash.ts';
+import { fullCaption } from '../../../kit/play/full.ts';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import OrderRows from './OrderRows.svelte';
 import { clientWrites } from './projection.ts';
-import { acknowledgedWrites, SYNCS } from './scenario.ts';
+import { acknowledgedWrites, SYNCS, WRITES_MAX } from './scenario.ts';
 import type { OrdersAction } from './world.ts';
 
 interface Props extends FigureOverrides<PlayerOf<typeof acknowledgedWrites>> {
@@ -28,6 +29,13 @@ let {
 const writes = $derived(player.run.history.actions.filter((action) => action.do === 'write'));
 let sync = $derived(writes.at(-1)?.sync ?? firstSync);
 
+const isFull = $derived(clientWrites(player.stateAfterBegun.store).length >= WRITES_MAX);
+
+function write(): void {
+  if (isFull) player.notify(fullCaption(`${WRITES_MAX} orders`));
+  else player.act({ do: 'write', sync });
+}
+
 const buttons: Button<OrdersAction>[] = $derived([
   {
     action: () => cutAndRestart(player, { do: 'restart', survive: 'nothing' }),
@@ -35,9 +43,9 @@ const buttons: Button<OrdersAction>[] = $derived([
     kind: 'fault',
   },
   {
-    action: { do: 'write', sync },
+    action: write,
     label: 'Write an order',
-    unavailable: player.buttons[0]?.unavailable,
+    unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
     isSuggested: clientWrites(player.state.store).every(({ fate }) => fate),
   },
   ...player.buttons.filter(({ action }) => offersLie && action.do === 'lie'),

@@ -12,8 +12,8 @@ import { clientWrites, type OrdersState, projectOrders } from './projection.ts';
 import { narrate } from './story.ts';
 import { type OrdersAction, type OrdersEvent, OrdersWorld } from './world.ts';
 
-/** The number of rows that fit in the figure. */
-const WRITES_MAX = 6;
+/** More orders would fill the memtable, and the figure draws no flush. */
+export const WRITES_MAX = 40;
 const SEED = 7;
 export const SYNCS: readonly SyncMode[] = ['none', 'normal', 'full'];
 

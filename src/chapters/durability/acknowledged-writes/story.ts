@@ -18,11 +18,16 @@ import { type OrdersAction, type OrdersEvent, SYNC_EVERY_BYTES } from './world.t
 
 type OrdersPassage = Passage<OrdersAction, OrdersState, OrdersEvent>;
 
-export const namesOf = (writes: readonly WriteState[]) =>
-  numbered(
-    'order',
-    writes.map(({ id }) => id),
-  );
+const LISTED_MAX = 4;
+
+/** Names a few orders, and abbreviates more. */
+export function namesOf(writes: readonly WriteState[]): string {
+  const ids = writes.map(({ id }) => id);
+  const [first = 0, last = 0] = [ids[0], ids.at(-1)];
+  if (ids.length <= (last < 10 ? LISTED_MAX : 2)) return numbered('order', ids);
+  return last - first + 1 === ids.length ? `orders ${first} to ${last}` : `${ids.length} orders`;
+}
+
 export const partsOf = (writes: readonly WriteState[]) => writes.map(({ id }) => `order-${id}`);
 
 export function narrate(passage: OrdersPassage): StepDrafts {
@@ -138,7 +143,9 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
       : [];
   const were = (writes: readonly WriteState[]) => (writes.length === 1 ? 'was' : 'were');
   const modes = listText([...new Set(lost.map(({ sync }) => sync))]);
-  const acknowledged = kept.filter(({ stage }) => stage === 'acknowledged');
+  const acknowledged = kept.filter(
+    ({ id, stage }) => stage === 'acknowledged' && !before.writes[id]?.fate,
+  );
   const unknown = kept.filter(
     ({ id, stage }) => stage !== 'acknowledged' && !before.writes[id]?.fate,
   );
@@ -178,7 +185,8 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
     ? steps
     : [
         {
-          caption: 'The store reopens, and has no new order to recover.',
+          caption:
+            'The store reopens with the same orders as after the last restart, because no client has written since.',
           focus: 'disk',
           code: 'replayed',
         },

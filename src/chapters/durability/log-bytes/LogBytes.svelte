@@ -46,6 +46,18 @@ const suggestsFlip = $derived(
   !isDamaged && !player.state.append && log.records.length > WRITES.length,
 );
 
+/** The reader's append, until its sync. */
+const unsynced = $derived(
+  player.state.append?.stage !== 'synced' ? player.state.append : undefined,
+);
+
+/** Replaces the append with one that loses power. */
+function cutPower(): void {
+  const [key = '', value] = unsynced?.log.records.at(-1)?.operation ?? [];
+  player.seek(player.run.spans.findLast(({ first }) => first < player.cursor)?.first ?? 0);
+  player.act({ do: 'tear', key, value: value ?? '' });
+}
+
 function onsubmit(event: SubmitEvent): void {
   event.preventDefault();
   player.act(isDamaged ? { do: 'mend' } : { do: 'append', key, value });
@@ -81,18 +93,19 @@ function onsubmit(event: SubmitEvent): void {
           data-manual={isDamaged ? '' : undefined}
           data-label={isDamaged ? undefined : 'Append'}
         >
-          {isDamaged ? 'Restore all bytes' : 'Append'}
+          {player.state.isTorn ? 'Remove the tail' : isDamaged ? 'Restore all bytes' : 'Append'}
         </button>
         <button
           class="action"
           type="button"
           data-kind="fault"
           data-primary={suggestsFlip ? '' : undefined}
-          disabled={!isWhole}
-          title={isWhole ? undefined : 'The file ends before the end of this record.'}
-          onclick={() => player.act(flipOf({ log }, record?.write ?? -1))}
+          style="min-width: 8.25rem; justify-content: center"
+          disabled={!isWhole && !unsynced}
+          title={isWhole || unsynced ? undefined : 'The file ends before the end of this record.'}
+          onclick={unsynced ? cutPower : () => player.act(flipOf({ log }, record?.write ?? -1))}
         >
-          Flip a bit
+          {unsynced ? 'Cut the power' : 'Flip a bit'}
         </button>
       </form>
     {/if}

@@ -2,7 +2,15 @@
 // The Modes tab of the log figure: the records that each recovery mode uses, and its result.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { listText } from '../../../kit/ui/format.ts';
-import { FATE_CONCEPTS, FATE_LABELS, fateOf, keptWrites, rowsOf, wrongKeys } from './outcome.ts';
+import {
+  FATE_CONCEPTS,
+  FATE_LABELS,
+  fateOf,
+  keptText,
+  keptWrites,
+  rowsOf,
+  wrongKeys,
+} from './outcome.ts';
 import type { RecoveryState } from './projection.ts';
 import type { logBytes } from './scenario.ts';
 import { DEFAULT_MODE } from './world.ts';
@@ -18,8 +26,7 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
   if (recovery.phase !== 'opened') return [recovery.error ? 'refuses to open' : ''];
   const kept = keptWrites(recovery, log);
   const { length } = log.records;
-  if (kept === length)
-    return [`opens with ${length === 1 ? 'its only write' : `all ${length} writes`}`, true];
+  if (kept === length) return [`opens with ${keptText(kept, length)}`, true];
   if (log.records.slice(0, kept).every(({ offset }) => recovery.replayed.includes(offset)))
     return [`opens with ${kept} of ${length} writes`];
   const wrong = listText(wrongKeys(recovery, log));

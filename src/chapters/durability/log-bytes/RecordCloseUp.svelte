@@ -23,6 +23,9 @@ interface Props {
 }
 let { log, record, fields, number, stage, isHidden }: Props = $props();
 
+/** A longer key or value also takes the line of its bytes, so that all of it is legible. */
+const ONE_LINE_MAX = 5;
+
 const checksums = $derived(checksumsOf(log, record));
 const matches = $derived(checksums !== undefined && checksums.stored === checksums.computed);
 
@@ -33,15 +36,18 @@ const hexOf = (bytes: FieldView['bytes']) =>
 
 {#snippet field({ name, kind, text, bytes: own }: FieldView)}
   {@const isBlank = stage === 'framed' && kind === 'checksum'}
+  {@const isLong = (kind === 'key' || kind === 'value') && text.length > ONE_LINE_MAX}
   <div
     class="part"
+    class:long={isLong}
+    style:--characters={isLong ? Math.ceil(text.length / 2) : undefined}
     data-field={isBlank ? undefined : kind}
     data-part={part(kind === 'checksum' ? kind : name)}
   >
     <span class="ui-small">{name}</span>
     <span class="box" class:changed={own.some(isChanged)} class:missing={own.some(isMissing)}>
-      <b class="ui-ellipsis">{isBlank ? '?' : text}</b>
-      <span class="ui-ellipsis">{isBlank ? '' : hexOf(own)}</span>
+      <b class={isLong ? 'ui-break' : 'ui-ellipsis'}>{isBlank ? '?' : text}</b>
+      {#if !isLong}<span class="ui-ellipsis">{isBlank ? '' : hexOf(own)}</span>{/if}
     </span>
   </div>
 {/snippet}
@@ -137,6 +143,17 @@ b {
 
 .box b {
   font-size: var(--text-label);
+}
+
+.long {
+  min-width: calc(var(--characters) * 0.61 * var(--text-label));
+}
+
+.long b {
+  grid-row: span 2;
+  align-content: center;
+  overflow: hidden;
+  line-height: 1.05;
 }
 
 .cells {

@@ -9,6 +9,7 @@ import {
   FATE_CONCEPTS,
   FATE_LABELS,
   fateOf,
+  keptText,
   keptWrites,
   replayedDamage,
   rowsOf,
@@ -85,10 +86,7 @@ const [outcome, outcomeClass] = $derived(
         opened:
           accepted.length > 0
             ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
-            : [
-                `The store opens with ${isWhole ? 'all' : `${kept} of`} ${writes} writes`,
-                isWhole ? 'ui-good' : 'ui-bad',
-              ],
+            : [`The store opens with ${keptText(kept, writes)}`, isWhole ? 'ui-good' : 'ui-bad'],
         refused: ['The store refuses to open', 'ui-bad'],
       }[recovery.phase],
 );

@@ -53,5 +53,7 @@ export default {
   'torn tail': { ...BAD_RECORD, line: '&& !corrupt', when: IS_DEFAULT_MODE, values: EVIDENCE },
   refusal: { ...BAD_RECORD, line: 'throw recoveryError', when: IS_DEFAULT_MODE, values: EVIDENCE },
   'log.change': 'No code runs. The bytes change on disk, and the store is not told.',
+  'log.cut': 'No code runs. A power cut stops the engine without warning.',
+  'log.discard': 'No code runs. A real store would continue in a new log instead.',
   'log.reject': 'No code runs. The limit is the figure’s, and not the engine’s.',
 } satisfies Breakpoints;

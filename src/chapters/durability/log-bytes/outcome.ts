@@ -2,6 +2,7 @@
 
 import { RecordFrame } from '../../../kit/engine.ts';
 import type { Concept } from '../../../kit/play/caption.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
 
@@ -93,6 +94,11 @@ export function witnessOf(log: LogState, offset: number): WrittenRecord | undefi
 /** Returns the number of recovered writes. */
 export function keptWrites(recovery: RecoveryState, { records }: LogState): number {
   return records.filter(({ offset }) => recovery.replayed.includes(offset)).length;
+}
+
+/** Returns "all 6 writes" or "5 of 6 writes". */
+export function keptText(kept: number, count: number): string {
+  return `${kept < count ? `${kept} of ` : count > 1 ? 'all ' : ''}${plural(count, 'write')}`;
 }
 
 /** Returns the damaged records that recovery replayed. Only an edited engine replays any. */

@@ -2,7 +2,7 @@
 //
 //     log.write, file.append, wal.append     build the log, record by record
 //     log.frame, log.checksum, wal.sync      advance the reader's append
-//     log.change                             edits the log's current bytes
+//     log.change, log.cut, log.discard       edit the log's current bytes
 //     log.open, wal.replay.*, log.outcome    recover in one mode and report the outcome
 
 import {
@@ -63,6 +63,8 @@ export interface LogBytesState {
   readonly recoveries: readonly RecoveryState[];
   /** The offset of the reader's most recent edit or append. */
   readonly changedAt?: number;
+  /** Set while the log ends with a record that a power cut has torn. */
+  readonly isTorn?: boolean;
   /** The index of the most recent write. */
   readonly write: number;
 }
@@ -114,6 +116,15 @@ export function projectLogBytes(
         changedAt: event.offset,
         recoveries: EMPTY_LOG.recoveries,
       };
+    case 'log.cut': {
+      const log = { ...state.log, bytes: state.log.bytes.slice(0, event.size) };
+      return { ...state, log, append: undefined, isTorn: true };
+    }
+    case 'log.discard': {
+      const bytes = state.log.written.slice(0, event.size);
+      const log = { ...state.log, bytes, written: bytes, records: state.log.records.slice(0, -1) };
+      return { ...EMPTY_LOG, log, write: state.write, changedAt: Math.max(event.size - 1, 0) };
+    }
     default: {
       const recoveries = state.recoveries.map((each) => projectRecovery(each, event));
       return { ...state, recoveries, append: undefined };

@@ -42,6 +42,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
       label: ({ key, value }) => writeText([key, value]),
       fields: { key: isText, value: isText },
     },
+    tear: { label: 'Cut the power', fields: { key: isText, value: isText } },
     recover: 'Open the store',
     set: {
       label: ({ offset, value }) => `Set byte ${offset} to 0x${hex(Uint8Array.of(value))}`,

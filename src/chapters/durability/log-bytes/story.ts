@@ -5,9 +5,11 @@ import { RecordFrame } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { fullCaption } from '../../../kit/play/full.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { keptWrites, witnessOf, writeText } from './outcome.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { keptText, keptWrites, witnessOf, writeText } from './outcome.ts';
 import { type LogBytesState, type LogState, type RecoveryState, recoveryOf } from './projection.ts';
 import { fieldsOf } from './record-view.ts';
 import {
@@ -37,6 +39,8 @@ export function narrate(passage: LogPassage): StepDrafts {
       : sentence`The store has stopped, so it does not log ${text}.`;
     return [{ caption, focus: 'log', code: isLogged ? 'log.checksum' : 'nothing' }];
   }
+  const rejected = passage.stepAt('log.reject', 'log');
+  if (rejected) return [rejected];
   if (action.do === 'append') return appendSteps(passage);
   const recovery = recoveryOf(after, DEFAULT_MODE);
   const verdict = recovery.phase === 'refused' ? 'refusal' : recovery.bad[0] && 'torn tail';
@@ -45,7 +49,10 @@ export function narrate(passage: LogPassage): StepDrafts {
     changeStep(passage),
     damageStep(passage, recovery),
     {
-      caption: resultOf(recovery, after.log),
+      caption:
+        action.do === 'tear' && recovery.phase === 'opened'
+          ? tornResultOf(recovery, after.log)
+          : resultOf(recovery, after.log),
       focus: 'outcome',
       motionMs: RECOVERY_MS,
       code: verdict ?? lastRecord ?? 'summary',
@@ -54,8 +61,7 @@ export function narrate(passage: LogPassage): StepDrafts {
 }
 
 function appendSteps(passage: LogPassage): StepDrafts {
-  const written = passage.find('wal.append');
-  if (!written) return [passage.stepAt('log.reject', 'log')];
+  const written = passage.find('wal.append')!;
   const { offset, size } = written.event;
   const { length } = passage.after.log.records;
   return [
@@ -91,7 +97,13 @@ export const appendEvents = {
   'log.reject': ({ reason }) =>
     reason === 'damaged'
       ? 'The figure appends only to an undamaged log. Restore all bytes first.'
-      : `This record would exceed the figure’s limit of ${SHOWN_BYTES_MAX} bytes. Start over to append it to a shorter log.`,
+      : fullCaption(`${SHOWN_BYTES_MAX} bytes`),
+  'log.cut'({ size }, { state }) {
+    const record = state.log.records.at(-1)!;
+    return `The power fails before the sync. The disk may keep all, part or none of the record: this time, ${size - record.offset} of its ${record.size} bytes.`;
+  },
+  'log.discard': () =>
+    'The torn record is removed. Its client got no acknowledgment, so it knows to send the write again.',
 } satisfies Partial<Descriptions<LogFigureEvent, LogBytesState>>;
 
 /** Returns the one-based number of the record that holds a byte, or 0 if there is none. */
@@ -101,8 +113,10 @@ function recordAt({ records }: LogState, at: number): number {
 
 function changeStep(passage: LogPassage): StepDraft | undefined {
   const { action, before } = passage;
+  const cut = passage.find('log.cut');
+  if (cut) return { ...passage.stepAt(cut, `record-${before.log.records.length + 1}`)!, from: cut };
   const at = passage.all('log.change').at(-1);
-  if (!at) return undefined;
+  if (!at) return passage.stepAt('log.discard', 'log');
   const log = before.log;
   const number = recordAt(log, at.event.offset);
   const step = { at, focus: number > 0 ? `record-${number}` : 'log' };
@@ -137,12 +151,17 @@ function damageStep(passage: LogPassage, { bad: [first] }: RecoveryState): StepD
   };
 }
 
+function tornResultOf(recovery: RecoveryState, log: LogState): string {
+  const kept = plural(keptWrites(recovery, log), 'earlier write');
+  return `Recovery discards the torn record, and keeps ${kept}. The store had not acknowledged this one, so no client was misled.`;
+}
+
 /** States whether the store opens, and why. */
 function resultOf(recovery: RecoveryState, log: LogState): string {
   const [first] = recovery.bad;
   const kept = keptWrites(recovery, log);
   const { length } = log.records;
-  const opens = `the store opens with ${kept === length ? 'all' : `${kept} of`} ${length} writes.`;
+  const opens = `the store opens with ${keptText(kept, length)}.`;
   const number = first ? recordAt(log, first.offset) : 0;
   const witness = first && witnessOf(log, first.offset);
   if (recovery.phase === 'refused')

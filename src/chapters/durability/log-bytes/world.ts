@@ -55,13 +55,15 @@ export type LogAction =
   | { readonly do: 'write'; readonly write: number }
   /** Logs the reader's put, unless the log is damaged or would exceed `SHOWN_BYTES_MAX`. */
   | { readonly do: 'append'; readonly key: string; readonly value: string }
+  /** Like `append`, but the power fails before the sync, and half of the payload survives. */
+  | { readonly do: 'tear'; readonly key: string; readonly value: string }
   /** Recovers from the log's current bytes. Every edit also triggers a recovery. */
   | { readonly do: 'recover' }
   | { readonly do: 'set'; readonly offset: number; readonly value: number }
   | { readonly do: 'truncate'; readonly size: number }
   /** Appends a copy of a range of the log. */
   | { readonly do: 'copy'; readonly offset: number; readonly size: number }
-  /** Restores the original bytes. */
+  /** Restores the original bytes, without any torn record. */
   | { readonly do: 'mend' };
 
 /** Events that the figure emits in addition to the engine's. */
@@ -71,6 +73,10 @@ export type LogFigureEvent =
   | { readonly type: 'log.frame'; readonly operation: ClientOperation; readonly bytes: Uint8Array }
   | { readonly type: 'log.checksum' }
   | { readonly type: 'log.reject'; readonly reason: 'damaged' | 'full' }
+  /** The power failed during an append, and the file kept `size` bytes. */
+  | { readonly type: 'log.cut'; readonly size: number }
+  /** The figure returned to the `size` bytes that preceded the torn record. */
+  | { readonly type: 'log.discard'; readonly size: number }
   /** The reader edited the log's bytes directly. */
   | {
       readonly type: 'log.change';
@@ -103,6 +109,9 @@ export class LogWorld {
   #bytes = new Uint8Array(0);
   /** The reader's put, while the store logs it. */
   #appending: ClientOperation | undefined;
+  readonly #logged: ClientOperation[] = [];
+  /** The files of the store that lost power, while its torn log is on display. */
+  #torn: Files | undefined;
 
   constructor({ trace }: Context<LogEvent>) {
     this.#trace = trace;
@@ -116,31 +125,63 @@ export class LogWorld {
       return;
     }
     this.#stopWriting();
-    if (action.do === 'append') {
-      if (!this.#append([action.key, action.value])) return;
-    } else this.#change(action);
+    if (action.do === 'append' || action.do === 'tear') {
+      const operation: ClientOperation = [action.key, action.value];
+      if (!this.#accepts(operation)) return;
+      if (action.do === 'append') this.#append(operation);
+      else this.#tear(operation);
+    } else if (action.do === 'mend' && this.#torn) this.#discard();
+    else this.#change(action);
     for (const mode of MODES) this.#recover(mode);
   }
 
   #write(write: number): void {
     if (!this.#isWriting) return;
     this.#trace({ type: 'log.write', sync: SYNC, write });
-    this.#store.write(toBatch([WRITES[write] as ClientOperation]), SYNC);
+    this.#log(WRITES[write] as ClientOperation);
   }
 
-  /** Reports whether the operation was logged. */
-  #append(operation: ClientOperation): boolean {
-    const batch = toBatch([operation]);
-    const isDamaged = !equalBytes(this.#bytes, this.#written());
-    if (isDamaged || this.#bytes.length + RecordFrame.size + batch.size > SHOWN_BYTES_MAX) {
-      this.#trace({ type: 'log.reject', reason: isDamaged ? 'damaged' : 'full' });
-      return false;
-    }
+  #log(operation: ClientOperation): void {
+    this.#store.write(toBatch([operation]), SYNC);
+    this.#logged.push(operation);
+  }
+
+  /** Reports whether the operation may be logged, and traces the reason if it may not. */
+  #accepts(operation: ClientOperation): boolean {
+    const isDamaged = !equalBytes(this.#bytes, this.#written()) || this.#torn !== undefined;
+    const size = this.#bytes.length + RecordFrame.size + toBatch([operation]).size;
+    if (!isDamaged && size <= SHOWN_BYTES_MAX) return true;
+    this.#trace({ type: 'log.reject', reason: isDamaged ? 'damaged' : 'full' });
+    return false;
+  }
+
+  #append(operation: ClientOperation): void {
     this.#appending = operation;
-    this.#store.write(batch, SYNC);
+    this.#log(operation);
     this.#appending = undefined;
     this.#bytes = this.#written();
-    return true;
+  }
+
+  /** A second store with the same log loses power, so that the first can continue afterward. */
+  #tear(operation: ClientOperation): void {
+    const torn = new MemoryFiles();
+    const files = tracedFiles(torn, (event) => this.#appending && this.#onFileEvent(event));
+    const trace = (event: EngineEvent) => this.#appending && this.#onEvent(event);
+    const store = Store.open({ ...OPTIONS, files, trace });
+    for (const earlier of this.#logged) store.write(toBatch([earlier]), SYNC);
+    const batch = toBatch([operation]);
+    this.#appending = operation;
+    store.write(batch, 'none');
+    this.#appending = undefined;
+    this.#torn = torn;
+    this.#bytes = this.#written(torn).slice(0, -Math.ceil(batch.size / 2));
+    this.#trace({ type: 'log.cut', size: this.#bytes.length });
+  }
+
+  #discard(): void {
+    this.#torn = undefined;
+    this.#bytes = this.#written();
+    this.#trace({ type: 'log.discard', size: this.#bytes.length });
   }
 
   /** The script's writes have fewer events than the reader's, because share links count them. */
@@ -189,16 +230,17 @@ export class LogWorld {
     this.#bytes = this.#written();
   }
 
-  #written(): Uint8Array<ArrayBuffer> {
-    const name = this.#files.list().find((file) => WAL.test(file));
-    return name === undefined ? new Uint8Array(0) : readAll(this.#files, name);
+  #written(files: Files = this.#files): Uint8Array<ArrayBuffer> {
+    const name = files.list().find((file) => WAL.test(file));
+    return name === undefined ? new Uint8Array(0) : readAll(files, name);
   }
 
   #copy(): Files {
     const copy = new MemoryFiles();
-    for (const name of this.#files.list()) {
+    const files = this.#torn ?? this.#files;
+    for (const name of files.list()) {
       const file: File = copy.create(name);
-      file.append(WAL.test(name) ? this.#bytes : readAll(this.#files, name));
+      file.append(WAL.test(name) ? this.#bytes : readAll(files, name));
       file.close();
     }
     return copy;

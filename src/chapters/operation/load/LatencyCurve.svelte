@@ -1,6 +1,7 @@
 <script lang="ts">
 // A chart of latency against load, whose horizontal axis is a slider. Each point comes from a
 // separate run at build time.
+import { line } from 'd3';
 import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
 import { axisTicks, scaleOf } from '../../../kit/sweep/scale.ts';
 import type { CurvePoint } from './facts.ts';
@@ -20,9 +21,7 @@ let selected = $derived(curve.findIndex((point) => point.perSecond === perSecond
 const shown = $derived(curve[selected] as CurvePoint);
 const uid = $props.id();
 const at = (index: number) => `${((index + 0.5) / curve.length) * 100}%`;
-const path = $derived(
-  curve.map(({ p99 }, i) => `${i === 0 ? 'M' : 'L'}${i + 0.5} ${1 - scale.place(p99)}`).join(''),
-);
+const path = $derived(line()(curve.map(({ p99 }, i) => [i + 0.5, 1 - scale.place(p99)])) ?? '');
 </script>
 
 <div class="curve" data-part="curve" data-bare style:--places={curve.length}>

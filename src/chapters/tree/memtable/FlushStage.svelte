@@ -1,6 +1,8 @@
 <script lang="ts">
 // The drawing of the memtable figure. A flush moves entries down from memory to disk, and a
 // get descends its key's column until it meets an entry (see shelves.ts).
+import { cumsum } from 'd3';
+import { followAction } from '../../../kit/draw/follow-action.ts';
 import Log from '../../../kit/draw/Log.svelte';
 import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
@@ -15,8 +17,10 @@ interface Props {
   /** The total height of the shelves. */
   heightRem?: number;
   hasLogs?: boolean;
+  /** The part that stays in view if the shelves are wider than the figure. */
+  followed?: string | undefined;
 }
-let { now, heightRem = 16.2, hasLogs = true }: Props = $props();
+let { now, heightRem = 16.2, hasLogs = true, followed }: Props = $props();
 
 /** A short label for each result of checking a memtable or table. */
 const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
@@ -34,11 +38,18 @@ const MEMORY_SHELVES = 2;
 const TWO_LINES_REM = 4;
 /** More columns than this fit on a phone only if each is as wide as its key needs. */
 const EQUAL_COLUMNS_MAX = 6;
+const EQUAL_KEY_MAX = 7;
 
 const shelves = $derived(shelvesOf(now));
 const isCrowded = $derived(heightRem / shelves.length < TWO_LINES_REM);
 const columns = $derived(columnsOf(now));
-const isDense = $derived(columns.length > EQUAL_COLUMNS_MAX);
+const isDense = $derived(
+  columns.length > EQUAL_COLUMNS_MAX || columns.some(({ length }) => length > EQUAL_KEY_MAX),
+);
+/** The left edge of each column and the right edge of the last, in units of `--column`. */
+const edges = $derived([0, ...cumsum(columns, (key) => (isDense ? key.length + 4 : 1))]);
+/** The older logs are drawn as one, because each restart adds another. */
+const oldLogs = $derived(now.logs.slice(0, -1).filter(({ records }) => records.length > 0));
 const cards = $derived(cardsOf(now));
 const arrows = $derived(linksOf(cards));
 
@@ -55,8 +66,7 @@ const describe = ({ name, rows }: Shelf) => `${name}: ${rows.map(rowText).join('
 const topOf = (shelf: number) =>
   `calc(${shelf} * var(--pitch) + ${shelf < MEMORY_SHELVES ? '0px' : 'var(--between)'})`;
 /** Returns the total width of a range of columns, in units of `--column`. */
-const widthOf = (from: number, to: number) =>
-  columns.slice(from, to).reduce((sum, key) => sum + (isDense ? key.length + 2 : 1), 0);
+const widthOf = (from: number, to: number) => (edges[to] ?? 0) - (edges[from] ?? 0);
 const at = (column: number, shelf: number) =>
   `translate(calc(${widthOf(0, column)} * var(--column)), ${topOf(shelf)})`;
 </script>
@@ -78,83 +88,117 @@ const at = (column: number, shelf: number) =>
 {/snippet}
 
 <div
-  class="shelves"
-  class:dense={isDense}
-  class:roomy={!isCrowded}
-  role="img"
-  aria-label={shelves.map(describe).join(' ')}
-  style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
-  style:--height="min({heightRem}rem, var(--stage-room, 100rem) - 4.25rem - var(--logs))"
-  style:--logs={hasLogs ? '3rem' : '0.25rem'}
-  style:--columns={widthOf(0, columns.length)}
+  class:scroller={isDense}
+  {@attach (scroller) => followAction(scroller, `.card[data-part="${followed}"]`)}
 >
-  <Medium kind="memory" isOff={now.isOff} />
-  <Medium kind="disk" />
-  {@render links('line')}
-  {#each shelves as shelf, index (shelf.id)}
-    {@const { id, name, concept } = shelf}
-    <div class="shelf" data-moves style:transform={at(0, index)}>
-      {#if concept && (!now.isOff || index >= MEMORY_SHELVES)}
-        <Table {name} note={noteOf(shelf)} {concept} part={id.replace(' ', '-')}>
-          <div class="room"></div>
-        </Table>
-      {:else if !now.isOff && arrows.length === 0}
-        <p class="ui-note">No frozen memtable.</p>
+  <div
+    class="shelves"
+    class:dense={isDense}
+    class:roomy={!isCrowded}
+    role="img"
+    aria-label={shelves.map(describe).join(' ')}
+    style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
+    style:--height="min({heightRem}rem, var(--stage-room, 100rem) - 4.25rem - var(--logs))"
+    style:--logs={hasLogs ? '3rem' : '0.25rem'}
+    style:--columns={widthOf(0, columns.length)}
+  >
+    <Medium kind="memory" isOff={now.isOff} />
+    <Medium kind="disk" />
+    {@render links('line')}
+    {#each shelves as shelf, index (shelf.id)}
+      {@const { id, name, concept } = shelf}
+      <div class="shelf" data-moves style:transform={at(0, index)}>
+        {#if concept && (!now.isOff || index >= MEMORY_SHELVES)}
+          <Table {name} note={noteOf(shelf)} {concept} part={id.replace(' ', '-')}>
+            <div class="room"></div>
+          </Table>
+        {:else if !now.isOff && arrows.length === 0}
+          <p class="ui-note">No frozen memtable.</p>
+        {/if}
+      </div>
+    {/each}
+    {#if shelves.length === MEMORY_SHELVES}
+      <p class="shelf ui-note" style:transform={at(0, MEMORY_SHELVES)}>No tables yet.</p>
+    {/if}
+    <div class="log">
+      {#if hasLogs && oldLogs[0]}
+        {@const count = oldLogs.flatMap(({ records }) => records).length}
+        <Log
+          name={oldLogs[1] ? `${oldLogs.length} older logs` : `Log ${oldLogs[0].number}`}
+          part="old-log"
+          records={[{ key: 'old', label: plural(count, 'write') }]}
+        />
       {/if}
+      {#each hasLogs ? now.logs.slice(-1) : [] as { number, records } (number)}
+        <Log
+          name="Log {number}"
+          records={records.map((label, nth) => ({ key: `record-${number}-${nth}`, label }))}
+        />
+      {/each}
     </div>
-  {/each}
-  {#if shelves.length === MEMORY_SHELVES}
-    <p class="shelf ui-note" style:transform={at(0, MEMORY_SHELVES)}>No tables yet.</p>
-  {/if}
-  <div class="log">
-    {#each hasLogs ? now.logs : [] as { number, records }, index (number)}
-      {@const isOld = index < now.logs.length - 1}
-      {@const labels = isOld ? [plural(records.length, 'write')] : records}
-      <Log
-        name="Log {number}"
-        part={isOld ? 'old-log' : 'log'}
-        records={labels.map((label, nth) => ({ key: `record-${number}-${nth}`, label }))}
-      />
+    {@render links('head')}
+    {#each cards as card (card.id)}
+      {@const { key, value, end, sequence } = card.newest}
+      <span
+        class="card entry-card"
+        class:tombstone={value === null}
+        translate="no"
+        data-moves
+        data-part="entry-{sequence}"
+        data-concept={shelves[card.shelf]?.concept}
+        data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
+        data-hidden={card.isHidden ? '' : undefined}
+        style:--hue={hueOf(key)}
+        style:--turn={card.shelf >= MEMORY_SHELVES && now.flushingTo ? card.column : undefined}
+        style:--width={widthOf(card.column, card.column + card.width)}
+        style:transform={at(card.column, card.shelf)}
+      >
+        {#if end}<span class="kind">range delete:</span>
+          {key} up to {end}{:else if value === null && isCrowded && !isDense}deleted{:else}
+          <b>{key}</b>
+          <span>
+            {value === null || card.older[0]?.value === null || isCrowded ? '' : '='}
+            {#if card.older[0]?.value === null}<s class="tombstone">
+                deleted
+              </s>{:else if card.older[0]}<s>{card.older[0].value}</s>,{/if}
+            {value ?? 'deleted'}
+          </span>
+        {/if}
+      </span>
     {/each}
   </div>
-  {@render links('head')}
-  {#each cards as card (card.id)}
-    {@const { key, value, end, sequence } = card.newest}
-    <span
-      class="card entry-card"
-      class:tombstone={value === null}
-      translate="no"
-      data-moves
-      data-part="entry-{sequence}"
-      data-concept={shelves[card.shelf]?.concept}
-      data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
-      data-hidden={card.isHidden ? '' : undefined}
-      style:--hue={hueOf(key)}
-      style:--width={widthOf(card.column, card.column + card.width)}
-      style:transform={at(card.column, card.shelf)}
-    >
-      {#if end}<span class="kind">range delete:</span>
-        {key} up to {end}{:else if value === null && isCrowded && !isDense}deleted{:else}
-        <b>{key}</b>
-        <span>
-          {value === null || card.older[0]?.value === null || isCrowded ? '' : '='}
-          {#if card.older[0]?.value === null}<s class="tombstone">
-              deleted
-            </s>{:else if card.older[0]}<s>{card.older[0].value}</s>,{/if}
-          {value ?? 'deleted'}
-        </span>
-      {/if}
-    </span>
-  {/each}
 </div>
 
 <style>
+.scroller {
+  margin: -4px;
+  padding: 4px;
+  overflow: auto hidden;
+}
+
+.scroller > .shelves {
+  min-width: calc(var(--columns) * 0.4rem + 24px);
+}
+
+/* The names stay in view while the keys scroll. */
+.scroller :global(:is(.medium > p, .table > p) > b) {
+  position: sticky;
+  left: 0;
+  z-index: 1;
+}
+
+.scroller :global(.table > p > b) {
+  background: inherit;
+}
+
 /* The frames are empty. The shelves and cards lie on top of them, so that they can move across. */
 .shelves {
   --pitch: max(2.7rem, var(--height) / var(--shelves));
   --heading: 1.75rem;
   --between: calc(var(--heading) + 0.75rem);
-  --card: max(1rem, var(--pitch) - 2.3rem);
+  /* The part of the pitch that the title bar and the gaps take. */
+  --bar: 2.3rem;
+  --card: max(1.1rem, var(--pitch) - var(--bar));
   --column: calc((100cqw - 24px) / var(--columns));
   container-type: inline-size;
   position: relative;
@@ -163,6 +207,19 @@ const at = (column: number, shelf: number) =>
     calc(var(--heading) + 2 * var(--pitch) + 0.25rem)
     calc(var(--heading) + (var(--shelves) - 2) * var(--pitch) + var(--logs));
   gap: 0.5rem;
+}
+
+.shelves:not(.roomy) {
+  --bar: 1.75rem;
+
+  & :global(.table > p) {
+    line-height: 1;
+  }
+
+  & .card {
+    flex-wrap: nowrap;
+    align-items: center;
+  }
 }
 
 .shelf,
@@ -191,7 +248,7 @@ const at = (column: number, shelf: number) =>
 }
 
 .room {
-  height: calc(var(--pitch) - 2.3rem);
+  height: calc(var(--pitch) - var(--bar));
 }
 
 .log {
@@ -228,6 +285,11 @@ const at = (column: number, shelf: number) =>
   height: var(--card);
   font-size: clamp(var(--text-min), 3.7cqw, var(--text-ui));
   line-height: 1;
+}
+
+/* The entries of a flush reach the table one after another. */
+.shelves .card[data-moves] {
+  transition-delay: calc(var(--turn, 0) * var(--motion-step));
 }
 
 .dense .card {

@@ -11,6 +11,7 @@ export default {
     line: 'this.#add(retention)',
     values: ['entriesMax', 'retention.key'],
   },
+  entry: 'One loop copies all of these entries. The step after the last entry shows it.',
   'client.snapshot': {
     path: 'engine/lsm/store.ts',
     symbol: 'Store.snapshot',

@@ -6,7 +6,7 @@
 //     manifest.edit: table is live, log is obsolete <─────┘
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
-import { text } from '../../../kit/engine.ts';
+import { compareBytes, text, utf8 } from '../../../kit/engine.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { MemtableFigureEvent } from './world.ts';
 
@@ -206,8 +206,12 @@ function withoutFile(state: MemtableState, file: string): MemtableState {
 }
 
 function byKey(a: Row, b: Row): number {
-  if (a.key !== b.key) return a.key < b.key ? -1 : 1;
-  return b.sequence - a.sequence;
+  return compareKeys(a.key, b.key) || b.sequence - a.sequence;
+}
+
+/** Compares bytes, as the engine does. */
+export function compareKeys(a: string, b: string): number {
+  return compareBytes(utf8(a), utf8(b));
 }
 
 /** Returns the rows of both memtables and of all live tables. */

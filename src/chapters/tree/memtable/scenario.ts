@@ -1,18 +1,20 @@
 // The scenario of the memtable figure: writes, a flush in slices, and a lookup of a deleted key.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { anyText, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { cutPower, SURVIVALS } from '../../../kit/worlds/store/world.ts';
 import { isHidden, type MemtableState, NO_STORE, project } from './projection.ts';
 import { events, narrate } from './story.ts';
 import { KEYS, type MemtableAction, type MemtableFigureEvent, MemtableWorld } from './world.ts';
 
-const WRITES_MAX = 30;
+const WRITES_MAX = 40;
 const TABLES_MAX = 4;
 /** The key that the script writes, deletes and then looks up. */
 export const DELETED_KEY = 'eel';
-const isKey = oneOf(KEYS);
+export const KEY_LENGTH_MAX = 10;
+const isKey = anyText(KEY_LENGTH_MAX);
+const isBound = oneOf(KEYS);
 
 export const put = (key: string): MemtableAction => ({ do: 'put', key });
 const FLUSH_SLICE: MemtableAction = { do: 'work' };
@@ -49,7 +51,7 @@ export const memtable = defineScenario<
     },
     'delete-range': {
       label: ({ start, end }) => `Delete ${start} up to ${end}`,
-      fields: { start: isKey, end: isKey },
+      fields: { start: isBound, end: isBound },
     },
     work: 'Flush a slice',
     flush: 'Flush to a table',
@@ -74,7 +76,7 @@ export const memtable = defineScenario<
     `After ${writes.length} writes, the memtable is full. Press “Flush to a table” to move its entries to disk.`,
   narrate,
   events,
-  buttons,
+  buttons: (state) => buttonsFor(state, DELETED_KEY),
 });
 
 /** Returns the cursor at which the first memtable is full, just before the script's delete. */
@@ -84,38 +86,34 @@ function beforeTheDelete(entries: readonly Recorded<MemtableFigureEvent>[]): num
   );
 }
 
-/** Returns the reason that the store accepts no requests, if there is one. */
-function whyNoRequest({ isOff }: MemtableState): string | undefined {
-  return isOff ? 'The machine has no power.' : undefined;
+/** Returns the limit that an action would exceed, if any. */
+export function limitOf(state: MemtableState, action: MemtableAction): string | undefined {
+  const { writes, tables, frozen, memtable } = state;
+  const waiting = frozen ? 1 : 0;
+  if (action.do === 'flush') {
+    const count = tables.length + waiting + Math.min(memtable.rows.length, 1);
+    return count > TABLES_MAX ? `${TABLES_MAX} tables` : undefined;
+  }
+  if (action.do !== 'put' && action.do !== 'delete') return undefined;
+  // A write that finds both memtables full finishes a flush.
+  if (tables.length + waiting > TABLES_MAX) return `${TABLES_MAX} tables`;
+  return writes.length >= WRITES_MAX ? `${WRITES_MAX} writes` : undefined;
 }
 
-/** Returns the reason that writing is unavailable, if there is one. */
-function whyNoWrite(state: MemtableState): string | undefined {
-  const isFull = state.writes.length >= WRITES_MAX || state.tables.length > TABLES_MAX;
-  return whyNoRequest(state) ?? (isFull ? 'The figure has no room for more.' : undefined);
-}
-
-/** Returns the reason that flushing is unavailable, if there is one. */
-function whyNoFlush(state: MemtableState): string | undefined {
-  const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
-  return whyNoWrite(state) ?? (isEmpty ? 'There is nothing to flush.' : undefined);
-}
-
-/** Suggests a flush, a delete and then a get. Only a link or the console can cut the power. */
-function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
-  const key = DELETED_KEY;
+/** Returns the flush or the restart, and the requests for a key. It suggests a delete and a get. */
+export function buttonsFor(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
   const exists = [state.memtable, state.frozen, ...state.tables].some((source) =>
     source?.rows.some((row) => row.key === key && row.value !== null && !isHidden(state, row)),
   );
+  const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
+  const unavailable = state.isOff ? 'The machine has no power.' : undefined;
+  const isGetDue = !exists && !state.lookup && state.writes.at(-1) === `delete ${key}`;
   return [
     state.isOff
-      ? { action: { do: 'restart', survive: 'nothing' } }
-      : { action: FLUSH, unavailable: whyNoFlush(state) },
-    { action: { do: exists ? 'delete' : 'put', key }, unavailable: whyNoWrite(state) },
-    {
-      action: { do: 'get', key },
-      unavailable: whyNoRequest(state),
-      isSuggested: !exists && !state.lookup,
-    },
+      ? { action: { do: 'restart', survive: 'nothing' }, label: 'Restart' }
+      : { action: FLUSH, unavailable: isEmpty ? 'There is nothing to flush.' : undefined },
+    { action: put(key), unavailable },
+    { action: { do: 'delete', key }, unavailable, isSuggested: isEmpty && exists },
+    { action: { do: 'get', key }, unavailable, isSuggested: isGetDue },
   ];
 }

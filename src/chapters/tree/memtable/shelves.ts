@@ -6,8 +6,7 @@
 //     table 2       [crab 5]    [eel 2]   [lobster 3]
 
 import type { Row } from '../../../kit/worlds/store/tables.ts';
-import { isHidden, type MemtableState } from './projection.ts';
-import { KEYS } from './world.ts';
+import { compareKeys, isHidden, type MemtableState } from './projection.ts';
 
 /** Keys that always have a column, so that the first writes do not resize the others. */
 const FIRST_KEYS: readonly string[] = ['crab', 'eel', 'lobster', 'ray', 'shrimp'];
@@ -75,6 +74,12 @@ export function shelvesOf({ memtable, frozen, tables, flushingTo }: MemtableStat
   ];
 }
 
+/** Returns the state with these entries in the table that a flush is about to finish. */
+export function withFlushed(state: MemtableState, rows: readonly Row[]): MemtableState {
+  const { flushingTo: number = 0, tables } = state;
+  return { ...state, tables: [{ number, rows, isInManifest: false }, ...tables] };
+}
+
 /** Returns the IDs of the tables that a finished lookup passed without checking them. */
 export function skippedBy(state: MemtableState): string[] {
   const { asked = [], value } = state.lookup ?? {};
@@ -89,8 +94,8 @@ export function skippedBy(state: MemtableState): string[] {
 /** Returns the key of each column. */
 export function columnsOf(state: MemtableState): string[] {
   const stored = shelvesOf(state).flatMap(({ rows }) => rows.map(({ key }) => key));
-  const used = new Set([...FIRST_KEYS, ...stored, state.lookup?.key]);
-  return KEYS.filter((key) => used.has(key));
+  const sought = state.lookup ? [state.lookup.key] : [];
+  return [...new Set([...FIRST_KEYS, ...stored, ...sought])].sort(compareKeys);
 }
 
 /** Returns the cards sorted by ID, because reordering elements would cancel their transitions. */

@@ -6,6 +6,7 @@ import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
 import { isHidden, type MemtableState } from './projection.ts';
 import { shelvesOf, skippedBy } from './shelves.ts';
@@ -50,22 +51,94 @@ export function narrate(passage: MemtablePassage): StepDrafts {
 }
 
 function stepsOf(passage: MemtablePassage): StepDrafts {
-  const { action, after } = passage;
-  switch (action.do) {
+  switch (passage.action.do) {
     case 'put':
     case 'delete':
     case 'delete-range':
-      return [freezeStep(passage), ...writeSteps(passage)];
+      return [stallStep(passage), freezeStep(passage), ...writeSteps(passage)];
     case 'get':
       return getSteps(passage);
     case 'flush':
     case 'work':
       return [freezeStep(passage), ...flushSteps(passage), tombstoneStep(passage)];
     case 'restart':
-      return [passage.stepAt('store.open.end', `memtable-${after.memtable.number}`)];
+      return restartSteps(passage);
+    case 'cut':
+      return [
+        passage.find('power.cut') && {
+          caption: cutText(passage.before),
+          focus: 'memory',
+          code: 'power.cut',
+        },
+      ];
     default:
       return [];
   }
+}
+
+function cutText({ frozen, logs }: MemtableState): string {
+  const when = frozen
+    ? 'before the flush is complete, and erases both memtables'
+    : 'and erases the memory';
+  const isLogged = logs.some(({ records }) => records.length > 0);
+  return `The power fails ${when}. ${isLogged ? 'The log on disk still has those writes' : 'The disk is unaffected'}, so restart to recover.`;
+}
+
+function restartSteps(passage: MemtablePassage): StepDrafts {
+  const { before, after } = passage;
+  const opened = passage.stepAt('store.open.end', `memtable-${after.memtable.number}`);
+  if (!opened) return [];
+  const count = after.memtable.rows.length;
+  const dropped = before.tables.find(({ number }) =>
+    after.tables.every((one) => one.number !== number),
+  );
+  const start = dropped
+    ? `The manifest never listed table ${dropped.number}, so recovery ignores it and`
+    : 'Recovery';
+  const caption =
+    count > 0
+      ? `${start} replays ${plural(count, 'write')} from the log into memory. No acknowledged write is lost.`
+      : `${start} finds nothing to replay, because every acknowledged write is in a table.`;
+  return [{ ...opened, caption }];
+}
+
+/** Explains the table that a write leaves if it finds both memtables full. */
+function stallStep(passage: MemtablePassage): StepDraft | undefined {
+  const at = passage.find('store.flush.end');
+  const written = passage.find('client.contents');
+  return (
+    at &&
+    written && {
+      caption: `Both memtables are full, so the write waits until the frozen one is flushed to table ${written.event.table}.`,
+      at,
+      code: 'tableWritten',
+      focus: `table-${written.event.table}`,
+    }
+  );
+}
+
+/**
+ * Returns a detail for each entry of a table. No event reports a single entry, so these steps all
+ * precede the table's completion, and the drawing adds the entries up to the highlighted one.
+ */
+function entrySteps(passage: MemtablePassage, table: number, rows: readonly Row[]): StepDraft[] {
+  const at = passage.find('store.flush.begin', ({ event }) => event.table === table);
+  if (!at || rows.some(({ end }) => end)) return [];
+  return rows.map(({ key, value, sequence }, nth) => {
+    const entry =
+      value === null ? sentence`the tombstone for ${code(key)}` : [code(`${key} = ${value}`)];
+    return {
+      caption:
+        nth === 0
+          ? sentence`The frozen memtable is already sorted, so the flush reads it from the left. It writes ${entry} first.`
+          : sentence`The flush appends ${entry}, the ${nth < rows.length - 1 ? 'next' : 'last'} entry in key order, to table ${table}.`,
+      at,
+      isDetail: true,
+      motionMs: 0,
+      focus: `entry-${sequence}`,
+      code: 'entry',
+    };
+  });
 }
 
 function freezeStep(passage: MemtablePassage): StepDraft | undefined {
@@ -103,6 +176,7 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
   // The copy loop omits range deletes, and may have finished in an earlier action's slice.
   const showsLoop = frozenAt >= 0 && rows.length > 0 && !frozen.some(({ end }) => end);
   return [
+    ...entrySteps(passage, table, rows),
     {
       caption:
         dropped > 0

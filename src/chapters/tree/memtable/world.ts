@@ -25,6 +25,7 @@ import {
 export const MEMTABLE_BYTES = 256;
 /** The number of entries that one slice of a flush processes. */
 const SLICE_ENTRIES = 2;
+/** The keys of the chapter's examples. */
 export const KEYS: readonly string[] = [
   'crab',
   'eel',

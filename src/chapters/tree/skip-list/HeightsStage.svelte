@@ -3,16 +3,16 @@
 import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { towersOf } from './projection.ts';
+import { randomHeight } from './coin.ts';
+import { type Tower, towersOf } from './projection.ts';
 import SearchStage from './SearchStage.svelte';
-import { flipCoins, SEARCH_KEY, type skipList } from './scenario.ts';
-import { KEYS, keyOfName, LEVELS, type ListAction } from './world.ts';
+import { insertOf, SEARCH_KEY, type skipList } from './scenario.ts';
+import { KEYS, keyOfName, LEVELS } from './world.ts';
 
 let { player }: { player: PlayerOf<typeof skipList> } = $props();
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
-let coinSeed = 1;
 /** The index of the coin button that is the tab stop. */
 let stop = $state(0);
 
@@ -21,22 +21,25 @@ const key = $derived(
   player.run.history.actions.findLast((action) => action.do === 'search')?.key ?? SEARCH_KEY,
 );
 
-/** Repeats the search and shows its cost at once, so that the reader can try many heights in a row. */
-function rebuild(heights: readonly number[], inserts: readonly ListAction[] = []): void {
+/**
+ * Rebuilds the list with other heights. It repeats the search and shows its cost at once, so that
+ * the reader can try many heights in a row.
+ */
+function rebuild(heightOf: (tower: Tower) => number): void {
+  const rebuilt = towers.map((tower) => ({ name: tower.name, height: heightOf(tower) }));
+  const letters = rebuilt.filter(({ name }) => KEYS.includes(name));
+  const built = letters.length === KEYS.length ? letters : [];
+  const inserts = rebuilt
+    .filter((tower) => !built.includes(tower))
+    .map(({ name, height }, nth) => insertOf(keyOfName(name), height, built.length + nth));
+  const heights = built.map(({ height }) => height);
   player.actInstead([{ do: 'build', heights }, ...inserts, { do: 'search', key }]);
   player.seek(player.length);
 }
 
 /** Raises a node by one level, wrapping around to height 1 after the maximum. */
 function raise(raised: string): void {
-  const heights: number[] = [];
-  const inserts: ListAction[] = [];
-  for (const { name, height: old } of towers) {
-    const height = name === raised ? (old % LEVELS) + 1 : old || 1;
-    if (KEYS.includes(name)) heights.push(height);
-    else inserts.push({ do: 'insert', key: keyOfName(name), height });
-  }
-  rebuild(heights, inserts);
+  rebuild(({ name, height }) => (name === raised ? (height % LEVELS) + 1 : height || 1));
 }
 </script>
 
@@ -66,11 +69,11 @@ function raise(raised: string): void {
 <p class="ui-spread" style:margin-top="var(--space-2)">
   <SelectField
     label="Search for"
-    options={LETTERS}
+    options={[...new Set([...LETTERS, key])]}
     value={key}
     onchoose={(letter) => player.act({ do: 'search', key: letter })}
   />
-  <button class="action" type="button" onclick={() => rebuild(flipCoins(++coinSeed))}>
+  <button class="action" type="button" onclick={() => rebuild(randomHeight)}>
     Flip all coins
   </button>
 </p>

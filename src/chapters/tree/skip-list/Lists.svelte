@@ -4,6 +4,7 @@
 // A link that bypasses a tower is routed below it, and each such link gets its own depth so that
 // they never overlap. `roomy` makes the rows tall enough for that, and adds arrowheads.
 import type { Snippet } from 'svelte';
+import { followAction } from '../../../kit/draw/follow-action.ts';
 
 interface Column {
   readonly name: string;
@@ -30,18 +31,32 @@ interface Props {
   /** Content to render below each node. */
   foot?: Snippet<[name: string, index: number]> | undefined;
   footLabel?: string;
+  /** The column that stays in view if the list is wider than the figure. */
+  followed?: string | undefined;
 }
-let { columns, links, levels, label, roomy = false, foot, footLabel = '' }: Props = $props();
+let {
+  columns,
+  links,
+  levels,
+  label,
+  roomy = false,
+  foot,
+  footLabel = '',
+  followed,
+}: Props = $props();
 
 const NOTE_COLUMNS_MIN = 3;
+/** A list of this many columns of one letter fits on a phone. */
+const COLUMNS_MAX = 16;
 
 const rows = $derived(Array.from({ length: levels }, (_, i) => levels - 1 - i));
 const place = $derived(
   new Map(['head', ...columns.map(({ name }) => name), 'end'].map((name, i) => [name, i])),
 );
 const at = (name: string) => place.get(name) ?? 0;
-/** The relative width of each column. A key of several characters gets up to three times as much. */
-const widths = $derived([1, ...columns.map(({ name }) => Math.min((name.length + 1) / 2, 3)), 1]);
+/** The relative width of each column. A key of several characters gets room for all of them. */
+const widths = $derived([1, ...columns.map(({ name }) => (name.length + 1.5) / 2.5), 1]);
+const totalWidth = $derived(widths.reduce((sum, width) => sum + width, 0));
 const template = $derived(widths.map((width) => `minmax(0, ${width}fr)`).join(' '));
 
 /** Returns the CSS that spans a link from the middle of one column to the middle of another. */
@@ -69,72 +84,95 @@ const depths = $derived(
 </script>
 
 <div
-  class="lists"
-  data-roomy={roomy ? '' : undefined}
-  data-part="list"
-  role="img"
-  aria-label={label}
-  style:--columns={template}
+  class:scroller={totalWidth > COLUMNS_MAX}
+  style:--total-width={totalWidth}
+  {@attach (scroller) => followAction(scroller, `[data-column="${at(followed ?? '')}"]`)}
 >
-  {#each columns as { name, height }, index (name)}
-    {#if height > 1}<span
-        class="tower"
-        style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
-      ></span>{/if}
-  {/each}
-  {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
-    <span
-      class="link"
-      data-status={link.status}
-      data-arrow={roomy && link.to !== 'end' ? '' : undefined}
-      data-low={depths[i] ? '' : undefined}
-      style="{lineOf(link)};--depth:{depths[i]}"
-    >
-      {at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}
-    </span>
-  {/each}
-  {#each rows as level (level)}
-    <span
-      class="cell head shape ui-mono"
-      data-part="head"
-      style="grid-row:{levels - level};grid-column:1"
-      title="level {level}"
-    >
-      {level}
-    </span>
-    {#each columns as { name, height, linked = height, status }, index (name)}
-      {#if height > level}
-        <span
-          class="cell shape ui-mono"
-          style:width={name.length > 1 ? '90%' : undefined}
-          data-part="{encodeURI(name)} {encodeURI(name)}:{level}"
-          data-status={status === 'fresh' && level >= linked ? 'unlinked' : status}
-          data-concept={status === 'lost' ? status : undefined}
-          style="grid-row:{levels - level};grid-column:{index + 2}"
-        >
-          <span class="ui-ellipsis" style:max-width="100%">{name}</span>
-        </span>
-      {/if}
-    {/each}
-    <span class="nothing" style="grid-row:{levels - level};grid-column:{columns.length + 2}"></span>
-  {/each}
-</div>
-{#if foot}
   <div
-    class="feet"
-    data-part="coins"
+    class="lists"
+    data-roomy={roomy ? '' : undefined}
+    data-part="list"
+    role="img"
+    aria-label={label}
     style:--columns={template}
-    role="group"
-    aria-label={footLabel}
   >
-    <span class="foot-label ui-note">{footLabel}</span>
-    {#each columns as { name }, index (name)}
-      <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
+    <span data-column="0" style="grid-area:1/1"></span>
+    {#each columns as { name, height }, index (name)}
+      {#if height > 1}<span
+          class="tower"
+          style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
+        ></span>{/if}
+    {/each}
+    {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
+      <span
+        class="link"
+        data-status={link.status}
+        data-arrow={roomy && link.to !== 'end' ? '' : undefined}
+        data-low={depths[i] ? '' : undefined}
+        style="{lineOf(link)};--depth:{depths[i]}"
+      >
+        {at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}
+      </span>
+    {/each}
+    {#each rows as level (level)}
+      <span
+        class="cell head shape ui-mono"
+        data-part="head"
+        style="grid-row:{levels - level};grid-column:1"
+        title="level {level}"
+      >
+        {level}
+      </span>
+      {#each columns as { name, height, linked = height, status }, index (name)}
+        {#if height > level}
+          <span
+            class="cell shape ui-mono"
+            data-column={index + 1}
+            style:width={name.length > 1 ? '90%' : undefined}
+            data-part="{encodeURI(name)} {encodeURI(name)}:{level}"
+            data-status={status === 'fresh' && level >= linked ? 'unlinked' : status}
+            data-concept={status === 'lost' ? status : undefined}
+            style="grid-row:{levels - level};grid-column:{index + 2}"
+          >
+            <span class="ui-ellipsis" style:max-width="100%">{name}</span>
+          </span>
+        {/if}
+      {/each}
+      <span class="nothing" style="grid-row:{levels - level};grid-column:{columns.length + 2}"
+      ></span>
     {/each}
   </div>
-{/if}
+  {#if foot}
+    <div
+      class="feet"
+      data-part="coins"
+      style:--columns={template}
+      role="group"
+      aria-label={footLabel}
+    >
+      <span class="foot-label ui-note">{footLabel}</span>
+      {#each columns as { name }, index (name)}
+        <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
+      {/each}
+    </div>
+  {/if}
+</div>
 
 <style>
+.scroller {
+  overflow: auto hidden;
+
+  & > * {
+    min-width: calc(var(--total-width) * clamp(1.45rem, 5cqi, 2.25rem));
+  }
+
+  & .head {
+    position: sticky;
+    z-index: 2;
+    left: 0;
+  }
+}
+
 .lists,
 .feet {
   display: grid;

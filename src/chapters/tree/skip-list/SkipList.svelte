@@ -1,39 +1,50 @@
 <script lang="ts">
 // The skip list figure, which shows how an insert builds shortcuts, and how much they save.
 
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { fullCaption } from '../../../kit/play/full.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 import CoinFlips from './CoinFlips.svelte';
+import { randomHeight } from './coin.ts';
 import LargeList from './LargeList.svelte';
 import SearchStage from './SearchStage.svelte';
-import { insertOf, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
+import { EMPTY, INSERT, insertOf, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
-import { KEYS } from './world.ts';
+import { KEYS, SCROLLING_NODES_MAX } from './world.ts';
 
-type ListPlayer = PlayerOf<typeof skipList>;
+const player = new Player(skipList);
+const firstAttempt = player.attempt;
 
 /** The reader's key. Until they type one, the field offers a letter that is not in the list. */
 let typed: string | undefined = $state();
 
-function insert(event: SubmitEvent, player: ListPlayer, key: string): void {
+const now = $derived(player.stateAfterBegun);
+const key = $derived(typed ?? nextKey(now));
+const hasBegun = $derived(typed !== undefined || !player.isAtPrompt);
+
+function insert(event: SubmitEvent): void {
   event.preventDefault();
-  player.act(insertOf(key, player.state.nodes.length - KEYS.length));
+  const { length } = now.nodes;
+  // The text describes the first insert, so its coin always lands the same way.
+  const isFirst = key === INSERT.key && length === KEYS.length && player.attempt === firstAttempt;
+  if (length >= SCROLLING_NODES_MAX) player.notify(fullCaption(`${length} keys`));
+  else player.act(isFirst ? INSERT : insertOf(key, randomHeight(), length));
   typed = undefined;
 }
 </script>
 
-{#snippet heights(player: ListPlayer)}
+{#snippet heights()}
   <Lazy load={() => import('./HeightsStage.svelte')} props={{ player }} />
 {/snippet}
 
-{#snippet bytes(player: ListPlayer)}
+{#snippet bytes()}
   <Lazy load={() => import('./NodeBytes.svelte')} props={{ player }} />
 {/snippet}
 
 <Figure
-  scenario={skipList}
+  {player}
   question="How can coin flips speed up a search?"
   storyPresses={3}
   stageLabel="List"
@@ -54,25 +65,42 @@ function insert(event: SubmitEvent, player: ListPlayer, key: string): void {
       <CoinFlips fresh={state.fresh} />
     {/if}
   {/snippet}
-  {#snippet controls(player, tab)}
+  {#snippet controls(_, tab)}
     {#if tab === 'stage'}
-      {@const key = typed ?? nextKey(player.state)}
       {@const { action, isSuggested } = player.buttons[1]!}
-      <form class="ui-row" style:flex-grow="1" onsubmit={(event) => insert(event, player, key)}>
+      {@const suggestsLarge = isSuggested && typed === undefined}
+      <form class="ui-row" onsubmit={insert}>
         <TextField
           label="Key"
           maxlength={KEY_LENGTH_MAX}
           characters={KEY_LENGTH_MAX}
           bind:value={() => key, (text) => (typed = text)}
         />
-        <button class="action" data-label="Insert" data-primary={isSuggested ? undefined : ''}>
+        <button class="action" data-label="Insert" data-primary={suggestsLarge ? undefined : ''}>
           Insert
+        </button>
+        <button
+          class="action"
+          type="button"
+          inert={!hasBegun}
+          onclick={() => player.act({ do: 'search', key })}
+        >
+          Find
         </button>
       </form>
       <button
         class="action"
         type="button"
-        data-primary={isSuggested ? '' : undefined}
+        inert={!hasBegun}
+        disabled={now.nodes.length === 0}
+        onclick={() => player.act(EMPTY)}
+      >
+        Empty list
+      </button>
+      <button
+        class="action"
+        type="button"
+        data-primary={suggestsLarge ? '' : undefined}
         onclick={() => player.act(action)}
       >
         {skipList.label(action)}
@@ -80,3 +108,14 @@ function insert(event: SubmitEvent, player: ListPlayer, key: string): void {
     {/if}
   {/snippet}
 </Figure>
+
+<style>
+form {
+  flex: 1 1 auto;
+  flex-wrap: nowrap;
+}
+
+form :global(label) {
+  min-width: 0;
+}
+</style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The skip list of twelve letters, with the path of the current search or the links of a new node.
+// The skip list, with the path of the current search or the links of a new node.
 import type { Snippet } from 'svelte';
 import Lists from './Lists.svelte';
 import { type Link, type ListState, linksOf, towersOf } from './projection.ts';
@@ -47,6 +47,11 @@ const columns = $derived(
   towers.map(({ name, height }) => ({ name, height: height || 1, status: statusOf(name) })),
 );
 const links = $derived(linksOf(towers, levels).map((link) => ({ ...link, ...styleOf(link) })));
+/** The new node, or else the node that the search has reached. */
+const followed = $derived(
+  columns.find(({ name }) => name === now.fresh?.key)?.name ??
+    (last?.to === END ? last.from : last?.to),
+);
 const searched = $derived(
   now.target === undefined
     ? 'no search'
@@ -58,6 +63,7 @@ const searched = $derived(
   {columns}
   {links}
   {levels}
+  {followed}
   label="Skip list of {now.nodes.length} nodes; {searched}"
   foot={coins}
   footLabel="coin flips"

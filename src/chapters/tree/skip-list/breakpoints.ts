@@ -25,6 +25,13 @@ export default {
     note: 'This test ends the search. Each call of compare() on the way counts as one comparison.',
     values: [node('before'), plain('key'), node('after')],
   },
+  start: { ...SEARCH, line: 'let before', values: [plain('key')] },
+  'search.compare': {
+    ...COMPARE,
+    // An event names a node by its key, which may be in quotes.
+    when: `level === $event.level && (after === NO_NODE ? $event.order === 'end' : $event.to.replace(/^“(.*)”$/s, '$1') === new TextDecoder().decode(entries.key(after).slice()))`,
+    values: ['level', plain('key'), node('after')],
+  },
   drop: {
     ...COMPARE,
     when: 'level === $event.level',

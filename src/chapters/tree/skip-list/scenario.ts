@@ -1,8 +1,8 @@
-// The scenario of the skip list figure: inserts and searches in a list of twelve letters, whose node
-// heights the reader controls, and searches in much larger lists.
+// The scenario of the skip list figure: inserts and searches in a list that starts with twelve letters
+// or empty, whose node heights the reader controls, and searches in much larger lists.
 
 import { Random } from '../../../kit/engine.ts';
-import { anyText, integer, listOf, matching, oneOf } from '../../../kit/play/action-schema.ts';
+import { anyText, integer, listOf, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { LARGE_SIZES } from './large.ts';
@@ -16,15 +16,16 @@ export const SEARCH_KEY = 'p';
 export const SEARCH: ListAction = { do: 'search', key: SEARCH_KEY };
 
 /** The keys that the Key field offers, in turn. */
-const NEW_KEYS = ['m', 'e', 'u'] as const;
-const COIN_SEED = 32;
-export const INSERT = insertOf(NEW_KEYS[0], 0);
+const NEW_KEYS = [...'meucsiwagqkoyzhrdnvblxfpjt'];
+/** Its coin lands heads twice. */
+export const INSERT = { do: 'insert', key: 'm', height: 3 } as const;
+export const EMPTY: ListAction = { do: 'build', heights: [] };
 export const KEY_LENGTH_MAX = 12;
 
-const isKey = matching(/^[a-z]$/);
+const isKey = anyText(KEY_LENGTH_MAX);
 const isHeight = integer(1, LEVELS);
 const isHeights = (value: unknown): value is number[] =>
-  listOf(isHeight, KEYS.length)(value) && value.length === KEYS.length;
+  listOf(isHeight, KEYS.length)(value) && [0, KEYS.length].includes(value.length);
 
 export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEvent>({
   id: 'skip-list',
@@ -34,13 +35,13 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
   script: [{ do: 'build', heights: HEIGHTS }, INSERT],
   actions: {
     build: {
-      label: ({ heights }) => `Heights ${heights.join('')}`,
+      label: ({ heights }) => (heights.length > 0 ? `Heights ${heights.join('')}` : 'Empty list'),
       fields: { heights: isHeights },
     },
     search: { label: ({ key }) => `Search for ${key}`, fields: { key: isKey } },
     insert: {
       label: ({ key, height }) => `Insert ${key}, height ${height}`,
-      fields: { key: anyText(KEY_LENGTH_MAX), height: isHeight },
+      fields: { key: isKey, height: isHeight, scrolls: optional(oneOf([true])) },
     },
     'search-large': {
       label: ({ keys }) => `Search ${grouped(keys)} keys`,
@@ -54,7 +55,7 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
 
   opening: 'Twelve keys will be inserted in sorted order, with heights chosen by coin flips.',
   poster: () => 1,
-  prompt: `Level 0 links all ${KEYS.length} keys in order, and the taller towers add shortcuts. Insert ${NEW_KEYS[0]}, or your own name, to build a new tower.`,
+  prompt: `Level 0 links all ${KEYS.length} keys in order, and the taller towers add shortcuts. Insert ${INSERT.key}, or your own name, to build a new tower.`,
   narrate,
   events,
   buttons,
@@ -63,24 +64,29 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
 /** The suggested press moves from the small list to each large list, and then to the next insert. */
 function buttons(state: ListState): ActionButton<ListAction>[] {
   const { nodes, target, large } = state;
-  const isFull = nodes.length >= NODES_MAX;
+  const isFirstResult = (target ?? large) !== undefined && nodes.length === KEYS.length + 1;
   const nextSize = LARGE_SIZES.find((keys) => keys > (large?.keys ?? 0));
   return [
-    { action: insertOf(nextKey(state), nodes.length - KEYS.length) },
+    {
+      action:
+        nodes.length === KEYS.length && nextKey(state) === INSERT.key
+          ? INSERT
+          : insertOf(nextKey(state), flipCoins(nodes.length)[0]!, nodes.length),
+    },
     {
       action: { do: 'search-large', keys: nextSize ?? LARGE_SIZES[0] },
-      isSuggested: isFull || (nextSize !== undefined && (target ?? large) !== undefined),
+      isSuggested: nextSize !== undefined && (isFirstResult || large !== undefined),
     },
   ];
 }
 
 export function nextKey({ nodes }: ListState): string {
-  return NEW_KEYS.find((key) => nodes.every((node) => node.key !== key)) ?? NEW_KEYS[0];
+  return NEW_KEYS.find((key) => nodes.every((node) => node.key !== key)) ?? '';
 }
 
-/** Returns the reader's `nth` insert. Its coin flips do not depend on the key. */
-export function insertOf(key: string, nth: number): ListAction {
-  return { do: 'insert', key, height: flipCoins(COIN_SEED)[nth] ?? 1 };
+/** Returns an insert into a list of `count` nodes. */
+export function insertOf(key: string, height: number, count: number): ListAction {
+  return { do: 'insert', key, height, ...(count >= NODES_MAX && { scrolls: true }) };
 }
 
 /** Returns a random height for each key: one plus the number of consecutive heads. */

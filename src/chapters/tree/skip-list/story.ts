@@ -3,8 +3,14 @@
 import { hex, utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { fullCaption } from '../../../kit/play/full.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import {
+  endOfDraft,
+  type Passage,
+  type StepDraft,
+  type StepDrafts,
+} from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { LargeSearch } from './large.ts';
 import {
@@ -14,10 +20,12 @@ import {
   linksFollowed,
   listComparisons,
 } from './projection.ts';
-import { LEVELS, type ListAction, type ListEvent, NODES_MAX, nameOfKey } from './world.ts';
+import { END, HEAD, LEVELS, type ListAction, type ListEvent, nameOfKey } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
+/** The number of long keys that fit in a sentence. */
+const STOPS_MAX = 4;
 const SEARCH_MS = 3500;
 const WALK_MS = 4500;
 
@@ -25,7 +33,31 @@ export function narrate(passage: ListPassage): StepDrafts {
   const { action, after } = passage;
   if (action.do === 'build') return [passage.stepAt('list.build', 'list')];
   if (after.large) return searchedLarge(passage, after.large);
-  return action.do === 'insert' ? inserted(passage, action.key) : searched(passage);
+  const steps = action.do === 'insert' ? inserted(passage, action.key) : searched(passage);
+  return withComparisons(
+    passage,
+    steps.filter((step) => !!step),
+  );
+}
+
+/** Adds a detail for the start of the search, and for each comparison that has no step. */
+function withComparisons(passage: ListPassage, steps: readonly StepDraft[]): StepDraft[] {
+  const details = [
+    {
+      ...passage.stepAt('search.begin', 'head')!,
+      code: { name: 'start', at: passage.find('search.end') },
+    },
+    ...passage
+      .all('search.compare')
+      .filter((entry) => steps.every(({ at }) => at !== entry))
+      .map((entry) => {
+        const { from, to, level } = entry.event;
+        const name = to === END ? from : to;
+        return passage.stepAt(entry, name === HEAD ? name : `${encodeURI(name)}:${level}`)!;
+      }),
+  ].map((step) => ({ ...step, isDetail: true }));
+  const endOf = (step: StepDraft) => endOfDraft(step) ?? passage.end;
+  return [...details, ...steps].sort((a, b) => endOf(a) - endOf(b));
 }
 
 function searched(passage: ListPassage): StepDrafts {
@@ -38,6 +70,14 @@ function searched(passage: ListPassage): StepDrafts {
   const plain = listComparisons(passage.after);
   const result = found ? 'is found in' : 'is shown to be missing in';
   const cost = sentence`The search follows ${plural(linksFollowed(passage.after), 'link')}, and ${code(target)} ${result} ${plural(count, 'comparison')}.`;
+  if (nodes.length === 0)
+    return [
+      {
+        focus: 'list',
+        code: 'search.end',
+        caption: sentence`The list is empty, so ${code(target)} is missing.`,
+      },
+    ];
   if (levelsOf(passage.after) === 1)
     return [
       {
@@ -62,7 +102,7 @@ function searched(passage: ListPassage): StepDrafts {
       focus: stops.length > 0 ? stops.map(encodeURI) : 'head',
       caption:
         stops.length > 0
-          ? `The upper levels carry the search to ${listText(stops)}, which skips ${plural(skipped, 'key')}.`
+          ? `The upper levels carry the search to ${listText(stops.slice(-STOPS_MAX))}, which skips ${plural(skipped, 'key')}.`
           : sentence`No shortcut leads closer to ${code(target)}, so the search drops to the bottom level.`,
     },
     {
@@ -102,14 +142,14 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
   const part = encodeURI(nameOfKey(key));
   const grown = passage.find('list.grown');
   if (!grown) {
-    const reason = passage.after.found
-      ? 'it is already in the list'
-      : `the figure holds only ${NODES_MAX} keys. Start over to make room`;
+    const { found, nodes } = passage.after;
     return [
       {
         focus: 'list',
-        code: passage.after.found ? 'search.end' : 'full',
-        caption: sentence`${name} is not inserted, because ${reason}.`,
+        code: found ? 'search.end' : 'full',
+        caption: found
+          ? sentence`${name} is not inserted, because it is already in the list.`
+          : fullCaption(`${nodes.length} keys`),
       },
     ];
   }
@@ -124,16 +164,19 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
         ? sentence`The insert searches for the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
         : sentence`The insert searches for the position of ${name}. It moves right past smaller keys, and drops a level at a larger one.`,
     },
-    // The highest possible tower ends without another flip, so its last link is the last step.
-    ...links
-      .slice(0, LEVELS - 1)
-      .map((link) => passage.stepAt(link, `${part}:${link.event.level}`)),
+    // The highest possible tower ends without another flip, so Play shows its last link in the last step.
+    ...links.map((link, level) => ({
+      ...passage.stepAt(link, `${part}:${level}`)!,
+      isDetail: level === LEVELS - 1,
+    })),
     passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${part}:${LEVELS - 1}`),
   ];
 }
 
 export const events: Descriptions<ListEvent, ListState> = {
   'list.build'({ nodes }) {
+    if (nodes.length === 0)
+      return 'The list is empty, so each level leads from the head to the end. Insert any key.';
     const links = nodes.reduce((sum, { height }) => sum + height, 0);
     return `The list has ${nodes.length} nodes and ${links} links, an average of ${(links / nodes.length).toFixed(1)} per node.`;
   },
@@ -147,7 +190,7 @@ export const events: Descriptions<ListEvent, ListState> = {
       ? sentence`Every key joins level 0, so ${code(from)} now links to ${code(key)}, and ${code(key)} links to ${code(to)}.`
       : sentence`The coin lands heads${level > 1 ? ' again' : ''}, so the tower grows: ${code(key)} is spliced into level ${level}, between ${code(from)} and ${code(to)}.`,
   'list.grown': ({ node: { key, height } }) =>
-    sentence`${height < LEVELS ? 'Tails ends the tower' : 'Heads again, and the tower reaches the top'}. ${code(key)} is inserted by changing ${plural(height, 'existing link')}, and no other key moves in memory.`,
+    sentence`${height < LEVELS ? 'Tails ends the tower' : 'The tower has reached the top level'}. ${code(key)} is inserted by changing ${plural(height, 'existing link')}, and no other key moves in memory.`,
   'large.build': ({ search }) =>
     `This list has ${grouped(search.keys)} keys. Its coin lands heads one time in four, so each level has about a quarter of the nodes below it.`,
   'large.walk': ({ compared: count }) =>

@@ -20,8 +20,10 @@ import { type LargeSearch, type LargeSize, searchLarge } from './large.ts';
 export const LEVELS = 4;
 /** Every other letter, so that a new key fits between any two. */
 export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
-/** The maximum number of nodes that fit in the figure. */
+/** The maximum number of nodes for an insert without `scrolls`. Published links depend on it. */
 export const NODES_MAX = 14;
+/** The maximum number of nodes in a drawing that scrolls. The longest keys still fit in memory. */
+export const SCROLLING_NODES_MAX = 28;
 /** The names of the list's two ends. `nameOfKey` keeps the names of nodes distinct from them. */
 export const HEAD = 'head';
 export const END = 'end';
@@ -31,10 +33,15 @@ const MEMORY_BYTES = 4096;
 const WALK_EVENTS = 50;
 
 export type ListAction =
-  /** Builds a list of `KEYS` with the corresponding heights. */
+  /** Builds a list of `KEYS` with the corresponding heights, or else an empty list. */
   | { readonly do: 'build'; readonly heights: readonly number[] }
   | { readonly do: 'search'; readonly key: string }
-  | { readonly do: 'insert'; readonly key: string; readonly height: number }
+  | {
+      readonly do: 'insert';
+      readonly key: string;
+      readonly height: number;
+      readonly scrolls?: boolean;
+    }
   /** Searches a separate list of this many keys. */
   | { readonly do: 'search-large'; readonly keys: LargeSize };
 
@@ -119,7 +126,7 @@ export class ListWorld {
   apply(action: ListAction): void {
     if (action.do === 'build') this.#build(action.heights);
     else if (action.do === 'search') this.#search(action.key);
-    else if (action.do === 'insert') this.#insert(action.key, action.height);
+    else if (action.do === 'insert') this.#insert(action.key, action.height, action.scrolls);
     else this.#searchLarge(action.keys);
   }
 
@@ -171,8 +178,8 @@ export class ListWorld {
     return found;
   }
 
-  #insert(key: string, height: number): void {
-    const full = this.#heights.length >= NODES_MAX;
+  #insert(key: string, height: number, scrolls = false): void {
+    const full = this.#heights.length >= (scrolls ? SCROLLING_NODES_MAX : NODES_MAX);
     if (this.#search(key, full ? undefined : height) || full) return;
     this.#heights.push(height);
     const address = this.#put(key);

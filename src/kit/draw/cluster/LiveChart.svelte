@@ -1,5 +1,6 @@
 <script lang="ts">
 // Throughput and latency over the last few simulated seconds, with the reader's actions marked.
+import { area } from 'd3';
 import { untrack } from 'svelte';
 import { TICKS_PER_MS } from '../../engine.ts';
 import type { ActionMark } from '../../play/live-player.svelte.ts';
@@ -39,11 +40,11 @@ const rateMax = $derived.by(() => {
   scales.rate = axisMax(Math.max(scales.rate, ...rates));
   return scales.rate;
 });
-const rateLine = $derived(
-  rates
-    .slice(skipped)
-    .map((rate, i) => `${xs[i]} ${(1 - rate / rateMax).toFixed(2)}`)
-    .join('L'),
+const rateArea = $derived(
+  area<number>()
+    .x((_, i) => Number(xs[i]))
+    .y0(1)
+    .y1((rate) => 1 - rate / rateMax),
 );
 
 const latencies = $derived(samples.map(({ latencyTicks = 0 }) => latencyTicks / TICKS_PER_MS));
@@ -84,8 +85,8 @@ const marks = $derived.by(() => {
   </p>
   <svg class="rate" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
     {#if samples.length > 0}
-      <path class="area" d="M{xs[0]} 1L{rateLine}V1Z" />
-      <path d="M{rateLine}" />
+      <path class="area" d={rateArea(rates.slice(skipped))} />
+      <path d={rateArea.lineY1()(rates.slice(skipped))} />
     {/if}
   </svg>
   <p class="rate scale" aria-hidden="true"><span>{rateMax}/s</span><span>0</span></p>

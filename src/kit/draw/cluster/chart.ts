@@ -1,5 +1,6 @@
 // Turns samples into the two series of the live chart. Coordinates are fractions of the plot.
 
+import { nice } from 'd3';
 import { TICKS_PER_MS } from '../../engine.ts';
 import type { Sample } from '../../worlds/database/meter.ts';
 
@@ -37,10 +38,9 @@ export function positionOf(
   return 1 - (endTicks - atTicks) / (Math.max(samples.length - 1, 1) * sampleTicks);
 }
 
-/** Returns the smallest round number that is at least `needed`. */
+/** Returns a round number that is at least `needed`. */
 export function axisMax(needed: number): number {
-  const power = 10 ** Math.floor(Math.log10(needed));
-  return power * ([1, 2, 3, 5].find((step) => step * power >= needed) ?? 10);
+  return nice(0, needed, 3)[1];
 }
 
 /** Returns the upper limits of both axes, with room for a fault or a remedy to change the values. */

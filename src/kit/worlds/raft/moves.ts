@@ -97,3 +97,13 @@ export function isBehind(one: NodeView, other: NodeView): boolean {
   const isTermDecisive = own > 0 && others > 0 && own !== others;
   return isTermDecisive ? own < others : lastIndex(one.log) < lastIndex(other.log);
 }
+
+/** Returns the move that cuts a server off or, if it is cut off, joins it to the largest other side. */
+export function linkMove(state: ClusterState, node: number) {
+  const sides = sidesOf(state);
+  const [largest = []] = sides;
+  const isCutOff = sides.length > 1 && (!largest.includes(node) || largest.length === 1);
+  const peer = sides.find((side) => !side.includes(node))?.[0];
+  const action = moveServer(state, node, isCutOff ? peer : undefined);
+  return { label: isCutOff ? 'Reconnect' : 'Isolate', action, isCutOff, peer };
+}

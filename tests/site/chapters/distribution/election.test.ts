@@ -90,7 +90,7 @@ describe('the narration', () => {
 
   test('explains why a minority elects no leader', () => {
     expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toContain(
-      'No majority of the voters is running',
+      'at most 2 of the 5 votes, and needs 3',
     );
   });
 

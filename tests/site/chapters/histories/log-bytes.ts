@@ -13,6 +13,7 @@ export default () =>
   [
     [flip(2), flip(4), APPEND, { do: 'mend' }],
     [flip(5)],
+    [{ ...APPEND, do: 'tear' }, { do: 'mend' }, APPEND],
     [FLIP_LENGTH],
     [COPY_SECOND],
     [TEAR_LAST],

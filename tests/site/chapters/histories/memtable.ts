@@ -14,4 +14,5 @@ export default (): (readonly MemtableAction[])[] => [
   [...FULL, FLUSH, DELETE_RANGE, { do: 'get', key: 'ray' }, FLUSH],
   [...WITH_SNAPSHOT, { do: 'release' }, { do: 'cut' }, { do: 'restart', survive: 'nothing' }],
   ONLY_DELETE,
+  [...FULL, ...FULL, ...FULL],
 ];

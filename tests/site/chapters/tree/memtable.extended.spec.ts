@@ -31,12 +31,12 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
   const arrow = figure.locator('.link[data-piece="head"]');
-  for (const name of ['Flush to a table', 'Delete eel']) {
+  for (const name of ['Flush to a table', 'Delete']) {
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
   }
   await expect(arrow).toBeVisible();
-  await press(button(figure, 'Get eel'), hasTouch);
+  await press(button(figure, 'Get'), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
   await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
@@ -60,7 +60,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   await figure.getByRole('slider').focus();
   await page.keyboard.press('Home');
   await expect(figure.locator('.figure-caption')).toContainText('The store is empty');
-  await button(figure, 'Get eel').focus();
+  await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await expect(captionOf(figure)).toContainText('eel does not exist');
@@ -68,7 +68,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await button(figure, 'Put eel').click();
+  await button(figure, 'Put').click();
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=memtable\./);

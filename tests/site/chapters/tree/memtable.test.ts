@@ -133,7 +133,7 @@ describe('the memtable figure', () => {
   });
 
   test('links accept only actions that the buttons offer', () => {
-    expect(memtable.parse({ do: 'put', key: 'whale' })).toBeUndefined();
+    expect(memtable.parse({ do: 'put', key: 'humpback whale' })).toBeUndefined();
     expect(memtable.parse({ do: 'get', key: 'crab', old: 'yes' })).toBeUndefined();
     expect(memtable.parse({ do: 'restart', survive: 'most' })).toBeUndefined();
     for (const action of [...memtable.script, ...WITH_SNAPSHOT, ...RANGE_DELETED])

@@ -51,7 +51,7 @@ describe('the figure of a skip list', () => {
 
   test('the suggested button moves on after each press', () => {
     const actions: ListAction[] = [build];
-    while (actions.length < 8) {
+    while (actions.length < 6) {
       const { state } = resultOfRun(skipList, actions);
       const available = skipList.buttons(state).filter((one) => !one.unavailable);
       actions.push((available.find((one) => one.isSuggested) ?? available[0]!).action);
@@ -60,9 +60,8 @@ describe('the figure of a skip list', () => {
     expect(actions.slice(1).map(skipList.label)).toEqual([
       'Insert m, height 3',
       ...searches,
-      'Insert e, height 2',
-      ...searches,
-      searches[0],
+      expect.stringMatching(/^Insert e/),
+      expect.stringMatching(/^Insert u/),
     ]);
   });
 
@@ -215,7 +214,7 @@ describe('the figure of a skip list', () => {
     const bad = [
       { do: 'build', heights: [1] },
       { do: 'build', heights: KEYS.map(() => 9) },
-      { do: 'search', key: 'head' },
+      { do: 'search', key: 'longer than the field' },
       { do: 'insert', key: 'm', height: 0 },
       { do: 'insert', key: 'm', height: 2.5 },
       { do: 'search-large', keys: 1e7 },

@@ -44,13 +44,13 @@ test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page
   await expect(figure.locator('.entries').getByRole('listitem')).toHaveCount(3);
 });
 
-test('with the keyboard alone: forward one event, cut, on again, and back to the start', async ({
+test('with the keyboard alone: forward to the sync, cut, on again, and back to the start', async ({
   page,
 }) => {
   const figure = await openShop(page);
   const scrubber = figure.getByRole('slider');
   await scrubber.focus();
-  await page.keyboard.press('Shift+ArrowRight');
+  for (let events = 0; events < 3; events++) await page.keyboard.press('Shift+ArrowRight');
   const cut = figure.getByRole('button', { name: 'Cut the power' });
   await cut.focus();
   await page.keyboard.press('Enter');
