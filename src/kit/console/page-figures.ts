@@ -10,8 +10,9 @@ import { type FigureView, handleOf, liveHandleOf, type ShownControl } from './ha
 
 const FIGURES = '.figure:has([data-control="play"])';
 const CONTROLS = 'button.action, input[type="radio"]';
-/** The kit's own controls, which are not actions. */
-const FRAME = '[data-control], .figure-tools, .figure-code-panel, .figure-note, .figure-controls';
+/** The kit's own controls, and the buttons for which the console has a call with arguments. */
+const FRAME =
+  '[data-control], [data-unlisted], .figure-tools, .figure-code-panel, .figure-note, .figure-controls';
 const REPLACED = 'the page has replaced this figure; type f = await ferrisdb.figure() again';
 
 export function pageFigures(): PageFigure[] {
@@ -63,7 +64,7 @@ function viewOf(root: HTMLElement): FigureView {
     },
     controls: () =>
       [...root.querySelectorAll<HTMLButtonElement | HTMLInputElement>(CONTROLS)]
-        .filter((element) => !element.closest(FRAME) && !element.inert)
+        .filter((element) => !element.closest(FRAME))
         .map((element) => controlOf(element, reveal)),
     link(fragmentOf) {
       if (!root.querySelector('[data-control="share"]')) return undefined;

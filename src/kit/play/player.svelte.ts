@@ -5,7 +5,8 @@
 //          script       step step    step step step
 //
 // 1. At the prompt and at the end of the run, Step makes the next press of the story.
-// 2. Step and Back stop at the prompt, from either side.
+// 2. Step and Back stop at the prompt, from either side. If the run already continues from there
+//    with a press, Step follows it again, unless the reader has typed something else.
 // 3. A press may replace the run. Back then returns from its first step to the earlier run.
 // 4. After Step, an action shows its first step and waits, until the reader presses Play.
 
@@ -54,12 +55,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Branc
   /** The history of the latest action. */
   #acted: History<A> | undefined;
   #cue: Moment<A> | undefined;
+  /** Set if the reader has edited a field since the last suggested press. */
+  #hasInput = false;
 
   /** True if the story continues here with a suggested press, provided that there is one. */
   get awaitsPress(): boolean {
     if (!this.story || this.isEdited || this.ended || this.isBeforePrompt) return false;
-    if (this.isAtPrompt) return this.story.pressCount > 0;
-    return this.isAtEnd && this.#presses.length < this.story.pressCount;
+    const { length } = this.#presses;
+    if (this.isAtPrompt) return this.story.pressCount > 0 && (length === 0 || this.#hasInput);
+    return this.isAtEnd && length < this.story.pressCount;
   }
   /** True if the next stop of Step is the prompt. */
   get isBeforePrompt(): boolean {
@@ -88,6 +92,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Branc
     const earlier = isPrompt ? [] : this.#presses.filter(hasBegun);
     const origin = { ...this.place, narrated, isPrompt };
     this.#open = isSuggested ? { earlier, origin, continues: true } : undefined;
+    this.#hasInput &&= !isSuggested;
+  }
+  noteInput(): void {
+    this.#hasInput = true;
   }
 
   override forward(): void {

@@ -256,6 +256,7 @@ function resumeFollowing(): void {
 onMount(() => {
   Object.assign(root, { ferrisView: view });
   root.addEventListener('click', notePress, true);
+  root.querySelector('.figure-side')?.addEventListener('input', () => player.noteInput());
   root.addEventListener('keydown', closeTools);
   root.addEventListener('pointerup', explainDisabled);
   const address = followAddress(root, id, player);

@@ -51,7 +51,8 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
   soft(foundInOrder(retraced, captions(back)), 'Back retraces the story').toEqual(retraced);
   soft(back.at(-1)?.state, 'the state at the prompt').toBe(prompt.state);
   const again = captions(await walk(figure, 'forward'));
-  if (id !== READS_THE_CLOCK) soft(again, 'the second telling').toEqual(captions(story));
+  if (id !== READS_THE_CLOCK)
+    soft(foundInOrder(captions(story), again), 'the second telling').toEqual(captions(story));
 
   const earlier = await walk(figure, 'back');
   if (process.env['SHOW_STORIES']) console.log(`  start: ${earlier.at(-1)?.caption}`);

@@ -41,7 +41,8 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const own = await moment(figure);
     await cue(page, 'Freeze.').press('Space');
     await expect(page.locator('[data-current-stage]')).toContainText('Freeze.');
-    await figure.getByRole('button', { name: 'Step forward' }).click();
+    // The stage follows a detail for each of the table's five entries.
+    await figure.getByRole('button', { name: 'Step forward' }).click({ clickCount: 6, delay: 50 });
     await expect(page.locator('[data-current-stage]')).toContainText('Flush.');
     await cue(page, 'Switch.').click();
     await figure.getByRole('button', { name: 'Return to your run' }).click();

@@ -147,6 +147,17 @@ test('the console steps forward and back, and its actions still play in full', a
   expect(captions[2]).toContain('deletes its log');
 });
 
+test('the console’s actions of the flush do not depend on its field', async ({ page }) => {
+  await page.goto('tree/memtable/');
+  const [labels, caption] = await page.evaluate<[string[], string]>(`(async () => {
+    const f = await ferrisdb.figure();
+    await f.act({ do: 'put', key: 'crab' });
+    return [(await f.actions()).map(({ label }) => label), await f.act('Delete eel')];
+  })()`);
+  expect(labels).toEqual(['Flush to a table', 'Delete eel', 'Get eel']);
+  expect(caption).toContain('tombstone for eel');
+});
+
 for (const lab of ['storage', 'transactions'])
   test(`lab/${lab}/: Step follows the lesson to its end, and Back returns to the prompt`, async ({
     page,

@@ -67,7 +67,7 @@ function controlsOf(figure: Locator): Promise<(string | null)[]> {
     .locator('a[href], button, input, select, summary, textarea, [tabindex]')
     .evaluateAll((all: HTMLElement[]) =>
       all
-        .filter((control) => control.tabIndex >= 0 && !control.inert && control.checkVisibility())
+        .filter((control) => control.tabIndex >= 0 && control.checkVisibility())
         .filter((control) => !control.closest('.figure-head, .figure-controls, .figure-tools'))
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
         .map((control) => control.ariaLabel ?? control.textContent),

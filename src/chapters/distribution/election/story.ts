@@ -86,6 +86,13 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const leader = leadersOf(passage.after)[0] as NodeView;
   const { id } = leader;
   const { reached, voters } = reachOf(passage.after, leader);
+  const cutOff = passage.after.nodes
+    .filter((node) => node.machine === 'up' && !reachOf(passage.after, node).hasQuorum)
+    .map((node) => node.id);
+  if (cutOff.length > 0) {
+    const caption = `${letterOf(id)} leads, because it reaches ${reached} of the ${voters} servers. ${lettersText(cutOff)} cannot reach a majority, and so cannot win an election.`;
+    return [...steps, { caption, focus: partsOf([id, ...cutOff]), code: 'summary' }];
+  }
   const isSameLeader = leadersOf(passage.before)[0]?.term === leader.term;
   if (isSameLeader && reached < voters) {
     const caption = `${letterOf(id)} still reaches ${reached} of the ${voters} servers, counting itself. That is a majority, so it remains the leader.`;

@@ -18,7 +18,7 @@ import { buttonsOf } from './story.ts';
   openingButtons={buttonsOf}
   tabs={['logs', 'ring']}
   question="When is a write safe to acknowledge?"
-  storyPresses={6}
+  storyPresses={5}
 >
   {#snippet opening(player)}<CopyScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

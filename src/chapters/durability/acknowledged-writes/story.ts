@@ -185,8 +185,7 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
     ? steps
     : [
         {
-          caption:
-            'The store reopens with the same orders as after the last restart, because no client has written since.',
+          caption: 'The store reopens, and has no new order to recover.',
           focus: 'disk',
           code: 'replayed',
         },

@@ -100,7 +100,6 @@ function onsubmit(event: SubmitEvent): void {
           type="button"
           data-kind="fault"
           data-primary={suggestsFlip ? '' : undefined}
-          style="min-width: 8.25rem; justify-content: center"
           disabled={!isWhole && !unsynced}
           title={isWhole || unsynced ? undefined : 'The file ends before the end of this record.'}
           onclick={unsynced ? cutPower : () => player.act(flipOf({ log }, record?.write ?? -1))}
@@ -114,3 +113,12 @@ function onsubmit(event: SubmitEvent): void {
 
 {#snippet bytes()}<BytesStage {player} start={changedAt ?? LAST_BYTE} />{/snippet}
 {#snippet modes()}<ModesStage {player} />{/snippet}
+
+<style>
+/* Where the buttons share a row's width, a change of this label must not resize the other. */
+@container figure (width < 40rem) {
+  [data-kind='fault'] {
+    min-width: 8.25rem;
+  }
+}
+</style>

@@ -81,7 +81,7 @@ function appendSteps(passage: LogPassage): StepDrafts {
       focus: ['checksums', 'outcome'],
       code: passage.all('wal.replay.record').at(-1),
       motionMs: RECOVERY_MS,
-      caption: sentence`After a crash, recovery verifies each ${CHECKSUM} and replays ${length > 1 ? `all ${length} writes` : 'the write'}. Now flip a bit to simulate a faulty disk.`,
+      caption: sentence`After a crash, recovery verifies each ${CHECKSUM} and replays ${length > 1 ? `all ${length} writes` : 'the write'}. Now flip a bit, or cut the power during an append.`,
     },
   ];
 }
@@ -125,6 +125,11 @@ function changeStep(passage: LogPassage): StepDraft | undefined {
   const isFlip =
     action.do === 'set' && number > 0 && Number.isInteger(Math.log2(old ^ action.value));
   if (!isFlip) return { ...step, caption: passage.describe(at) };
+  if (action.value === log.written[action.offset])
+    return {
+      ...step,
+      caption: `The same bit of record ${number} flips back, which undoes that damage.`,
+    };
   const [from, to] = [asciiOf(old), asciiOf(action.value)];
   const isText = /^\w\w$/.test(from + to);
   const effect = isText ? sentence`, which turns ${code(from)} into ${code(to)}` : '';

@@ -14,6 +14,7 @@ import { bloom, KEY_CHARACTERS_MAX } from './scenario.ts';
 <Figure
   scenario={bloom}
   question="Is this key in the table?"
+  storyPresses={3}
   stageLabel="Bits"
   stageHeight="21rem"
   {stage}

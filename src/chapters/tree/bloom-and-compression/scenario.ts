@@ -68,12 +68,21 @@ export const reachOnePercent: typeof bloom = {
     `At ${bitsPerKey} bits per key, the false positive rate is ${percentText(falsePositives, missingAsked)}. Choose another number of bits per key.`,
 };
 
-function buttons({ keys, storedAsked }: FilterState): ActionButton<FilterAction>[] {
+function buttons({ keys, storedAsked, missingAsked }: FilterState): ActionButton<FilterAction>[] {
   const unavailable = keys === 0 ? 'There is no filter yet.' : undefined;
   const key = keyOf((storedAsked % Math.max(keys, 1)) + 1);
   return [
     { action: ASK_ONE, unavailable },
-    { action: { do: 'ask', key }, label: 'Query a stored key', unavailable },
-    { action: { do: 'ask-many', there: false, count: ASKED_MAX }, unavailable },
+    {
+      action: { do: 'ask', key },
+      label: 'Query a stored key',
+      unavailable,
+      isSuggested: missingAsked === 1 && storedAsked === 0,
+    },
+    {
+      action: { do: 'ask-many', there: false, count: ASKED_MAX },
+      unavailable,
+      isSuggested: missingAsked === 1 && storedAsked > 0,
+    },
   ];
 }

@@ -2,7 +2,7 @@
 // The drawing of the memtable figure. A flush moves entries down from memory to disk, and a
 // get descends its key's column until it meets an entry (see shelves.ts).
 import { cumsum } from 'd3';
-import { followAction } from '../../../kit/draw/follow-action.ts';
+import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
 import Log from '../../../kit/draw/Log.svelte';
 import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
@@ -89,6 +89,7 @@ const at = (column: number, shelf: number) =>
 
 <div
   class:scroller={isDense}
+  {...isDense && SCROLLER}
   {@attach (scroller) => followAction(scroller, `.card[data-part="${followed}"]`)}
 >
   <div
@@ -185,6 +186,11 @@ const at = (column: number, shelf: number) =>
   position: sticky;
   left: 0;
   z-index: 1;
+}
+
+.scroller .shelves :global([data-medium='disk'] > p) {
+  position: sticky;
+  left: 0;
 }
 
 .scroller :global(.table > p > b) {

@@ -7,6 +7,7 @@ await prepare(memtable);
 </script>
 
 <script lang="ts">
+import { tick } from 'svelte';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
@@ -24,6 +25,7 @@ const VERBS: Partial<Record<MemtableAction['do'], string>> = {
   get: 'Get',
 };
 
+let form: HTMLFormElement;
 const player = new Player(memtable);
 
 /** The field follows the run's latest key, so that it is right after a cue, a link or Start over. */
@@ -45,7 +47,11 @@ const suggested = $derived(
   available.find(({ action, isSuggested }) => (isTyped ? action.do === 'put' : isSuggested)) ??
     available[0],
 );
-const hasBegun = $derived(isTyped || !player.isAtPrompt);
+/** The field and the power cut appear with the reader's first move, and then stay. */
+let hasBegun = $state(false);
+$effect(() => {
+  if (!player.isAtPrompt && !player.isFollowing) hasBegun = true;
+});
 
 /** A detail of a flush shows the table's entries up to the one that it highlights. */
 const shown = $derived.by(() => {
@@ -56,6 +62,14 @@ const shown = $derived.by(() => {
   const last = rows.findIndex(({ sequence }) => step.focus.includes(`entry-${sequence}`));
   return withFlushed(state, rows.slice(0, last + 1));
 });
+
+/** The button disappears with the power, so a reader at the keyboard continues at Restart. */
+function cutPower({ detail }: MouseEvent): void {
+  player.act({ do: 'cut' });
+  player.seek(player.length);
+  if (detail === 0)
+    void tick().then(() => form.querySelector('button')?.focus({ preventScroll: true }));
+}
 
 function act(action: MemtableAction): void {
   const limit = limitOf(now, action);
@@ -75,26 +89,25 @@ function act(action: MemtableAction): void {
   {#snippet stage()}
     <div class="stage">
       <FlushStage now={shown} followed={player.step?.focus.at(-1)} />
-      <button
-        class="action cut"
-        type="button"
-        data-kind="fault"
-        inert={!hasBegun || player.isFollowing || player.state.isOff}
-        onclick={() => player.act({ do: 'cut' })}
-      >
-        <Icon name="crash" size={16} />Cut the power
-      </button>
+      {#if hasBegun && !player.state.isOff}
+        <button class="action cut" type="button" data-kind="fault" data-unlisted onclick={cutPower}>
+          <Icon name="crash" size={16} />Cut the power
+        </button>
+      {/if}
     </div>
   {/snippet}
   {#snippet controls()}
-    <form class="ui-row" onsubmit={(event) => event.preventDefault()}>
-      {#each buttons as button, place (place)}
-        {@const {
-          action,
-          unavailable,
-          label = VERBS[action.do] ?? memtable.label(action),
-        } = button}
-        {#if place === 1}
+    <form
+      class="ui-row"
+      class:begun={hasBegun}
+      bind:this={form}
+      onsubmit={(event) => event.preventDefault()}
+    >
+      {#each buttons.filter(({ action }) => hasBegun || action.do !== 'put') as button (VERBS[button.action.do])}
+        {@const { action, unavailable } = button}
+        {@const verb = VERBS[action.do]}
+        {@const label = button.label ?? ((hasBegun && verb) || memtable.label(action))}
+        {#if action.do === 'put'}
           <TextField
             label="Key"
             maxlength={KEY_LENGTH_MAX}
@@ -106,11 +119,10 @@ function act(action: MemtableAction): void {
           class="action"
           type={action.do === 'put' ? 'submit' : 'button'}
           data-label={label}
-          data-do={action.do}
+          data-unlisted={verb ? '' : undefined}
           data-primary={button === suggested ? '' : undefined}
           disabled={unavailable !== undefined}
           title={unavailable}
-          inert={place > 1 && !hasBegun}
           onclick={() => act(action)}
         >
           <Prose text={label} />
@@ -150,7 +162,7 @@ form :global(label) {
 }
 
 @container figure (width < 30rem) {
-  form {
+  .begun {
     gap: var(--space-1);
   }
 

@@ -76,7 +76,7 @@ export const memtable = defineScenario<
     `After ${writes.length} writes, the memtable is full. Press “Flush to a table” to move its entries to disk.`,
   narrate,
   events,
-  buttons: (state) => buttonsFor(state, DELETED_KEY),
+  buttons,
 });
 
 /** Returns the cursor at which the first memtable is full, just before the script's delete. */
@@ -100,20 +100,33 @@ export function limitOf(state: MemtableState, action: MemtableAction): string | 
   return writes.length >= WRITES_MAX ? `${WRITES_MAX} writes` : undefined;
 }
 
-/** Returns the flush or the restart, and the requests for a key. It suggests a delete and a get. */
-export function buttonsFor(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
-  const exists = [state.memtable, state.frozen, ...state.tables].some((source) =>
+/** Returns the console's actions: the flush, and the write and the get that apply to the example. */
+function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
+  const omitted = exists(state, DELETED_KEY) ? 'put' : 'delete';
+  return buttonsFor(state, DELETED_KEY)
+    .filter(({ action }) => action.do !== omitted)
+    .map((button) =>
+      limitOf(state, button.action) ? { ...button, unavailable: 'The figure is full.' } : button,
+    );
+}
+
+function exists(state: MemtableState, key: string): boolean {
+  return [state.memtable, state.frozen, ...state.tables].some((source) =>
     source?.rows.some((row) => row.key === key && row.value !== null && !isHidden(state, row)),
   );
+}
+
+/** Returns the flush or the restart, and the requests for a key. It suggests a delete and a get. */
+export function buttonsFor(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
   const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
   const unavailable = state.isOff ? 'The machine has no power.' : undefined;
-  const isGetDue = !exists && !state.lookup && state.writes.at(-1) === `delete ${key}`;
+  const isGetDue = !state.lookup && state.writes.at(-1) === `delete ${key}`;
   return [
     state.isOff
       ? { action: { do: 'restart', survive: 'nothing' }, label: 'Restart' }
       : { action: FLUSH, unavailable: isEmpty ? 'There is nothing to flush.' : undefined },
     { action: put(key), unavailable },
-    { action: { do: 'delete', key }, unavailable, isSuggested: isEmpty && exists },
+    { action: { do: 'delete', key }, unavailable, isSuggested: isEmpty && exists(state, key) },
     { action: { do: 'get', key }, unavailable, isSuggested: isGetDue },
   ];
 }

@@ -4,7 +4,7 @@
 // A link that bypasses a tower is routed below it, and each such link gets its own depth so that
 // they never overlap. `roomy` makes the rows tall enough for that, and adds arrowheads.
 import type { Snippet } from 'svelte';
-import { followAction } from '../../../kit/draw/follow-action.ts';
+import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
 
 interface Column {
   readonly name: string;
@@ -85,6 +85,7 @@ const depths = $derived(
 
 <div
   class:scroller={totalWidth > COLUMNS_MAX}
+  {...totalWidth > COLUMNS_MAX && SCROLLER}
   style:--total-width={totalWidth}
   {@attach (scroller) => followAction(scroller, `[data-column="${at(followed ?? '')}"]`)}
 >
@@ -185,6 +186,13 @@ const depths = $derived(
 
 .lists[data-roomy] {
   grid-auto-rows: 3.9rem;
+}
+
+/* A column must be wide enough for its button. */
+@container figure (width >= 34rem) {
+  .scroller:has(.feet) > * {
+    min-width: calc(var(--total-width) * 2.75rem);
+  }
 }
 
 /* The band that joins the cells of one node. */

@@ -22,7 +22,7 @@ let typed: string | undefined = $state();
 
 const now = $derived(player.stateAfterBegun);
 const key = $derived(typed ?? nextKey(now));
-const hasBegun = $derived(typed !== undefined || !player.isAtPrompt);
+const hasBegun = $derived(typed !== undefined || !(player.isAtPrompt || player.isFollowing));
 
 function insert(event: SubmitEvent): void {
   event.preventDefault();
@@ -79,24 +79,22 @@ function insert(event: SubmitEvent): void {
         <button class="action" data-label="Insert" data-primary={suggestsLarge ? undefined : ''}>
           Insert
         </button>
+        {#if hasBegun}
+          <button class="action" type="button" onclick={() => player.act({ do: 'search', key })}>
+            Find
+          </button>
+        {/if}
+      </form>
+      {#if hasBegun}
         <button
           class="action"
           type="button"
-          inert={!hasBegun}
-          onclick={() => player.act({ do: 'search', key })}
+          disabled={now.nodes.length === 0}
+          onclick={() => player.act(EMPTY)}
         >
-          Find
+          Empty list
         </button>
-      </form>
-      <button
-        class="action"
-        type="button"
-        inert={!hasBegun}
-        disabled={now.nodes.length === 0}
-        onclick={() => player.act(EMPTY)}
-      >
-        Empty list
-      </button>
+      {/if}
       <button
         class="action"
         type="button"

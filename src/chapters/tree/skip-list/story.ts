@@ -20,7 +20,16 @@ import {
   linksFollowed,
   listComparisons,
 } from './projection.ts';
-import { END, HEAD, LEVELS, type ListAction, type ListEvent, nameOfKey } from './world.ts';
+import {
+  END,
+  HEAD,
+  LEVELS,
+  type ListAction,
+  type ListEvent,
+  NODES_MAX,
+  nameOfKey,
+  SCROLLING_NODES_MAX,
+} from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
@@ -149,7 +158,9 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
         code: found ? 'search.end' : 'full',
         caption: found
           ? sentence`${name} is not inserted, because it is already in the list.`
-          : fullCaption(`${nodes.length} keys`),
+          : nodes.length < SCROLLING_NODES_MAX
+            ? sentence`${name} is not inserted, because this action has a limit of ${NODES_MAX} keys. The Insert button can add more.`
+            : fullCaption(`${nodes.length} keys`),
       },
     ];
   }
@@ -162,7 +173,7 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
       code: 'search.end',
       caption: /^[^a-z]/.test(key)
         ? sentence`The insert searches for the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
-        : sentence`The insert searches for the position of ${name}. It moves right past smaller keys, and drops a level at a larger one.`,
+        : sentence`The insert searches for the position of ${name}: right past smaller keys, and down at a larger one. It belongs after ${code(links[0]?.event.from ?? HEAD)}.`,
     },
     // The highest possible tower ends without another flip, so Play shows its last link in the last step.
     ...links.map((link, level) => ({

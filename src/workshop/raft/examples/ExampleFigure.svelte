@@ -28,7 +28,12 @@ function playExample(): void {
 }
 </script>
 
-<Figure {player} {question} actions={() => [{ action: playExample, label: button }]}>
+<Figure
+  {player}
+  {question}
+  storyPresses={0}
+  actions={() => [{ action: playExample, label: button }]}
+>
   {#snippet stage()}
     <Stage rowGap="0.5rem">
       {#snippet diagram()}

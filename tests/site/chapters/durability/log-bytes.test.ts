@@ -124,7 +124,7 @@ describe('the reader’s append', () => {
       'The checksum (CRC) of the payload is 4f6c4cea. It goes into the frame, and a second checksum covers the frame itself.',
       'The store writes all 36 bytes at offset 245. They are volatile: a power cut could erase them from the page cache.',
       'The store syncs the log, which makes all 281 bytes durable. Only now does it acknowledge the write.',
-      'After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit to simulate a faulty disk.',
+      'After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit, or cut the power during an append.',
     ]);
   });
 

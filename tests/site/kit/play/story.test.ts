@@ -86,6 +86,18 @@ test.for([false, true])(
   },
 );
 
+test('from the prompt, Step repeats the reader’s run until they type something', () => {
+  const player = playerOf(2);
+  press(player, 'forward', 6);
+  const { run } = player;
+  player.seek(5);
+  expect([press(player, 'forward'), player.run]).toEqual([['begin 2'], run]);
+  player.seek(5);
+  player.noteInput();
+  press(player, 'forward');
+  expect(player.run.history.actions).toEqual([write(3), write(2)]);
+});
+
 test('Step and Back stop at the prompt from either side', () => {
   const player = playerOf(1);
   player.seek(0);
