@@ -91,7 +91,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends Branc
       cursor === length || (this.run.spans[action]?.first ?? 0) < cursor;
     const earlier = isPrompt ? [] : this.#presses.filter(hasBegun);
     const origin = { ...this.place, narrated, isPrompt };
-    this.#open = isSuggested ? { earlier, origin, continues: true } : undefined;
+    this.#open = isSuggested && this.story ? { earlier, origin, continues: true } : undefined;
     this.#hasInput &&= !isSuggested;
   }
   noteInput(): void {

@@ -103,8 +103,11 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   const hasMoved = async () =>
     (await cursor()) > 0 || (await captionOf(figure).textContent()) !== opening;
   await expect.poll(hasMoved).toBe(true);
+  const { hash } = await moment(figure);
   await press(button('Step back'), hasTouch);
-  expect(await cursor()).toBe(0);
+  // Back from the first step of a press that replaced the run restores the earlier run.
+  const back = await moment(figure);
+  expect(back.cursor === 0 || back.hash !== hash).toBe(true);
   const box = await button('Step forward').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }

@@ -33,7 +33,7 @@ import {
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
-/** The number of long keys that fit in a sentence. */
+/** The number of long keys that fit in a caption. */
 const STOPS_MAX = 4;
 const SEARCH_MS = 3500;
 const WALK_MS = 4500;

@@ -146,6 +146,14 @@ test('a link keeps its run, even at the position of the prompt', () => {
   expect(press(player, 'forward')).toEqual(['begin 9']);
 });
 
+test('without a story, Back does not return to the prompt', () => {
+  const player = new Player(scenario);
+  player.notePress(true);
+  player.act(write(4));
+  settle(player);
+  expect(press(player, 'back', 3)).toEqual(['detail 4', 'begin 4', 'end 3']);
+});
+
 test('without a story, Step follows the script and an action plays in full', () => {
   const player = new Player(scenario);
   expect(press(player, 'forward')).toEqual(['begin 1']);
