@@ -36,23 +36,6 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 
 export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
   const nodeName = (node: number) => player.scenario.nodeName?.(node) ?? letterOf(node);
-  const controlOf = (action: AnyAction, label = player.scenario.label(action)): FigureControl => {
-    const json = JSON.stringify(action);
-    const button = player.buttons.find((one) => JSON.stringify(one.action) === json);
-    const press = (): void => {
-      view.reveal();
-      void player.act(action);
-    };
-    return { label, action, unavailable: button?.unavailable ?? player.ended, press };
-  };
-  /** An action from the console plays to its end, even after a step. */
-  const inFull = (control: FigureControl): FigureControl => ({
-    ...control,
-    press() {
-      player.isStepping = false;
-      control.press();
-    },
-  });
   return {
     get position() {
       return `event ${player.cursor} of ${player.length}${player.isEdited ? ', on an edited engine' : ''}`;
@@ -78,7 +61,7 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     },
     controls() {
       const own = player.buttons.map(({ action, label }) => ({
-        ...controlOf(action, label),
+        ...controlOf(player, view, action, label),
         action: withNames(action, nodeName),
       }));
       const shown = view.controls().map((control) => {
@@ -89,12 +72,12 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
         return { ...control, action: same?.action, alias: same?.label };
       });
       const hidden = own.filter(({ label }) => !shown.some(({ alias }) => alias === label));
-      return [...shown, ...hidden].map(inFull);
+      return [...shown, ...hidden].map((control) => inFull(player, control));
     },
     controlFor(given) {
       const action =
         player.scenario.parse(given) ?? player.scenario.parse(withIds(given, nodeName));
-      return action && inFull(controlOf(action));
+      return action && inFull(player, controlOf(player, view, action));
     },
     async played() {
       do await pause();
@@ -116,6 +99,30 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
     },
     link: () => (player.isEdited ? undefined : view.link((id) => player.share(id))),
   };
+}
+
+function controlOf(
+  player: AnyPlayer,
+  view: FigureView,
+  action: AnyAction,
+  label = player.scenario.label(action),
+): FigureControl {
+  const json = JSON.stringify(action);
+  const button = player.buttons.find((one) => JSON.stringify(one.action) === json);
+  const press = (): void => {
+    view.reveal();
+    void player.act(action);
+  };
+  return { label, action, unavailable: button?.unavailable ?? player.ended, press };
+}
+
+/** An action from the console plays to its end, even after a step. */
+function inFull(player: AnyPlayer, control: FigureControl): FigureControl {
+  const press = (): void => {
+    player.isStepping = false;
+    control.press();
+  };
+  return { ...control, press };
 }
 
 /** A live run is too long to replay for every read, so the console reads the run itself. */

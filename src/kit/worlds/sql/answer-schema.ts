@@ -3,9 +3,11 @@
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { problemOf, SqlError } from '../../../../engine/sql/errors.ts';
 import { parse, parseScript } from '../../../../engine/sql/syntax/parse.ts';
-import type { Tables } from '../../draw/sql/editor/language.ts';
 import { Committer, FerrisError } from '../../engine.ts';
 import { openDatabase } from './recorded-connection.ts';
+
+/** The column names of each table. */
+export type Tables = Readonly<Record<string, readonly string[]>>;
 
 export interface TextError {
   readonly message: string;

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The conditions that no index serves, a field for an index to try, and the result of the trial.
 import { untrack } from 'svelte';
-import type { Tables } from '../../../kit/draw/sql/editor/language.ts';
 import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { SuggestedValue } from '../../../kit/ui/suggested-value.svelte.ts';
+import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
 import { costText, excerptOf, statusOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
 import type { Cost, Tuning } from '../events.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The text field, the values of its placeholders, Run and Stop, and the choice of connection.
 import { untrack } from 'svelte';
-import type { Tables } from '../../../kit/draw/sql/editor/language.ts';
 import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
 import { CONNECTIONS, TEXT_LENGTH_MAX } from '../actions.ts';
 import { counted } from '../counted.ts';
 import type { Draft } from '../draft.svelte.ts';

@@ -2,8 +2,7 @@
 // The SQL editor of the chapters, the exercises and the SQL lab. It starts as a plain text area.
 // CodeMirror (sql-view.ts) loads on first use and takes over; if loading fails, the text area stays.
 import { onMount } from 'svelte';
-import type { TextError } from '../../../worlds/sql/answer-schema.ts';
-import type { Tables } from './language.ts';
+import type { Tables, TextError } from '../../../worlds/sql/answer-schema.ts';
 import type { SqlView } from './sql-view.ts';
 
 interface Props {

@@ -9,9 +9,7 @@ import {
 import { SQLDialect, sql } from '@codemirror/lang-sql';
 import type { Extension } from '@codemirror/state';
 import { quoteIfNeeded } from '../../../../../engine/sql/syntax/parser.ts';
-
-/** The column names of each table. */
-export type Tables = Readonly<Record<string, readonly string[]>>;
+import type { Tables } from '../../../worlds/sql/answer-schema.ts';
 
 const KEYWORDS = `abort add all alter analyze and as asc autoincrement begin between by cascade case
   cast check collate column commit conflict constraint create cross default delete desc distinct do

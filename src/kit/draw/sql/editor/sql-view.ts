@@ -16,8 +16,8 @@ import {
 } from '@codemirror/view';
 import { codeLook } from '../../../runner/code-look.ts';
 import { runKeys, takeSuggestion } from '../../../runner/editor-keys.ts';
-import type { TextError } from '../../../worlds/sql/answer-schema.ts';
-import { sqlLanguage, type Tables } from './language.ts';
+import type { Tables, TextError } from '../../../worlds/sql/answer-schema.ts';
+import { sqlLanguage } from './language.ts';
 
 interface Setup {
   readonly parent: HTMLElement;
