@@ -10,7 +10,14 @@ import { readFixture, releasesWith } from '../../compatibility/fixtures.ts';
 import { pageUrls } from '../../compatibility/write-urls.ts';
 import { PAGES_WITH_CUES } from '../../support/browser/cues.ts';
 import { PHONE } from '../../support/browser/devices.ts';
-import { captionOf, moment, press, seek, startWithEvents } from '../../support/browser/figure.ts';
+import {
+  captionOf,
+  type Hooked,
+  moment,
+  press,
+  seek,
+  startWithEvents,
+} from '../../support/browser/figure.ts';
 import { checkOpeningFigure } from '../../support/browser/opening-figures.ts';
 import {
   builtPages,
@@ -103,11 +110,14 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   const hasMoved = async () =>
     (await cursor()) > 0 || (await captionOf(figure).textContent()) !== opening;
   await expect.poll(hasMoved).toBe(true);
-  const { hash } = await moment(figure);
+  const run = await figure.evaluateHandle((root) => (root as unknown as Hooked).ferrisFigure.run);
   await press(button('Step back'), hasTouch);
   // Back from the first step of a press that replaced the run restores the earlier run.
-  const back = await moment(figure);
-  expect(back.cursor === 0 || back.hash !== hash).toBe(true);
+  const isSameRun = await figure.evaluate(
+    (root, before) => (root as unknown as Hooked).ferrisFigure.run === before,
+    run,
+  );
+  if (isSameRun) expect(await cursor()).toBe(0);
   const box = await button('Step forward').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }
