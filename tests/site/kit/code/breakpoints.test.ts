@@ -51,7 +51,7 @@ function missingNames(path: string, symbol: string, expression: string): string[
   return variablesIn(tree as AnyNode).filter(
     (name) =>
       !known.includes(name) &&
-      !/^(undefined|Infinity|parseInt|(Uint8)?Array|Date|JSON|Math|Number|Object|String)$/.test(
+      !/^(undefined|Infinity|parseInt|(Uint8)?Array|Date|JSON|Math|Number|Object|String|TextDecoder)$/.test(
         name,
       ),
   );
