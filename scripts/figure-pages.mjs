@@ -37,12 +37,13 @@ export async function startFigure(figure) {
 export async function* stepsOfPress(figure, control = figure.locator('[data-primary]')) {
   await control.first().click();
   const pause = figure.getByRole('button', { name: 'Pause', exact: true });
-  const forward = figure.locator('[data-control="forward"]:not([aria-disabled="true"])');
+  const forward = figure.locator('[data-control="forward"]');
   for (;;) {
     await figure.page().waitForTimeout(250); // with reduced motion, a step shows its end at once
     if (await pause.count()) await pause.click();
     yield (await figure.locator('.figure-caption').textContent()).trim();
-    if ((await forward.count()) === 0) return;
+    // At the end of the run, Step would make the story's next press.
+    if (await figure.evaluate((root) => root.ferrisFigure.isAtEnd ?? true)) return;
     await forward.click();
   }
 }
