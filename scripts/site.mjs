@@ -16,6 +16,8 @@ import { heapOptions, limitNativeHeaps } from './memory.ts';
 import { fail, runNode } from './processes.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
+// The check contacts the registry, and advises an upgrade that would replace the pinned packages.
+process.env.ASTRO_DISABLE_UPDATE_CHECK = 'true';
 limitNativeHeaps();
 
 // The commands in node_modules/.bin are batch files on Windows, which would need a shell and quoting.

@@ -97,6 +97,8 @@ test.skipIf(!existsSync('.git')).each([10, 11, 12] as const)(
     const home = await npmStart(clone, withNpm(major));
     expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(true);
     await expectPage(home, 'data-figure=');
+    // Astro records its check for updates here. The advice that it prints would unpin the packages.
+    expect(existsSync(join(clone, '.astro/settings.json'))).toBe(false);
     // The remaining pages do not depend on the version of npm.
     if (major === 10) {
       await expectPage(`${home}distribution/messages/`, 'data-sweep=');
