@@ -16,11 +16,16 @@
 import type { ClientDirective } from 'astro';
 import { PROGRESS_KEY } from '../exercise/progress-key.ts';
 import { savesData } from './data-saver.ts';
+import { queueEarlyInput } from './early-input.ts';
 import { nextFrame, whenIdle } from './idle.ts';
 import { keepingSelection } from './keep-selection.ts';
 import { figureOfLink } from './link-figure.ts';
 import { LOAD_FAILED } from './load-failure.ts';
 import { watchTranslation } from './undo-translation.ts';
+
+// This script is inline, ahead of the first island. A module would run only after the whole page has
+// arrived, and a reader on a slow connection can press a button before that.
+queueEarlyInput();
 
 const SIGNS = ['pointerover', 'pointerdown', 'focusin', 'dragenter'] as const;
 

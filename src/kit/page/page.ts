@@ -2,7 +2,6 @@
 //
 // - scrolls to the figure named by a share link, or to the figure or page that replaces it;
 // - shows one figure without its page, for an embed or a symptom;
-// - keeps the reader's input to a figure that is still loading (early-input.ts);
 // - lets the keyboard scroll the page when the focused control is out of sight (unseen-focus.ts);
 // - opens the Code panel for a link to `#edit-code`, and its editor for a `data-opens-code` button;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
@@ -10,7 +9,6 @@
 // - keeps a browser's translator away from code;
 // - lets the browser console find the figures.
 
-import { queueEarlyInput } from './early-input.ts';
 import { figureOfLink, onNewAddress, replacementNotice, reveal } from './link-figure.ts';
 import { releaseUnseenFocus } from './unseen-focus.ts';
 
@@ -108,7 +106,6 @@ scrollToShared();
 makeScrollableFocusable();
 addEventListener('resize', makeScrollableFocusable);
 onNewAddress(scrollToShared);
-queueEarlyInput();
 document.addEventListener('keydown', releaseUnseenFocus, true);
 document.addEventListener('click', followSameLink);
 document.addEventListener('click', openEditor);

@@ -64,7 +64,7 @@ export class LivePlayer<S extends LiveSource = LiveSource> extends Playback {
   /** The samples and the time before a rewind, until playback catches up with them. */
   #beforeRewind: (Instant & Pick<S, 'samples'>) | undefined = $state.raw();
   #settleTimer: ReturnType<typeof setTimeout> | undefined;
-  /** A press on Play before hydration is replayed afterward (page.ts), and must not pause the run. */
+  /** A press on Play before hydration is replayed afterward, and must not pause the run. */
   readonly #isPlayQueued = Boolean(
     globalThis.document?.querySelector('[data-control="play"][data-taken]'),
   );

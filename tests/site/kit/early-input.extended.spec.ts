@@ -229,3 +229,13 @@ test.describe('lab/sql', () => {
     await expect(editor).toHaveText('SELECT 1');
   });
 });
+
+test('a press takes effect even if the page’s own script has not arrived', async ({ page }) => {
+  const release = await hold(page, '**/_astro/*.js');
+  await page.goto('durability/log-bytes/', { waitUntil: 'commit' });
+  const figure = page.locator('[data-figure="log-bytes"]');
+  await figure.getByRole('textbox', { name: 'Key' }).fill('early');
+  await figure.getByRole('button', { name: 'Append' }).click();
+  release();
+  await expect.poll(async () => (await lastTwoKeys(figure))?.at(-1)).toBe('early');
+});
