@@ -39,24 +39,35 @@ let row: HTMLElement;
 /** The button that was last pressed with the keyboard. */
 let pressed: HTMLButtonElement | undefined;
 
-function press(event: MouseEvent & { currentTarget: HTMLButtonElement }, { action }: Button): void {
-  const { detail, currentTarget } = event;
-  pressed = detail === 0 && currentTarget === document.activeElement ? currentTarget : undefined;
+function notePress({ detail, target }: MouseEvent): void {
+  const button = (target as Element).closest('button');
+  pressed = detail === 0 && button && button === document.activeElement ? button : undefined;
+}
+
+function press({ action }: Button): void {
   if (typeof action === 'function') action();
   else player.act(action);
 }
 
-// A button loses the focus when its own action disables it, so the suggested button takes over.
+// A button loses the focus when its own action disables it, so the suggested button takes over. The
+// buttons among the further controls depend on the player's run and state.
 $effect(() => {
-  void available;
+  void [available, player.run, player.state];
   const isUnfocused = [pressed, document.body].some((one) => one === document.activeElement);
   if (!pressed?.disabled || !isUnfocused) return;
   pressed = undefined;
-  row.querySelector<HTMLElement>('[data-primary]')?.focus({ preventScroll: true });
+  const next = row.querySelector<HTMLElement>('[data-primary]:enabled');
+  (next ?? row.closest<HTMLElement>('.figure'))?.focus({ preventScroll: true });
 });
 </script>
 
-<div class="figure-actions" role="group" aria-label="Actions" bind:this={row}>
+<div
+  class="figure-actions"
+  role="group"
+  aria-label="Actions"
+  bind:this={row}
+  onclickcapture={notePress}
+>
   <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
   {#each shown as button, place (place)}
     {@const { action, kind, key, isManual, label = player.scenario.label(action) } = button}
@@ -70,7 +81,7 @@ $effect(() => {
       disabled={reasonOf(button) !== undefined}
       title={reasonOf(button)}
       aria-keyshortcuts={key}
-      onclick={(event) => press(event, button)}
+      onclick={() => press(button)}
     >
       {#if typeof action === 'object' && action.do === 'cut'}<Icon
           name="crash"

@@ -114,3 +114,11 @@ test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone
   await press(exercise.getByRole('button', { name: 'Check the order' }), hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
+
+test('the keyboard keeps its place when a flush disables its own button', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  await button(figure, 'Flush to a table').press('Enter');
+  await expect(button(figure, 'Flush to a table')).toBeDisabled();
+  await expect(figure.locator('[data-primary]')).toBeFocused();
+});
