@@ -214,7 +214,10 @@ export abstract class BranchPlayer<W, A extends AnyAction, S, E extends AnyEvent
     if (!opened.ok) return;
     this.useOriginal();
     const { history, cursor } = opened.shared;
-    await this.afterPreload(history.actions, () => this.visit(history, cursor));
+    await this.afterPreload(history.actions, () => {
+      this.visit(history, cursor);
+      this.narrateMotion();
+    });
   }
   /** Switches to the branch with this history, or replaces all branches if there is none. */
   visit(history: History<A>, cursor: number): void {

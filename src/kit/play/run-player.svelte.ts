@@ -374,6 +374,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     this.#heldCaption = undefined;
   }
 
+  /** Partway through a step that describes motion, shows its sentence, as paused playback does. */
+  protected narrateMotion(): void {
+    const step = this.#step || this.#isAtPrompt ? undefined : this.nextStep;
+    const first = step?.from ?? this.#run.spans[step?.action ?? -1]?.first ?? 0;
+    if (step?.describesMotion && first < this.#cursor) this.narrate(step);
+  }
+
   /** Several steps can end at one position, so a moment names its own. */
   protected endOf({ steps }: Moment): Subject {
     const last = steps.at(-1);

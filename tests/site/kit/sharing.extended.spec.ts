@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import {
+  captionOf,
   openElsewhere,
   openShare,
   startExercise,
@@ -98,5 +99,23 @@ test('a shared solution does not solve the exercise for its recipient', async ({
   await figure.locator('[data-control="more"]').click();
   await figure.locator('[data-control="reset"]').click();
   await solve(other);
+  await other.context().close();
+});
+
+test('a link that is shared partway through a step opens with that step’s sentence', async ({
+  page,
+  browser,
+}) => {
+  await page.clock.install();
+  await page.goto('distribution/election/');
+  const figure = await startFigure(page, 'election');
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await figure.getByRole('button', { name: 'Crash the leader' }).click();
+  await page.clock.runFor(1500);
+  const other = await openElsewhere(browser, await openShare(figure));
+  await expect(captionOf(figure)).toContainText('its heartbeats stop');
+  await expect(captionOf(await startFigure(other, 'election'))).toContainText(
+    'its heartbeats stop',
+  );
   await other.context().close();
 });
