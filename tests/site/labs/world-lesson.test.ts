@@ -9,9 +9,17 @@ import { checkRun } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, ELECT_A, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
+import {
+  crash,
+  ELECT_A,
+  request,
+  requestIn,
+  restart,
+  WAIT,
+} from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { oneIn, sampleSize } from '../../support/tiers.ts';
+import { sentencesOf } from '../chapters/distribution/cluster-sentences.ts';
 import { lessonOf, randomActions } from './world-histories.ts';
 
 const five = clusterOfSize(5);
@@ -165,4 +173,16 @@ test('a follower’s timeout deposes the leader only in basic Raft', () => {
   const state = after(first, { do: 'basic', isOn: false }, { do: 'timeout', node: 3 });
   for (const one of [after(first), state])
     expect(leadersOf(one)).toMatchObject([{ id: 2, term: 2 }]);
+});
+
+test('a get that returns an older value than the servers show names the write that it overlaps', () => {
+  const get = request(1, 'dev');
+  const outage = [request(1, 'dev', '42'), crash(3), crash(4), crash(5)];
+  const put = requestIn(after(...outage), 1, 'dev', '99');
+  expect(sentencesOf(five, ...outage, put, restart(5), get).at(-1)).toMatch(
+    /^The get returns 42\. It began before dev = 99 was acknowledged/,
+  );
+  expect(sentencesOf(five, ...outage, put, restart(5), get, get).at(-1)).toMatch(
+    /^The get returns 99\. A read adds nothing/,
+  );
 });

@@ -150,6 +150,8 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
   // Each step runs up to the first message that the next sentence describes.
   const firstSent = (message: string) =>
     passage.find('net.send', ({ index, event }) => index > ran.index && event.name === message);
+  // The vote that completes the majority arrives in the step that announces the leader.
+  const deciding = passage.all('net.deliver').findLast(({ index }) => index < won.index);
   const elected = passage.stateAfter(won);
   const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
   return [
@@ -169,7 +171,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
     },
     {
       caption: 'Each server has one vote per term, and gives it to the first candidate that asks.',
-      until: won.index,
+      until: deciding?.index,
       code: {
         name: 'vote',
         at: passage.find('raft.vote', ({ index, event }) => index > ran.index && event.granted),

@@ -2,10 +2,12 @@
 // The log bytes figure, in which the reader appends to a log, damages it, and sees what recovery does.
 import { untrack } from 'svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 import BytesStage from './BytesStage.svelte';
 import ModesStage from './ModesStage.svelte';
+import { writeText } from './outcome.ts';
 import RecordsStage from './RecordsStage.svelte';
 import { withCopy } from './record-view.ts';
 import { APPEND, flipOf, logBytes, SCRIPT, TEXT_LENGTH_MAX } from './scenario.ts';
@@ -25,10 +27,11 @@ const changedAt = $derived(player.state.changedAt);
 /** Each cue starts a branch, which resets the selection. */
 const branch = $derived(player.branches.currentId);
 
-/** The index of the selected record. A change to the log selects the record that it affects. */
+/** The index of the selected record. After a change, each event selects the record that it affects. */
 let chosen = $derived.by(() => {
   void branch;
   if (changedAt === undefined) return undefined;
+  void player.cursor;
   return Math.max(
     untrack(() => log.records).findLastIndex(({ offset }) => offset <= changedAt),
     0,
@@ -50,6 +53,16 @@ const suggestsFlip = $derived(
 const unsynced = $derived(
   player.state.append?.stage !== 'synced' ? player.state.append : undefined,
 );
+
+/** The steps of a change describe its record, so the choice of another one interrupts them. */
+function select(index: number): void {
+  const interrupts = index !== selected && changedAt !== undefined && !player.isAtEnd;
+  chosen = index;
+  if (!interrupts) return;
+  const write = code(writeText(log.records[index]!.operation));
+  player.pause();
+  player.notify(sentence`Record ${index + 1} holds ${write}. Press Step or Play to continue.`);
+}
 
 /** Replaces the append with one that loses power. */
 function cutPower(): void {
@@ -77,7 +90,7 @@ function onsubmit(event: SubmitEvent): void {
   ]}
 >
   {#snippet stage({ state })}
-    <RecordsStage {state} {selected} {showsFields} onselect={(index) => (chosen = index)} />
+    <RecordsStage {state} {selected} {showsFields} onselect={select} />
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}

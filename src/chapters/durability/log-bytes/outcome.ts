@@ -3,6 +3,7 @@
 import { RecordFrame } from '../../../kit/engine.ts';
 import type { Concept } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { visible } from '../../../kit/worlds/lsm/words.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
 
@@ -37,7 +38,7 @@ export interface Row {
 
 /** Formats a write: `put crab = red` or `delete eel`. */
 export function writeText([key, value]: ClientOperation): string {
-  return value === null ? `delete ${key}` : `put ${key || '""'} = ${value || '""'}`;
+  return value === null ? `delete ${key}` : `put ${visible(key)} = ${visible(value)}`;
 }
 
 /** Returns rows for the header, the records and any bytes that the reader appended. */

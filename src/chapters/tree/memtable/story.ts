@@ -5,6 +5,7 @@ import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
+import { visible, word } from '../../../kit/worlds/lsm/words.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
@@ -19,7 +20,7 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
   'client.delete-range': ({ start, end }) =>
     sentence`The client deletes all keys from ${code(start)} up to ${code(end)} with one range delete.`,
   'client.get': ({ key, sequence }) =>
-    sentence`The client gets ${code(key)}. The lookup sees entries with sequence numbers up to ${sequence}.`,
+    sentence`The client gets ${word(key)}. The lookup sees entries with sequence numbers up to ${sequence}.`,
   'client.snapshot': ({ sequence }) =>
     `The client takes a snapshot at sequence number ${sequence}. The current values stay readable until the snapshot is released.`,
   'client.release': () => 'The snapshot is released, so the store can drop old versions.',
@@ -126,7 +127,9 @@ function entrySteps(passage: MemtablePassage, table: number, rows: readonly Row[
   if (!at || rows.some(({ end }) => end)) return [];
   return rows.map(({ key, value, sequence }, nth) => {
     const entry =
-      value === null ? sentence`the tombstone for ${code(key)}` : [code(`${key} = ${value}`)];
+      value === null
+        ? sentence`the tombstone for ${word(key)}`
+        : [code(`${visible(key)} = ${value}`)];
     return {
       caption:
         nth === 0
@@ -167,8 +170,8 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
     dropped !== 1 || !old
       ? `${dropped} that no reader can see`
       : old.value
-        ? sentence`the old ${code(`${old.key} = ${old.value}`)}, which no reader can see`
-        : sentence`the tombstone for ${code(old.key)}, which no read needs`;
+        ? sentence`the old ${code(`${visible(old.key)} = ${old.value}`)}, which no reader can see`
+        : sentence`the tombstone for ${word(old.key)}, which no read needs`;
   const focus = `table-${table}`;
   const isKeyDropped = dropped === 1 && rows.every(({ key }) => key !== old?.key);
   const dropping = isKeyDropped ? 'tombstoneDropped' : 'versionDropped';
@@ -205,7 +208,7 @@ function tombstoneStep(passage: MemtablePassage): StepDraft | undefined {
     .find(({ key, value }) => value && key === tombstone?.key);
   if (!tombstone || !old || !passage.find('store.flush.end')) return undefined;
   return {
-    caption: sentence`The disk now holds both the tombstone for ${code(old.key)} and the value that it hides.`,
+    caption: sentence`The disk now holds both the tombstone for ${word(old.key)} and the value that it hides.`,
     focus: [`entry-${tombstone.sequence}`, `entry-${old.sequence}`],
     code: 'summary',
   };
@@ -223,7 +226,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   if (value !== null)
     return [
       {
-        caption: sentence`${code(`${key} = ${value}`)} goes to the log, and then into the memtable.${kept}`,
+        caption: sentence`${code(`${visible(key)} = ${value}`)} goes to the log, and then into the memtable.${kept}`,
         code: at,
         focus,
       },
@@ -236,12 +239,12 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   );
   return [
     {
-      caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : key)} to the log and the memtable.`,
+      caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : visible(key))} to the log and the memtable.`,
       at,
       focus,
     },
     hidden[0] && {
-      caption: sentence`The old value of ${code(hidden[0].key)} stays in table ${hidden[0].table}, because tables are immutable. The ${marker} hides it.`,
+      caption: sentence`The old value of ${word(hidden[0].key)} stays in table ${hidden[0].table}, because tables are immutable. The ${marker} hides it.`,
       code: 'tableUnchanged',
       focus: hidden.map((old) => `entry-${old.sequence}`),
     },
@@ -274,11 +277,11 @@ function resultText({ action, after }: MemtablePassage, key: string): Caption {
   const skipped = skippedBy(after);
   const skips = skipped.length > 0 ? `skips ${listText(skipped)}, and ` : '';
   const last = lookup?.asked.at(-1);
-  if (!last?.ends) return sentence`The get finds no entry, so ${code(key)} does not exist.`;
+  if (!last?.ends) return sentence`The get finds no entry, so ${word(key)} does not exist.`;
   if (lookup?.value && 'old' in action)
-    return sentence`At the snapshot, ${code(key)} is ${lookup.value}. That version is still in ${last.place}, whatever was written later.`;
+    return sentence`At the snapshot, ${word(key)} is ${lookup.value}. That version is still in ${last.place}, whatever was written later.`;
   if (lookup?.value)
-    return sentence`The get ${skips}stops at the newest entry for its key, ${code(`${key} = ${lookup.value}`)} in ${last.place}.`;
+    return sentence`The get ${skips}stops at the newest entry for its key, ${code(`${visible(key)} = ${lookup.value}`)} in ${last.place}.`;
   const marker = last.answer === 'delete' ? 'tombstone' : 'range delete';
-  return sentence`The get stops at the ${marker} and ignores anything older, so ${code(key)} does not exist.`;
+  return sentence`The get stops at the ${marker} and ignores anything older, so ${word(key)} does not exist.`;
 }

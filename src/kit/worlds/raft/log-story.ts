@@ -216,7 +216,7 @@ function resultOf(passage: ClusterPassage): StepDraft {
 }
 
 function responseText(state: ClusterState, operation: OperationView): CaptionSource {
-  const { call, outcome, result, attempts } = operation;
+  const { call, outcome, attempts } = operation;
   const server = nodeOf(state, attempts.at(-1)?.to ?? 0);
   if (!server || outcome === 'unknown') return 'The client gets no response.';
   const letter = letterOf(server.id);
@@ -224,7 +224,7 @@ function responseText(state: ClusterState, operation: OperationView): CaptionSou
     return `${letter} is not the leader, so it rejects the ${call}. An application’s client would retry on another server.`;
   if (outcome === 'ok')
     return call === 'get'
-      ? sentence`The get returns ${result === null ? 'no value' : word(result, 32)}. A read adds nothing to the log.`
+      ? readText(state, operation)
       : sentence`${letter} has applied ${requestText(operation)} and acknowledged it. A follower applies the write when it learns of the commit.`;
   if (server.machine !== 'up')
     return `${letter} is ${server.machine}, so the client gets no response.`;
@@ -233,6 +233,19 @@ function responseText(state: ClusterState, operation: OperationView): CaptionSou
   return call === 'get'
     ? `${letter} doesn’t respond. Without a majority, it can’t confirm that it is still the leader, so its value may be stale.`
     : sentence`${letter} can’t reach a majority, so it can’t commit ${requestText(operation)}. The write is neither applied nor acknowledged.`;
+}
+
+/** Explains a result that differs from the value that the servers have applied by now. */
+function readText({ operations }: ClusterState, get: OperationView): Caption {
+  const start = sentence`The get returns ${get.result === null ? 'no value' : word(get.result, 32)}.`;
+  const write = operations
+    .filter(({ call, key, appliedIndex }) => call === 'put' && key === get.key && appliedIndex > 0)
+    .sort((a, b) => a.appliedIndex - b.appliedIndex)
+    .at(-1);
+  const isEarlier = write?.outcome === 'ok' && (write.returnedAtTicks ?? 0) < get.invokedAtTicks;
+  return !write || isEarlier || write.value === get.result
+    ? sentence`${start} A read adds nothing to the log.`
+    : sentence`${start} It began before ${requestText(write)} was acknowledged, so the older value is also correct.`;
 }
 
 /** Explains why a server that the reader has timed out has not become the leader. */

@@ -9,6 +9,7 @@ import {
 import { statusOf } from '../../../../src/chapters/distribution/election/story.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { Narration } from '../../../../src/kit/play/narration.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
@@ -36,6 +37,18 @@ describe('the figures of the page on elections', () => {
       'vote sent',
     ]);
     expect(entries.slice(0, cursor).some(({ event }) => event.type === 'raft.commit')).toBe(false);
+  });
+
+  test('no step ends with a candidate that has a majority but is not yet the leader', () => {
+    const { entries } = run(election, scriptOf(election));
+    const stateAt = (cursor: number) =>
+      entries.slice(0, cursor).reduce(election.project, election.initial);
+    const narration = new Narration(election, run(election, scriptOf(election)), stateAt);
+    const votes = election.script
+      .flatMap((_, action) => narration.stepsOf(action))
+      .flatMap(({ end }) => stateAt(end).nodes.filter(({ role }) => role === 'candidate'))
+      .map((candidate) => candidate.votes);
+    expect(Math.max(...votes)).toBe(2);
   });
 
   test('a single candidate wins, both initially and after the leader fails', () => {

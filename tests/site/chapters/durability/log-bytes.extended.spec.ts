@@ -250,3 +250,19 @@ test('on a phone, a cue that names a field reveals it', async ({ page }) => {
     await expect(page.locator(`[data-sheet] [data-part="${name}"][data-pointed]`)).toBeVisible();
   }
 });
+
+test('a caption never describes another record than the selected one', async ({ page }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const record = (number: number) => log.getByRole('button', { name: `Record ${number}` });
+  const step = log.getByRole('button', { name: 'Step forward' });
+  await step.click();
+  await expect(captionOf(log)).toContainText('The store encodes');
+  await record(4).click();
+  await expect(record(4)).toHaveAttribute('aria-pressed', 'true');
+  await expect(captionOf(log)).toContainText('Record 4 holds delete eel.');
+  await expect(log.locator('[data-focus]')).toHaveCount(0);
+  await step.click();
+  await expect(captionOf(log)).toContainText('(CRC) of the payload');
+  await expect(record(6)).toHaveAttribute('aria-pressed', 'true');
+});

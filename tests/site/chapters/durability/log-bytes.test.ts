@@ -11,6 +11,7 @@ import {
   keptWrites,
   rowsOf,
   witnessOf,
+  writeText,
   wrongKeys,
 } from '../../../../src/chapters/durability/log-bytes/outcome.ts';
 import { flipLast } from '../../../../src/chapters/durability/log-bytes/predictions.ts';
@@ -313,4 +314,8 @@ describe('the exercises', () => {
     // Its payload is damaged, but its frame still vouches.
     expect(losesTheLastTwo(withChanges(flipped(208), flipped(244))).verdict).toBe('wrong');
   });
+});
+
+test('an empty or blank key or value is visible in a sentence', () => {
+  expect(writeText([' ', ''])).toBe('put ␣ = ""');
 });

@@ -223,3 +223,10 @@ function rank(place: string): number {
   const number = Number(place.split(' ')[1]);
   return (place.startsWith('memtable') ? 0 : 100) - number;
 }
+
+test('a key of spaces is visible in every sentence', () => {
+  const after = (verb: 'put' | 'get') =>
+    sentencesAfter(memtable, (player) => player.act({ do: verb, key: ' ' })).join();
+  expect(after('put')).toContain('␣ = ');
+  expect(after('get')).toContain('so ␣ does not exist');
+});
