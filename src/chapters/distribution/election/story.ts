@@ -157,7 +157,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
   return [
     {
       caption: crash
-        ? `${letterOf(crash.node)} crashes and its heartbeats stop, so the other servers’ election timers run down until one expires.`
+        ? `${letterOf(crash.node)} crashes and its heartbeats stop. The election timers run down until a server becomes a candidate.`
         : 'With no leader, the election timers run down. The first server to time out becomes a candidate.',
       until: firstSent('vote'),
       code: { name: crash ? 'silence' : 'timeout', at: ran },

@@ -2,12 +2,10 @@
 // The log bytes figure, in which the reader appends to a log, damages it, and sees what recovery does.
 import { untrack } from 'svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 import BytesStage from './BytesStage.svelte';
 import ModesStage from './ModesStage.svelte';
-import { writeText } from './outcome.ts';
 import RecordsStage from './RecordsStage.svelte';
 import { withCopy } from './record-view.ts';
 import { APPEND, flipOf, logBytes, SCRIPT, TEXT_LENGTH_MAX } from './scenario.ts';
@@ -59,9 +57,8 @@ function select(index: number): void {
   const interrupts = index !== selected && changedAt !== undefined && !player.isAtEnd;
   chosen = index;
   if (!interrupts) return;
-  const write = code(writeText(log.records[index]!.operation));
   player.pause();
-  player.notify(sentence`Record ${index + 1} holds ${write}. Press Step or Play to continue.`);
+  player.notify(`Record ${index + 1} is selected. Press Step or Play to continue.`);
 }
 
 /** Replaces the append with one that loses power. */

@@ -31,10 +31,10 @@ let { state: figure, selected, showsFields, onselect }: Props = $props();
 
 /** The look and location of a record that is being appended. */
 const STAGES = {
-  framed: { concept: undefined, status: 'The record is in the store’s buffer' },
-  checksummed: { concept: undefined, status: 'The record is in the store’s buffer' },
-  written: { concept: 'volatile', status: 'The record is in the page cache' },
-  synced: { concept: 'durable', status: 'The record is on disk' },
+  framed: { concept: undefined, status: 'The new record is in the store’s buffer' },
+  checksummed: { concept: undefined, status: 'The new record is in the store’s buffer' },
+  written: { concept: 'volatile', status: 'The new record is in the page cache' },
+  synced: { concept: 'durable', status: 'The new record is on disk' },
 } as const;
 
 let tape: HTMLElement | undefined = $state();

@@ -260,7 +260,7 @@ test('a caption never describes another record than the selected one', async ({ 
   await expect(captionOf(log)).toContainText('The store encodes');
   await record(4).click();
   await expect(record(4)).toHaveAttribute('aria-pressed', 'true');
-  await expect(captionOf(log)).toContainText('Record 4 holds delete eel.');
+  await expect(captionOf(log)).toContainText('Record 4 is selected.');
   await expect(log.locator('[data-focus]')).toHaveCount(0);
   await step.click();
   await expect(captionOf(log)).toContainText('(CRC) of the payload');
