@@ -72,6 +72,11 @@ export class BackendServer {
     this.#batcher.add({ events: [event] }, []);
   }
 
+  /** Tells a worker's page that the browser has deleted the database. */
+  reportRemoval(failure: Error): void {
+    this.#batcher.add({ removed: toWire(failure) }, []);
+  }
+
   #dispatch({ call, body }: Request): unknown {
     if (Object.hasOwn(this.#handlers, call))
       return this.#handlers[call as keyof CustomCalls](body as never);

@@ -136,7 +136,8 @@ export type Request = {
 export type WorkerResponse =
   | { readonly id: number; readonly ok: true; readonly body: unknown }
   | { readonly id: number; readonly ok: false; readonly error: WireError }
-  | { readonly events: readonly EngineEvent[] };
+  | { readonly events: readonly EngineEvent[] }
+  | { readonly removed: WireError };
 
 /** A `FerrisError` in a form that survives structured cloning. */
 export interface WireError {

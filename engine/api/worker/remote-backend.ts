@@ -82,6 +82,7 @@ export class RemoteBackend implements Backend {
     this.facts = facts;
     this.#client = client;
     this.#gets = new GetBatcher(client);
+    client.onRemoved = (failure) => this.#closeRemoved(failure);
   }
 
   /** Calls `listener` if the worker dies or stops responding. */
@@ -182,12 +183,24 @@ export class RemoteBackend implements Backend {
   }
 
   close(): Promise<void> {
+    this.#client.refuseWith(undefined);
     this.#closing ??= this.#close();
     return this.#closing;
   }
 
   async crash(): Promise<void> {
+    this.#client.refuseWith(undefined);
     this.#client.end();
+  }
+
+  /**
+   * Ends the worker of a deleted database without waiting for the application. If the worker ended
+   * after the site had new files, Chromium could delete those too (docs/decisions/0043).
+   */
+  #closeRemoved(failure: Error): void {
+    if (this.#closing !== undefined) return;
+    this.close().catch(() => {}); // the application's own `close` gets the same error
+    this.#client.refuseWith(failure);
   }
 
   async #close(): Promise<void> {

@@ -41,6 +41,8 @@ const UNUSED_WATCH_ID = Number.MIN_SAFE_INTEGER;
 export class WorkerClient {
   /** Called if the worker dies or stops responding. */
   onFailure: (() => void) | undefined;
+  /** Called if the browser deletes the worker's database. */
+  onRemoved: ((failure: Error) => void) | undefined;
   readonly #server: Server;
   readonly #trace: ((event: EngineEvent) => void) | undefined;
   readonly #pending = new Map<number, Pending>();
@@ -52,6 +54,7 @@ export class WorkerClient {
   #hasResponded = false;
   readonly #ending = new AbortController();
   #timeout: BrowserTimeout | undefined;
+  #refusal: Error | undefined;
   /** Undefined for a connection to another tab, which tab-connection.ts monitors. */
   readonly #watchdog: Watchdog | undefined;
 
@@ -70,9 +73,9 @@ export class WorkerClient {
     this.#probe();
   }
 
-  /** True once the worker has been terminated. */
+  /** True once the worker has been terminated, and while calls are refused. */
   get ended(): boolean {
-    return this.signal.aborted;
+    return this.signal.aborted || this.#refusal !== undefined;
   }
 
   /** Aborted when the worker is terminated. */
@@ -90,7 +93,7 @@ export class WorkerClient {
     body: Calls[N]['request'],
     transfer: Transferable[] = [],
   ): Promise<Calls[N]['response']> {
-    if (this.ended) return Promise.reject(this.#timeout ?? closed());
+    if (this.ended) return Promise.reject(this.#refusal ?? this.#timeout ?? closed());
     this.#watchdog?.start();
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
@@ -103,6 +106,13 @@ export class WorkerClient {
   receive(responses: readonly WorkerResponse[]): void {
     this.#watchdog?.reset();
     for (const response of responses) this.#receive(response);
+  }
+
+  /** Rejects later calls, and pending ones except `close`, with `error`. Undefined ends this. */
+  refuseWith(error: Error | undefined): void {
+    this.#refusal = error;
+    if (error === undefined) return;
+    for (const { call, reject } of this.#pending.values()) if (call !== 'close') reject(error);
   }
 
   /** Terminates the worker immediately and rejects all pending requests. */
@@ -161,6 +171,10 @@ export class WorkerClient {
     this.#hasResponded = true;
     if ('events' in response) {
       for (const event of response.events) this.#trace?.(event);
+      return;
+    }
+    if ('removed' in response) {
+      this.onRemoved?.(fromWire(response.removed));
       return;
     }
     const pending = this.#pending.get(response.id);

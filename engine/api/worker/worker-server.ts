@@ -70,7 +70,10 @@ export class WorkerServer {
 
   #storage(name: string): Mountable {
     const mount = async (): Promise<Volume> => {
-      this.#volume = await mountOpfs(name, () => this.#sendHeartbeat());
+      this.#volume = await mountOpfs(name, {
+        onProgress: () => this.#sendHeartbeat(),
+        onRemoved: (failure) => this.#server.reportRemoval(failure),
+      });
       return this.#volume;
     };
     return { mount };

@@ -64,15 +64,20 @@ export function opfsFiles(name: string): FilesSource {
   });
 }
 
-/**
- * Implements `mount`. The package's worker imports only this, so its script omits `destroy`.
- * @param onProgress called between file operations, even if the thread never yields
- */
-export async function mountOpfs(name: string, onProgress?: () => void): Promise<Volume> {
+/** The events of a mounted database that the package's worker reports to its page. */
+interface MountListeners {
+  /** Called between file operations, even if the thread never yields. */
+  readonly onProgress?: () => void;
+  /** Called once if the browser deletes the database. */
+  readonly onRemoved?: (failure: FerrisError) => void;
+}
+
+/** Implements `mount`. The package's worker imports only this, so its script omits `destroy`. */
+export async function mountOpfs(name: string, listeners: MountListeners = {}): Promise<Volume> {
   requireWorker();
   const { root, release } = await begin(name);
   try {
-    return await mountPool(name, root, release, onProgress);
+    return await mountPool(name, root, release, listeners);
   } catch (error) {
     await release?.();
     throw opfsError(`open the database "${name}"`, {}, error);
@@ -253,12 +258,13 @@ async function mountPool(
   name: string,
   root: FileSystemDirectoryHandle,
   release: Release | undefined,
-  onProgress: (() => void) | undefined,
+  { onProgress, onRemoved }: MountListeners,
 ): Promise<Volume> {
   const directory = root.getDirectoryHandle(escapeName(name), { create: true });
   const pool = new OpfsPool(await limitWait('OPFS', directory));
   try {
-    return volumeOf(name, pool, new OpfsFiles(pool, await pool.open(), onProgress), release);
+    const files = new OpfsFiles(pool, await pool.open(), onProgress);
+    return volumeOf(name, pool, files, release, onRemoved);
   } catch (error) {
     await pool.close();
     throw error;
@@ -270,10 +276,14 @@ function volumeOf(
   pool: OpfsPool,
   files: OpfsFiles,
   release: Release | undefined,
+  onRemoved: MountListeners['onRemoved'],
 ): Volume {
   const presence = new Presence(
     () => pool.exists(),
-    (failure) => files.fail(failure),
+    (failure) => {
+      files.fail(failure);
+      if (failure.place.removed) onRemoved?.(failure);
+    },
   );
   return {
     kind: 'opfs',

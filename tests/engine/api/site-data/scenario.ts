@@ -19,6 +19,8 @@ export interface Scenario {
   /** Keeps the store writing, flushing and compacting during the clearing. */
   readonly isBusy?: boolean;
   readonly isInWorker?: boolean;
+  /** Ends the application's worker before the database is opened again, in a new one. */
+  readonly restartsWorker?: boolean;
 }
 
 /** Each outcome is `ok`, `removed` or the text of another error. */
@@ -28,7 +30,6 @@ export interface Outcomes {
   readonly watch: string;
   readonly close: string;
   readonly locks: readonly (string | undefined)[];
-  readonly reopened: readonly string[];
 }
 
 const CALLS = {
@@ -53,16 +54,13 @@ export function outcomeOf(call: Promise<unknown>): Promise<string> {
   );
 }
 
-export async function run(scenario: Scenario): Promise<Outcomes> {
-  const { kind = 'opfs', sync = 'full' } = scenario;
+function optionsOf({ kind = 'opfs', sync = 'full' }: Scenario) {
   const files = kind === 'opfs' ? opfsFiles('app') : idbFiles('app');
-  const options = {
-    files,
-    sync,
-    encoding: 'utf8',
-    fallback: false,
-    memtableBytes: 1 << 16,
-  } as const;
+  return { files, sync, encoding: 'utf8', fallback: false, memtableBytes: 1 << 16 } as const;
+}
+
+export async function clear(scenario: Scenario): Promise<Outcomes> {
+  const options = optionsOf(scenario);
   await navigator.locks.query(); // a first use after the clearing would see a new set of locks
   const db = await open(options);
   await db.put('old', '1');
@@ -72,21 +70,26 @@ export async function run(scenario: Scenario): Promise<Outcomes> {
   while (writing && (await db.get('busy 100')) === undefined) await sleep(1);
   await fetch(scenario.clear);
   await writing;
-  if (sync !== 'full') await sleep(UNSYNCED_DELAY_MS);
+  if (options.sync !== 'full') await sleep(UNSYNCED_DELAY_MS);
   const first = await outcomeOf(CALLS[scenario.first](db, exported));
   // An import can fail on a closed handle before the store has checked its files.
   const get = await outcomeOf(scenario.first === 'import' ? CALLS.read(db) : db.get('old'));
   const close = await outcomeOf(db.close());
   const { held = [] } = await navigator.locks.query();
+  return { first, get, watch: await watch, close, locks: held.map(({ name }) => name) };
+}
 
+/** Stores a key in a new database, and returns the keys that the next opener finds. */
+export async function reopen(scenario: Scenario): Promise<string[]> {
+  const options = optionsOf(scenario);
   const empty = await open(options);
   await empty.put('again', '1');
   await empty.close();
   const again = await open(options);
   const reopened = (await again.scan().all()).map(([key]) => key);
   await again.close();
-  await files.destroy(); // fails if the browser still holds a lock on a deleted file
-  return { first, get, watch: await watch, close, locks: held.map(({ name }) => name), reopened };
+  await options.files.destroy(); // fails if the browser still holds a lock on a deleted file
+  return reopened;
 }
 
 async function writeUntilFailure(db: Database<'utf8'>): Promise<void> {

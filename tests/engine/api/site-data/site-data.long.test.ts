@@ -58,17 +58,30 @@ async function newSite(): Promise<() => Promise<Page>> {
   };
 }
 
-async function expectRemoval(scenario: Scenario): Promise<void> {
+const defects = new WeakMap<Browser, boolean>();
+
+/** Reports whether a handle from before a clearing makes this browser delete the new files. */
+async function deletesNewFiles(): Promise<boolean> {
+  if (!defects.has(browser)) {
+    const tab = await (await newSite())();
+    defects.set(browser, await tab.evaluate(() => cleared.deletesNewFiles()));
+  }
+  return defects.get(browser)!;
+}
+
+async function expectRemoval(given: Scenario): Promise<void> {
+  const scenario = { ...given, restartsWorker: await deletesNewFiles() };
   const tab = await (await newSite())();
   const later = scenario.first === 'close' ? expect.stringContaining('FERRIS_CLOSED') : 'removed';
-  expect(await tab.evaluate((scenario) => cleared.run(scenario), scenario)).toEqual({
+  const [outcomes, reopened] = await tab.evaluate((scenario) => cleared.run(scenario), scenario);
+  expect(outcomes).toEqual({
     first: 'removed',
     get: later,
     watch: scenario.first === 'close' ? expect.stringMatching(/removed|FERRIS_CLOSED/) : 'removed',
     close: 'removed',
     locks: [],
-    reopened: ['again'],
   });
+  expect(reopened).toEqual(['again']);
 }
 
 const IN_EVERY_BROWSER: Scenario[] = [
@@ -102,16 +115,41 @@ describe('Chromium', () => {
   // Clearing gives later tabs a separate set of Web Locks, so the first tab cannot exclude them.
   test('a database that a new tab has created is not mistaken for the deleted one', async () => {
     const newTab = await newSite();
+    const mustWait = await deletesNewFiles();
     const old = await newTab();
     await old.evaluate(() => cleared.open().then(() => fetch('/devtools')));
+    // A browser with the defect keeps the new database only if the old tab notices the removal first.
+    if (mustWait) await old.evaluate(() => cleared.watch());
     const fresh = await newTab();
     await fresh.evaluate(() => cleared.open().then(() => cleared.put('fresh')));
     expect(await old.evaluate(() => cleared.put('old'))).toBe('removed');
     expect(await old.evaluate(() => cleared.close())).toBe('removed');
+    expect(await old.evaluate(() => cleared.put('old'))).toContain('FERRIS_CLOSED');
     await expect(old.evaluate(() => cleared.open())).rejects.toThrow('FERRIS_LOCKED');
     expect(await fresh.evaluate(() => cleared.close())).toBe('ok');
     expect(await old.evaluate(() => cleared.open().then(() => cleared.keys()))).toEqual(['fresh']);
   });
+
+  test.each([{ shared: false }, { shared: true }])(
+    'a new database survives the end of an idle tab that had the deleted one open: %j',
+    async ({ shared }) => {
+      const newTab = await newSite();
+      const old = await newTab();
+      await old.evaluate((shared) => cleared.open('opfs', shared), shared);
+      const watch = old.evaluate(() => Promise.all([cleared.watch(), fetch('/devtools')]));
+      expect((await watch)[0]).toBe('removed');
+      const fresh = await newTab();
+      await fresh.evaluate((shared) => cleared.open('opfs', shared), shared);
+      expect(await fresh.evaluate(() => cleared.put('before'))).toBe('ok');
+      expect(await old.evaluate(() => cleared.put('old'))).toBe('removed');
+      await old.reload();
+      await expect.poll(() => old.workers()).toEqual([]);
+      expect(await fresh.evaluate(() => cleared.put('after'))).toBe('ok');
+      expect(await fresh.evaluate(() => cleared.close())).toBe('ok');
+      const keys = await fresh.evaluate(() => cleared.open().then(() => cleared.keys()));
+      expect(keys).toEqual(['after', 'before']);
+    },
+  );
 
   test('a tab that reopens IndexedDB after the clearing is fenced off by a new tab', async () => {
     const newTab = await newSite();

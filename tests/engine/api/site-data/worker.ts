@@ -1,5 +1,6 @@
 // An application's own worker, in which the store runs in the calling thread.
 
-import { run } from './scenario.ts';
+import { clear, reopen } from './scenario.ts';
 
-self.onmessage = async ({ data }) => postMessage(await run(data).catch(String));
+self.onmessage = async ({ data: { step, scenario } }) =>
+  postMessage(await (step === 'clear' ? clear : reopen)(scenario).catch(String));

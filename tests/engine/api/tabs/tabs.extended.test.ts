@@ -172,6 +172,8 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
 
     test('new tabs share a new database, and old tabs cannot write to it', async () => {
       const [owner, client] = await clearedTabs();
+      // Chromium can delete files that are created before the removal is detected (decision 0043).
+      if (storage === 'opfs') expect(await put(owner, 'lost')).toMatch(REMOVED);
       const [first, second] = await openTabs(site, 2, storage);
       expect(await put(second, 'new')).toBeUndefined();
       for (const tab of [owner, client]) expect(await put(tab, 'lost')).toMatch(REMOVED);
