@@ -12,7 +12,7 @@ import { commitsOf } from './write-changes.ts';
 
 const POLL = { timeout: 60_000, interval: 250 };
 
-test.for(['f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '11223b8'])(
+test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '11223b8'])(
   'a client of %s is logged, and its scans omit the log',
   async (release, context) => {
     const released: typeof current = await importFrom(
@@ -78,7 +78,7 @@ test('servers of 752fe175 prevent retention, and get no data once it is on', asy
   await expect.poll(healthy, POLL).toHaveLength(4);
 });
 
-test.for(['f130a809', '917b23dc', 'e2ddbb87', '53801935'])(
+test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935'])(
   'followers of %s and this version continue one archive through an upgrade and a rollback',
   async (release, context) => {
     const checkout = checkOut(release, context);

@@ -6,7 +6,7 @@ import * as current from '../../package/node.ts';
 import { scratch } from '../cli/ferrisdb.ts';
 import { checkOut, importFrom } from './checkout.ts';
 
-test.for(['917b23dc', 'f130a809'])(
+test.for(['917b23dc', 'f130a809', '076d6d44'])(
   '%s and this release refresh one copy',
   async (commit, context) => {
     const earlier = await importFrom(checkOut(commit, context), 'package/node.ts');

@@ -32,7 +32,7 @@ async function append(
   return stamps.sort();
 }
 
-test.for(['f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '9ec5d873', '11223b8'])(
+test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '9ec5d873', '11223b8'])(
   'a client of %s works beside batches',
   async (release, context) => {
     const released: Library = await importFrom(checkOut(release, context), 'package/node.ts');

@@ -55,11 +55,11 @@ describe.each(releasesWith('interface.json'))('release %s', (release) => {
 });
 
 // List a deliberate addition to the public API here. The site has its own entry, src/kit/engine.ts.
-const ADDED_TO_ENGINE: readonly string[] = ['Directory', 'wrapFiles'];
+const ADDED_TO_ENGINE: readonly string[] = [];
 
 test('ferrisdb/engine gains no export by accident', async () => {
   const released: Awaited<ReturnType<typeof publicNames>> = readFixture(
-    'f130a809',
+    '076d6d44',
     'interface.json',
   );
   const names = Object.keys(await importFrom(ROOT, 'engine/index.ts'));

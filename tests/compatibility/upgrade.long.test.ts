@@ -6,12 +6,12 @@ import { readFixture, releasesWith } from './fixtures.ts';
 import { recordTabs } from './record-tabs.ts';
 import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
-test.for(['917b23dc', 'e2ddbb87', '53801935', '752fe175', '9ec5d873', '11223b8'])(
+test.for(['f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '9ec5d873', '11223b8'])(
   'a rolling upgrade from %s serves old and new clients at every step',
   (release, context) => upgradeAndRollBack(checkOut(release, context)),
 );
 
-test.for(['f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175'])(
+test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175'])(
   'a cluster of %s on log servers is upgraded in the same way',
   (release, context) => upgradeAndRollBack(checkOut(release, context), { hasLogServers: true }),
 );

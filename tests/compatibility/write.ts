@@ -132,6 +132,22 @@ async function writeDatabase(): Promise<void> {
   });
 }
 
+/** A closed database with two checkpoints, and the checkpoint of another database. */
+async function writeCheckpoints(): Promise<void> {
+  for (const [name, ...copies] of [
+    ['data', 'older', 'newer'],
+    ['other', 'unrelated'],
+  ] as const) {
+    const db = await openAt(nodeFiles(join(scratch, name)));
+    for (const copyName of copies) {
+      await db.put('copy', copyName);
+      await db.checkpoint(nodeFiles(join(target, 'checkpoints', copyName)));
+    }
+    await db.close();
+  }
+  copy(join(scratch, 'data'), 'checkpoints/data');
+}
+
 async function writeTree(): Promise<void> {
   const directory = join(scratch, 'b-tree');
   const volume = await nodeFiles(directory).mount();
@@ -349,6 +365,7 @@ function writeTextExports(): void {
 }
 
 await writeDatabase();
+await writeCheckpoints();
 await writeTree();
 await writePool();
 writeServers('servers', 'map');

@@ -31,6 +31,7 @@ const RELEASES = [
   ['e2ddbb87', 'tests/engine/sql/query'],
   ['917b23dc', 'tests/engine/sql/query'],
   ['f130a809', 'tests/engine/sql/query'],
+  ['076d6d44', 'tests/engine/sql/query'],
 ] as const;
 
 test.for(RELEASES)('no query is much worse than in %s', async ([commit, tests], context) => {
