@@ -20,14 +20,19 @@ export function databaseIdentity(random: number): number {
 /** Returns the identity of a checkpoint that ends with `lastSequence`. */
 export function checkpointIdentity(source: number, lastSequence: number): number {
   if (source === 0) return 0;
-  return (Math.floor(source / SEQUENCE_PART) + 1) * SEQUENCE_PART + (lastSequence % SEQUENCE_PART);
+  return (idOf(source) + 1) * SEQUENCE_PART + (lastSequence % SEQUENCE_PART);
 }
 
 /**
- * Reports whether `target`, which ends with `lastSequence`, is an unmodified checkpoint of `source`.
- * It also is if the source was recovered by copying the files of that checkpoint.
+ * Reports whether `target`, which ends with `lastSequence`, is an unmodified checkpoint in the
+ * lineage of `source`. Its ID is one greater if it is a checkpoint of the source, equal if the
+ * source is a copy of a checkpoint's files, and one less if the source is a checkpoint of it.
  */
 export function isCheckpointOf(source: number, target: number, lastSequence: number): boolean {
-  if (target === source) return target % SEQUENCE_PART === lastSequence % SEQUENCE_PART;
-  return target === checkpointIdentity(source, lastSequence);
+  const isUnmodified = target % SEQUENCE_PART === lastSequence % SEQUENCE_PART;
+  return isUnmodified && source !== 0 && Math.abs(idOf(target) - idOf(source)) <= 1;
+}
+
+function idOf(identity: number): number {
+  return Math.floor(identity / SEQUENCE_PART);
 }

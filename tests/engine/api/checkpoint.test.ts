@@ -153,3 +153,24 @@ describe.each(['this', 'an earlier'])('a checkpoint of %s release', (release) =>
     expect(await use(second, (db) => db.get('post'))).toBe('two');
   });
 });
+
+test('a database in memory is loaded from one destination and saved to it, repeatedly', async () => {
+  const saved = memoryFiles();
+  for (const run of ['one', 'two', 'three']) {
+    const memory = memoryFiles();
+    if (run !== 'one') await use(saved, (db) => db.checkpoint(memory));
+    await use(memory, (db) => db.put(run, '').then(() => db.checkpoint(saved)));
+  }
+  expect(await use(saved, (db) => db.scan().all())).toHaveLength(3);
+});
+
+test('two destinations stay in rotation after each recovery from one of them', async () => {
+  const copies = [memoryFiles(), memoryFiles()];
+  let files = memoryFiles();
+  for (const value of ['one', 'two', 'three']) {
+    for (const copy of copies)
+      await use(files, (db) => db.put('post', value).then(() => db.checkpoint(copy)));
+    files = await copyFiles(copies[1]!);
+  }
+  expect(await use(copies[0]!, (db) => db.get('post'))).toBe('three');
+});
