@@ -250,9 +250,9 @@ function addUpkeepCommands(program: Command, session: Session, answer: Answer): 
     .description("verify every checksum, or compare a cluster's replicas")
     .option('--json', 'report as JSON')
     .action(async (options) => answer(await verify(session, options)));
-  reporting('repair', 'rebuild a damaged database from its readable data').action((options) =>
-    repairFiles(session, options),
-  );
+  reporting('repair', 'rebuild a damaged database from its readable data')
+    .option('--force', 'give up files that are not recognized; copy the directory first')
+    .action((options) => repairFiles(session, options));
   reporting('compact', 'merge all tables into one sorted run').action((options) =>
     compact(session, options),
   );

@@ -8,8 +8,11 @@ interface ReportOptions {
   readonly json?: boolean;
 }
 
-export async function repairFiles(session: Session, options: ReportOptions): Promise<void> {
-  const found = await repair(await session.files());
+export async function repairFiles(
+  session: Session,
+  options: ReportOptions & { readonly force?: boolean },
+): Promise<void> {
+  const found = await repair(await session.files(), { force: options.force });
   if (!options.json)
     for (const { name, state, read, lost } of found.files)
       if (state !== 'sound')

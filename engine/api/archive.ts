@@ -100,7 +100,8 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
   const volume = await lockArchive(directory);
   let writer: ArchiveWriter | undefined;
   try {
-    const check = new DirectoryCheck(directory, volume.files, isDataFile);
+    const dataFiles = (): string[] => volume.files.list().filter(isDataFile);
+    const check = new DirectoryCheck(directory, volume.files, dataFiles);
     const start = async (): Promise<ArchiveWriter> => {
       if ((await db.changeLog()) === undefined) await db.retainChanges();
       return startArchive(backend, volume.files, given.signal);

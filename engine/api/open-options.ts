@@ -14,7 +14,7 @@ export interface OpenOptions<
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
   Kind extends string = FilesKind,
-> extends Omit<StoreOptions, 'files' | 'heights' | 'newIdentity'>,
+> extends Omit<StoreOptions, 'files' | 'heights' | 'newIdentity' | 'warn'>,
     DatabaseEncodings<D, K, V> {
   /**
    * The storage backend: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)`,

@@ -54,6 +54,8 @@ export interface ErrorPlace {
   readonly unopened?: true;
   /** Set if the browser deleted the database while it was open, as when site data is cleared. */
   readonly removed?: true;
+  /** Set if another program deleted, moved or replaced the files while they were open in Node. */
+  readonly detached?: true;
   /** Set if another cluster has taken the addresses of the one that the client connected to. */
   readonly replaced?: true;
 }

@@ -39,6 +39,7 @@ function wrapVolume<Kind extends string>(volume: Volume<Kind>, wrapper: FileWrap
   const files = override(volume.files, {
     create: (name) => new WrappedFile(volume.files.create(name), wrapper),
     open: (name) => new WrappedFile(volume.files.open(name), wrapper),
+    underlying: volume.files.underlying ?? volume.files,
   });
   return override(volume, { files });
 }

@@ -113,11 +113,20 @@ export interface Files {
   /**
    * The error from a failed asynchronous sync, or from the removal of the storage. Once it is set,
    * nothing more becomes durable until the next mount, and every call that modifies storage throws
-   * it. Reads still work, unless the storage was removed.
+   * it. Reads still work, unless the storage that they need was removed.
    */
   readonly failure: FerrisError | undefined;
   /** The number of files that should be deleted, if the platform limits their number. */
   readonly excessFiles?: number | undefined;
+  /**
+   * True if nothing that follows a sync can reach the storage before it. By default, the engine
+   * assumes that only of a sync that completes before it returns.
+   */
+  readonly syncIsBarrier?: boolean | undefined;
+  /** True if another product, such as LevelDB, keeps a database in the same directory. */
+  readonly hasForeignFiles?: boolean | undefined;
+  /** The file system beneath all wrappers. Only `wrapFiles` sets it. */
+  readonly underlying?: Files | undefined;
 }
 
 /** Identifies a built-in backend. A database whose files belong to its servers reports 'cluster'. */
@@ -132,7 +141,10 @@ export interface Volume<Kind extends string = FilesKind> {
   readonly isLeaving?: boolean;
   /** True if maintenance is due, so `upkeep` should be awaited before creating more files. */
   readonly upkeepDue: boolean;
-  /** Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. */
+  /**
+   * Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. Closing
+   * a database also awaits it if a sync is pending, and seals the log if that sync has completed.
+   */
   upkeep(): Promise<void>;
   /**
    * Writes lazily appended bytes now instead of at the end of the task. It never throws: if the

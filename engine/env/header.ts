@@ -28,6 +28,9 @@ export const FileHeader = layout('file header', {
 
 export const HEADER_BYTES = 64;
 
+/** The start of the magic number of every kind of file. */
+export const MAGIC_PREFIX = 'FDB_';
+
 /** The properties that identify one kind of file. */
 export interface FileFormat {
   /** Eight characters, such as `FDB_WAL\0`. */
@@ -74,11 +77,8 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
   const corrupt = (what: string) =>
     new FerrisError('FERRIS_CORRUPTION', `${file} ${what}`, { file, offsetBytes: 0 });
   if (bytes.length < HEADER_BYTES) throw corrupt(`ends inside its ${HEADER_BYTES}-byte header`);
-  const view = viewOf(bytes);
-  const crc = crc32(bytes, 0, FileHeader.at.crc);
-  if (view.getUint32(FileHeader.at.crc, true) !== crc)
-    throw corrupt('has a damaged header: its checksum is wrong');
-  const header = FileHeader.read(view, 0);
+  if (!hasValidChecksum(bytes)) throw corrupt('has a damaged header: its checksum is wrong');
+  const header = FileHeader.read(viewOf(bytes), 0);
   if (header.magic !== format.magic)
     throw corrupt(`is not ${format.noun}: its magic number is wrong`);
   const { version, versionMax = version } = format;
@@ -95,6 +95,15 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
   return { fileNumber, createdMs, linkA, linkB };
 }
 
+/** Reports whether 64 bytes are the intact header of the file with this number, in any format. */
+export function isHeaderOf(bytes: Uint8Array, fileNumber: number): boolean {
+  return hasValidChecksum(bytes) && FileHeader.read(viewOf(bytes), 0).fileNumber === fileNumber;
+}
+
+function hasValidChecksum(bytes: Uint8Array): boolean {
+  return viewOf(bytes).getUint32(FileHeader.at.crc, true) === crc32(bytes, 0, FileHeader.at.crc);
+}
+
 /** Annotates a header. `bytes` must hold all 64 bytes, but their contents may be corrupt. */
 export function describeHeader(format: FileFormat, bytes: Uint8Array): Span {
   const children = FileHeader.spans(viewOf(bytes), 0).map((span) => {
@@ -102,8 +111,7 @@ export function describeHeader(format: FileFormat, bytes: Uint8Array): Span {
     if (span.name === 'linkB') return { ...span, doc: format.links[1] };
     return span;
   });
-  const isValid =
-    viewOf(bytes).getUint32(FileHeader.at.crc, true) === crc32(bytes, 0, FileHeader.at.crc);
+  const isValid = hasValidChecksum(bytes);
   const doc = isValid ? `opens ${format.noun}` : 'its checksum is wrong: these bytes are damaged';
   return {
     name: 'header',

@@ -30,6 +30,7 @@ import type { TableRecord } from './manifest/edit.ts';
 import { checkpointIdentity, isCheckpointOf } from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
+import { syncIsBarrier, unreadableFiles, unrecognizedFiles } from './unreadable.ts';
 
 /** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
@@ -176,9 +177,13 @@ export function isSuperblock(name: string): boolean {
 function openTarget(target: Files, clock: Clock): Manifest {
   for (const name of target.list()) {
     const kind = parseFileName(name)?.kind;
-    if (kind === undefined || kind === 'wal') throw notEmpty(name);
+    if (kind === undefined || kind === 'wal' || target.hasForeignFiles) throw notEmpty(name);
   }
   const manifest = Manifest.open({ files: target, clock }, false);
+  // Unlike an interrupted copy, an encrypted one has a manifest that cannot be read.
+  const [encoded] = manifest.number === 0 ? unreadableFiles(target, 'manifest') : [];
+  if (encoded && syncIsBarrier(target, encoded) && unrecognizedFiles(target).length > 0)
+    throw notEmpty(encoded);
   // An interrupted copy may have left files that are not in the manifest.
   for (const name of target.list()) {
     const file = parseFileName(name);
@@ -260,7 +265,7 @@ function dropOld(target: Files, manifest: Manifest): void {
 
 function anotherDatabase(): FerrisError {
   const message =
-    'the checkpoint destination contains another database, a newer copy, or a copy that has been written to; use an empty destination';
+    'the checkpoint destination contains another database, a newer copy, or a copy that has been written to; use an empty destination, which a restored database also needs';
   return new FerrisError('FERRIS_EXISTS', message);
 }
 

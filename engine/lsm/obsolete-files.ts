@@ -2,30 +2,33 @@
 //
 // The manifest determines which files are live: the logs from its log number up, the tables of the
 // current version, and the manifest file itself. Tables that are pinned by a reader or still being
-// written are also kept, as are the files of the change log. Any other file is deleted, but only
-// once the version that made it obsolete is durable, because a deletion can reach the disk at any
-// time.
+// written are also kept, as are the files of the change log and those that the store cannot read
+// (unreadable.ts). Any other file is deleted, but only once the version that made it obsolete is
+// durable, because a deletion can reach the disk at any time.
 
 import { isFerrisError } from '../base/errors.ts';
 import { parseFileName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
 import type { RetainedLog } from './manifest/retained-log.ts';
 import type { Settings } from './options.ts';
+import type { RecoveredStore } from './recover-store.ts';
 import type { Runs } from './runs.ts';
 import type { TableCache } from './table-cache.ts';
 
 export class ObsoleteFiles {
   readonly #settings: Settings;
   readonly #manifest: Manifest;
+  readonly #unreadable: readonly string[];
   readonly #runs: Runs;
   readonly #tables: TableCache;
   /** File numbers of tables that are being written or are waiting for their manifest edit. */
   readonly #pendingOutputs = new Set<number>();
   #names: readonly string[] = [];
 
-  constructor(settings: Settings, manifest: Manifest, runs: Runs, tables: TableCache) {
+  constructor(settings: Settings, recovered: RecoveredStore, runs: Runs, tables: TableCache) {
     this.#settings = settings;
-    this.#manifest = manifest;
+    this.#manifest = recovered.manifest;
+    this.#unreadable = recovered.unreadable;
     this.#runs = runs;
     this.#tables = tables;
     this.collect();
@@ -63,6 +66,7 @@ export class ObsoleteFiles {
     const { logNumber } = manifest.version;
     const retained = new Set(changeLog?.segments.map(({ number }) => number));
     return this.#settings.files.list().filter((name) => {
+      if (this.#unreadable.includes(name)) return false;
       const file = parseFileName(name);
       if (file !== undefined && retained.has(file.number)) return false;
       if (file?.kind === 'wal') return file.number < logNumber;

@@ -116,6 +116,8 @@ export interface StoreOptions extends TuningOptions {
   readonly compactionFilter?: CompactionFilter | undefined;
   /** The identity for a database that has none (manifest/identity.ts). `open` always sets it. */
   readonly newIdentity?: number | undefined;
+  /** Receives warnings, and turns on the checks in unreadable.ts. `open` always sets it. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 /** Tuning options with all defaults filled in. */
@@ -146,6 +148,7 @@ export interface Settings {
   readonly merge: UserMerge | undefined;
   readonly filter: CompactionFilter | undefined;
   readonly newIdentity: number | undefined;
+  readonly warn: StoreOptions['warn'];
   current: Tuning;
 }
 
@@ -181,6 +184,7 @@ export function settingsOf(options: StoreOptions): Settings {
     merge: options.merge,
     filter: options.compactionFilter,
     newIdentity: options.newIdentity,
+    warn: options.warn,
     current: tuned(DEFAULTS, options),
   };
 }

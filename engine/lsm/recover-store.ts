@@ -17,6 +17,7 @@ import { parseFileName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
 import { Memtable } from './memtable/memtable.ts';
 import type { Settings } from './options.ts';
+import { checkUnreadable, withLikelyCauses } from './unreadable.ts';
 import { recoverLogs } from './wal/recover.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
 import { isTimeRecord } from './wal/time-record.ts';
@@ -31,6 +32,8 @@ export interface RecoveredStore {
   readonly lastLog: File | undefined;
   /** The index of the change log, if changes are retained. */
   readonly segments: Segments | undefined;
+  /** Files that the store cannot read, and must never delete. */
+  readonly unreadable: readonly string[];
 }
 
 interface FileNumbers {
@@ -46,7 +49,7 @@ export function recoverStore(settings: Settings): RecoveredStore {
   const found = listNumbers(settings);
   // Until a manifest is durable, only logs are written and none is deleted, so the logs alone are
   // enough (and recovery detects a missing one). A table without a manifest means that it was lost.
-  const manifest = Manifest.open(settings, found.table.length > 0);
+  const manifest = openManifest(settings, found.table.length > 0);
   try {
     for (const numbers of Object.values(found))
       for (const number of numbers) manifest.reserveFileNumber(number);
@@ -58,10 +61,19 @@ export function recoverStore(settings: Settings): RecoveredStore {
   }
 }
 
+function openManifest(settings: Settings, isNeeded: boolean): Manifest {
+  try {
+    return Manifest.open(settings, isNeeded);
+  } catch (error) {
+    throw settings.warn === undefined ? error : withLikelyCauses(settings.files, error);
+  }
+}
+
 function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: readonly number[]) {
   const memtable = newMemtable(settings, 1);
   const { report, lastSequence, segments } = replay(settings, manifest, logNumbers, memtable);
   const { records, logs } = report;
+  const unreadable = settings.warn === undefined ? [] : checkUnreadable(settings, manifest, report);
   const lastLog = report.lastLog === 0 ? undefined : settings.files.open(walName(report.lastLog));
   settings.trace?.({
     type: 'store.open.end',
@@ -70,7 +82,7 @@ function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: read
     records,
     lastSequence,
   });
-  return { memtable, report, lastSequence, lastLog, segments };
+  return { memtable, report, lastSequence, lastLog, segments, unreadable };
 }
 
 /**
@@ -122,7 +134,7 @@ function replay(
       const { sequence, count } = checkBatch(payload);
       checkOrder(sequence, lastSequence, recovery === 'skip-corrupt');
       memtable.insertBatch(payload);
-      lastSequence = sequence + count - 1;
+      if (count > 0) lastSequence = sequence + count - 1; // a seal can follow a skipped record
     }
     segments?.replayed(payload, place);
   });

@@ -148,7 +148,7 @@ export class Store {
     const health = new Health(files);
     this.#health = health;
     const runs = this.#runs;
-    const obsoleteFiles = new ObsoleteFiles(settings, manifest, runs, tables);
+    const obsoleteFiles = new ObsoleteFiles(settings, recovered, runs, tables);
     this.#obsoleteFiles = obsoleteFiles;
     this.#reader = new Reader(settings, runs, obsoleteFiles, health);
     const stripes = () => this.#snapshots.stripes();
@@ -357,7 +357,12 @@ export class Store {
 
   /** True when `work` has something to do. */
   get workDue(): boolean {
-    return !this.#closed && this.#health.mayWrite && this.#background.due;
+    return this.isWritable && this.#background.due;
+  }
+
+  /** False if `assertWritable` would throw. */
+  get isWritable(): boolean {
+    return !this.#closed && this.#health.mayWrite;
   }
 
   /** True when the next slice of `work` is part of a flush rather than a compaction. */

@@ -6,6 +6,7 @@
 // 3. The tables within each level below level 0 must be disjoint. Reading the manifest checks this.
 // 4. Unflushed logs must be intact and in order, with no missing sequence numbers.
 // 5. Every commit in the change log must be readable.
+// 6. No log may be unreadable (unreadable.ts), unless it is obsolete or a power cut explains it.
 //
 // Verification modifies nothing, and continues after an error so that it reports all problems.
 
@@ -28,6 +29,7 @@ import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 import { Table } from './table/table.ts';
 import { verifyInSlices } from './table/verify.ts';
+import { syncIsBarrier, unreadableError, unreadableFiles, withLikelyCauses } from './unreadable.ts';
 import { recoverLogs } from './wal/recover.ts';
 import { isTimeRecord } from './wal/time-record.ts';
 
@@ -66,7 +68,7 @@ export interface VerifyReport {
  * Verifies all files. Yields after the logs, and after each slice of a table.
  * @param version the version of an open store, whose tables must be pinned; by default, it is read
  *   from the manifest
- * @throws FERRIS_IO if the files cannot be read at all
+ * @throws FERRIS_IO if the files cannot be read at all, or were deleted after they were opened
  */
 export function* verifyFiles(
   files: Files,
@@ -100,10 +102,13 @@ class FilesVerifier {
   /** Returns the version stored in the manifest, or undefined if it is unreadable. */
   readManifest(clock: Clock): Version | undefined {
     const hasTables = this.#files.list().some((name) => parseFileName(name)?.kind === 'table');
-    const manifest = this.#try('the manifest', () => {
-      return Manifest.open({ files: this.#files, clock }, hasTables);
-    });
-    if (manifest === undefined) return undefined;
+    let manifest: Manifest;
+    try {
+      manifest = Manifest.open({ files: this.#files, clock }, hasTables);
+    } catch (error) {
+      this.#note('the manifest', withLikelyCauses(this.#files, error));
+      return undefined;
+    }
     manifest.close();
     for (const slot of manifest.damagedSlots) {
       const file = superblockName(slot);
@@ -131,7 +136,7 @@ class FilesVerifier {
     }
   }
 
-  checkLogs({ logNumber, lastSequence }: Version): void {
+  checkLogs({ logNumber, lastSequence, changeLog }: Version): void {
     const logs = this.#numbers('wal').map((fileNumber) => {
       return { fileNumber, fileName: walName(fileNumber) };
     });
@@ -143,9 +148,17 @@ class FilesVerifier {
         const { sequence, count } = checkBatch(payload);
         if (sequence !== before + 1) throw outOfOrder(sequence, before);
         before = sequence + count - 1;
-        this.#batches++;
+        if (count > 0) this.#batches++;
       });
       for (const { fileName } of report.logs) this.#used.add(fileName);
+      const read = new Set(changeLog?.segments.map(({ number }) => number));
+      for (const { log, endBytes } of report.logs) if (endBytes > 0) read.add(log);
+      for (const name of unreadableFiles(this.#files, 'wal', (number) => !read.has(number))) {
+        // A power cut rarely garbles a manifest too, whereas a wrong key always does.
+        const mayBeEncoded = unreadableFiles(this.#files, 'manifest').length > 0;
+        if (mayBeEncoded || (this.#used.has(name) && syncIsBarrier(this.#files, name)))
+          this.#note(name, unreadableError(name));
+      }
     });
   }
 
@@ -202,17 +215,16 @@ class FilesVerifier {
   }
 
   /** Runs a check, and records any `FerrisError` as a problem in `file`. */
-  #try<T>(file: string, check: () => T): T | undefined {
+  #try(file: string, check: () => void): void {
     try {
-      return check();
+      check();
     } catch (error) {
       this.#note(file, error);
-      return undefined;
     }
   }
 
   #note(file: string, error: unknown): void {
-    if (!isFerrisError(error)) throw error;
+    if (!isFerrisError(error) || error.place.detached) throw error;
     const { code, message, place } = error;
     const { offsetBytes } = place;
     this.#problems.push({ code, message, file: place.file ?? file, offsetBytes });

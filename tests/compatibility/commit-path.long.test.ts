@@ -32,33 +32,39 @@ async function append(
   return stamps.sort();
 }
 
-test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175', '9ec5d873', '11223b8'])(
-  'a client of %s works beside batches',
-  async (release, context) => {
-    const released: Library = await importFrom(checkOut(release, context), 'package/node.ts');
-    const { db, flag } = await startCluster(3);
-    await switchToLogServers(db);
-    const addresses = flag.replace('--cluster=', '').split(',');
-    await using old = await released.connect(addresses, { encoding: 'utf8' });
-    await using raw = await released.connect(addresses, { encoding: 'bytes' });
+test.for([
+  '076d6d44',
+  'f130a809',
+  '917b23dc',
+  'e2ddbb87',
+  '53801935',
+  '752fe175',
+  '9ec5d873',
+  '11223b8',
+])('a client of %s works beside batches', async (release, context) => {
+  const released: Library = await importFrom(checkOut(release, context), 'package/node.ts');
+  const { db, flag } = await startCluster(3);
+  await switchToLogServers(db);
+  const addresses = flag.replace('--cluster=', '').split(',');
+  await using old = await released.connect(addresses, { encoding: 'utf8' });
+  await using raw = await released.connect(addresses, { encoding: 'bytes' });
 
-    const increments = [db, old, db, old].map(async (client) => {
-      for (let i = 0; i < 10; i++)
-        await client.transact(async (tx) => tx.put('n', `${Number((await tx.get('n')) ?? 0) + 1}`));
-    });
-    await Promise.all(increments);
-    expect(await old.get('n')).toBe('40');
+  const increments = [db, old, db, old].map(async (client) => {
+    for (let i = 0; i < 10; i++)
+      await client.transact(async (tx) => tx.put('n', `${Number((await tx.get('n')) ?? 0) + 1}`));
+  });
+  await Promise.all(increments);
+  expect(await old.get('n')).toBe('40');
 
-    const stamps: string[] = [];
-    for (let round = 0; round < 5; round++)
-      stamps.push(...(await append(db, current)), ...(await append(old, released)));
-    const entries = await raw.scan({ prefix: 'log/' }).all();
-    expect(entries.map(([key]) => hex(key.subarray('log/'.length)))).toEqual(stamps);
-    const versions = new Set(stamps.map((stamp) => stamp.slice(0, VERSION_DIGITS)));
-    expect(versions.size).toBeLessThan(stamps.length);
-    expect((await old.status()).servers).toHaveLength(3);
-  },
-);
+  const stamps: string[] = [];
+  for (let round = 0; round < 5; round++)
+    stamps.push(...(await append(db, current)), ...(await append(old, released)));
+  const entries = await raw.scan({ prefix: 'log/' }).all();
+  expect(entries.map(([key]) => hex(key.subarray('log/'.length)))).toEqual(stamps);
+  const versions = new Set(stamps.map((stamp) => stamp.slice(0, VERSION_DIGITS)));
+  expect(versions.size).toBeLessThan(stamps.length);
+  expect((await old.status()).servers).toHaveLength(3);
+});
 
 test('a cluster of 9ec5d873 can be switched once its last server is upgraded', async (context) => {
   const checkout = checkOut('9ec5d873', context);

@@ -34,6 +34,7 @@ import { rangeCompaction } from '../../lsm/compaction/manual.ts';
 import type { Pause } from '../../lsm/ingest.ts';
 import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode, TuningOptions } from '../../lsm/options.ts';
+import { isSettled, seal } from '../../lsm/seal.ts';
 import type { Store } from '../../lsm/store.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
@@ -315,14 +316,28 @@ export class StoreDriver {
     clearTimeout(this.#firstTimer);
   }
 
-  /** Closes the store and its files, and settles the remaining writes. */
+  /** Seals and closes the store, closes its files, and settles the remaining writes. */
   async close(): Promise<void> {
     this.#isReleased = true;
+    const store = this.#store;
+    const syncError = await this.#settle().catch((error: unknown) => error);
+    const wasSettled = isSettled(store);
     try {
-      this.#store.close();
+      seal(store);
+      store.close();
+    } catch (error) {
+      throw syncError ?? error;
     } finally {
-      await this.#drain();
+      await this.#drain(wasSettled);
     }
+  }
+
+  /** Syncs every write. On a simulated disk, only the volume can complete the sync. */
+  async #settle(): Promise<void> {
+    const store = this.#store;
+    if (!store.isWritable || isSettled(store)) return;
+    store.sync();
+    if (!isSettled(store)) await this.#volume.upkeep();
   }
 
   /** Stops without closing the store. The caller must close the volume. */
@@ -340,14 +355,18 @@ export class StoreDriver {
   }
 
   /** Closes the volume, which completes the requested syncs and notifies the store. */
-  async #drain(): Promise<void> {
+  async #drain(wasSettled: boolean): Promise<void> {
     try {
       await this.#volume.close();
+      const { failure } = this.#volume.files;
+      if (failure?.place.detached) warnOnce(failure.message);
       this.#rejectAll(notDurable());
     } catch (error) {
       this.#rejectAll(error);
-      // On IndexedDB, maintenance can exceed the quota although the application has only read.
-      if (!isFerrisError(error, 'FERRIS_NO_SPACE') || !this.#maintenance?.isOnlyWriter) throw error;
+      // On IndexedDB, maintenance or a seal can exceed the quota although no write is at stake.
+      const isSealLost = wasSettled && error === this.#volume.files.failure;
+      const isHarmless = isSealLost || this.#maintenance?.isOnlyWriter;
+      if (!isFerrisError(error, 'FERRIS_NO_SPACE') || !isHarmless) throw error;
     }
   }
 

@@ -116,7 +116,7 @@ export interface StorageCalls {
   restoreBegin: { request: { name: string }; response: undefined };
   restorePart: { request: Uint8Array; response: undefined };
   restoreEnd: { request: undefined; response: RestoreReport };
-  repair: { request: { name: string; mayBeEncoded?: boolean }; response: RepairReport };
+  repair: { request: { name: string; force?: boolean | undefined }; response: RepairReport };
 }
 
 /** The request and response types of every call. */

@@ -9,7 +9,8 @@ import type { Mountable, Volume } from '../../env/files.ts';
 import { mountOpfs } from '../../env/opfs/files-opfs.ts';
 import type { EngineEvent } from '../../trace/events.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
-import { openLocal, repairLocal } from '../local/open-local.ts';
+import { openLocal } from '../local/open-local.ts';
+import { repairLocal } from '../local/repair-local.ts';
 import { Restoration } from '../local/restoration.ts';
 import { BackendServer, type Port, type StorageHandlers } from './backend-server.ts';
 import type { Request } from './protocol.ts';
@@ -60,7 +61,7 @@ export class WorkerServer {
       if (restoration !== undefined) return restoration.end();
       throw new FerrisError('FERRIS_CLOSED', 'no restore is in progress; start one first');
     },
-    repair: ({ name, mayBeEncoded }) => repairLocal(this.#storage(name), { mayBeEncoded }),
+    repair: ({ name, force }) => repairLocal(this.#storage(name), { force }),
   };
 
   #open(): LocalBackend {

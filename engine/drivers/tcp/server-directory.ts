@@ -6,12 +6,12 @@
 // for a new one while it holds data.
 
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { IdentityFiles } from '../../distributed/identity/identity-files.ts';
 import { type Identity, ownEntry } from '../../distributed/identity/roster.ts';
 import type { Volume } from '../../env/files.ts';
-import { nodeFiles } from '../../env/node/files-node.ts';
+import { checkDirectory, nodeFiles } from '../../env/node/files-node.ts';
 import { newIdentity } from './bootstrap.ts';
 import { replacementRemedy } from './refusal.ts';
 import {
@@ -25,6 +25,7 @@ import {
 export type Role = 'coordinator' | 'storage';
 
 const IDENTITY = 'identity';
+const CHECK_INTERVAL_MS = 1_000;
 const DATA_FILE = /\.(rft|snp|wal|sst|man)$/;
 
 /** Returns undefined if the directory has no server. @throws FERRIS_CORRUPTION, FERRIS_IO */
@@ -90,11 +91,15 @@ export class ServerDirectory {
   readonly volumes = new Map<Role | typeof IDENTITY, Volume>();
   state: ServerState & { readonly identity: Identity };
   readonly #isIdentityStored: boolean;
+  /** Unlike `path`, it does not depend on the working directory. */
+  readonly #root: string;
   #files: IdentityFiles<ServerState> | undefined;
+  #checks: ReturnType<typeof setInterval> | undefined;
 
   /** Touches no files. */
   constructor(path: string, state: ServerState) {
     this.path = path;
+    this.#root = resolve(path);
     this.state = { ...state, identity: state.identity ?? newIdentity(state) };
     this.#isIdentityStored = state.identity !== undefined;
   }
@@ -116,7 +121,7 @@ export class ServerDirectory {
     const { coordinator, identity } = this.state;
     const roles: Role[] = coordinator === undefined ? ['storage'] : ['coordinator', 'storage'];
     for (const role of roles) {
-      const subdirectory = join(this.path, role);
+      const subdirectory = join(this.#root, role);
       this.volumes.set(role, await nodeFiles(subdirectory, { syncs: 'later' }).mount());
       const disk = readDiskId(subdirectory);
       if (disk === identity.disk) continue;
@@ -125,9 +130,13 @@ export class ServerDirectory {
       if (this.#isIdentityStored && !isReplaceable) throw this.#mismatch(role, disk);
       writeDiskId(subdirectory, identity.disk as string);
     }
-    const volume = await nodeFiles(join(this.path, IDENTITY)).mount();
+    const volume = await nodeFiles(join(this.#root, IDENTITY)).mount();
     this.volumes.set(IDENTITY, volume);
     this.#files = new IdentityFiles(volume.files);
+    // A loss stops the node that uses the volume, and with it the server, even if it is idle.
+    this.#checks = setInterval(() => {
+      for (const { files } of this.volumes.values()) checkDirectory(files);
+    }, CHECK_INTERVAL_MS).unref();
     const error = this.update({});
     // A member needs no write to start, so it can wait for space while it runs.
     if (error !== undefined && !(this.#isIdentityStored && ownEntry(identity))) throw error;
@@ -142,7 +151,7 @@ export class ServerDirectory {
       if (!files.save(state))
         return new FerrisError('FERRIS_NO_SPACE', `could not write ${this.path}; free some space`);
       files.settle();
-      writeServerFile(this.path, state);
+      writeServerFile(this.#root, state);
       this.state = state;
       return undefined;
     } catch (error) {
@@ -154,6 +163,7 @@ export class ServerDirectory {
   /** Releases the locks. Closing a volume that its driver has already closed does nothing. */
   async close(): Promise<void> {
     this.#files = undefined;
+    clearInterval(this.#checks);
     await Promise.all([...this.volumes.values()].map((volume) => volume.close()));
   }
 

@@ -209,7 +209,7 @@ export class ServerProcess {
       if (!coordinators.includes(id))
         log?.(`coordinator ${id} is not a voter; ${command} shows how to add it`);
     }
-    const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
+    const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes, warn: this.#warn };
     const { isOnlyServer } = this.#endpoint;
     const program = storageServer({ store, coordinators, isOnlyServer });
     this.#run('storage', storage, this.#monitor.watchStorage(program));

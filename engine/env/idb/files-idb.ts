@@ -117,6 +117,8 @@ function writeWhenLeaving(queue: WriteBehind): () => void {
 
 class IdbFiles extends Directory<IdbFile> {
   readonly queue: WriteBehind;
+  /** Transactions are atomic, and commit in order. */
+  readonly syncIsBarrier = true;
   #lastId = 0;
 
   constructor(writer: Writer, files: readonly LoadedFile[]) {

@@ -1,11 +1,13 @@
 // Detects that another program has deleted, moved or truncated the files of a mounted directory.
 // Writes do not reveal this, because they continue to succeed on an open file that has no name.
+//
+// A mount keeps its directory open, so a replacement cannot have the same inode number.
 
-import { type Stats, statSync } from 'node:fs';
+import { type BigIntStats, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Files } from '../files.ts';
 import { escapeName } from '../name-escape.ts';
-import { attempt } from './errors.ts';
+import { withFile } from '../read-file.ts';
 
 /** Bounds the time of one check. The files of a larger directory are checked in rotation. */
 const FILES_PER_CHECK = 64;
@@ -13,36 +15,46 @@ const FILES_PER_CHECK = 64;
 export class DirectoryCheck {
   readonly #path: string;
   readonly #files: Files;
-  readonly #inode: number | undefined;
-  readonly #isNeeded: (name: string) => boolean;
+  readonly #directory: BigIntStats | undefined;
+  readonly #needed: () => string[];
   #unchecked: string[] = [];
 
-  /** @param isNeeded selects the files to check, which their writer must never delete */
-  constructor(directory: string, files: Files, isNeeded: (name: string) => boolean) {
+  /** @param needed returns the names of the files to check */
+  constructor(directory: string, files: Files, needed: () => string[]) {
     this.#path = resolve(directory);
     this.#files = files;
-    this.#inode = statOf(this.#path)?.ino;
-    this.#isNeeded = isNeeded;
+    this.#directory = statSync(this.#path, { bigint: true, throwIfNoEntry: false });
+    this.#needed = needed;
   }
 
-  /** Describes a loss, if it finds one. @throws FERRIS_IO */
+  /** True if the path no longer leads to the directory that was mounted. */
+  get hasMoved(): boolean {
+    const { dev, ino } = this.#directory ?? {};
+    return isGone(this.#path, (found) => found.dev !== dev || found.ino !== ino);
+  }
+
+  /** Describes a loss, if it finds one. */
   findLoss(): string | undefined {
-    if (statOf(this.#path)?.ino !== this.#inode)
-      return `${this.#path} has been deleted, moved or replaced`;
-    if (this.#unchecked.length === 0) this.#unchecked = this.#files.list().filter(this.#isNeeded);
+    if (this.hasMoved) return `${this.#path} has been deleted, moved or replaced`;
+    if (this.#unchecked.length === 0) this.#unchecked = this.#needed();
     for (const name of this.#unchecked.splice(-FILES_PER_CHECK)) {
+      if (!this.#files.exists(name)) continue;
       const path = join(this.#path, escapeName(name));
-      const file = this.#files.open(name);
-      const { size } = file;
-      file.close();
-      const found = statOf(path);
-      if (found === undefined) return `${path} has been deleted or moved`;
-      if (found.size < size) return `${path} has been truncated or replaced`;
+      const size = withFile(this.#files, name, (file) => file.size);
+      if (isGone(path)) return `${path} has been deleted or moved`;
+      if (isGone(path, (found) => found.size < size))
+        return `${path} has been truncated or replaced`;
     }
     return undefined;
   }
 }
 
-function statOf(path: string): Stats | undefined {
-  return attempt(`check ${path}`, {}, () => statSync(path, { throwIfNoEntry: false }));
+/** Reports whether nothing is at `path`, or something else is. A failed lookup shows neither. */
+export function isGone(path: string, isOther?: (found: BigIntStats) => boolean): boolean {
+  try {
+    const found = statSync(path, { bigint: true });
+    return isOther?.(found) === true;
+  } catch (error) {
+    return ['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '');
+  }
 }

@@ -51,10 +51,16 @@ export class DirectoryLock {
     }
   }
 
-  release(): void {
+  /** The path of the lock file. */
+  get path(): string {
+    return join(this.#directory, this.#name);
+  }
+
+  /** @param hasMoved leaves the file, because its path now leads into another directory */
+  release(hasMoved = false): void {
     this.#kernelLock?.release();
     closeSync(this.#descriptor);
-    if (this.#name !== '') removeIfExists(join(this.#directory, this.#name));
+    if (this.#name !== '' && !hasMoved) removeIfExists(this.path);
   }
 
   #make(): LockOwner {

@@ -28,6 +28,12 @@ export function failureOf(what: string, place: ErrorPlace, error: Error): Ferris
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, found, error);
 }
 
+/** @param loss the result of a `DirectoryCheck` */
+export function detachedError(loss: string): FerrisError {
+  const message = `${loss} while it was in use, so writing has stopped and the latest writes may be lost; check the directory, and then open it again`;
+  return new FerrisError('FERRIS_IO', message, { detached: true });
+}
+
 export function readOnlyError(path: string): FerrisError {
   const message = `${path} was opened for reading only; open it without readOnly to change it`;
   return new FerrisError('FERRIS_READ_ONLY', message);

@@ -15,8 +15,21 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { StoredFile } from '../directory.ts';
 import { escapeName } from '../name-escape.ts';
 import { Preallocation } from '../preallocation.ts';
-import { failureOf, readOnlyError } from './errors.ts';
+import { isGone } from './directory-check.ts';
+import { failureOf } from './errors.ts';
 import type { Syncable, SyncQueue } from './sync-queue.ts';
+
+/** The part of a mounted directory that its files use. */
+export interface Mount {
+  readonly path: string;
+  readonly readOnly: boolean;
+  /** Set only with `syncs: 'later'`. */
+  readonly syncs: SyncQueue | undefined;
+  /** @throws the directory's `failure` */
+  beforeAppend(file: NodeFile): void;
+  /** @throws FERRIS_IO if a path could now lead to a file of another directory */
+  beforeOpen(): void;
+}
 
 export class NodeFile implements StoredFile, Syncable {
   readonly name: string;
@@ -24,24 +37,23 @@ export class NodeFile implements StoredFile, Syncable {
   size: number;
   durableBytes = 0;
   readonly #preallocation = new Preallocation();
-  readonly #syncs: SyncQueue | undefined;
-  readonly #readOnly: boolean;
+  readonly #mount: Mount;
   #descriptor: number | undefined;
   /** True if no handle is open. The descriptor still stays open while a sync needs it. */
   #isReleased = true;
 
-  constructor(
-    directory: string,
-    name: string,
-    size: number,
-    syncs: SyncQueue | undefined,
-    readOnly = false,
-  ) {
+  constructor(mount: Mount, name: string, size: number) {
     this.name = name;
-    this.path = join(directory, escapeName(name));
+    this.path = join(mount.path, escapeName(name));
     this.size = size;
-    this.#syncs = syncs;
-    this.#readOnly = readOnly;
+    this.#mount = mount;
+  }
+
+  /** True if the file is open, and its path no longer leads to it. */
+  get isDetached(): boolean {
+    const descriptor = this.#descriptor;
+    if (descriptor === undefined) return false;
+    return isGone(this.path, ({ ino }) => ino !== fstatSync(descriptor, { bigint: true }).ino);
   }
 
   create(): void {
@@ -52,8 +64,7 @@ export class NodeFile implements StoredFile, Syncable {
   }
 
   append(bytes: Uint8Array): void {
-    if (this.#readOnly) throw readOnlyError(this.path);
-    if (this.#syncs?.failure !== undefined) throw this.#syncs.failure;
+    this.#mount.beforeAppend(this);
     try {
       writeAll(this.#open(), bytes, this.size);
     } catch (error) {
@@ -79,14 +90,15 @@ export class NodeFile implements StoredFile, Syncable {
   }
 
   sync(growing?: boolean): void {
-    if (this.#readOnly) {
+    const { readOnly, syncs } = this.#mount;
+    if (readOnly) {
       this.#syncReadOnly();
       return;
     }
     if (growing) this.#preallocate();
-    if (this.#syncs !== undefined) {
+    if (syncs !== undefined) {
       this.#attempt('open', () => this.#open());
-      this.#syncs.request(this);
+      syncs.request(this);
       return;
     }
     this.#attempt('sync', () => fdatasyncSync(this.#open()));
@@ -117,7 +129,7 @@ export class NodeFile implements StoredFile, Syncable {
 
   release(): void {
     this.#isReleased = true;
-    if (this.#descriptor === undefined || this.#syncs?.isBusyWith(this) === true) return;
+    if (this.#descriptor === undefined || this.#mount.syncs?.isBusyWith(this) === true) return;
     if (fstatSync(this.#descriptor).size > this.size) this.#truncate();
     closeSync(this.#descriptor);
     this.#descriptor = undefined;
@@ -126,7 +138,9 @@ export class NodeFile implements StoredFile, Syncable {
   /** Opens the descriptor lazily, so a database can have more files than the descriptor limit. */
   #open(): number {
     this.#isReleased = false;
-    this.#descriptor ??= openSync(this.path, this.#readOnly ? 'r' : 'r+');
+    if (this.#descriptor !== undefined) return this.#descriptor;
+    this.#mount.beforeOpen();
+    this.#descriptor = openSync(this.path, this.#mount.readOnly ? 'r' : 'r+');
     return this.#descriptor;
   }
 
@@ -157,6 +171,8 @@ export class NodeFile implements StoredFile, Syncable {
 
   #failure(verb: string, error: unknown, offsetBytes = this.size): FerrisError {
     if (isFerrisError(error)) return error;
+    if (this.#mount.readOnly && (error as NodeJS.ErrnoException).code === 'ENOENT')
+      return deletedError(this, error);
     return failureOf(`${verb} "${this.name}"`, { file: this.name, offsetBytes }, error as Error);
   }
 }
@@ -165,6 +181,12 @@ export class NodeFile implements StoredFile, Syncable {
 function truncatedError(file: string, offsetBytes: number, size: number): FerrisError {
   const message = `"${file}" ends at ${offsetBytes} although ${size} bytes were written; another program may have truncated it`;
   return new FerrisError('FERRIS_IO', message, { file, offsetBytes });
+}
+
+/** A read-only mount takes no lock, so a later writer can replace the files that it has listed. */
+function deletedError({ name: file, path }: NodeFile, cause: unknown): FerrisError {
+  const message = `${path} was deleted after it was opened read-only, probably by a later writer; close the database and open it again`;
+  return new FerrisError('FERRIS_IO', message, { file, unopened: true, detached: true }, cause);
 }
 
 function writeAll(descriptor: number, bytes: Uint8Array, at: number): void {

@@ -11,11 +11,15 @@
 // 4. A read-only mount writes nothing, not even a directory or a lock file. It fails if the
 //    database is open, but it does not prevent another process from opening the database later.
 // 5. With `syncs: 'later'`, syncs are asynchronous, as on IndexedDB (sync-queue.ts).
+// 6. Node can reach a file only by its path. A mount therefore checks that the path still leads to
+//    its own directory before it creates, opens or deletes a file, and about once a second during
+//    appends. After a loss, `failure` is set, and only the files that are open can still be read.
 //
 // engine/node.ts exports this module. engine/index.ts does not, because browsers load it.
 
 import {
   closeSync,
+  type Dirent,
   existsSync,
   fsync,
   fsyncSync,
@@ -31,16 +35,19 @@ import { crc32 as zlibCrc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
-import type { FilesSource, Volume } from '../files.ts';
+import type { Files, FilesSource, Volume } from '../files.ts';
 import { builtIn } from '../layers.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
+import { DirectoryCheck, isGone } from './directory-check.ts';
 import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
-import { attempt, failureOf, readOnlyError } from './errors.ts';
-import { NodeFile } from './file.ts';
-import { ownFiles } from './own-files.ts';
+import { attempt, detachedError, failureOf, readOnlyError } from './errors.ts';
+import { type Mount, NodeFile } from './file.ts';
+import { hasForeignFiles, isDataName, ownFiles } from './own-files.ts';
 import { openDirectory, syncDirectory } from './sync-directory.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
 import { finishDeletions, unlinkInBackground } from './unlink.ts';
+
+const CHECK_INTERVAL_MS = 1000;
 
 export interface NodeFilesOptions {
   /**
@@ -60,7 +67,8 @@ export interface NodeFilesOptions {
  * Returns a storage backend that keeps its files in `directory`, which is created if necessary. Its
  * `destroy` deletes only the files that FerrisDB writes, and the directory if it is then empty.
  * @throws (from `mount`) FERRIS_LOCKED if a running process has it open; FERRIS_IO;
- *   FERRIS_NOT_FOUND if `readOnly` is set and the directory does not exist
+ *   FERRIS_NOT_FOUND if `readOnly` is set and the directory does not exist; FERRIS_CORRUPTION if
+ *   a file of the database has been replaced with a symbolic link
  * @example
  * const archive = await open({ files: nodeFiles('archive', { readOnly: true }) });
  */
@@ -72,11 +80,11 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
     kind: 'node',
     name: directory,
     async mount(): Promise<Volume> {
-      if (readOnly) return mountReadOnly(directory, path);
+      if (readOnly) return mountReadOnly(directory, path, syncs);
       attempt(`create the directory ${path}`, {}, () => makeDirectory(path));
       const lock = attempt(`lock the directory ${path}`, {}, () => new DirectoryLock(path));
       try {
-        return volumeOf(directory, new NodeFiles(path, { syncs }), lock);
+        return volumeOf(directory, new NodeFiles(path, syncs, lock));
       } catch (error) {
         lock.release();
         throw error;
@@ -97,11 +105,11 @@ export function mountIgnoringLock(directory: string): Volume {
   const path = resolve(directory);
   setNativeCrc32(zlibCrc32);
   requireDirectory(path, 'archive');
-  const listing = (): string => attempt(`list ${path}`, {}, () => namesIn(path).join('/'));
+  const listing = (): string => attempt(`list ${path}`, {}, () => readdirSync(path).join('/'));
   for (;;) {
     const before = listing();
     try {
-      const files = new NodeFiles(path, { readOnly: true });
+      const files = new NodeFiles(path);
       if (listing() === before) return volumeOf(directory, files);
     } catch (error) {
       if (listing() === before) throw error;
@@ -109,10 +117,15 @@ export function mountIgnoringLock(directory: string): Volume {
   }
 }
 
-function mountReadOnly(name: string, path: string): Volume {
+/** Checks an idle mount of `nodeFiles` by rule 6. A loss is reported through `onDurable`. */
+export function checkDirectory(files: Files): void {
+  if (files instanceof NodeFiles) files.check();
+}
+
+function mountReadOnly(name: string, path: string, syncs: NodeFilesOptions['syncs']): Volume {
   requireDirectory(path);
   attempt(`look for locks in ${path}`, {}, () => throwIfLocked(path));
-  return volumeOf(name, new NodeFiles(path, { readOnly: true }));
+  return volumeOf(name, new NodeFiles(path, syncs));
 }
 
 function requireDirectory(path: string, contents = 'database'): void {
@@ -121,20 +134,19 @@ function requireDirectory(path: string, contents = 'database'): void {
   throw new FerrisError('FERRIS_NOT_FOUND', message);
 }
 
-function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume {
+function volumeOf(name: string, files: NodeFiles): Volume {
   let isOpen = true;
   return {
     kind: 'node',
     name,
     files,
     upkeepDue: false,
-    upkeep: async () => {},
+    upkeep: async () => files.syncs?.drain(),
     async close() {
       if (!isOpen) return;
       isOpen = false;
       await files.syncs?.drain();
-      files.shut();
-      lock?.release();
+      files.unmount();
       if (files.syncs?.failure !== undefined) throw files.syncs.failure;
     },
   };
@@ -144,7 +156,8 @@ function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume 
 function destroy(path: string): void {
   const lock = new DirectoryLock(path);
   try {
-    for (const name of ownFiles(path, namesIn(path))) unlinkSync(join(path, name));
+    const names = namesOf(readdirSync(path, { withFileTypes: true }));
+    for (const name of ownFiles(path, names)) unlinkSync(join(path, name));
     finishDeletions(path);
     syncDirectory(path);
   } finally {
@@ -157,28 +170,82 @@ function destroy(path: string): void {
   }
 }
 
-class NodeFiles extends Directory<NodeFile> {
+class NodeFiles extends Directory<NodeFile> implements Mount {
   directoryDurable = true;
-  /** Set only with `syncs: 'later'`. */
+  readonly path: string;
+  readonly readOnly: boolean;
   readonly syncs: SyncQueue | undefined;
-  readonly #path: string;
+  readonly syncIsBarrier: boolean;
+  readonly hasForeignFiles: boolean;
+  readonly #lock: DirectoryLock | undefined;
+  readonly #check: DirectoryCheck | undefined;
   /** Opened at mount, so the directory can be synced even if descriptors run out. */
   readonly #descriptor: number | undefined;
+  #checkedMs = performance.now();
+  #lastWritten: NodeFile | undefined;
 
-  constructor(path: string, { readOnly = false, syncs = 'now' }: NodeFilesOptions) {
+  /** Without a lock, the mount is read-only. */
+  constructor(path: string, syncs = 'now', lock?: DirectoryLock) {
     super();
-    this.#path = path;
-    if (readOnly) this.failure = readOnlyError(path);
+    this.path = path;
+    this.readOnly = lock === undefined;
+    this.#lock = lock;
     if (syncs === 'later') this.syncs = new SyncQueue(() => this.#hasSynced());
-    attempt(`list the directory ${path}`, {}, () => {
-      if (!readOnly) finishDeletions(path);
-      for (const name of namesIn(path)) {
-        const size = statSync(join(path, escapeName(name))).size;
-        this.stored.set(name, new NodeFile(path, name, size, this.syncs, readOnly));
-      }
-    });
-    if (readOnly) return;
+    this.syncIsBarrier = this.syncs === undefined;
+    this.hasForeignFiles = hasForeignFiles(
+      attempt(`list the directory ${path}`, {}, () => this.#load()),
+    );
+    if (lock === undefined) {
+      this.failure = readOnlyError(path);
+      return;
+    }
+    // Emptying the directory keeps its inode, but also deletes the lock file.
+    const needed = (): string[] => (isGone(lock.path) ? this.list().filter(isDataName) : []);
+    this.#check = new DirectoryCheck(path, this, needed);
     this.#descriptor = attempt(`open the directory ${path}`, {}, () => openDirectory(path));
+  }
+
+  /** Fills `stored`, and returns the names of all entries. */
+  #load(): string[] {
+    if (!this.readOnly) finishDeletions(this.path);
+    const entries = readdirSync(this.path, { withFileTypes: true });
+    const hidden = entries.find((entry) => !entry.isFile() && isDataName(entry.name));
+    if (hidden !== undefined) throw notAFile(this.path, hidden.name);
+    for (const name of namesOf(entries)) {
+      const { size } = statSync(join(this.path, escapeName(name)));
+      this.stored.set(name, new NodeFile(this, name, size));
+    }
+    return entries.map(({ name }) => name);
+  }
+
+  /** Sets `failure` if the directory, or the file that was last written, has been lost (6). */
+  check(): void {
+    if (this.failure !== undefined) return;
+    this.#checkedMs = performance.now();
+    const file = this.#lastWritten;
+    let loss = this.#check?.findLoss();
+    if (file?.isDetached) loss ??= `${file.path} has been deleted, moved or replaced`;
+    if (loss === undefined) return;
+    this.failure = detachedError(loss);
+    queueMicrotask(() => this.onDurable?.()); // the caller may be in the middle of a write
+  }
+
+  beforeAppend(file: NodeFile): void {
+    this.#lastWritten = file;
+    if (performance.now() - this.#checkedMs >= CHECK_INTERVAL_MS) this.check();
+    if (this.failure !== undefined) throw this.failure;
+  }
+
+  beforeOpen(): void {
+    this.check();
+    if (this.failure?.place.detached) throw this.failure;
+  }
+
+  unmount(): void {
+    this.check();
+    const hasMoved = this.#check?.hasMoved;
+    this.shut();
+    this.#lock?.release(hasMoved);
   }
 
   override shut(): void {
@@ -210,36 +277,40 @@ class NodeFiles extends Directory<NodeFile> {
   };
 
   get #syncing(): string {
-    return `sync the directory ${this.#path}`;
+    return `sync the directory ${this.path}`;
   }
 
   #hasSynced(): void {
-    this.failure = this.syncs?.failure;
+    this.failure ??= this.syncs?.failure;
     this.onDurable?.();
   }
 
   protected make(name: string): NodeFile {
+    this.check();
     if (this.failure !== undefined) throw this.failure;
-    const file = new NodeFile(this.#path, name, 0, this.syncs);
+    const file = new NodeFile(this, name, 0);
     file.create();
     return file;
   }
 
   protected discard(file: NodeFile): void {
+    this.check();
     if (this.failure !== undefined) throw this.failure;
     const unlink = this.syncs === undefined ? unlinkSync : unlinkInBackground;
     attempt(`delete "${file.name}"`, { file: file.name }, () => unlink(file.path));
+    if (file === this.#lastWritten) this.#lastWritten = undefined;
   }
 }
 
 /** Lists the regular files whose names `escapeName` could have produced, ignoring the rest. */
-function namesIn(path: string): string[] {
-  const names: string[] = [];
-  for (const entry of readdirSync(path, { withFileTypes: true })) {
-    const name = entry.isFile() ? unescapeName(entry.name) : undefined;
-    if (name !== undefined) names.push(name);
-  }
-  return names;
+function namesOf(entries: readonly Dirent[]): string[] {
+  return entries.flatMap((entry) => (entry.isFile() ? (unescapeName(entry.name) ?? []) : []));
+}
+
+/** Ignoring such an entry would make the database appear empty, or older than it is. */
+function notAFile(directory: string, file: string): FerrisError {
+  const message = `${join(directory, file)} is not a regular file; copy the database without symbolic links, or link to its whole directory`;
+  return new FerrisError('FERRIS_CORRUPTION', message, { file });
 }
 
 function makeDirectory(path: string): void {

@@ -53,14 +53,17 @@ export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): Fault
 }
 
 function volumeOf(name: string, files: FaultyFiles, onClose: () => void): Volume {
+  const completeSyncs = (): void => {
+    if (!files.isDead && files.syncsPending > 0) files.completeSync();
+  };
   return {
     kind: 'faulty',
     name,
     files,
     upkeepDue: false,
-    upkeep: async () => {},
+    upkeep: async () => completeSyncs(),
     async close() {
-      if (!files.isDead && files.syncsPending > 0) files.completeSync();
+      completeSyncs();
       files.shut();
       onClose();
     },

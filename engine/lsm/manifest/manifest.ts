@@ -179,6 +179,20 @@ export class Manifest {
     this.#traceEdit(edit);
   }
 
+  /**
+   * Appends an empty edit that vouches for the last one (lsm/seal.ts). A manifest's first record
+   * needs none, because recovery does not go back to an earlier state without it.
+   */
+  seal(): void {
+    if ((this.#writer?.size ?? 0) > this.#initialBytes && this.settled) this.apply({});
+  }
+
+  /** Makes the first manifest use superblock 1 if only superblock 0 exists, and is unreadable. */
+  spareSuperblock(): void {
+    if (this.#damagedSlots.includes(0) && !this.#damagedSlots.includes(1))
+      this.#superblock ??= { slot: 0, generation: 0, manifestNumber: 0, identity: 0 };
+  }
+
   #traceEdit({ added, removed, logNumber, lastSequence }: VersionEdit): void {
     this.#options.trace?.({
       type: 'manifest.edit',

@@ -19,6 +19,7 @@
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { File, Files } from '../../env/files.ts';
 import type { HeaderValues } from '../../env/header.ts';
+import { withFile } from '../../env/read-file.ts';
 import type { LogVerdict, Trace } from '../../trace/events.ts';
 import { walName } from '../file-names.ts';
 import { RECORDS_AT, WAL_FORMAT } from './format.ts';
@@ -370,18 +371,10 @@ function openLogs(files: Files, logs: readonly LogFile[], fromLog: number): Open
 
 /** Returns a handle that keeps its file open only during a call. */
 function onDemand(files: Files, fileName: string): LogHandle {
-  const withFile = <T>(use: (file: File) => T): T => {
-    const file = files.open(fileName);
-    try {
-      return use(file);
-    } finally {
-      file.close();
-    }
-  };
   return {
-    size: withFile((file) => file.size),
-    read: (offset, into) => withFile((file) => file.read(offset, into)),
-    sync: () => withFile((file) => file.sync()),
+    size: withFile(files, fileName, (file) => file.size),
+    read: (offset, into) => withFile(files, fileName, (file) => file.read(offset, into)),
+    sync: () => withFile(files, fileName, (file) => file.sync()),
     close: () => {},
   };
 }

@@ -1,6 +1,6 @@
 // A wiped, copied or foreign directory never takes part in a real cluster.
 
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { nodeFiles, repair } from '../../../engine/node.ts';
 import { refusalOf, Servers } from './servers.ts';
@@ -168,3 +168,18 @@ test('the only intact founder is not advised to give up its directory', async ()
   await Promise.all([...'abc'].map((name) => servers.start(name)));
   expect(await (await servers.connect()).get('founded')).toBe('yes');
 });
+
+test.skipIf(process.platform === 'win32').each([[], ['coordinator'], ['storage']])(
+  'an idle server stops when it loses its directory: %s',
+  async (...role) => {
+    const servers = await Servers.create();
+    const db = await servers.foundAll();
+    await servers.stop('c');
+    const { ended } = await servers.start('c');
+    await db.put('k', 'v');
+    rmSync(servers.path('c', ...role), { recursive: true });
+    expect(await ended).toMatchObject(error('FERRIS_IO', /has been deleted/));
+    expect(existsSync(servers.path('c', ...role))).toBe(false);
+    expect(await db.get('k')).toBe('v');
+  },
+);

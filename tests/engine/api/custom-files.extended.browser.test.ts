@@ -49,6 +49,23 @@ test('repair on a page leaves the files of a wrapper intact', async () => {
   expect(await inOwnWorker('b')).toEqual({ kind: 'opfs', keys: ['a', 'b'] });
 });
 
+test('a page without the wrapper neither opens nor repairs OPFS, unless it is forced', async () => {
+  await inOwnWorker('a');
+  await expect(open({ files: opfsFiles(name) })).rejects.toThrow('wrong encryption key');
+  await expect(repair(opfsFiles(name))).rejects.toThrow('changed nothing');
+  expect(await repair(opfsFiles(name), { force: true })).toMatchObject({ entries: 0 });
+  await (await open({ files: opfsFiles(name) })).close();
+});
+
+test('IndexedDB refuses the wrong key, although its syncs are delayed', async () => {
+  const first = await open({ files: scrambled(idbFiles(name)) });
+  await first.put('a', '1', { sync: 'none' });
+  await first.close();
+  await expect(open({ files: scrambled(idbFiles(name), 7) })).rejects.toThrow('encryption key');
+  await using db = await open({ files: scrambled(idbFiles(name)) });
+  expect(db.report.records).toBe(2); // the write and the seal
+});
+
 test('a worker without OPFS falls back, and keeps its wrapper', async () => {
   expect(await inOwnWorker('a', true)).toEqual({ kind: 'idb', keys: ['a'] });
   await using db = await open({ files: scrambled(idbFiles(name)) });

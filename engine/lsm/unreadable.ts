@@ -1,0 +1,130 @@
+// Tells files that the engine cannot read from those that a power cut has torn.
+//
+// A wrong encryption key makes every file look like noise, and so can a power cut. Recovery alone
+// would take such a log for a torn tail, report an empty database, and later delete the log.
+//
+// 1. A file is *unreadable* if it has an invalid, nonzero header, nonzero bytes after the header,
+//    and no valid record. A wrapper decodes zeros into noise, so zeros are sought beneath it.
+// 2. The header of a log or manifest is synced before its first record. If that sync is a barrier,
+//    no power cut leaves such a file unreadable, and a store that needs the file does not open.
+// 3. Otherwise the store opens with a warning, and never deletes the file.
+// 4. A table is synced only when it is complete, so an unreadable one is an ordinary leftover of a
+//    flush. It is kept only beside another unreadable file, or beside another product's files.
+//
+// docs/decisions/0080 gives the reasons.
+
+import { text } from '../base/bytes.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
+import type { Files } from '../env/files.ts';
+import { HEADER_BYTES, isHeaderOf, MAGIC_PREFIX } from '../env/header.ts';
+import { withFile } from '../env/read-file.ts';
+import { type FileNameKind, parseFileName } from './file-names.ts';
+import type { Manifest } from './manifest/manifest.ts';
+import type { Settings } from './options.ts';
+import { LogReader } from './wal/reader.ts';
+import type { RecoveryReport } from './wal/recovery-report.ts';
+
+export const UNREADABLE_CAUSES =
+  'the likely causes are a wrong encryption key, a missing or extra wrapper, and the directory of another product';
+
+/** Applies rules 2 to 4 after a recovery, and returns the files to keep. @throws FERRIS_CORRUPTION */
+export function checkUnreadable(
+  { files, recovery, warn }: Settings,
+  manifest: Manifest,
+  { logs, lastLog }: RecoveryReport,
+): string[] {
+  const { tables, changeLog } = manifest.version;
+  const used = new Set([...tables, ...(changeLog?.segments ?? [])].map(({ number }) => number));
+  for (const { log, endBytes } of logs) if (endBytes > 0) used.add(log);
+  used.add(manifest.number);
+  const find = (kind: FileNameKind) => unreadableFiles(files, kind, (number) => !used.has(number));
+  const names = [...find('wal'), ...find('manifest')];
+  const [first] = names;
+  if (first !== undefined && syncIsBarrier(files, first)) {
+    if (manifest.number === 0 && lastLog === 0) throw unreadableError(first);
+    const needed = logs.find(({ fileName, bad }) => bad !== undefined && names.includes(fileName));
+    if (needed !== undefined && recovery === 'tolerate-torn-tail')
+      throw unreadableError(needed.fileName, `, or open with recovery mode 'point-in-time'`);
+  }
+  if (files.hasForeignFiles)
+    warn?.(
+      "the directory holds another product's database, such as LevelDB's, whose data FerrisDB does not read; give each database its own directory",
+    );
+  if (first === undefined) return files.hasForeignFiles ? find('table') : [];
+  manifest.spareSuperblock();
+  warn?.(
+    `${first} cannot be read, so the database has opened without it and keeps the file; unless a power cut tore it, ${UNREADABLE_CAUSES}; if you do not need it, repair with force deletes it`,
+  );
+  return [...names, ...find('table')];
+}
+
+/** Returns the files of one kind that are unreadable by rule 1, among those that are selected. */
+export function unreadableFiles(
+  files: Files,
+  kind: FileNameKind,
+  isSelected: (number: number) => boolean = () => true,
+): string[] {
+  return files.list().filter((name) => {
+    const parsed = parseFileName(name);
+    if (parsed?.kind !== kind || !isSelected(parsed.number)) return false;
+    if (!hasContents(files, name) || isHeaderOf(startOf(files, name), parsed.number)) return false;
+    return kind === 'table' || !hasRecords(files, name, parsed.number);
+  });
+}
+
+/** Reports whether nothing that follows a sync of this file can reach the storage before it. */
+export function syncIsBarrier(files: Files, name: string): boolean {
+  if (files.syncIsBarrier !== undefined) return files.syncIsBarrier;
+  return withFile(files, name, (file) => {
+    file.sync();
+    return file.durableBytes >= file.size;
+  });
+}
+
+/**
+ * Returns the nonempty files with the engine's names, unless one starts with its magic number. A
+ * wrapper may encode only the logs and tables, so those alone decide if they hold any data.
+ */
+export function unrecognizedFiles(files: Files): string[] {
+  const nonempty = files.list().filter((name) => {
+    const kind = parseFileName(name)?.kind;
+    // A power cut during the first write can leave only a manifest's torn header.
+    const emptyBytes = kind === 'manifest' ? HEADER_BYTES : 0;
+    return kind !== undefined && withFile(files, name, ({ size }) => size > emptyBytes);
+  });
+  const data = nonempty.filter((name) => /\.(wal|sst)$/.test(name));
+  const judged = data.some((name) => hasContents(files, name)) ? data : nonempty;
+  return judged.some((name) => text(startOf(files, name)).startsWith(MAGIC_PREFIX)) ? [] : judged;
+}
+
+export function hasRecords(files: Files, name: string, number: number): boolean {
+  const survey = withFile(files, name, (file) => new LogReader(file, number).survey(HEADER_BYTES));
+  return survey.records > 0;
+}
+
+/** Replaces the error for a lost manifest, which advises a repair, if no file is recognized. */
+export function withLikelyCauses(files: Files, error: unknown): unknown {
+  const [name] = isFerrisError(error, 'FERRIS_CORRUPTION') ? unrecognizedFiles(files) : [];
+  return name === undefined ? error : unreadableError(name);
+}
+
+export function unreadableError(file: string, otherRemedy = ''): FerrisError {
+  const message = `${file} is not in a format that FerrisDB can read; ${UNREADABLE_CAUSES}; if the file is corrupt instead, restore a backup${otherRemedy}`;
+  return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes: 0 });
+}
+
+/** Reports whether the storage holds nonzero bytes both in a file's header and after it. */
+function hasContents(files: Files, name: string): boolean {
+  const stored = files.underlying ?? files;
+  return (
+    withFile(stored, name, (file) => new LogReader(file, 0).zerosAt > HEADER_BYTES) &&
+    startOf(stored, name).some((byte) => byte !== 0) &&
+    withFile(files, name, ({ size }) => size > HEADER_BYTES) // a wrapper may add its own header
+  );
+}
+
+function startOf(files: Files, name: string): Uint8Array {
+  const bytes = new Uint8Array(HEADER_BYTES);
+  withFile(files, name, (file) => file.read(0, bytes));
+  return bytes;
+}

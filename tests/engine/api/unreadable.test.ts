@@ -1,0 +1,263 @@
+// Data that the engine cannot read is never reported as empty or sound, and never deleted.
+
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readWholeFile } from '../../../engine/env/read-file.ts';
+import { faultyFiles, Random } from '../../../engine/index.ts';
+import {
+  type FilesSource,
+  memoryFiles,
+  nodeFiles,
+  open,
+  repair,
+  wrapFiles,
+} from '../../../package/node.ts';
+import { scratch } from '../../cli/ferrisdb.ts';
+import { cli } from '../../cli/in-process.ts';
+import { sampleSize } from '../../support/tiers.ts';
+import { captureWarnings } from '../../support/warnings.ts';
+import { scrambled } from '../../support/wrappers.ts';
+
+const WRONG_KEY = 7;
+const CAUSES = /wrong encryption key/;
+
+const openIn = (files: FilesSource, options = {}) => open({ files, encoding: 'utf8', ...options });
+
+async function write(files: FilesSource, value: string, flushes = false): Promise<void> {
+  await using db = await openIn(files);
+  await db.put('order', value);
+  if (flushes) await db.flush();
+}
+
+async function read(files: FilesSource): Promise<string | undefined> {
+  await using db = await openIn(files);
+  return await db.get('order');
+}
+
+async function contentsOf(source: FilesSource): Promise<Record<string, Uint8Array>> {
+  const volume = await source.mount();
+  const entries = volume.files.list().map((name) => [name, readWholeFile(volume.files, name)]);
+  await volume.close();
+  return Object.fromEntries(entries);
+}
+
+async function replace(source: FilesSource, name: string, bytes: Uint8Array): Promise<void> {
+  const volume = await source.mount();
+  volume.files.delete(name);
+  volume.files.create(name).append(bytes);
+  await volume.close();
+}
+
+/** Encodes only the files that hold values. */
+const dataScrambled = (source: FilesSource, key: number) =>
+  wrapFiles(source, (file) => {
+    if (!/\.(wal|sst)$/.test(file.name)) return {};
+    return {
+      append: (bytes) => file.append(bytes.map((byte) => byte ^ key)),
+      read(offset, into) {
+        const count = file.read(offset, into);
+        for (let i = 0; i < count; i++) into[i]! ^= key;
+        return count;
+      },
+    };
+  });
+
+describe.each([
+  ['memory', () => memoryFiles()],
+  ['Node', () => nodeFiles(scratch())],
+  ['a simulated disk', () => faultyFiles()],
+])('an encrypted database in %s', (_, create) => {
+  test.each([false, true])('is refused without its key; flushed: %s', async (flushes) => {
+    const disk = create();
+    await write(scrambled(disk), 'two coffees', flushes);
+    const before = await contentsOf(disk);
+    for (const files of [disk, scrambled(disk, WRONG_KEY)]) {
+      const refusal = { code: 'FERRIS_CORRUPTION', message: expect.stringMatching(CAUSES) };
+      await expect(openIn(files)).rejects.toMatchObject(refusal);
+      await expect(openIn(files, { recovery: 'skip-corrupt' })).rejects.toMatchObject(refusal);
+      await expect(repair(files)).rejects.toThrow(/FERRIS_INVALID_ARGUMENT.*copy the files/);
+    }
+    expect(await contentsOf(disk)).toEqual(before);
+    expect(await read(scrambled(disk))).toBe('two coffees');
+  });
+});
+
+test('a log with the wrong key is refused even if the manifest is readable', async () => {
+  const disk = memoryFiles();
+  await write(dataScrambled(disk, 90), 'two coffees');
+  await expect(openIn(dataScrambled(disk, WRONG_KEY))).rejects.toThrow(CAUSES);
+  await expect(repair(disk)).rejects.toThrow('has changed nothing');
+});
+
+test('an encrypted database whose keys have all been deleted still needs its key', async () => {
+  const disk = memoryFiles();
+  const db = await openIn(scrambled(disk));
+  await db.delete('order');
+  await db.compact();
+  await db.close();
+  await expect(openIn(scrambled(disk, WRONG_KEY))).rejects.toThrow(CAUSES);
+});
+
+test('with delayed syncs, the wrong key opens with a warning and deletes nothing', async () => {
+  const warnings = captureWarnings();
+  const disk = nodeFiles(scratch(), { syncs: 'later' });
+  await write(scrambled(disk), 'two coffees');
+  const before = await contentsOf(disk);
+  const db = await openIn(scrambled(disk, WRONG_KEY));
+  expect(warnings).toEqual([expect.stringMatching(/000002\.wal.*wrong encryption key/)]);
+  await db.put('order', 'mistake');
+  await db.compact();
+  expect((await db.verify()).valid).toBe(false);
+  await db.close();
+  expect(await contentsOf(disk)).toMatchObject(before);
+  expect(await read(scrambled(disk))).toBe('two coffees');
+
+  for (const value of ['one', 'two']) await write(scrambled(disk, WRONG_KEY), value, true);
+  await repair(scrambled(disk));
+  expect(await read(scrambled(disk))).toBe('two coffees');
+});
+
+test('a destroyed log beside intact tables is kept until a forced repair', async () => {
+  const warnings = captureWarnings();
+  const disk = memoryFiles();
+  await write(disk, 'pending', true);
+  await write(disk, 'shipped');
+  const log = Object.keys(await contentsOf(disk)).findLast((name) => name.endsWith('.wal'))!;
+  await replace(disk, log, new Random(1).bytes(200));
+  await expect(openIn(disk)).rejects.toThrow(/point-in-time/);
+
+  const db = await openIn(disk, { recovery: 'point-in-time' });
+  expect((await db.verify()).problems).toMatchObject([{ file: log }]);
+  await db.put('other', '');
+  await db.close();
+  expect(await repair(disk)).toMatchObject({ entries: 2 });
+  await write(disk, 'again', true);
+  expect(await contentsOf(disk)).toHaveProperty([log]);
+  expect(warnings).toHaveLength(1);
+
+  await repair(disk, { force: true });
+  expect(await contentsOf(disk)).not.toHaveProperty([log]);
+  expect(await read(disk)).toBe('again');
+});
+
+test('zeros beneath a wrapper, and a destroyed manifest beside a log, open as before', async () => {
+  const warnings = captureWarnings();
+  const [zeroed, damaged] = [memoryFiles(), memoryFiles()];
+  await write(scrambled(zeroed), 'lost');
+  await replace(zeroed, '000002.wal', new Uint8Array(200));
+  expect(await read(scrambled(zeroed))).toBeUndefined();
+  expect(warnings).toEqual([]);
+  await write(damaged, 'two coffees');
+  await replace(damaged, '000001.man', new Random(1).bytes(200));
+  expect(await read(damaged)).toBe('two coffees');
+  await repair(damaged);
+  expect(await contentsOf(damaged)).not.toHaveProperty(['000001.man']);
+});
+
+test.each(['at-once', 'manual'] as const)(
+  'a database opens after a power cut at any call of its first write: %s',
+  async (durability) => {
+    const warnings = captureWarnings();
+    for (let seed = 0; seed < sampleSize(240, 4000); seed++) {
+      const machine = faultyFiles(`${seed}`, { random: new Random(seed), durability });
+      const files = seed % 3 === 0 ? machine : scrambled(machine);
+      const db = await openIn(files);
+      machine.disk.cutAtCall(1 + (seed % 20));
+      await db.put('order', 'x'.repeat(700), { sync: 'none' }).catch(() => {});
+      machine.disk.powerCut();
+      await db.crash();
+      machine.restart();
+      expect([undefined, 'x'.repeat(700)]).toContain(await read(files));
+      if (durability === 'at-once') await repair(files);
+    }
+    expect(warnings.length > 0).toBe(durability === 'manual');
+  },
+);
+
+test('a checkpoint does not replace an encrypted one', async () => {
+  const target = memoryFiles();
+  await using db = await openIn(memoryFiles());
+  await db.put('order', 'two coffees');
+  await db.checkpoint(scrambled(target));
+  await expect(db.checkpoint(target)).rejects.toThrow('FERRIS_EXISTS');
+  await db.checkpoint(scrambled(target));
+});
+
+test('the command line neither advises nor runs a repair of an encrypted database', async () => {
+  const directory = scratch();
+  for (const flushes of [false, true]) {
+    await write(scrambled(nodeFiles(directory)), 'two coffees', flushes);
+    for (const words of [['get', 'order'], ['put', 'a', 'b'], ['verify']]) {
+      const { status, stdout, stderr } = await cli([directory, ...words]);
+      expect(status).not.toBe(0);
+      expect(stdout + stderr).toMatch(CAUSES);
+      expect(stdout + stderr).not.toMatch(/repair/);
+    }
+    const refusal = { status: 2, stderr: expect.stringContaining('--force') };
+    expect(await cli([directory, 'repair'])).toMatchObject(refusal);
+    expect(await read(scrambled(nodeFiles(directory)))).toBe('two coffees');
+  }
+  expect(await cli([directory, 'repair', '--force'])).toMatchObject({ status: 0 });
+  expect(await read(nodeFiles(directory))).toBeUndefined();
+});
+
+test('an entry that has the name of a log but is not a file is refused', async () => {
+  const directory = scratch();
+  symlinkSync(scratch(), join(directory, 'uploads'), 'junction');
+  await write(nodeFiles(directory), 'two coffees');
+  symlinkSync(scratch(), join(directory, '000009.wal'), 'junction');
+  await expect(read(nodeFiles(directory))).rejects.toThrow(/000009\.wal is not a regular file/);
+});
+
+describe("another product's directory", () => {
+  const FOREIGN = Buffer.alloc(300, 'not a FerrisDB file');
+
+  function directoryWith(names: string): [string, () => void] {
+    const directory = scratch();
+    for (const name of names.split(' ')) writeFileSync(join(directory, name), FOREIGN);
+    const expectIntact = () => {
+      for (const name of names.split(' '))
+        expect(readFileSync(join(directory, name))).toEqual(FOREIGN);
+    };
+    return [directory, expectIntact];
+  }
+
+  test.each([
+    '000008.sst 000009.log CURRENT MANIFEST-000005',
+    '000008.sst MANIFEST-000001 marker.manifest.000001.MANIFEST-000001',
+    '000001.sst 000001.vlog KEYREGISTRY MANIFEST',
+  ])('survives a forced repair, writes and destroy: %s', async (names) => {
+    captureWarnings();
+    const [directory, expectIntact] = directoryWith(names);
+    const files = nodeFiles(directory);
+    await expect(openIn(files)).rejects.toThrow(/another product/);
+    await expect(repair(files)).rejects.toThrow('has changed nothing');
+    await files.destroy();
+    await repair(files, { force: true });
+    for (const value of ['one', 'two']) await write(files, value, true);
+    await files.destroy();
+    expectIntact();
+    expect(readdirSync(directory).sort()).toEqual(names.split(' '));
+  });
+
+  test('opens with a warning if no name clashes', async () => {
+    const warnings = captureWarnings();
+    const [directory, expectIntact] = directoryWith('000005.ldb CURRENT MANIFEST-000004');
+    await expect(repair(nodeFiles(directory))).rejects.toThrow('has changed nothing');
+    await write(nodeFiles(directory), 'two coffees', true);
+    expect(warnings).toEqual([expect.stringContaining('LevelDB')]);
+    expectIntact();
+  });
+
+  test("is not inferred from an application's files", async () => {
+    const warnings = captureWarnings();
+    const [directory] = directoryWith('CURRENT notes.txt');
+    mkdirSync(join(directory, 'diverged'));
+    await repair(scrambled(nodeFiles(directory)));
+    await write(scrambled(nodeFiles(directory)), 'two coffees', true);
+    await nodeFiles(directory).destroy();
+    expect(readdirSync(directory).sort()).toEqual(['CURRENT', 'diverged', 'notes.txt']);
+    expect(warnings).toEqual([]);
+  });
+});
