@@ -4,7 +4,8 @@
 // 1. Each transaction has its own connection, so other statements do not become part of it.
 // 2. A raw query returns objects, as it does with Drizzle's other SQLite drivers.
 // 3. A nested transaction that fails keeps its error, even if its savepoint no longer exists.
-// 4. After a nested transaction has been rolled back, its `tx` runs no more statements.
+// 4. After a nested transaction has been rolled back, its `tx` runs no more statements. Those that
+//    it has prepared run again once a later nested transaction has begun.
 
 import type { Logger, RelationalSchemaConfig, SQL, TablesRelationalConfig } from 'drizzle-orm';
 import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
@@ -40,6 +41,16 @@ export interface SessionSetup {
   readonly logger: Logger;
 }
 
+/** The state of one level of a transaction. */
+interface Level {
+  readonly depth: number;
+  readonly connection: Target;
+  /** Runs the statements that `prepare()` returns, which can outlive a nested transaction. */
+  readonly prepared: Target;
+  /** The number of nested transactions that have begun. All levels share it. */
+  readonly savepoints: { count: number };
+}
+
 export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalConfig> {
   // Not a #private field, which would fail behind the proxy of a reactive framework.
   private readonly setup: SessionSetup;
@@ -57,9 +68,10 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
   }
 
   override transaction<T>(run: (tx: Transaction) => Promise<T>): Promise<T> {
-    return inTransaction(this.setup.sql, (connection) =>
-      run(createTransaction(this.setup, connection, 0)),
-    );
+    return inTransaction(this.setup.sql, (connection) => {
+      const level: Level = { depth: 0, connection, prepared: connection, savepoints: { count: 0 } };
+      return run(createTransaction(this.setup, level));
+    });
   }
 
   override async all<T>(query: SQL): Promise<T[]> {
@@ -82,8 +94,11 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
 }
 
 /** Returns a `tx` whose nested transactions are savepoints, named by depth as in Drizzle. */
-function createTransaction(setup: SessionSetup, connection: Target, depth: number): Transaction {
-  const session = new FerrisSession(setup, connection);
+function createTransaction(setup: SessionSetup, level: Level): Transaction {
+  const { depth, connection, prepared, savepoints } = level;
+  const session = new FerrisSession(setup, prepared);
+  const oneTime = new FerrisSession(setup, connection);
+  session.prepareOneTimeQuery = oneTime.prepareQuery.bind(oneTime);
   const tx: Transaction = new SQLiteProxyTransaction('async', setup.dialect, session, setup.schema);
   const savepoint = `savepoint sp${depth}`;
   const execute = (text: string): Promise<unknown> => tx.run(text).execute();
@@ -106,17 +121,23 @@ function createTransaction(setup: SessionSetup, connection: Target, depth: numbe
   async function runNested<T>(run: (nested: Transaction) => Promise<T>): Promise<T> {
     // If one branch of a `Promise.all` fails, the others keep running after the rollback.
     let hasFailed = false;
-    const nested: Target = {
-      query: (...given) => (hasFailed ? Promise.reject(rolledBack()) : connection.query(...given)),
+    let countAtRollback = Infinity;
+    const nested: Level = {
+      depth: depth + 1,
+      connection: guard(connection, () => hasFailed),
+      prepared: guard(prepared, () => hasFailed && savepoints.count <= countAtRollback),
+      savepoints,
     };
     await execute(savepoint);
+    savepoints.count++;
     try {
-      const result = await run(createTransaction(setup, nested, depth + 1));
+      const result = await run(createTransaction(setup, nested));
       await execute(`release ${savepoint}`);
       return result;
     } catch (error) {
       hasFailed = true;
       await rollBack();
+      countAtRollback = savepoints.count;
       throw error;
     }
   }
@@ -131,10 +152,15 @@ function createTransaction(setup: SessionSetup, connection: Target, depth: numbe
   return tx;
 }
 
-function rolledBack(): FerrisError {
+function guard(target: Target, isRolledBack: () => boolean): Target {
   const message =
-    'this nested transaction was rolled back; use its tx only while its callback runs';
-  return new FerrisError('FERRIS_CLOSED', message);
+    'this nested transaction was rolled back; use its tx only while its callback runs, and prepare shared statements on the outer tx';
+  return {
+    query: (...given) =>
+      isRolledBack()
+        ? Promise.reject(new FerrisError('FERRIS_CLOSED', message))
+        : target.query(...given),
+  };
 }
 
 /** For `get`, Drizzle expects `rows` to be the first row, or undefined. */

@@ -3,7 +3,7 @@
 import { eq, sql as raw } from 'drizzle-orm';
 import { readMigrationFiles } from 'drizzle-orm/migrator';
 import { integer, sqliteTable } from 'drizzle-orm/sqlite-core';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { drizzle, migrate, subscribe } from '../../../../engine/sql/adapters/drizzle.ts';
 import { retryConflicts, sqlDatabase } from '../../../../engine/sql/index.ts';
 import m0000 from '../../../fixtures/drizzle/0000_create.sql?raw';
@@ -23,6 +23,8 @@ async function setUp(backend: BackendName = 'local') {
   await orm.insert(posts).values({ author: 1, name: 'Notes' });
   return { sql, orm };
 }
+
+type Orm = Awaited<ReturnType<typeof setUp>>['orm'];
 
 test.each(['local', 'cluster'] as const)(
   'concurrent migrators rebuild tables once (%s)',
@@ -193,4 +195,55 @@ test('a nested transaction that has failed runs no more statements, at any depth
   });
   const { rows } = await sql.query('SELECT name FROM users UNION ALL SELECT name FROM posts');
   expect(rows.flat().sort()).toEqual(['Ada', 'Di', 'Notes']);
+});
+
+describe('a statement that was prepared in a nested transaction that has failed', () => {
+  const prepare = (tx: Pick<Orm, 'insert'>) =>
+    tx
+      .insert(users)
+      .values({ name: raw.placeholder('name') })
+      .prepare();
+  const names = async (orm: Orm) => (await orm.values('SELECT name FROM users')).flat().sort();
+
+  test.each([1, 2])('runs in a later one (depth %i)', async (depth) => {
+    const { orm } = await setUp();
+    await orm.transaction(async (tx) => {
+      let insert: ReturnType<typeof prepare> | undefined;
+      for (const name of ['Ada', 'Bo', 'Ada', 'Cy']) {
+        const add = async (row: typeof tx) => {
+          insert ??= prepare(row);
+          await insert.run({ name });
+        };
+        await tx.transaction(depth === 1 ? add : (row) => row.transaction(add)).catch(() => {});
+      }
+      await insert!.run({ name: 'Di' });
+    });
+    expect(await names(orm)).toEqual(['Ada', 'Bo', 'Cy', 'Di']);
+  });
+
+  test('does not let the rest of that transaction write', async () => {
+    const { orm } = await setUp();
+    await orm.transaction(async (tx) => {
+      let late: Promise<unknown> | undefined;
+      let failed = tx;
+      const failing = tx.transaction(async (nested) => {
+        failed = nested;
+        const insert = prepare(nested);
+        const add = async (name: string) => {
+          await insert.run({ name });
+          await insert.run({ name: `${name} 2` });
+        };
+        const afterRollback = () => failing.catch(() => add('Di'));
+        const first = add('Ada');
+        const others = [add('Bo'), nested.transaction(() => add('Cy'))];
+        late = Promise.allSettled([...others, afterRollback()]);
+        await first;
+      });
+      await expect(failing).rejects.toThrow('params: Ada');
+      await late;
+      const stray = tx.transaction(async () => failed.insert(users).values({ name: 'Ed' }));
+      await expect(stray).rejects.toMatchObject({ cause: { code: 'FERRIS_CLOSED' } });
+    });
+    expect(await names(orm)).toEqual(['Ada']);
+  });
 });
