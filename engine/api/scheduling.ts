@@ -102,18 +102,20 @@ export class TaskQueue {
     return this.#length === 0;
   }
 
-  run<T>(task: () => Promise<T>): Promise<T> {
+  async run<T>(task: () => Promise<T>): Promise<T> {
     const previous = this.#last;
     let onEnd = (): void => {};
     // This is set first, because the task may call `run` before it returns.
     this.#last = new Promise<void>((resolve) => {
       onEnd = resolve;
     });
-    const started = this.#length++ === 0 ? task() : previous.then(task);
-    return started.finally(() => {
+    if (this.#length++ > 0) await previous;
+    try {
+      return await task();
+    } finally {
       this.#length--;
       onEnd();
-    });
+    }
   }
 }
 

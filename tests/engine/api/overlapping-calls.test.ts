@@ -207,6 +207,16 @@ test('a task that queues another task finishes first', async () => {
   expect(order).toEqual(['outer', 'inner']);
 });
 
+test('a task that throws synchronously rejects, and later tasks run', async () => {
+  const queue = new TaskQueue();
+  const failing = queue.run(() => {
+    throw new Error('failed');
+  });
+  await expect(failing).rejects.toThrow('failed');
+  expect(await queue.run(async () => 'next')).toBe('next');
+  expect(queue.isEmpty).toBe(true);
+});
+
 describe('on OPFS, calls wait for the pool of files', () => {
   const KEYS = numbered(24);
   const LARGE = 'x'.repeat(SMALL.tableBytes);
