@@ -148,7 +148,7 @@ function* reserve(
   if (lowest === undefined) return;
 
   block.wanted += wanted;
-  const reserved = yield* forBlock(context, table, block, function* (failures) {
+  const reservation = forBlock(context, table, block, function* (failures) {
     if (max(block.next, floor) < block.end) return undefined; // a concurrent statement refilled it
     if (failures > 0) block.reservations = Math.max(block.reservations + 1, EXACT_RESERVATIONS);
     const doublings = block.reservations - EXACT_RESERVATIONS;
@@ -162,12 +162,18 @@ function* reserve(
     yield* write([{ kind: 'put', ...locateCounter(context, table), value: encodeValues([last]) }]);
     return { start, end: last + 1n };
   });
-  if (reserved === undefined) return;
-  if (reserved.start !== block.end) block.next = max(block.next, reserved.start);
-  block.end = reserved.end;
-  block.reservations++;
-  block.wanted = 0;
-  block.isTentative = isNew(context, table);
+  try {
+    const reserved = yield* reservation;
+    if (reserved === undefined) return;
+    if (reserved.start !== block.end) block.next = max(block.next, reserved.start);
+    block.end = reserved.end;
+    block.reservations++;
+    block.wanted = 0;
+    block.isTentative = isNew(context, table);
+  } catch (error) {
+    block.wanted = 0;
+    throw error;
+  }
 }
 
 /** Empties a tentative block if ROLLBACK or ROLLBACK TO has undone its reservation. */

@@ -39,6 +39,16 @@ describe('a burst of inserts', () => {
     expect((await sql.query(INSERT)).lastInsertId).toBe(1);
   });
 
+  test('does not later reserve IDs for the statements that failed', async () => {
+    const { db, sql, reservations } = await setUp();
+    await sql.query(INSERT);
+    reservations.mockRejectedValue(new FerrisError('FERRIS_NO_SPACE', 'the disk is full'));
+    await Promise.allSettled(Array.from({ length: 50 }, () => sql.query(INSERT)));
+    reservations.mockRestore();
+    expect((await sql.query(INSERT)).lastInsertId).toBe(2);
+    expect((await sqlDatabase(db).query(INSERT)).lastInsertId).toBe(3);
+  });
+
   test('stops reserving once its callers have failed', async () => {
     const { db, sql, reservations } = await setUp();
     const stop = new AbortController();
