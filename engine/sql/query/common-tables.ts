@@ -95,6 +95,7 @@ export class RecursiveUnion extends Operator {
     this.#execution = execution;
     const remedy = 'end the recursion with WHERE or LIMIT, or with UNION if the data has a cycle';
     this.#memory = new MemoryAccount(execution, `the recursive query ${recursion.name}`, remedy);
+    execution.recursions.push(this.#memory);
   }
 
   run(sink: Sink): Steps<void> {

@@ -29,6 +29,8 @@ export class Execution implements Environment {
   /** The operators that hold rows only to save reads, and the size of those rows. */
   readonly caches: { evict(): void }[] = [];
   cachedBytes = 0;
+  /** The accounts of the recursive queries. */
+  readonly recursions: MemoryAccount[] = [];
   /** True while a race is running one of its plans, which it can suspend at a `PAUSE`. */
   isRacing = false;
   /** The number of calls of `shared` that are in progress. */
@@ -171,7 +173,10 @@ export class MemoryAccount {
     for (const cache of this.#execution.caches) cache.evict();
     const { memoryBytesMax } = this.#execution.context.limits;
     if (this.#execution.memoryBytes <= memoryBytesMax) return;
-    throw memoryError(this.#purpose, memoryBytesMax, this.#remedy);
+    // A large recursion is the likely cause, even if an operator that reads it holds more.
+    const isLarge = (account: MemoryAccount): boolean => account.#bytes > memoryBytesMax / 8;
+    const cause = this.#execution.recursions.find(isLarge) ?? this;
+    throw memoryError(cause.#purpose, memoryBytesMax, cause.#remedy);
   }
 
   /** True while so little has been added that the same amount could be added several more times. */

@@ -6,6 +6,7 @@
 // Names are always quoted and cells are always parameters, so no input is ever read as SQL.
 
 import { FerrisError } from '../../base/errors.ts';
+import { COLUMNS_MAX } from '../limits.ts';
 import type { SqlValue } from '../values/value.ts';
 import { type CellFormat, type CellType, cellValue } from './cells.ts';
 import {
@@ -146,11 +147,16 @@ export function columnNames(header: TextRow): string[] {
   });
 }
 
+/** @throws FERRIS_TOO_LARGE for too many columns */
 export function createStatement(
   table: string,
   columns: readonly ImportColumn[],
   primaryKey: readonly string[] = [],
 ): string {
+  if (columns.length > COLUMNS_MAX) {
+    const message = `the input has ${columns.length} columns, but a table can have at most ${COLUMNS_MAX}; divide the columns among several tables`;
+    throw new FerrisError('FERRIS_TOO_LARGE', message);
+  }
   const parts = columns.map(({ name, type }) => `${quoteName(name)} ${type}`);
   if (primaryKey.length > 0) parts.push(`PRIMARY KEY (${quoteNames(primaryKey)})`);
   return `CREATE TABLE ${quoteName(table)} (${parts.join(', ')})`;

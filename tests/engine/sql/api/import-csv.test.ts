@@ -25,6 +25,14 @@ test.each([
   expect(columns).toEqual([{ name: 'a', type }]);
 });
 
+test('a header with too many columns is refused as such', async () => {
+  const header = Array.from({ length: 2001 }, (_, index) => `c${index}`);
+  await expect(importCsv(await emptySql(), 't', [header])).rejects.toThrow(
+    /FERRIS_TOO_LARGE.*2001 columns.*at most 2000/,
+  );
+  expect(planImport('t', [header.slice(1)]).columns).toHaveLength(2000);
+});
+
 test('every column gets a distinct name, and a name that is given is never taken away', () => {
   const header = ['\ufeffa', 'A', 'a_2', '', 'column4', 'two\r\nlines', 'a'];
   expect(columnNames(header)).toEqual([

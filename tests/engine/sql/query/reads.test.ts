@@ -138,6 +138,8 @@ test('a random condition is evaluated once for each row', () => {
 const repeat = (count: number, item: (i: number) => string): string =>
   Array.from({ length: count }, (_, i) => item(i)).join();
 
+const ENDLESS = 'WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)';
+
 test.for<[string, string]>([
   ['parsing', `SELECT 1 IN (${repeat(20_000, String)})`],
   ['planning', `SELECT * FROM users WHERE id IN (${repeat(5000, String)})`],
@@ -150,6 +152,10 @@ test.for<[string, string]>([
     'the recursive query n',
     'WITH n AS (SELECT 1 UNION ALL SELECT 1 FROM n) SELECT count(*) FROM n',
   ],
+  ['the recursive query n', `${ENDLESS} SELECT i FROM n ORDER BY i DESC LIMIT 1`],
+  ['the recursive query n', `${ENDLESS} SELECT i, count(*) FROM n GROUP BY i`],
+  ['the recursive query n', `${ENDLESS} SELECT sum(i) OVER () FROM n`],
+  ['the sort', `${ENDLESS} SELECT * FROM (SELECT i FROM n LIMIT 50), users ORDER BY i + id`],
   ['the window', 'SELECT group_concat(profile) OVER (ORDER BY id) FROM users'],
   ['UNION', 'SELECT a.id, b.id FROM users a, users b UNION SELECT 1, 2'],
   [
