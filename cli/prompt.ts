@@ -64,14 +64,15 @@ export async function prompt(session: Session): Promise<number> {
     if (isTerminal && line.trim() !== '') remember(line);
     code = (await commands.run(line)) || code;
     if (isTerminating()) break;
-    if (isTerminal) lines.setPrompt(commands.isInTransaction ? `${name}*> ` : `${name}> `);
+    if (isTerminal) lines.setPrompt(commands.transaction ? `${name}*> ` : `${name}> `);
     if (isOpen) lines.prompt();
   }
   lines.close();
   if (failure !== undefined) throw failure;
-  if (!commands.isInTransaction) return code;
+  if (commands.transaction === undefined) return code;
   const message = 'the input ended before "commit"; the transaction was discarded';
-  if (!isTerminal) throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  if (!isTerminal && commands.transaction.hasWrites)
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   warn(message);
   return code;
 }
@@ -98,8 +99,8 @@ class Lines {
     this.#isTerminal = isTerminal;
   }
 
-  get isInTransaction(): boolean {
-    return this.#transaction !== undefined;
+  get transaction(): TypedTransaction | undefined {
+    return this.#transaction;
   }
 
   async run(line: string): Promise<number> {

@@ -46,6 +46,10 @@ export class TypedTransaction {
     this.#run = run;
   }
 
+  get hasWrites(): boolean {
+    return this.#steps.some((step) => typeof step === 'function');
+  }
+
   /** @throws FERRIS_UNSUPPORTED for a command that cannot be part of a transaction */
   async add(words: readonly string[]): Promise<number> {
     const [name = ''] = words;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Transaction } from '../../engine/api/transaction.ts';
 import { scratch } from './ferrisdb.ts';
-import { cli } from './in-process.ts';
+import { cli, databaseWith } from './in-process.ts';
 
 /** Runs lines at the prompt. */
 function typed(data: string, ...lines: string[]) {
@@ -37,6 +37,18 @@ test('input that ends inside a transaction is an error, or on a terminal a warni
   vi.stubEnv('FERRISDB_HISTORY', join(scratch(), 'history'));
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(await cli([scratch()], { input, isTTY: true })).toMatchObject({ status: 0, stderr });
+});
+
+test.each([
+  ['get a', 0],
+  ['scan', 0],
+  ['get missing', 1],
+  ['get "a', 2],
+  ['delete a', 2],
+])('a piped transaction of %s without a commit exits with %i', async (line, status) => {
+  const data = await databaseWith([['a', '1']]);
+  const stderr = expect.stringContaining('the input ended before "commit"');
+  expect(await typed(data, 'transact', line)).toMatchObject({ status, stderr });
 });
 
 test.each([
