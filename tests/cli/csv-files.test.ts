@@ -135,6 +135,40 @@ const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: un
   ],
 ];
 
+const HEADERLESS = [
+  '1001,2024-03-04,12.50\n1002,2024-03-05,8.25\n',
+  '1,2,3\n4,5,6\n',
+  '7\n8\n9\n',
+  'Ada,-36\nBo,41\n',
+  'Ada,12.0\nBo,8.25\nCy,3\n',
+  '2019,Ada\n2020,Bo\n',
+  '1,NA,,x\n2,5,6,y\n3,7,8,z\n',
+  'Ada;1,50\nBo;2,25\n',
+  'user/bo,x\nuser/ada,y\n',
+  'Bo,bo@example.org\nAda,ada@example.org\n',
+  'apple\tred\nlime\tgreen\nplum\tblue\n',
+];
+
+const WITH_HEADER = [
+  'name,city\nAda,London\n',
+  'q1,q2\n1,2\n',
+  'country,2019,2020\nFR,5,1987\nDE,7,8\nIT,1,2\n',
+  '2019,2020\n5,6\n',
+  'name,2024-01,2024-02\nAda,5,6\n',
+  'id,10,5\n1,7,8\n2,9,3\n',
+  'name,1,2,3\nAda,5,3,4\nBo,1,2,9\nCy,4,4,4\n',
+  'size,10,20,50,100\nsmall,5,3,4,1\n',
+  '0,1\n0.53,0.22\n0.11,0.97\n',
+  '0,1,2\n5,3,4\n',
+  ',0,1\n0,5,3\n1,2,7\n',
+  'key\tvalue\nlime\tgreen\nplum\tblue\n',
+  'Name\tAge\nada\t36\nbo\t41\n',
+  'fruit\tcolor\napple\tred\nlime\tgreen\n',
+];
+
+/** R's `write.table` omits the name of the column of row names. */
+const FROM_R = '"a"\t"b"\n"x"\t1\t2\n"y"\t3\t\n"z"\t5\t6\n"w"\t7\t8\n';
+
 for (const read of [inLab, inCli]) {
   describe(read.name, { tags: read === inCli ? ['extended'] : [] }, () => {
     test.each(Object.entries(CSV_FORMS))('reads the form %s', async (name, file) => {
@@ -147,6 +181,31 @@ for (const read of [inLab, inCli]) {
 
     test.each(DOUBTFUL)('warns about %s', async (_, file, settings, message) => {
       expect((await read('a.csv', file, settings)).messages).toMatch(message);
+    });
+
+    test.each(HEADERLESS)('warns that %j may have no header', async (file) => {
+      const { rows, messages } = await read('a.csv', file);
+      expect(messages).toContain(read === inLab ? 'set Header line to None' : 'pass --header 0');
+      expect(await read('a.csv', file, { header: 1 })).toEqual({
+        rows,
+        messages: expect.not.stringContaining('header'),
+      });
+      expect((await read('a.csv', file, { header: 0 })).rows).toHaveLength(rows!.length + 1);
+    });
+
+    test.each(WITH_HEADER)('accepts the header of %j', async (file) => {
+      expect((await read('a.csv', file)).messages).not.toContain('header');
+    });
+
+    test('a chosen header can lack the name of the first column', async () => {
+      expect((await read('a.tsv', FROM_R)).messages).toContain('using line 2 as the header');
+      const { rows, messages } = await read('a.tsv', FROM_R, { header: 1 });
+      expect([rows?.length, rows?.[0]]).toEqual([4, { column1: 'x', a: 1, b: 2 }]);
+      expect(messages).toContain('one more cell than the header');
+      const padded = await read('a.csv', 'a,b\n1,2,\n', { header: 1 });
+      expect(padded).toEqual({ rows: ONE_ROW, messages: '' });
+      const ragged = await read('a.csv', 'a,b\n1,2,3\n1,2\n', { header: 1 });
+      expect(ragged.messages).toContain('the row has 3 cells');
     });
 
     test('a byte-order mark overrides a legacy encoding', async () => {

@@ -14,11 +14,15 @@ import { areEntryColumns, DELIMITERS, isBlank } from './rules.ts';
 export const SAMPLE_CHARACTERS = 1 << 16;
 const SAMPLE_RECORDS = 50;
 const YEAR = /^(19|20)\d\d$/;
+/** Placeholders, which do not indicate the type of their column. */
+const MISSING = /^(|NA|N\/A|NaN|-?Inf(inity)?|NULL|\\N|\?)$/i;
 
 export interface Dialect {
   readonly delimiter: string;
   /** The line number of the header, or 0 if the table has none. */
   readonly header: number;
+  /** True if the header has no cell for the first column, as R writes a table with row names. */
+  readonly hasRowNames?: boolean;
 }
 
 /** The nonblank records of the sample, parsed with one delimiter. */
@@ -77,8 +81,15 @@ export function detectDialect(
     warnings.push(
       `using line ${header.line} as the header, but line ${rival.line} also looks like a header; ${remedy('header', rival.line)} to use it`,
     );
+  } else if (options.header === undefined && header === first && lacksHeader(chosen, format)) {
+    warnings.push(
+      `using line ${header.line} as the header, but it looks like data; ${remedy('header', 0)} if the table has no header, or ${remedy('header', header.line)} if it has one`,
+    );
   }
-  return { delimiter, header: options.header ?? header.line };
+  const hasRowNames = Boolean(options.header) && lacksFirstName(records);
+  if (hasRowNames)
+    warnings.push('the rows have one more cell than the header, so the first column has no name');
+  return { delimiter, header: options.header ?? header.line, hasRowNames };
 }
 
 function parseSample(sample: string, delimiter: string, options: CsvOptions): Candidate {
@@ -158,6 +169,51 @@ function findRivalHeader(records: readonly CsvRecord[], header: CsvRecord): CsvR
   const at = below.findLastIndex((record) => !hasNumber(record));
   const rival = at < below.length - 1 ? below[at] : undefined;
   return rival && filledWidth(rival) >= header.cells.length ? rival : undefined;
+}
+
+/** Reports whether some cell of the first record resembles its column, and none is clearly a name. */
+function lacksHeader({ records, delimiter }: Candidate, format: string | undefined): boolean {
+  const [first = [], ...rows] = records.map(({ cells }) => cells.map((cell) => cell.trim()));
+  // pandas and R leave the name of the index column empty.
+  if (first[0] === '' || areEntryColumns(first)) return false;
+  if (isSeries(first) && !isMostly(rows, isSeries)) return false;
+  let hasData = false;
+  for (const [index, cell] of first.entries()) {
+    const shapes = rows.flatMap((row) => shapeOf(row[index] ?? '') ?? []);
+    const shape = shapeOf(cell);
+    if (shape === 'text' && isMostly(shapes, (other) => /^(0|year)/.test(other))) return false;
+    hasData ||= shape !== 'text' && isMostly(shapes, (other) => other === shape);
+  }
+  // The output of `ferrisdb scan` can be all text, but its keys are in order.
+  const mayBeScan = format !== 'tsv' && delimiter === '\t' && first.length === 2;
+  const isSorted = rows.every((row, at) => row[0]! > (rows[at - 1] ?? first)[0]!);
+  return hasData || (mayBeScan && rows.length > 1 && isSorted);
+}
+
+/** Returns what the values of a column have in common, such as "0/0/0", "user/" or "@". */
+function shapeOf(cell: string): string | undefined {
+  if (MISSING.test(cell)) return undefined;
+  if (YEAR.test(cell)) return 'year';
+  const marker = /^[a-z]+[/:]|^[[{]|@/i.exec(cell)?.[0];
+  return marker ?? (/\d/.test(cell) ? cell.replace(/-?\d+/g, '0') : 'text');
+}
+
+/** Recognizes numbers that are likely to be column names, such as 1, 2, 3 or 10, 20, 50, 100. */
+function isSeries(cells: readonly string[]): boolean {
+  const numbers = cells.filter((cell) => /^[\d.]+$/.test(cell)).map(Number);
+  const steps = numbers.slice(1).map((number, at) => number - numbers[at]!);
+  const isEven = steps.length === 2 && steps[0] === steps[1];
+  return (isEven || steps.length > 2) && steps.every((step) => step > 0);
+}
+
+function isMostly<T>(items: readonly T[], test: (item: T) => boolean): boolean {
+  return items.length > 0 && items.filter(test).length >= items.length / 2;
+}
+
+function lacksFirstName([header, ...rows]: readonly CsvRecord[]): boolean {
+  const width = header!.cells.length + 1;
+  const isFull = (row: CsvRecord): boolean => filledWidth(row) === width;
+  return rows.every(({ cells }) => cells.length === width) && rows.some(isFull);
 }
 
 /** A year does not count, because it may be a column name. */

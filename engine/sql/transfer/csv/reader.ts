@@ -26,6 +26,8 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   #parser: CsvParser | undefined;
   /** The number of columns, or 0 if the table has no header. */
   #width: number | undefined;
+  /** The cells that the header lacks at its start. */
+  #omittedNames: readonly string[] = [];
   #shortRows = 0;
   #firstShortLine = 0;
   #lastLabel = '';
@@ -79,7 +81,9 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
 
   #readSample(): Row[] {
     const dialect = detectDialect(this.#sample, this.options, this.report, this.remedy);
-    Object.assign(this.report, dialect);
+    this.report.delimiter = dialect.delimiter;
+    this.report.header = dialect.header;
+    if (dialect.hasRowNames) this.#omittedNames = [''];
     this.#parser = new CsvParser(dialect.delimiter, this.options.quotes);
     return this.push(this.#sample);
   }
@@ -95,7 +99,8 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
       if (line < this.report.header!) continue;
       this.#checkQuotes(record);
       if (this.#width === undefined) {
-        if (blankSource === undefined) this.#width = this.readHeader(record);
+        const cells = [...this.#omittedNames, ...record.cells];
+        if (blankSource === undefined) this.#width = this.readHeader({ ...record, cells });
       } else if (blankSource === undefined || this.keepsBlank(record)) {
         this.#checkWidth(record, this.#width);
         rows.push(this.readRow(record));
