@@ -80,6 +80,37 @@ test.each([
   expect(output.join('\n')).toContain(expected);
 });
 
+test('the check for text does not change a seeded run', async () => {
+  const enter = await openConsole();
+  await enter('d = await ferrisdb.distributed({ seed: 3 })');
+  await enter('engine = await ferrisdb.load()');
+  await enter("plain = new engine.DatabaseConsole({ seed: 3 }, '')");
+  const runs: string[] = [];
+  for (const name of ['d', 'plain']) {
+    for (const call of ["add('n')", "max('n', 5)", "merge('n', 'or', 2)", "add('account/0000')"])
+      await enter(`await ${name}.db.${call}`);
+    runs.push((await enter(`${name}.run(1) + JSON.stringify(${name}.metrics())`)).at(-1)!);
+  }
+  expect(runs[0]).toBe(runs[1]);
+});
+
+test.each([
+  ["await d.put('k', 'orange'), d.db.add('k')", 1],
+  ["d.db.put('k', 'orange'), d.db.max('k', 1)", 1],
+  ["d.db.add('account/0000'), d.db.add('account/0000')", 1],
+  ["await d.put('k', 'orange'), d.db.deleteRange({ gte: 'a', lt: 'k' }), d.db.add('k')", 1],
+  ["await d.put('k', 'orange'), d.db.delete('k'), d.db.add('k')", 0],
+  ["await d.put('k', 'orange'), d.db.deleteRange({ prefix: 'k' }), d.db.add('k')", 0],
+  ["await d.put('k', 'orange'), d.db.deleteRange({ gte: 'b' }), d.db.add('k')", 0],
+  ["await d.put('k', 'orange', { ttlMs: 1 }), d.run(100), d.db.add('k')", 0],
+  ["await d.db.add('k', 65), d.db.add('k')", 0],
+])('on a cluster, %s gets %i warnings about text', async (code, count) => {
+  const enter = await openConsole();
+  await enter(FULL);
+  const output = await enter(code);
+  expect(output.filter((line) => line.includes('held the text'))).toHaveLength(count);
+});
+
 const CLASSES = {
   ferrisdb: FerrisConsole,
   c: ClusterConsole,
