@@ -92,6 +92,17 @@ test('a value survives a crash on both backends, and a reload on OPFS', { tag: '
   await expect(side('OPFS')).not.toContainText('lobster');
 });
 
+test('OPFS is not shown as empty before it is open', { tag: '@extended' }, async ({ page }) => {
+  const { caption, press, side } = await twoBackends(page);
+  await press('Put');
+  await expect(side('OPFS')).toContainText('crab');
+  await page.addInitScript('navigator.locks.request = () => new Promise(() => {})');
+  await press('Reload the page');
+  await expect(caption).toContainText('Opening both databases');
+  await expect(side('Memory')).toContainText('No keys');
+  await expect(side('OPFS')).not.toContainText(/No keys|first write/);
+});
+
 test('a second tab uses the same database', { tag: '@extended' }, async ({ page, context }) => {
   const first = await twoBackends(page);
   await first.press('Put');

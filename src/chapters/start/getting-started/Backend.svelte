@@ -18,6 +18,8 @@ let { name, isVolatile, contents }: Props = $props();
 const CARDS_MAX = 100;
 const NOUNS: Record<string, string> = { wal: 'Log', table: 'Table' };
 
+/** Memory starts empty, but storage may hold keys from an earlier visit. */
+const unknown = $derived(contents === undefined && !isVolatile ? 'Not open yet' : undefined);
 const files = $derived(contents?.files ?? []);
 const dataFiles = $derived(
   Object.keys(NOUNS).flatMap((kind) => files.filter((file) => file.kind === kind).reverse()),
@@ -39,7 +41,7 @@ const dataFiles = $derived(
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="backend ui-stack" role="group" aria-label={name} tabindex="0">
     <b class="ui-small">Keys</b>
-    <div data-keys>{@render cards(contents?.keys ?? [], 'No keys')}</div>
+    <div data-keys>{@render cards(contents?.keys ?? [], unknown ?? 'No keys')}</div>
     <b class="ui-small">Files</b>
     {#each dataFiles as file (`${file.name} ${file.sizeBytes}`)}
       <Table
@@ -51,7 +53,7 @@ const dataFiles = $derived(
         {@render cards(file.entries, 'No records')}
       </Table>
     {:else}
-      <span class="ui-note">The first write creates a log.</span>
+      <span class="ui-note">{unknown ?? 'The first write creates a log.'}</span>
     {/each}
     <div class="others ui-row">
       {#each files.filter(({ kind }) => !(kind in NOUNS)) as file (file.name)}
