@@ -43,6 +43,8 @@ export class ConsoleCalls {
   /** Resolves when all calls so far have settled. Never rejects. */
   #all: Promise<unknown> = this.#groupStart;
   #closing: Promise<unknown> | undefined;
+  /** The database on which a subscription or a change stream has started, until it is closed. */
+  #subscribed: Database<'utf8'> | undefined;
   /** The transaction function that is running, if any. */
   #running: { readonly source: string } | undefined;
 
@@ -98,6 +100,11 @@ export class ConsoleCalls {
     return this.#closing;
   }
 
+  /** Remembers a subscription, because the engine ends it silently when its database closes. */
+  noteCall(database: Database<'utf8'>, name: string | symbol): void {
+    if (name === 'subscribe' || name === 'changes') this.#subscribed = database;
+  }
+
   call(name: string, given: readonly unknown[]): Promise<unknown> {
     if (!this.#subject.members.includes(name))
       return Promise.reject(unknownCall(this.#subject, name));
@@ -116,6 +123,9 @@ export class ConsoleCalls {
     if (CLOSING.includes(name)) {
       const end = (): void => {
         if (this.#closing === closing) this.#closing = undefined;
+        if (!this.#subscribed || !Database.isClosed(this.#subscribed)) return;
+        this.#subscribed = undefined;
+        console.info('This has ended any subscriptions and change streams; start them again.');
       };
       const closing = result.then(end, end);
       this.#closing = closing;
@@ -133,7 +143,10 @@ export class ConsoleCalls {
   async #run(name: string, given: readonly unknown[]): Promise<unknown> {
     const ferrisdb = this.#console;
     const target = name in ferrisdb ? ferrisdb : await FerrisConsole.ownerOf(ferrisdb).reopen();
-    if (target instanceof Database) warnIfText(target, name, given);
+    if (target instanceof Database) {
+      warnIfText(target, name, given);
+      this.noteCall(target, name);
+    }
     const member: unknown = Reflect.get(target, name);
     return typeof member === 'function' ? member.apply(target, given) : member;
   }

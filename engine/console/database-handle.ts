@@ -7,6 +7,7 @@
 // 3. A write resolves with its guarantee, and a scan that the reader does not use prints its entries.
 // 4. It has the calls that only the console adds, such as `sql` and `dump`.
 
+import { isThenable } from '../api/arguments.ts';
 import { Database, type WriteOptions } from '../api/database.ts';
 import { FerrisError } from '../base/errors.ts';
 import type { DatabaseOwner } from './console.ts';
@@ -18,6 +19,7 @@ type Method = (...given: unknown[]) => unknown;
 /** The queue of `ferrisdb` (call-queue.ts). */
 export interface Calls {
   call(name: string, given: readonly unknown[]): Promise<unknown>;
+  noteCall(database: TextDatabase, name: string | symbol): void;
   /** Defined while a call that closes the database is queued or running. Never rejects. */
   readonly closing: Promise<unknown> | undefined;
 }
@@ -30,6 +32,7 @@ export function handleOf(first: TextDatabase, owner: DatabaseOwner, calls: Calls
 
   const run = (database: TextDatabase, name: string | symbol, given: unknown[]): unknown => {
     const result = (Reflect.get(database, name) as Method).apply(database, given);
+    calls.noteCall(database, name);
     if (name === 'scan')
       return unlessUsed(result as object, () =>
         printScan(database, given[0] as ScanArgument, owner.isText),
@@ -50,6 +53,8 @@ export function handleOf(first: TextDatabase, owner: DatabaseOwner, calls: Calls
       );
     if (owner.isReplaced()) return run(first, name, given);
     if (name === 'crash' || name === 'close') return calls.call(name, given);
+    if (name === 'checkpoint' && isThenable(given[0]))
+      return given[0].then((files) => call(name, [files]));
     if (!calls.closing && !Database.isClosed(current())) return run(current(), name, given);
     return Promise.resolve(calls.closing)
       .then(() => (owner.isReplaced() ? first : owner.reopen()))

@@ -9,6 +9,8 @@ import { knownNames, remedyFor } from './verbs.ts';
 const KEYED = ['put', 'get', 'getNumber', 'has', 'delete', 'add', 'watch'];
 /** The errors of these calls come from the reader's own code or SQL, which an example cannot fix. */
 const RUN_CODE = ['transact', 'sql'];
+/** The book's terms that a reader may pass to `dump`, although no file name contains them. */
+const STRUCTURES = /^(memtable|skiplist|logs?|sstables?|bloom|filter|index|manifest)$/;
 
 /** An object in the console. */
 export interface Subject {
@@ -103,14 +105,27 @@ export function withRemedy(
   call: string,
   given: readonly unknown[],
 ): unknown {
+  if (call === 'dump' && subject.topic && isFerrisError(error, 'FERRIS_NOT_FOUND')) {
+    const term = String(given.findLast((one) => typeof one === 'string')).toLowerCase();
+    if (!STRUCTURES.test(term)) return error;
+    const remedy = renamed(subject, remedyFor(subject.topic, term));
+    return new FerrisError(error.code, `${reasonOf(error)}; ${remedy}`);
+  }
   if (!isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')) return error;
   if (RUN_CODE.includes(call) || !subject.members.includes(call)) return error;
   const reason = reasonOf(error);
   const corrected = /must be .*string/.test(reason) && correctedCall(subject, call, given);
   if (corrected) return invalid(`${reason}; type ${corrected}`);
   const example = exampleOn(subject, call);
-  if (!example || /\w\(/.test(reason)) return error;
+  if (!example || isComplete(reason)) return error;
   return new FerrisError(error.code, `${reason}; for example, ${example}`);
+}
+
+/** Reports whether a message shows a call, is about one option, or ends with its own remedy. */
+function isComplete(reason: string): boolean {
+  if (/\w\(|^\w+ must |^specify /.test(reason)) return true;
+  const mayLackArgument = / needs |^there is no server/.test(reason);
+  return reason.includes('; ') && !mayLackArgument;
 }
 
 /** Rewrites a call whose key or value should have been a string. */

@@ -97,6 +97,8 @@ function print(call: string, result: unknown): void {
   if (result === undefined) console.info(NO_RESULT[call] ?? 'Done.');
   else if (call.endsWith('Files'))
     console.info('This creates a storage backend. To use it, pass it to ferrisdb.open({ files }).');
+  else if (call === 'subscribe')
+    console.info('Subscribed. After stop = await ferrisdb.subscribe(…), stop() unsubscribes.');
   else if (result === '') console.info('The value is an empty string.');
   // `get` has already printed a value that is not text.
   else if (typeof result !== 'string' || call !== 'get' || isText(result)) console.info(result);

@@ -4,9 +4,10 @@
 //     visits     2 (counter)
 //     pets/1     id: 1, name: 'crab', legs: 10
 
+import { copyOptions } from '../api/arguments.ts';
 import type { Database } from '../api/database.ts';
 import { numberOf } from '../api/operations.ts';
-import type { ScanOptions } from '../api/scan.ts';
+import { SCAN_OPTIONS, type ScanOptions } from '../api/scan.ts';
 import { show, text } from '../base/bytes.ts';
 import { printTable } from './messages.ts';
 
@@ -40,13 +41,10 @@ export async function printScan(
   argument?: ScanArgument,
   hasStrings = true,
 ): Promise<[string, string][]> {
-  const options = typeof argument === 'string' ? { prefix: argument } : (argument ?? {});
+  const given = typeof argument === 'string' ? { prefix: argument } : argument;
+  const options = copyOptions('scan', given, SCAN_OPTIONS);
   const none = emptyScanText(argument);
-  if (
-    !hasStrings ||
-    typeof options !== 'object' ||
-    Object.keys(options).some((name) => /encoding/i.test(name))
-  ) {
+  if (!hasStrings || Object.keys(options).some((name) => /encoding/i.test(name))) {
     const decoded = await database.scan(options).all();
     const rows = decoded.map(([key, value]) => ({ key, value }));
     printTable(rows, none);

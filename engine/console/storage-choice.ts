@@ -75,6 +75,7 @@ function isSource(given: unknown): given is FilesSource<string> {
 
 /** Every call of `ferrisdb` returns a promise, so this awaits a backend that one has created. */
 export async function awaitBackend(argument: unknown): Promise<unknown> {
+  if (isThenable(argument)) return argument; // reading its `files` would warn of a missing await
   const files = (argument as ConsoleOpenOptions | undefined)?.files;
   return isThenable(files) ? { ...(argument as object), files: await files } : argument;
 }

@@ -32,6 +32,7 @@ export function warnOfSurplus(subject: Subject, call: string, given: readonly un
   if (call === 'watch' && typeof given[1] === 'function')
     console.warn(`${name} ignores a callback; type ${name}(key).then(callback), or use subscribe.`);
   if (/^(get|has|delete)$/.test(call)) warnOfPattern(subject, call, given[0]);
+  if (/^(scan|scanSync|compact|subscribe|export|changes)$/.test(call)) warnOfRange(name, given[0]);
   if (given.slice(max).every((one) => one === undefined)) return;
   const limit = max === 0 ? 'its arguments' : `everything after ${count(max, 'argument')}`;
   console.warn(`${name} ignores ${limit}${remedyOf(subject, call, given)}.`);
@@ -43,6 +44,15 @@ function warnOfPattern({ name, members }: Subject, call: string, key: unknown): 
   const prefix = JSON.stringify(key.slice(0, -1));
   console.warn(
     `${name}.${call} takes one key, in which * is not a wildcard; for a prefix, type ${name}.${ranged}({ prefix: ${prefix} }).`,
+  );
+}
+
+/** The engine takes any object for a range, so one without bounds selects every key. */
+function warnOfRange(name: string, range: unknown): void {
+  const type = Object.prototype.toString.call(range ?? {}).slice('[object '.length, -1);
+  if (typeof range !== 'object' || type === 'Object') return;
+  console.warn(
+    `${name} ignores a range of type ${type}, and uses every key; pass { prefix: 'c' } or { gte: 'a', lt: 'n' }.`,
   );
 }
 

@@ -41,7 +41,9 @@ const VERBS: Readonly<Record<string, Row>> = {
   'expire ttl': { other: "ferrisdb.put('crab', 'orange', { ttlMs: 60000 })" },
   'scan scanSync list keys values entries all getAll range getRange prefix iterator forEach createReadStream cursor':
     {
+      ferrisdb: "ferrisdb.scan(), or ferrisdb.scan('c') for a prefix",
       c: "c.get('crab') for one key, or c.history() for all operations",
+      d: "d.scan(), or d.scan('account/') for a prefix",
     },
   'size count length': {
     ferrisdb: '(await ferrisdb.scan()).length, or ferrisdb.stats() for bytes',

@@ -46,8 +46,8 @@ export function defineConsole(
   });
   // The browser's own `open` would answer such a line with a window at "[object Object]".
   const openWindow = scope['open'] as (...given: unknown[]) => unknown;
-  scope['open'] = (...given: { files?: unknown }[]) =>
-    given[0]?.files ? call('open', given) : openWindow(...given);
+  scope['open'] = (...given: { then?: unknown; files?: unknown }[]) =>
+    given[0]?.then || given[0]?.files ? call('open', given) : openWindow(...given);
   const others = orElse({}, call, async (name, _, isAssigned) =>
     (await shell()).explainProperty(name, isAssigned),
   );

@@ -59,6 +59,19 @@ test.each([
   ["db.get('crab') + 1", 'returns a promise'],
   ["ferrisdb.mget('a', 'b')", 'ferrisdb.getMany(['],
   ['ferrisdb.createReadStream()', 'ferrisdb.scan('],
+  ['ferrisdb.keys()', 'try ferrisdb.scan(),'],
+  ['db.getAll()', 'try db.scan(),'],
+  [`${FULL}; d.iterator()`, 'try d.scan(),'],
+  ["ferrisdb.dump('memtable')", "try ferrisdb.dump('wal') for its writes"],
+  ["db.dump('SSTable')", 'try db.flush()'],
+  [`${FULL}; d.dump('S1', 'memtable', {})`, "try d.dump('S1', 'wal')"],
+  ['ferrisdb.scan(/z/)', 'ferrisdb.scan ignores a range of type RegExp'],
+  ["db.scan(new Map([['prefix', 'z']])).all()", 'db.scan ignores a range of type Map'],
+  ['ferrisdb.compact(/z/)', 'range of type RegExp'],
+  ['ferrisdb.subscribe(/z/, String)', 'range of type RegExp'],
+  ["ferrisdb.scan(Object.create({ prefix: 'z' }))", 'No key is in this range'],
+  ["ferrisdb.scan(Object.create({ lower: 'z' }))", 'no option "lower"'],
+  [`ferrisdb.subscribe({}, String), ${TICK}`, 'stop = await ferrisdb.subscribe('],
   ["tx = ferrisdb.begin(), tx.catch(() => {}), tx.put('a', '1')", 'ferrisdb.transact('],
   [`ferrisdb.get('crab').name, ${TICK}`, 'returns a promise'],
   ["ferrisdb.on('flush', String)", 'ferrisdb.open({ watch: true })'],
@@ -78,6 +91,53 @@ test.each([
   for (const line of lines.split('; '))
     output = await enter(line).catch((error) => [error.message]);
   expect(output.join('\n')).toContain(expected);
+});
+
+test.each([
+  'open({ files: wrapFiles(memoryFiles(), () => ({})) })',
+  'open(memoryFiles())',
+  'ferrisdb.open(memoryFiles())',
+  'ferrisdb.checkpoint(memoryFiles())',
+  'db.checkpoint(memoryFiles())',
+  "ferrisdb.scan(), ferrisdb.scan(null), ferrisdb.scan('c'), ferrisdb.compact()",
+  "ferrisdb.scan(Object.assign(Object.create(null), { prefix: 'c' }))",
+  "ferrisdb.scan(new (class { prefix = 'c' })())",
+])('%s gets no warning', async (code) => {
+  const enter = await openConsole();
+  await enter('db = await ferrisdb.open()');
+  await enter(`await (${code}), ${TICK}`);
+  expect(console.warn).not.toHaveBeenCalled();
+});
+
+test.each([
+  ["ferrisdb.add('crab')", false],
+  ["ferrisdb.put('a', '1', { ttlMs: -1 })", false],
+  ["ferrisdb.scan({ gte: 'a', gt: 'b' })", false],
+  ["ferrisdb.open({ encoding: 'hex' })", false],
+  ["ferrisdb.deleteRange('a')", true],
+  ["ferrisdb.merge('n', 'multiply', 2)", true],
+  ["(await ferrisdb.cluster(1)).dump('wal')", true],
+])('the error of %s has an example: %s', async (code, hasExample) => {
+  const enter = await openConsole();
+  await enter("ferrisdb.put('crab', 'orange')");
+  const error = await enter(code).catch((error) => error);
+  expect(error.code).toBe('FERRIS_INVALID_ARGUMENT');
+  expect(error.message.includes('for example')).toBe(hasExample);
+});
+
+test.each([
+  ['ferrisdb.subscribe({}, String)', 'ferrisdb.crash()'],
+  ['ferrisdb.subscribe({}, String)', "ferrisdb.open('other')"],
+  ['db.subscribe({}, String)', 'db.close()'],
+  ['db.retainChanges(), db.changes()', 'db.crash()'],
+])('after %s, %s reports the end once', async (start, end) => {
+  const enter = await openConsole();
+  const ended = expect.stringContaining('subscriptions and change streams');
+  await enter('db = await ferrisdb.open()');
+  await enter(start);
+  expect(await enter("ferrisdb.open({ files: 'disk' }).catch(String)")).not.toContainEqual(ended);
+  expect(await enter(end)).toContainEqual(ended);
+  expect(await enter('ferrisdb.crash()')).not.toContainEqual(ended);
 });
 
 test('the check for text does not change a seeded run', async () => {
