@@ -4,6 +4,7 @@ import { UNREADABLE_CAUSES } from '../engine/lsm/unreadable.ts';
 import { verifyFiles } from '../engine/lsm/verify.ts';
 import { type ClusterVerifyReport, FerrisError, type VerifyReport } from '../package/node.ts';
 import { jsonOf } from './data.ts';
+import { ServerSession } from './server-session.ts';
 import type { Session } from './session.ts';
 import { counted, Progress, printable, report, tell } from './terminal.ts';
 
@@ -23,6 +24,7 @@ async function verifyDirectory(session: Session, options: VerifyOptions): Promis
   tellProblems(found, options);
   const what = `${counted(files.length, 'file')}, ${counted(bytes, 'byte')}`;
   const mayBeEncoded =
+    !(session instanceof ServerSession) &&
     found.entries + found.batches === 0 &&
     problems.some(({ message }) => message.includes(UNREADABLE_CAUSES));
   const remedy = mayBeEncoded ? 'leave the files until you know the cause' : session.damageRemedy;

@@ -53,12 +53,12 @@ export function checkUnreadable(
   if (first === undefined) return files.hasForeignFiles ? find('table') : [];
   manifest.spareSuperblock();
   warn?.(
-    `${first} cannot be read, so the database has opened without it and keeps the file; unless a power cut tore it, ${UNREADABLE_CAUSES}; if you do not need it, repair with force deletes it`,
+    `${first} cannot be read, so the database has opened without it and keeps the file; unless a power cut tore it, ${UNREADABLE_CAUSES}; once you have ruled those out, move it away, or repair with force`,
   );
   return [...names, ...find('table')];
 }
 
-/** Returns the files of one kind that are unreadable by rule 1, among those that are selected. */
+/** Returns the files of one kind that are unreadable, among those that are selected. */
 export function unreadableFiles(
   files: Files,
   kind: FileNameKind,
@@ -66,10 +66,15 @@ export function unreadableFiles(
 ): string[] {
   return files.list().filter((name) => {
     const parsed = parseFileName(name);
-    if (parsed?.kind !== kind || !isSelected(parsed.number)) return false;
-    if (!hasContents(files, name) || isHeaderOf(startOf(files, name), parsed.number)) return false;
-    return kind === 'table' || !hasRecords(files, name, parsed.number);
+    return parsed?.kind === kind && isSelected(parsed.number) && isUnreadable(files, name);
   });
+}
+
+/** Applies rule 1 to a file whose name starts with its number. */
+export function isUnreadable(files: Files, name: string): boolean {
+  const number = Number.parseInt(name, 10);
+  if (!hasContents(files, name) || isHeaderOf(startOf(files, name), number)) return false;
+  return name.endsWith('.sst') || !hasRecords(files, name, number);
 }
 
 /** Reports whether nothing that follows a sync of this file can reach the storage before it. */

@@ -112,7 +112,7 @@ class FilesVerifier {
     manifest.close();
     for (const slot of manifest.damagedSlots) {
       const file = superblockName(slot);
-      const message = `${file} is unusable; the other superblock is in effect`;
+      const message = `${file} is unusable${manifest.number > 0 ? '; the other superblock is in effect' : ''}`;
       this.#problems.push({ file, code: 'FERRIS_CORRUPTION', message });
     }
     return manifest.version;

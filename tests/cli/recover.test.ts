@@ -109,6 +109,22 @@ test('damaged keys are reported as missing unless another replica has them', {
   expect(await entriesIn(both.output)).toEqual(entries);
 });
 
+test('a log that cannot be read is reported as a problem', { tags: 'extended' }, async () => {
+  const [damaged = '', intact = ''] = releasedCluster().directories;
+  for (const role of ['coordinator', 'storage']) {
+    const directory = join(damaged, role);
+    for (const name of readdirSync(directory)) rmSync(join(directory, name));
+    const log = role === 'storage' ? '000002.wal' : '000001.rft';
+    writeFileSync(join(directory, log), Buffer.alloc(500, 'noise'));
+  }
+  const { status, report } = await recover(damaged, intact);
+  expect(status).toBe(0);
+  expect(report.sources.slice(0, 2)).toMatchObject([
+    { problems: ['000001.rft cannot be read'] },
+    { problems: ['000002.wal cannot be read'] },
+  ]);
+});
+
 test('a repaired store is a last resort', { tags: 'extended' }, async () => {
   const [repaired = '', intact = ''] = releasedCluster().directories;
   await repair(nodeFiles(join(repaired, 'storage')));

@@ -27,6 +27,7 @@ import { BackupTables } from '../../lsm/backup-tables.ts';
 import { checkBatch } from '../../lsm/batch.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
+import { isUnreadable } from '../../lsm/unreadable.ts';
 import type { Version } from '../records.ts';
 import { hasDiverged } from '../storage/divergence.ts';
 import { generationsIn } from '../storage/generations.ts';
@@ -184,15 +185,19 @@ function readSurvivors(survivors: readonly Survivor[]): {
   const { batches, failures } = readBatches(usable);
   const sources = usable.flatMap(splitGenerations).map(({ name, role, files }): SourceReport => {
     try {
+      const logs = files.list().filter((file) => /^\d+\.(wal|rft)$/.test(file));
+      const unreadable = logs
+        .filter((file) => isUnreadable(files, file))
+        .map((file) => `${file} cannot be read`);
       if (role === 'coordinator') {
         const history = readHistory(files, batches);
         histories.set(name, history);
-        return { name, version: history.end, problems: [] };
+        return { name, version: history.end, problems: unreadable };
       }
       const replica = new Replica(files);
       if (replica.fragments.length > 0) replicas.push(replica);
       const problems = new Set(replica.damage.map(diagnosisOf));
-      return { name, version: replica.version, problems: [...problems] };
+      return { name, version: replica.version, problems: [...unreadable, ...problems] };
     } catch (error) {
       if (!isFerrisError(error)) throw error;
       return { name, version: null, problems: [diagnosisOf(error)] };
