@@ -9,6 +9,7 @@ import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { Interface } from 'node:readline/promises';
+import { hasForeignFiles } from '../engine/env/node/own-files.ts';
 import { parseFileName } from '../engine/lsm/file-names.ts';
 import {
   type ClusterDatabase,
@@ -143,7 +144,11 @@ export class Session {
 
   #mustExist(): void {
     if (this.exists) return;
-    const message = `there is no database in ${this.directory}; check the path, or write a key to create one`;
+    const isDirectory = existsSync(this.directory) && statSync(this.directory).isDirectory();
+    const message =
+      isDirectory && hasForeignFiles(readdirSync(this.directory))
+        ? `${this.directory} holds another product's database, which FerrisDB cannot read; check the path`
+        : `there is no database in ${this.directory}; check the path, or write a key to create one`;
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
 

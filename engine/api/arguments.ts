@@ -64,6 +64,10 @@ const printed = new Set<string>();
 export function warnOnce(message: string): void {
   if (printed.has(message)) return;
   printed.add(message);
+  warn(message);
+}
+
+export function warn(message: string): void {
   // biome-ignore lint/suspicious/noConsole: the console is the only channel for warnings
   console.warn(`FerrisDB: ${message}`);
 }

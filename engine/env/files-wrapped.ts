@@ -1,7 +1,7 @@
 // `wrapFiles`, which puts an application's code between the engine and any storage backend.
 
 import { FerrisError } from '../base/errors.ts';
-import type { File, FilesSource, FileWrapper, Volume } from './files.ts';
+import type { File, Files, FilesSource, FileWrapper } from './files.ts';
 import { layersOf, withLayers } from './layers.ts';
 
 const METHODS = ['append', 'read', 'sync', 'close'];
@@ -29,19 +29,24 @@ export function wrapFiles<Kind extends string>(
   const wrapped: FilesSource<Kind> = {
     kind: source.kind,
     name: source.name,
-    mount: async () => wrapVolume(await source.mount(), wrapper),
-    destroy: (options) => source.destroy(options),
+    async mount() {
+      const volume = await source.mount();
+      return override(volume, { files: wrapDirectory(volume.files, wrapper) });
+    },
+    destroy(options) {
+      const outer = options?.wrap ?? ((files: Files) => files);
+      return source.destroy({ ...options, wrap: (files) => outer(wrapDirectory(files, wrapper)) });
+    },
   };
   return withLayers(wrapped, { ...layers, wrappers: [...layers.wrappers, wrapper] });
 }
 
-function wrapVolume<Kind extends string>(volume: Volume<Kind>, wrapper: FileWrapper): Volume<Kind> {
-  const files = override(volume.files, {
-    create: (name) => new WrappedFile(volume.files.create(name), wrapper),
-    open: (name) => new WrappedFile(volume.files.open(name), wrapper),
-    underlying: volume.files.underlying ?? volume.files,
+function wrapDirectory(files: Files, wrapper: FileWrapper): Files {
+  return override(files, {
+    create: (name) => new WrappedFile(files.create(name), wrapper),
+    open: (name) => new WrappedFile(files.open(name), wrapper),
+    underlying: files.underlying ?? files,
   });
-  return override(volume, { files });
 }
 
 /** Forwards every other member to `inner`, including optional ones and `onDurable` assignments. */

@@ -194,4 +194,6 @@ export interface DestroyOptions {
    * applies to `opfsFiles` and `idbFiles`. Default false.
    */
   readonly force?: boolean | undefined;
+  /** Applies the wrappers, through which a backend can recognize its files. @internal */
+  readonly wrap?: ((files: Files) => Files) | undefined;
 }

@@ -8,9 +8,12 @@
 // Each file format defines the meaning of the two links. The header is written once, with the
 // file's first append.
 
+import { text } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, u16, u32, u64, viewOf } from '../base/layout.ts';
+import type { Files } from './files.ts';
+import { withFile } from './read-file.ts';
 
 /** The layout of the file header. */
 export const FileHeader = layout('file header', {
@@ -27,9 +30,6 @@ export const FileHeader = layout('file header', {
 });
 
 export const HEADER_BYTES = 64;
-
-/** The start of the magic number of every kind of file. */
-export const MAGIC_PREFIX = 'FDB_';
 
 /** The properties that identify one kind of file. */
 export interface FileFormat {
@@ -98,6 +98,18 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
 /** Reports whether 64 bytes are the intact header of the file with this number, in any format. */
 export function isHeaderOf(bytes: Uint8Array, fileNumber: number): boolean {
   return hasValidChecksum(bytes) && FileHeader.read(viewOf(bytes), 0).fileNumber === fileNumber;
+}
+
+/** Returns the 64 bytes at the start of a file, padded with zeros. */
+export function readHeaderBytes(files: Files, name: string): Uint8Array {
+  const bytes = new Uint8Array(HEADER_BYTES);
+  withFile(files, name, (file) => file.read(0, bytes));
+  return bytes;
+}
+
+/** Reports whether a file starts with the magic number of one of the engine's formats. */
+export function hasMagic(files: Files, name: string): boolean {
+  return text(readHeaderBytes(files, name)).startsWith('FDB_');
 }
 
 function hasValidChecksum(bytes: Uint8Array): boolean {

@@ -129,16 +129,26 @@ function replay(
   const { files, trace, recovery } = settings;
   const options = { files, logs, fromLog: logNumber, mode: recovery, trace };
   const segments = recordedSegments(files, manifest.version);
+  const sealed = new Set<number>();
   const report = recoverLogs(options, (payload, place) => {
     if (!isTimeRecord(payload)) {
       const { sequence, count } = checkBatch(payload);
       checkOrder(sequence, lastSequence, recovery === 'skip-corrupt');
       memtable.insertBatch(payload);
-      if (count > 0) lastSequence = sequence + count - 1; // a seal can follow a skipped record
+      if (count > 0) lastSequence = sequence + count - 1;
+      else sealed.add(place.log);
     }
     segments?.replayed(payload, place);
   });
-  return { report, lastSequence, segments };
+  return { report: withoutSeals(report, sealed), lastSequence, segments };
+}
+
+/** A seal (seal.ts) is not a write, so the report does not count it. */
+function withoutSeals(report: RecoveryReport, sealed: ReadonlySet<number>): RecoveryReport {
+  const logs = report.logs.map((log) =>
+    sealed.has(log.log) ? { ...log, records: log.records - 1 } : log,
+  );
+  return { ...report, logs, records: report.records - sealed.size };
 }
 
 /** Checks that sequence numbers are contiguous, which detects a record that vanished entirely. */

@@ -1,6 +1,6 @@
 // Repair rebuilds a database from the readable parts of a corrupt one.
 //
-//     manifest    if intact, it selects the tables and logs; if lost, all of them are used
+//     manifest    if intact, it selects the tables and logs; if lost or cut short, it uses all
 //     tables      intact tables are read normally, corrupt ones block by block (salvage.ts)
 //     logs        every record with a valid checksum is read
 //          \  everything is merged, keeping the newest version of each key
@@ -31,7 +31,7 @@ import type { Cursor } from './cursor.ts';
 import { KIND_DELETE_RANGE, LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { parseFileName, superblockName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
-import { LEVELS } from './manifest/version.ts';
+import { LEVELS, type Version } from './manifest/version.ts';
 import { Memtable } from './memtable/memtable.ts';
 import { MergeCursor } from './merge.ts';
 import type { UserMerge } from './operators.ts';
@@ -41,6 +41,8 @@ import { Table } from './table/table.ts';
 import { verifyTable } from './table/verify.ts';
 import type { TableInfo } from './table/writer.ts';
 import { recoverLogs } from './wal/recover.ts';
+import type { RecoveryReport } from './wal/recovery-report.ts';
+import type { RecordVisitor } from './wal/replay.ts';
 import { isTimeRecord } from './wal/time-record.ts';
 
 export interface RepairOptions {
@@ -134,7 +136,8 @@ class Repair {
   #openManifest(): { manifest: Manifest; state: RepairReport['manifest'] } {
     const hasTables = this.#numbers('table').length > 0;
     const opened = this.#tryOpen(hasTables);
-    if (opened !== undefined && opened.number > 0) return { manifest: opened, state: 'sound' };
+    if (opened !== undefined && opened.number > 0 && !this.#hasLostEdits(opened.version))
+      return { manifest: opened, state: 'sound' };
     opened?.close();
     const { files, clock, newIdentity } = this.#options;
     const hasManifests = this.#numbers('manifest').length + this.#numbers('superblock').length > 0;
@@ -143,6 +146,21 @@ class Repair {
     syncNames(files);
     const manifest = Manifest.open({ files, clock, newIdentity }, false);
     return { manifest, state: hasTables || hasManifests ? 'lost' : 'none' };
+  }
+
+  /** Reports whether tables that are newer than the manifest have replaced a file that it needs. */
+  #hasLostEdits({ tables, nextFileNumber, logNumber }: Version): boolean {
+    const numbers = this.#numbers('table');
+    if (!numbers.some((number) => number >= nextFileNumber)) return false;
+    if (tables.some(({ number }) => !numbers.includes(number))) return true;
+    return this.#replay(logNumber, () => {}).logs[0]?.bad?.reason === 'file missing';
+  }
+
+  #replay(fromLog: number, visit: RecordVisitor): RecoveryReport {
+    const logs = this.#numbers('wal').map((fileNumber) => {
+      return { fileNumber, fileName: walName(fileNumber) };
+    });
+    return recoverLogs({ files: this.#options.files, logs, fromLog, mode: 'skip-corrupt' }, visit);
   }
 
   #tryOpen(needed: boolean): Manifest | undefined {
@@ -192,13 +210,11 @@ class Repair {
 
   #readLogs(fromLog: number): void {
     const { files } = this.#options;
-    const numbers = this.#numbers('wal').filter((number) => number >= fromLog);
-    const logs = numbers.map((fileNumber) => ({ fileNumber, fileName: walName(fileNumber) }));
     const memtable = new Memtable({ number: 1 });
     this.#tablesAreIntact = this.#report.every(({ state }) => state === 'sound');
     const inTables = this.#lastSequence;
     let first: number | undefined;
-    const found = recoverLogs({ files, logs, fromLog, mode: 'skip-corrupt' }, (payload) => {
+    const found = this.#replay(fromLog, (payload) => {
       if (isTimeRecord(payload)) return;
       readBatch(payload, (kind, key, value, sequence) => {
         first ??= sequence;

@@ -7,7 +7,11 @@
 // Only a later record can vouch for an earlier one (wal/replay.ts), so recovery would take damage
 // to the last record for a torn tail, and silently return an older state. A seal is a record that
 // changes nothing: an empty batch in the log, and an empty edit in the manifest. Every release
-// reads both. A seal is synced too, because the 'absolute' recovery mode rejects a torn one.
+// reads both.
+//
+// 1. The log is sealed only if writes await a flush. Otherwise an import could advance the sequence
+//    number without retiring the log, and recovery would then reject the seal's number.
+// 2. A seal is synced, because the 'absolute' recovery mode rejects a torn one.
 
 import type { Store } from './store.ts';
 
@@ -17,15 +21,15 @@ export function isSettled(store: Store): boolean {
   return store.durableSequence >= store.lastSequence && store.parts().manifest.settled;
 }
 
-/** Does nothing unless the store `isSettled`. It never throws, because no data depends on a seal. */
+/** Seals a store that `isSettled`. It ignores a failure, because no data depends on a seal. */
 export function seal(store: Store): void {
-  if (!isSettled(store)) return;
-  const { logs, manifest, flusher, health } = store.parts();
+  const { logs, manifest, health } = store.parts();
   const { lastSequence } = store;
   try {
-    if (lastSequence > manifest.version.lastSequence) health.guard(() => logs.seal(lastSequence));
-    flusher.flushLongLog();
-    health.guard(() => manifest.seal());
+    health.guard(() => {
+      if (lastSequence > manifest.version.lastSequence) logs.seal(lastSequence);
+      manifest.seal();
+    });
   } catch {
     // The files are as valid as after a crash.
   }

@@ -10,13 +10,14 @@
 // 3. Otherwise the store opens with a warning, and never deletes the file.
 // 4. A table is synced only when it is complete, so an unreadable one is an ordinary leftover of a
 //    flush. It is kept only beside another unreadable file, or beside another product's files.
+// 5. A barrier also precedes the creation of the next log, so a log that its successor names cannot
+//    vanish in a power cut. Usually the manifest has then lost the edit that retired it.
 //
 // docs/decisions/0080 gives the reasons.
 
-import { text } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Files } from '../env/files.ts';
-import { HEADER_BYTES, isHeaderOf, MAGIC_PREFIX } from '../env/header.ts';
+import { HEADER_BYTES, hasMagic, isHeaderOf, readHeaderBytes } from '../env/header.ts';
 import { withFile } from '../env/read-file.ts';
 import { type FileNameKind, parseFileName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
@@ -27,12 +28,15 @@ import type { RecoveryReport } from './wal/recovery-report.ts';
 export const UNREADABLE_CAUSES =
   'the likely causes are a wrong encryption key, a missing or extra wrapper, and the directory of another product';
 
-/** Applies rules 2 to 4 after a recovery, and returns the files to keep. @throws FERRIS_CORRUPTION */
+/** Applies rules 2 to 5 after a recovery, and returns the files to keep. @throws FERRIS_CORRUPTION */
 export function checkUnreadable(
   { files, recovery, warn }: Settings,
   manifest: Manifest,
-  { logs, lastLog }: RecoveryReport,
+  report: RecoveryReport,
 ): string[] {
+  const { logs, lastLog } = report;
+  const isStrict = recovery === 'tolerate-torn-tail';
+  if (isStrict) throwIfLogIsMissing(files, report);
   const { tables, changeLog } = manifest.version;
   const used = new Set([...tables, ...(changeLog?.segments ?? [])].map(({ number }) => number));
   for (const { log, endBytes } of logs) if (endBytes > 0) used.add(log);
@@ -43,7 +47,7 @@ export function checkUnreadable(
   if (first !== undefined && syncIsBarrier(files, first)) {
     if (manifest.number === 0 && lastLog === 0) throw unreadableError(first);
     const needed = logs.find(({ fileName, bad }) => bad !== undefined && names.includes(fileName));
-    if (needed !== undefined && recovery === 'tolerate-torn-tail')
+    if (needed !== undefined && isStrict)
       throw unreadableError(needed.fileName, `, or open with recovery mode 'point-in-time'`);
   }
   if (files.hasForeignFiles)
@@ -56,6 +60,14 @@ export function checkUnreadable(
     `${first} cannot be read, so the database has opened without it and keeps the file; unless a power cut tore it, ${UNREADABLE_CAUSES}; once you have ruled those out, move it away, or repair with force`,
   );
   return [...names, ...find('table')];
+}
+
+/** Applies rule 5. @throws FERRIS_CORRUPTION */
+export function throwIfLogIsMissing(files: Files, { logs }: RecoveryReport): void {
+  const file = logs.find(({ bad }) => bad?.reason === 'file missing')?.fileName;
+  if (file === undefined || !syncIsBarrier(files, logs.at(-1)!.fileName)) return;
+  const message = `${file} is missing, so it was deleted or the manifest has lost its last edits; restore a backup, or copy the files and repair the database`;
+  throw new FerrisError('FERRIS_CORRUPTION', message, { file });
 }
 
 /** Returns the files of one kind that are unreadable, among those that are selected. */
@@ -73,7 +85,7 @@ export function unreadableFiles(
 /** Applies rule 1 to a file whose name starts with its number. */
 export function isUnreadable(files: Files, name: string): boolean {
   const number = Number.parseInt(name, 10);
-  if (!hasContents(files, name) || isHeaderOf(startOf(files, name), number)) return false;
+  if (!hasContents(files, name) || isHeaderOf(readHeaderBytes(files, name), number)) return false;
   return name.endsWith('.sst') || !hasRecords(files, name, number);
 }
 
@@ -99,7 +111,7 @@ export function unrecognizedFiles(files: Files): string[] {
   });
   const data = nonempty.filter((name) => /\.(wal|sst)$/.test(name));
   const judged = data.some((name) => hasContents(files, name)) ? data : nonempty;
-  return judged.some((name) => text(startOf(files, name)).startsWith(MAGIC_PREFIX)) ? [] : judged;
+  return judged.some((name) => hasMagic(files, name)) ? [] : judged;
 }
 
 export function hasRecords(files: Files, name: string, number: number): boolean {
@@ -123,13 +135,7 @@ function hasContents(files: Files, name: string): boolean {
   const stored = files.underlying ?? files;
   return (
     withFile(stored, name, (file) => new LogReader(file, 0).zerosAt > HEADER_BYTES) &&
-    startOf(stored, name).some((byte) => byte !== 0) &&
+    readHeaderBytes(stored, name).some((byte) => byte !== 0) &&
     withFile(files, name, ({ size }) => size > HEADER_BYTES) // a wrapper may add its own header
   );
-}
-
-function startOf(files: Files, name: string): Uint8Array {
-  const bytes = new Uint8Array(HEADER_BYTES);
-  withFile(files, name, (file) => file.read(0, bytes));
-  return bytes;
 }

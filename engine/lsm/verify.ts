@@ -29,7 +29,13 @@ import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 import { Table } from './table/table.ts';
 import { verifyInSlices } from './table/verify.ts';
-import { syncIsBarrier, unreadableError, unreadableFiles, withLikelyCauses } from './unreadable.ts';
+import {
+  syncIsBarrier,
+  throwIfLogIsMissing,
+  unreadableError,
+  unreadableFiles,
+  withLikelyCauses,
+} from './unreadable.ts';
 import { recoverLogs } from './wal/recover.ts';
 import { isTimeRecord } from './wal/time-record.ts';
 
@@ -151,6 +157,7 @@ class FilesVerifier {
         if (count > 0) this.#batches++;
       });
       for (const { fileName } of report.logs) this.#used.add(fileName);
+      throwIfLogIsMissing(this.#files, report);
       const read = new Set(changeLog?.segments.map(({ number }) => number));
       for (const { log, endBytes } of report.logs) if (endBytes > 0) read.add(log);
       for (const name of unreadableFiles(this.#files, 'wal', (number) => !read.has(number))) {

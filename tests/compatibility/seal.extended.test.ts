@@ -20,5 +20,15 @@ test.for(['e2ff2b3', '11223b8', '53801935', '076d6d44'])(
       expect((await db.verify()).problems).toEqual([]);
       await db.close();
     }
+
+    // An import advances the sequence number without retiring an empty log.
+    const source = await current.open({ files: current.memoryFiles() });
+    await source.put('imported', '');
+    for (const [turn, { open, nodeFiles }] of [current, earlier, earlier].entries()) {
+      const db = await open({ files: nodeFiles(directory) });
+      await (turn === 1 ? db.import(source.export()) : db.flush());
+      await db.close();
+    }
+    await source.close();
   },
 );

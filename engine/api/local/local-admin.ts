@@ -178,6 +178,8 @@ export class LocalAdmin implements Administration {
 
   async verify(): Promise<VerifyReport> {
     await this.#driver.applied();
+    // Files that are still open would look sound, although they can no longer be opened.
+    if (this.#files.failure?.place.detached) throw this.#files.failure;
     const pinned = this.#usable().pinTables();
     try {
       const slices = verifyFiles(this.#files, pinned.version, this.#clock);

@@ -36,7 +36,7 @@ import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode, TuningOptions } from '../../lsm/options.ts';
 import { isSettled, seal } from '../../lsm/seal.ts';
 import type { Store } from '../../lsm/store.ts';
-import { warnOnce } from '../arguments.ts';
+import { warn, warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
 import { BackgroundTimer, isYieldDue, later, soon, TaskQueue } from '../scheduling.ts';
 import { DeferredSync } from './deferred-sync.ts';
@@ -320,24 +320,25 @@ export class StoreDriver {
   async close(): Promise<void> {
     this.#isReleased = true;
     const store = this.#store;
-    const syncError = await this.#settle().catch((error: unknown) => error);
+    let failure = await this.#settle().catch((error: unknown) => error);
     const wasSettled = isSettled(store);
     try {
-      seal(store);
+      if (wasSettled) seal(store);
       store.close();
     } catch (error) {
-      throw syncError ?? error;
-    } finally {
-      await this.#drain(wasSettled);
+      failure ??= error;
     }
+    await this.#drain(wasSettled);
+    if (failure !== undefined) throw failure;
   }
 
-  /** Syncs every write. On a simulated disk, only the volume can complete the sync. */
+  /** Makes every write durable. On a simulated disk, only the volume can complete a sync. */
   async #settle(): Promise<void> {
     const store = this.#store;
-    if (!store.isWritable || isSettled(store)) return;
+    if (store.isWritable) store.parts().flusher.flushLongLog();
+    if (!store.isWritable) return;
     store.sync();
-    if (!isSettled(store)) await this.#volume.upkeep();
+    if (!this.#volume.files.directoryDurable || !isSettled(store)) await this.#volume.upkeep();
   }
 
   /** Stops without closing the store. The caller must close the volume. */
@@ -359,7 +360,7 @@ export class StoreDriver {
     try {
       await this.#volume.close();
       const { failure } = this.#volume.files;
-      if (failure?.place.detached) warnOnce(failure.message);
+      if (failure?.place.detached) warn(failure.message);
       this.#rejectAll(notDurable());
     } catch (error) {
       this.#rejectAll(error);

@@ -35,7 +35,8 @@ import { crc32 as zlibCrc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
-import type { Files, FilesSource, Volume } from '../files.ts';
+import type { DestroyOptions, Files, FilesSource, Volume } from '../files.ts';
+import { hasMagic } from '../header.ts';
 import { builtIn } from '../layers.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
 import { DirectoryCheck, isGone } from './directory-check.ts';
@@ -90,8 +91,9 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
         throw error;
       }
     },
-    async destroy() {
-      if (existsSync(path)) attempt(`delete the database in ${path}`, {}, () => destroy(path));
+    async destroy(options) {
+      if (existsSync(path))
+        attempt(`delete the database in ${path}`, {}, () => destroy(path, options?.wrap));
     },
   });
 }
@@ -153,11 +155,18 @@ function volumeOf(name: string, files: NodeFiles): Volume {
 }
 
 /** Deletes the database's files, and then the directory if it is empty. */
-function destroy(path: string): void {
+function destroy(path: string, wrap: DestroyOptions['wrap']): void {
   const lock = new DirectoryLock(path);
   try {
-    const names = namesOf(readdirSync(path, { withFileTypes: true }));
-    for (const name of ownFiles(path, names)) unlinkSync(join(path, name));
+    let names = ownFiles(path, namesOf(readdirSync(path, { withFileTypes: true })));
+    if (hasForeignFiles(readdirSync(path))) {
+      // RocksDB names its tables as FerrisDB does, so only their contents tell them apart.
+      const files = new NodeFiles(path);
+      names = names.filter(
+        (name) => !name.endsWith('.sst') || hasMagic(wrap?.(files) ?? files, name),
+      );
+    }
+    for (const name of names) unlinkSync(join(path, name));
     finishDeletions(path);
     syncDirectory(path);
   } finally {

@@ -1,13 +1,11 @@
 // Recognizes the files that any release writes to a directory, so that `destroy` can leave the
-// application's files alone. LevelDB's DestroyDB also goes by the names. RocksDB names its tables
-// as FerrisDB does, so beside such a database, a file must also have the engine's magic number.
+// application's files alone. LevelDB's DestroyDB also goes by the names.
 //
 // The layers that choose these names are above this one. A test therefore checks the patterns
 // against the directories of every release.
 
-import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MAGIC_PREFIX } from '../header.ts';
 
 /** A server's later stores have the prefix of their generation. */
 const STORE_FILE = /^(rebuild-\d+\.|g\d{6,}-)?(\d{6,}\.(wal|sst|man|btree)|superblock-[01])$/;
@@ -21,31 +19,18 @@ export function isDataName(name: string): boolean {
 
 /** Reports whether a directory with these entries has a LevelDB, RocksDB, Pebble or Badger database. */
 export function hasForeignFiles(entries: readonly string[]): boolean {
-  return [/^MANIFEST(-\d+)?$/, /^(CURRENT|KEYREGISTRY|marker\.manifest\..+)$/].every((pattern) =>
+  return [/^MANIFEST(-\d+)?$/, /^(CURRENT|KEYREGISTRY|OPTIONS-\d+)$/].every((pattern) =>
     entries.some((name) => pattern.test(name)),
   );
 }
 
 /** Returns those of the files in `directory` that the engine has written. */
 export function ownFiles(directory: string, names: readonly string[]): string[] {
-  const isShared = hasForeignFiles(readdirSync(directory));
   return names.filter((name) => {
-    if (isShared && STORE_FILE.test(name)) return hasMagic(join(directory, name));
     // An application may use these two names too, so they need more evidence.
     if (name === 'base.backup') return names.some((other) => other.startsWith('last-segment-'));
     if (name === 'server.json')
       return readFileSync(join(directory, name)).includes('"coordinators":');
     return [STORE_FILE, SERVER_FILE, ARCHIVE_FILE].some((pattern) => pattern.test(name));
   });
-}
-
-function hasMagic(path: string): boolean {
-  const start = Buffer.alloc(MAGIC_PREFIX.length);
-  const descriptor = openSync(path, 'r');
-  try {
-    readSync(descriptor, start);
-  } finally {
-    closeSync(descriptor);
-  }
-  return start.toString() === MAGIC_PREFIX;
 }

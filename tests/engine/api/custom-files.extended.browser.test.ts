@@ -63,7 +63,7 @@ test('IndexedDB refuses the wrong key, although its syncs are delayed', async ()
   await first.close();
   await expect(open({ files: scrambled(idbFiles(name), 7) })).rejects.toThrow('encryption key');
   await using db = await open({ files: scrambled(idbFiles(name)) });
-  expect(db.report.records).toBe(2); // the write and the seal
+  expect(await db.has('a')).toBe(true);
 });
 
 test('a worker without OPFS falls back, and keeps its wrapper', async () => {

@@ -59,6 +59,7 @@ describe.skipIf(process.platform === 'win32').each(['now', 'later'])('syncs: %s'
     skipOneSecond();
     await expect(db.put('order', 'lost')).rejects.toThrow(/FERRIS_IO.*(deleted|moved)/);
     await expect(db.flush()).rejects.toThrow('FERRIS_IO');
+    await expect(db.verify()).rejects.toThrow('FERRIS_IO');
     expect(await db.get('order')).toBe('two coffees');
     await db.close();
     expect(warnings).toEqual([expect.stringContaining(data)]);

@@ -74,6 +74,7 @@ test('a power cut after closing does not tear the seal', async () => {
     files.restart();
     await using reopened = await openIn(files, { recovery: 'absolute' });
     expect(await reopened.verify()).toMatchObject({ valid: true, batches: 1 });
+    expect(reopened.report).toMatchObject({ records: 1, logs: [{ records: 1 }] });
   }
 });
 

@@ -1,6 +1,13 @@
 // Data that the engine cannot read is never reported as empty or sound, and never deleted.
 
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
@@ -175,6 +182,31 @@ test.each(['at-once', 'manual'] as const)(
   },
 );
 
+test('a manifest that has lost its last edits is refused, and repair keeps every table', async () => {
+  const directory = scratch();
+  const files = nodeFiles(directory);
+  const db = await openIn(files);
+  for (const value of ['pending', 'shipped']) await db.put('order', value).then(() => db.flush());
+  await db.close();
+  truncateSync(join(directory, '000001.man'), 120);
+  await expect(openIn(files)).rejects.toThrow(/FERRIS_CORRUPTION.*lost its last edits/);
+  expect(await cli([directory, 'verify'])).toMatchObject({ status: 1 });
+  expect(await repair(files)).toMatchObject({ manifest: 'lost', entries: 1 });
+  expect(await read(files)).toBe('shipped');
+});
+
+test('repair keeps the output of a compaction whose edit has been cut off', async () => {
+  const directory = scratch();
+  const [files, manifest] = [nodeFiles(directory), join(directory, '000001.man')];
+  const db = await openIn(files);
+  for (const value of ['pending', 'shipped']) await db.put('order', value).then(() => db.flush());
+  await db.compact();
+  await db.close();
+  truncateSync(manifest, readFileSync(manifest).length - 60);
+  await repair(files);
+  expect(await read(files)).toBe('shipped');
+});
+
 test('a checkpoint does not replace an encrypted one', async () => {
   const target = memoryFiles();
   await using db = await openIn(memoryFiles());
@@ -225,7 +257,7 @@ describe("another product's directory", () => {
 
   test.each([
     '000008.sst 000009.log CURRENT MANIFEST-000005',
-    '000008.sst MANIFEST-000001 marker.manifest.000001.MANIFEST-000001',
+    '000008.sst MANIFEST-000001 OPTIONS-000003',
     '000001.sst 000001.vlog KEYREGISTRY MANIFEST',
   ])('survives a forced repair, writes and destroy: %s', async (names) => {
     captureWarnings();
@@ -245,9 +277,22 @@ describe("another product's directory", () => {
     const warnings = captureWarnings();
     const [directory, expectIntact] = directoryWith('000005.ldb CURRENT MANIFEST-000004');
     await expect(repair(nodeFiles(directory))).rejects.toThrow('has changed nothing');
+    expect((await cli([directory, 'count'])).stderr).toContain("another product's");
     await write(nodeFiles(directory), 'two coffees', true);
     expect(warnings).toEqual([expect.stringContaining('LevelDB')]);
     expectIntact();
+  });
+
+  test('does not keep destroy from deleting an encrypted database', async () => {
+    captureWarnings();
+    const names = '000008.sst CURRENT MANIFEST-000005';
+    const [directory, expectIntact] = directoryWith(names);
+    const files = scrambled(scrambled(nodeFiles(directory)), 3);
+    await repair(files, { force: true });
+    await write(files, 'two coffees', true);
+    await files.destroy();
+    expectIntact();
+    expect(readdirSync(directory).sort()).toEqual(names.split(' '));
   });
 
   test("is not inferred from an application's files", async () => {
