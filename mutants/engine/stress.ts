@@ -76,6 +76,22 @@ export const STRESS_MUTANTS: readonly StressMutant[] = [
     ),
   },
   {
+    name: 'a group of several parts does not schedule the deferred sync',
+    why: "concurrent transactions with sync 'normal' stay volatile until another write arrives",
+    failure: /recovery/,
+    edits: one(
+      'api/local/store-driver.ts',
+      "if (sync === 'normal') this.#deferredSync.wrote(performance.now());",
+      "if (sync === 'normal' && parts.length === 1) this.#deferredSync.wrote(performance.now());",
+    ),
+  },
+  {
+    name: "a scan's limit ignores the transaction's range deletes",
+    why: 'the scan fetches only deleted entries, and misses the keys after them',
+    failure: /reads of a .* transaction|read committed/,
+    edits: one('txn/own-writes.ts', 'hidesMany ? Number.POSITIVE_INFINITY : limit', 'limit'),
+  },
+  {
     name: "a range's conflict check skips the frozen memtable",
     why: 'a transaction commits although a key has appeared in a range that it read',
     failure: /commit of \d+/,

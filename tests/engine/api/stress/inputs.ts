@@ -8,6 +8,7 @@ import type { Profile } from './profiles.ts';
 
 const UNUSUAL_KEYS = ['', '\0', 'a', 'a\0', 'ab', '\x80', '\xff', '\xff\xff'];
 export const OPERATORS = ['add', 'and', 'or', 'xor', 'min', 'max'] as const;
+export const WRITE_TYPES = ['put', 'delete', 'deleteRange', 'merge'] as const;
 export const DAY_MS = 86_400_000;
 
 /** Returns each item with a probability of one in `oneIn`, and some of them several times. */
@@ -92,8 +93,7 @@ export class Inputs {
     return { type: 'put', key, value: size === 0 ? '' : this.uniqueValue(size) };
   }
 
-  write(): Write {
-    const type = this.#random.pick(this.#kinds);
+  write(type = this.#random.pick(this.#kinds)): Write {
     if (type === 'put') return this.put();
     if (type === 'delete') return { type, key: this.key() };
     if (type === 'deleteRange') return { type, range: this.range() };

@@ -16,6 +16,8 @@ import {
   invalidCall,
   overtakenTransaction,
   randomTransaction,
+  rereadingTransaction,
+  shortTransaction,
   slowTransaction,
   syncTransaction,
 } from './transactions.ts';
@@ -42,6 +44,7 @@ const EVERYWHERE: Operations = {
   write,
   readEverything,
   randomTransaction,
+  rereadingTransaction,
   slowTransaction,
   overtakenTransaction,
   watchSeenValue,
@@ -135,8 +138,11 @@ const IN_THIS_THREAD: Operations = {
   syncTransaction,
   checkpoint,
 
-  async syncTransactionThenIdle(session) {
-    await syncTransaction(session);
+  /** Each kind of commit, alone or in a group, must become durable without help from a later one. */
+  async commitsThenIdle(session) {
+    const { random } = session;
+    const commitAny = () => random.pick([write, shortTransaction, syncTransaction])(session);
+    await settleAll(session, Array.from({ length: random.between(1, 3) }, commitAny));
     await session.idle(2000);
   },
 

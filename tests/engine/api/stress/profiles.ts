@@ -12,6 +12,8 @@ export interface Profile {
   readonly stride?: number;
   readonly valueSizes?: readonly number[];
   readonly sessions?: number;
+  /** The number of operations that run at once. */
+  readonly concurrency?: number;
   readonly onlyPuts?: boolean;
   /** Whether an embedded database starts with every key in level 1. */
   readonly isPreloaded?: boolean;
@@ -73,8 +75,11 @@ const JOB_QUEUE: Profile = {
 
 /** Commits without waiting, and then stays idle, so that only the timer can sync the log. */
 const EDITOR: Profile = {
-  operations: { syncTransactionThenIdle: 20 },
+  operations: { commitsThenIdle: 20 },
   options: { ...ROOMY, sync: 'normal', compaction: 'none' },
+  keyCount: 300,
+  onlyPuts: true,
+  concurrency: 1,
   sessions: 12,
   losesPower: true,
 };

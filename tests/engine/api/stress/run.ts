@@ -39,6 +39,7 @@ export async function stress(
     inputs: new Inputs(random, profile, isLocal),
     sync: profile.options?.sync ?? random.pick(SYNC_MODES),
     losesPower: profile.losesPower ?? false,
+    concurrency: profile.concurrency,
     operations: chooseOperations(random, target, profile),
     pauses: ['none', ...selection(random, ['none', 'microtask', 0, 0, 3, 40, 1200] as const, 2)],
     expiring: [],
@@ -103,7 +104,7 @@ async function use(session: Session, operations: number): Promise<void> {
 async function overlap(session: Session, count: number, isLast: boolean): Promise<void> {
   const { random, run } = session;
   const operations = operationsOf(run.target);
-  const concurrency = random.pick([1, 2, 3, 4, 6]);
+  const concurrency = run.concurrency ?? random.pick([1, 2, 3, 4, 6]);
   const active = new Set<Promise<void>>();
   const start = (name: string, operation: (session: Session) => Promise<unknown>): void => {
     run.log(`start ${name}`);

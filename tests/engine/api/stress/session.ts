@@ -56,6 +56,8 @@ export interface Run {
   readonly inputs: Inputs;
   readonly sync: SyncMode;
   readonly losesPower: boolean;
+  /** Undefined if each round chooses its own. */
+  readonly concurrency: number | undefined;
   /** The names of the operations that the seed has chosen. */
   readonly operations: readonly string[];
   readonly pauses: readonly (number | 'microtask' | 'none')[];

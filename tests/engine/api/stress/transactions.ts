@@ -10,6 +10,7 @@ import {
   callWrite,
   commit,
   encodeRange,
+  type Query,
   randomRead,
   randomSyncRead,
   readKeys,
@@ -17,6 +18,7 @@ import {
 } from './calls.ts';
 import { importKeys } from './copies.ts';
 import type { Step } from './history.ts';
+import { WRITE_TYPES } from './inputs.ts';
 import { contains, type Range, type Read, type Seen, show, type Write } from './model.ts';
 import { check, type Session } from './session.ts';
 
@@ -71,6 +73,13 @@ class Attempt {
     for (const list of [this.writes, this.#validated, this.snapshot.items]) list.push(write);
   }
 
+  /** Reads with `read`, which may cause a conflict with any commit. */
+  readAny(read: (tx: Transaction) => Promise<Seen>): Promise<void> {
+    const isProtected = this.#isolation === 'serializable';
+    this.#hasOtherReads ||= isProtected;
+    return this.#read(() => read(this.#tx), isProtected);
+  }
+
   randomCall(): unknown {
     const [session, tx] = [this.#session, this.#tx];
     const range = session.inputs.range();
@@ -79,10 +88,7 @@ class Attempt {
       () => this.write(),
       () => session.pause(),
       () => this.#read(() => randomRead(session, tx.snapshot), false),
-      () => {
-        this.#hasOtherReads ||= this.#isolation === 'serializable';
-        return this.#read(() => randomRead(session, tx), this.#isolation === 'serializable');
-      },
+      () => this.readAny(() => randomRead(session, tx)),
       () => {
         this.#hasOtherReads = true;
         tx.addReadConflict(encodeRange(range));
@@ -214,6 +220,40 @@ export function randomTransaction(session: Session): Promise<void> {
     if (random.chance(3, 4)) await attempt.readKey(inputs.key());
     for (let calls = random.between(1, 6); calls > 0; calls--) await attempt.randomCall();
     if (random.chance(1, 10)) throw ROLLBACK;
+  });
+}
+
+/**
+ * Scans across each of its own writes. It usually rolls back, and can then use every kind of write:
+ * a run that commits range deletes has few keys left for them to hide.
+ */
+export function rereadingTransaction(session: Session): Promise<void> {
+  const { random, inputs } = session;
+  return transact(session, random.pick(ISOLATIONS), 1, async (attempt) => {
+    const rollsBack = random.chance(3, 4);
+    await attempt.readKey(inputs.key());
+    for (let writes = random.between(1, 4); writes > 0; writes--) {
+      const write = inputs.write(rollsBack ? random.pick(WRITE_TYPES) : undefined);
+      await attempt.write(write);
+      await attempt.readAny((tx) => readRange(session, tx, queryAcross(session, write)));
+    }
+    if (rollsBack) throw ROLLBACK;
+  });
+}
+
+/** Returns a scan that starts with the keys of a write, and continues beyond them. */
+function queryAcross({ random, inputs }: Session, write: Write): Query {
+  const keys = inputs.keys.filter((key) => affects(write, key));
+  const limit = random.pick([undefined, 1, 3, 10]);
+  if (random.chance(1, 2)) return { gte: keys[0] ?? inputs.key(), limit };
+  return { lte: keys.at(-1) ?? inputs.key(), reverse: true, limit };
+}
+
+/** Commits in the tick in which it starts, and so shares a group with the calls beside it. */
+export function shortTransaction(session: Session): Promise<void> {
+  return transact(session, 'serializable', 3, async (attempt) => {
+    if (session.random.chance(1, 2)) await attempt.readKey(session.inputs.key());
+    await attempt.write();
   });
 }
 
