@@ -70,6 +70,27 @@ export async function survivesCrashes(
   }
 }
 
+/** Syncs no file, because a backend may store a file's name together with its bytes. */
+export async function keepsDirectory(
+  source: FilesSource<string>,
+  crash: () => unknown,
+): Promise<void> {
+  for (const names of [['a', 'b', 'c'], ['b'], ['d'], []]) {
+    const volume = await source.mount();
+    const { files } = volume;
+    try {
+      for (const name of files.list()) if (!names.includes(name)) files.delete(name);
+      for (const name of names) if (!files.exists(name)) files.create(name);
+      files.syncDirectory();
+      await eventually(() => files.directoryDurable, 'the directory is durable');
+      await crash();
+      await mounted(source, (found) => equal(found.list(), names, 'list after the power cut'));
+    } finally {
+      await volume.close().catch(() => {}); // a volume without power may fail to close
+    }
+  }
+}
+
 /** Cuts the power right after each acknowledgment, while the engine's other syncs may be pending. */
 export async function keepsAcknowledgedWrites(
   files: FilesSource<string>,

@@ -7,6 +7,9 @@ import { bytes, mounted, pattern, Suite } from './suite.ts';
 
 export const durability = new Suite();
 
+/** Large enough that a backend which stores files in parallel finishes a small one first. */
+const LARGE_BYTES = 300_000;
+
 // Durability.
 
 durability.files(
@@ -96,22 +99,18 @@ durability.files('a growing file can be deleted while it has preallocated space'
 
 durability.files('syncs of several files take effect in request order', async (files) => {
   const all = ['a', 'b', 'c', 'd'].map((name) => files.create(name));
+  for (const [i, file] of all.entries()) file.append(pattern(i === 0 ? LARGE_BYTES : 3000, 1));
   // The engine acts on every call of `onDurable`, so the order must hold at each of them.
-  const seen: number[][] = [];
+  let isInOrder = true;
   const observe = (): boolean => {
-    seen.push(all.map((file) => file.durableBytes));
-    return all.every((file) => file.durableBytes === 3000);
+    const areDurable = all.map((file) => file.durableBytes === file.size);
+    isInOrder &&= !areDurable.slice(0, areDurable.lastIndexOf(true) + 1).includes(false);
+    return !isInOrder || !areDurable.includes(false);
   };
   files.onDurable = observe;
-  for (const file of all) file.append(pattern(3000, 1));
   for (const file of all) file.sync();
   await eventually(observe, 'every file is durable');
-  for (const marks of seen)
-    equal(
-      marks,
-      [...marks].sort((a, b) => b - a),
-      'order of the watermarks',
-    );
+  check(isInOrder, 'a sync completes only after the earlier syncs');
 });
 
 durability.files('onDurable is called after an asynchronous sync, and only then', async (files) => {
@@ -157,12 +156,14 @@ durability.files('onDurable is called after the watermarks have advanced', async
 durability.files('file and directory syncs take effect in request order', async (files) => {
   const first = files.create('a');
   const last = files.create('b');
-  for (const file of [first, last]) file.append(bytes(1));
+  first.append(pattern(LARGE_BYTES, 1));
+  last.append(bytes(1));
   first.sync();
   files.syncDirectory();
   last.sync();
   await eventually(() => last.durableBytes === 1, 'the last file is durable');
-  check(first.durableBytes === 1 && files.directoryDurable, 'the earlier syncs are complete');
+  const areComplete = first.durableBytes === LARGE_BYTES && files.directoryDurable;
+  check(areComplete, 'the earlier syncs are complete');
 });
 
 durability.files('a sync completes after its handle is closed', async (files) => {
@@ -264,6 +265,15 @@ durability.source('a second mount is rejected until the first one closes', async
     files.open('a').append(bytes(2));
   });
   await mounted(source, (files) => equalContent(content(files.open('a')), bytes(1, 2), 'content'));
+});
+
+durability.source('overlapping mounts exclude each other', async (source) => {
+  const mounts = [source.mount(), source.mount()];
+  const results = await Promise.allSettled(mounts);
+  for (const result of results) if (result.status === 'fulfilled') await result.value.close();
+  const failed = mounts.filter((_, i) => results[i]?.status === 'rejected');
+  check(failed.length > 0, 'at most one of two overlapping mounts succeeds');
+  for (const mount of failed) await rejects('FERRIS_LOCKED', mount);
 });
 
 durability.source('a closed volume and its handles reject every call', async (source) => {

@@ -4,7 +4,7 @@
 import { FerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
 import { access } from './access.ts';
-import { database, keepsAcknowledgedWrites, survivesCrashes } from './database.ts';
+import { database, keepsAcknowledgedWrites, keepsDirectory, survivesCrashes } from './database.ts';
 import { durability } from './durability.ts';
 import { survivesFullDisk } from './full-disk.ts';
 import { large } from './large.ts';
@@ -57,6 +57,10 @@ export function filesConformance<Source extends FilesSource<string>>(
       {
         name: 'durable data survives a power cut',
         run: (source) => survivesCrashes(source, () => crash(source)),
+      },
+      {
+        name: 'a directory sync survives a power cut',
+        run: (source) => keepsDirectory(source, () => crash(source)),
       },
       {
         name: 'a database keeps its acknowledged writes through power cuts',

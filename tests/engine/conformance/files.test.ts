@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { FerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { survivesFullDisk } from '../../../engine/conformance/full-disk.ts';
-import { filesConformance } from '../../../engine/conformance/index.ts';
+import { type ConformanceCase, filesConformance } from '../../../engine/conformance/index.ts';
 import type { FilesSource, FileWrapper } from '../../../engine/env/files.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';
@@ -77,15 +78,18 @@ test.each([
 
 describe('the suite itself', () => {
   /** Returns the cases for a wrapper on a small disk that can lose power. */
-  function casesOf(wrapper: FileWrapper) {
+  function casesOf(wrapper: FileWrapper, alter = (source: FilesSource) => source) {
     const capacityBytes = 1 << 20;
     const machine = faultyFiles('small', { capacityBytes, random: new Random(1) });
     const crash = () => {
       machine.disk.powerCut();
       machine.restart();
     };
-    return filesConformance(() => wrapFiles(machine, wrapper), { capacityBytes, crash });
+    return filesConformance(() => alter(wrapFiles(machine, wrapper)), { capacityBytes, crash });
   }
+
+  const runCase = (cases: ConformanceCase[], part: string) =>
+    cases.find(({ name }) => name.includes(part))!.run();
 
   test('passes on one reused disk of the smallest capacity', { tags: 'extended' }, async () => {
     const cases = casesOf(() => ({}));
@@ -116,18 +120,51 @@ describe('the suite itself', () => {
       }),
     ],
   ])('detects a violation of "%s"', async (part, wrapper) => {
-    await expect(
-      casesOf(wrapper)
-        .find(({ name }) => name.includes(part))!
-        .run(),
-    ).rejects.toThrow();
+    await expect(runCase(casesOf(wrapper), part)).rejects.toThrow();
+  });
+
+  test.each(['syncs of several files', 'file and directory syncs'])(
+    'detects a small sync that overtakes a large one in "%s"',
+    async (part) => {
+      const cases = casesOf((file) => ({ sync: () => void (file.size < 50_000 && file.sync()) }));
+      await expect(runCase(cases, part)).rejects.toThrow(/earlier syncs/);
+    },
+  );
+
+  test('detects a directory sync that stores nothing', async () => {
+    const cases = casesOf(
+      () => ({}),
+      (source) => ({
+        ...source,
+        async mount() {
+          const volume = await source.mount();
+          volume.files.syncDirectory = () => {};
+          return volume;
+        },
+      }),
+    );
+    await expect(runCase(cases, 'directory sync survives')).rejects.toThrow(/after the power cut/);
+  });
+
+  test('detects a mount that awaits between checking its lock and taking it', async () => {
+    let mounts = 0;
+    const source: FilesSource = {
+      ...memoryFiles(),
+      async mount() {
+        if (mounts > 0) throw new FerrisError('FERRIS_LOCKED', 'it is open');
+        const volume = await memoryFiles().mount();
+        mounts++;
+        return { ...volume, close: async () => void mounts-- };
+      },
+    };
+    const cases = filesConformance(() => source);
+    await expect(runCase(cases, 'overlapping mounts')).rejects.toThrow(/at most one/);
+    expect(mounts).toBe(0);
   });
 
   test('accepts a wrapper that shifts offsets', async () => {
     const cases = casesOf((file) => ({ read: (offset, into) => file.read(offset + 12, into) }));
-    await expect(
-      cases.find(({ name }) => name.includes('invalid offset'))!.run(),
-    ).resolves.toBeUndefined();
+    await expect(runCase(cases, 'invalid offset')).resolves.toBeUndefined();
   });
 
   test('leaves existing data alone', async () => {
