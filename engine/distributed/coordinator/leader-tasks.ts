@@ -40,6 +40,9 @@ export interface LeaderTaskOptions extends ControllerOptions, EvictionOptions {
   readonly commitPath?: CommitPath | undefined;
 }
 
+/** An idle log lags by a second and a round before `time` commits, which must not delay reads. */
+const READ_LAG_TICKS_MAX = 1_200 * TICKS_PER_MS;
+
 export class LeaderTasks {
   /** The number of range map changes proposed, including those that had no effect. */
   changesProposed = 0;
@@ -120,12 +123,23 @@ export class LeaderTasks {
     const durable = this.#durableEverywhere(state);
     if ((state.tail.entries[0]?.version ?? Number.POSITIVE_INFINITY) <= durable)
       records.push({ type: 'trim', version: durable });
-    const mayExpire = state.timeMs < state.expiresMs && idleTicks >= this.#options.windowTicks / 5;
+    const mayExpire = state.timeMs < state.expiresMs && idleTicks >= this.#timeIntervalTicks;
     if (mayExpire || state.changeLog?.isOverLimit(Math.floor(clusterTicks / TICKS_PER_MS)))
       records.push({ type: 'time' });
     const changes = this.#mapChanges(this.observe(nowTicks, state));
     this.changesProposed += changes.length;
     return [...records, ...changes];
+  }
+
+  /** Returns the oldest log time by which a read that arrives now may judge expiry. */
+  readTimeMsMin(nowTicks: number, { timeMs }: CoordinatorState): number {
+    const lagTicksMax = Math.max(READ_LAG_TICKS_MAX, this.#timeIntervalTicks);
+    return (this.#clock.read(nowTicks, timeMs) - lagTicksMax) / TICKS_PER_MS;
+  }
+
+  /** The age of the log's time at which a `time` record is due. */
+  get #timeIntervalTicks(): number {
+    return this.#options.windowTicks / 5;
   }
 
   #mapChanges(seen: Observation): readonly LogRecord[] {

@@ -13,6 +13,8 @@
 //    it, a deposed leader would hide commits from read-only transactions.
 // 4. While the tail is over its limit, new commits are refused. Reads are not, and neither are the
 //    records that let the tail shrink.
+// 5. A read judges expiry by the log's time, which stands still during an outage. While values are
+//    waiting to expire, `begin` therefore also waits until that time is recent (leader-tasks.ts).
 
 import { EMPTY_BYTES, utf8 } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
@@ -65,7 +67,12 @@ interface Pending {
   readonly request: number;
   readonly kind?: 'open' | 'commit' | 'membership' | 'roster';
   readonly session?: SessionId;
+  /** The log time that a `begin` needs. It is fixed on arrival, so that a slow log reaches it. */
+  readonly timeMsMin?: number;
 }
+
+/** A `begin` that a majority has confirmed at `index`. */
+type Beginning = Pending & { readonly index: number };
 
 /** Transient rejections: the client can retry the same leader. */
 const TRANSIENT: readonly RefusalReason[] = [
@@ -109,7 +116,7 @@ export class CoordinatorRequestHandler
   #isLeading = false;
   /** True if a large message to a follower has advanced since the last round of tasks. */
   #isReplicating = false;
-  #beginnings: (Pending & { readonly index: number })[] = [];
+  #beginnings: Beginning[] = [];
   /** `coordinate` requests whose new voters are being probed. */
   readonly #checks = new Set<VoterCheck>();
   /** The time of each node's latest response to such a probe. */
@@ -279,14 +286,8 @@ export class CoordinatorRequestHandler
   settled(raft: Raft, { state }: CoordinatorMachine): void {
     this.#state = state;
     this.#finishChanges(raft);
-    const { version, timeMs } = state;
-    if (this.#beginnings.some(({ index }) => index <= version)) {
-      const waiting = this.#beginnings.filter(({ index }) => index > version);
-      for (const { from, request, index } of this.#beginnings)
-        if (index <= version) this.#outbox.send(from, { type: 'begun', request, version, timeMs });
-      this.#counts.readVersionsGiven += this.#beginnings.length - waiting.length;
-      this.#beginnings = waiting;
-    }
+    if (this.#beginnings.length > 0) this.#giveReadVersions(state);
+    const { version } = state;
     if (version !== this.#publishedVersion) this.#pulls.respond(this.#nowTicks, state, false);
     this.#publishedVersion = version;
     this.#feeds.respond(state, raft.term);
@@ -351,8 +352,21 @@ export class CoordinatorRequestHandler
       this.#refuse({ from, request }, 'starting');
       return;
     }
-    const context = this.#track({ from, request });
+    const timeMsMin = this.#tasks.readTimeMsMin(this.#nowTicks, this.#state);
+    const context = this.#track({ from, request, timeMsMin });
     raft.step(this.#nowTicks, { type: 'read', context });
+  }
+
+  #giveReadVersions({ version, timeMs, expiresMs }: CoordinatorState): void {
+    for (const beginning of this.#beginnings.splice(0)) {
+      const { from, request, index, timeMsMin = 0 } = beginning;
+      if (version < index || timeMs < Math.min(timeMsMin, expiresMs))
+        this.#beginnings.push(beginning);
+      else {
+        this.#outbox.send(from, { type: 'begun', request, version, timeMs });
+        this.#counts.readVersionsGiven++;
+      }
+    }
   }
 
   #locate(from: NodeId, { request, key, before }: MessageOf<'locate'>): void {

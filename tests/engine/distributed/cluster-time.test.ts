@@ -1,17 +1,20 @@
-// Expiry when the coordinators' wall clocks step. A sleep looks like a forward step.
+// Expiry after an outage, and when the coordinators' wall clocks step. A sleep is a forward step.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
+import type { CommitPath } from '../../../engine/distributed/records.ts';
 import { type CoordinatorView, TICKS_PER_MS } from '../../../engine/index.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const HOUR_MS = 3_600_000;
+const OUTAGE_MS = 10_000;
 const COORDINATORS = [1, 2, 3];
 
-async function start() {
+async function start(commitPath?: CommitPath) {
   const changes: string[] = [];
   const cluster = new SimulatedCluster({
     seed: 3,
-    coordinator: { windowTicks: 1_000 * TICKS_PER_MS },
+    coordinator: { windowTicks: 1_000 * TICKS_PER_MS, commitPath },
     trace: (event) => event.type === 'coordinator.clock' && changes.push(event.change),
   });
   const db = cluster.open('utf8');
@@ -70,5 +73,68 @@ test('correcting a backward step expires nothing early', async () => {
   step(-HOUR_MS);
   await db.put('a', '1', { ttlMs: 5_000 });
   step(HOUR_MS);
+  expect(await db.get('a')).toBe('1');
+});
+
+type Started = Awaited<ReturnType<typeof start>>;
+
+/** Ways in which ten seconds pass while the log's time stands still. */
+const OUTAGES: Record<string, (started: Started) => void> = {
+  downtime({ cluster, run }) {
+    for (const node of COORDINATORS) cluster.act({ do: 'crash', node });
+    run(OUTAGE_MS);
+    for (const node of COORDINATORS) cluster.act({ do: 'restart', node });
+  },
+  'a long election'({ cluster, run }) {
+    cluster.act({ do: 'partition', groups: COORDINATORS.map((node) => [node]) });
+    run(OUTAGE_MS);
+    cluster.act({ do: 'heal' });
+  },
+  sleep({ cluster }) {
+    for (const node of COORDINATORS)
+      cluster.act({ do: 'clock', node, wallStepTicks: OUTAGE_MS * TICKS_PER_MS });
+  },
+};
+
+/** Each returns whether it saw the key "a". */
+const READS: Record<string, (db: Started['db']) => Promise<boolean>> = {
+  get: (db) => db.has('a'),
+  scan: async (db) => (await db.scan({ prefix: 'a' }).all()).length > 0,
+  async snapshot(db) {
+    await using snapshot = await db.snapshot();
+    return await snapshot.has('a');
+  },
+  'a read after an add': (db) =>
+    db.transact(async (tx) => {
+      tx.add('a', 1);
+      return (await tx.getNumber('a')) !== 1n;
+    }),
+};
+
+const AFTER_OUTAGES = (['direct', 'proxies', 'log-servers'] as const).flatMap((path) =>
+  Object.keys(OUTAGES).flatMap((outage) =>
+    Object.keys(READS).map((read) => ({ read, outage, path })),
+  ),
+);
+
+test.each(oneIn(13, AFTER_OUTAGES))(
+  '$read misses a value that expired during $outage, on the path $path',
+  async ({ read, outage, path }) => {
+    const started = await start(path);
+    await started.db.put('a', '1', { ttlMs: 2_000 });
+    OUTAGES[outage]!(started);
+    expect(await READS[read]!(started.db)).toBe(false);
+  },
+);
+
+test('reads continue although the log always lags behind the clock', async () => {
+  const { cluster, db, run } = await start();
+  await db.put('a', '1', { ttlMs: HOUR_MS });
+  for (const node of COORDINATORS) {
+    const { raft } = cluster.world.node(node).program as CoordinatorView;
+    if (raft?.role !== 'leader')
+      cluster.act({ do: 'disk', node, fault: 'slow', syncTicks: 1_500 * TICKS_PER_MS });
+  }
+  run(2_000);
   expect(await db.get('a')).toBe('1');
 });
