@@ -7,6 +7,7 @@
 // The calls of a session and the contents that the next one recovers form a history, which must have
 // a valid order (history.ts).
 
+import type { DiskCall } from '../../../../engine/env/simulated/faults.ts';
 import { Random } from '../../../../engine/index.ts';
 import { SYNC_MODES } from '../../../../engine/lsm/options.ts';
 import { appendBytes } from '../../../../engine/sim/store-model.ts';
@@ -19,6 +20,8 @@ import { chooseProfile, type Profile } from './profiles.ts';
 import { type Run, Session, type Target } from './session.ts';
 
 const DISK_CALLS = ['create', 'append', 'read', 'sync', 'delete', 'syncDirectory'] as const;
+/** A round makes few of these calls, so their errors are scheduled more often, and sooner. */
+const RARE_DISK_CALLS: readonly DiskCall[] = ['delete', 'syncDirectory'];
 const OPERATIONS_PER_RUN = 120;
 /** An operation that takes longer than this hangs. */
 const OPERATION_MS_MAX = 300_000;
@@ -89,8 +92,10 @@ async function use(session: Session, operations: number): Promise<void> {
       hardware?.cutPower(random.between(1, 200));
     // An error can make the store read-only, which the checks between rounds do not expect.
     if (isLast && hardware !== undefined && random.chance(1, 3))
-      for (const call of selection(random, DISK_CALLS, 3))
-        hardware.failNext(call, random.below(random.pick([3, 30])));
+      for (const call of selection(random, [...DISK_CALLS, ...RARE_DISK_CALLS], 3)) {
+        const skipLimit = random.pick(RARE_DISK_CALLS.includes(call) ? [1, 6] : [3, 30]);
+        hardware.failNext(call, random.below(skipLimit));
+      }
     await overlap(session, Math.ceil(operations / rounds), isLast);
     const checks = session.whenSettled.splice(0).map((check) => check());
     await withinLimit('the end of a listener', settleAll(session, checks));
