@@ -141,7 +141,9 @@ const IN_THIS_THREAD: Operations = {
   /** Each kind of commit, alone or in a group, must become durable without help from a later one. */
   async commitsThenIdle(session) {
     const { random } = session;
-    const commitAny = () => random.pick([write, shortTransaction, syncTransaction])(session);
+    const kinds = [write, shortTransaction, syncTransaction];
+    const usual = random.pick(kinds);
+    const commitAny = () => (random.chance(3, 4) ? usual : random.pick(kinds))(session);
     await settleAll(session, Array.from({ length: random.between(1, 3) }, commitAny));
     await session.idle(2000);
   },
