@@ -9,7 +9,6 @@ import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { Interface } from 'node:readline/promises';
-import { hasForeignFiles } from '../engine/env/node/own-files.ts';
 import { parseFileName } from '../engine/lsm/file-names.ts';
 import {
   type ClusterDatabase,
@@ -51,7 +50,7 @@ export class Session {
   /** Opens the database for reading. @throws FERRIS_NOT_FOUND, and the errors of `open` */
   async reading(): Promise<Database> {
     if (this.#database !== undefined) return this.#database;
-    this.#mustExist();
+    await this.#mustExist();
     return this.#open(false);
   }
 
@@ -70,7 +69,7 @@ export class Session {
   /** Closes the database and returns its files. @throws FERRIS_NOT_FOUND */
   async files(readOnly = false): Promise<FilesSource> {
     await this.close();
-    this.#mustExist();
+    await this.#mustExist();
     return this.source(readOnly);
   }
 
@@ -142,13 +141,14 @@ export class Session {
     return nodeFiles(this.directory, { readOnly });
   }
 
-  #mustExist(): void {
+  async #mustExist(): Promise<void> {
     if (this.exists) return;
-    const isDirectory = existsSync(this.directory) && statSync(this.directory).isDirectory();
-    const message =
-      isDirectory && hasForeignFiles(readdirSync(this.directory))
-        ? `${this.directory} holds another product's database, which FerrisDB cannot read; check the path`
-        : `there is no database in ${this.directory}; check the path, or write a key to create one`;
+    const source = nodeFiles(this.directory, { readOnly: true });
+    const volume = await source.mount().catch(() => undefined);
+    await volume?.close();
+    const message = volume?.files.hasForeignFiles
+      ? `${this.directory} holds another product's database, which FerrisDB cannot read; check the path`
+      : `there is no database in ${this.directory}; check the path, or write a key to create one`;
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
 

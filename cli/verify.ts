@@ -1,7 +1,6 @@
 // The verify command, which checks the files of a directory or compares the replicas of a cluster.
 
-import { UNREADABLE_CAUSES } from '../engine/lsm/unreadable.ts';
-import { verifyFiles } from '../engine/lsm/verify.ts';
+import { mayBeEncoded, verifyFiles } from '../engine/lsm/verify.ts';
 import { type ClusterVerifyReport, FerrisError, type VerifyReport } from '../package/node.ts';
 import { jsonOf } from './data.ts';
 import { ServerSession } from './server-session.ts';
@@ -23,11 +22,10 @@ async function verifyDirectory(session: Session, options: VerifyOptions): Promis
   const { valid, problems, files, bytes } = found;
   tellProblems(found, options);
   const what = `${counted(files.length, 'file')}, ${counted(bytes, 'byte')}`;
-  const mayBeEncoded =
-    !(session instanceof ServerSession) &&
-    found.entries + found.batches === 0 &&
-    problems.some(({ message }) => message.includes(UNREADABLE_CAUSES));
-  const remedy = mayBeEncoded ? 'leave the files until you know the cause' : session.damageRemedy;
+  const remedy =
+    mayBeEncoded(found) && !(session instanceof ServerSession)
+      ? 'leave the files until you know the cause'
+      : session.damageRemedy;
   const sentence = valid
     ? `sound: ${what}`
     : `damaged: ${counted(problems.length, 'problem')} in ${what}; ${remedy}`;

@@ -32,6 +32,7 @@ import { verifyInSlices } from './table/verify.ts';
 import {
   syncIsBarrier,
   throwIfLogIsMissing,
+  UNREADABLE_CAUSES,
   unreadableError,
   unreadableFiles,
   withLikelyCauses,
@@ -92,6 +93,12 @@ export function* verifyFiles(
   }
   if (current !== undefined) yield* verifier.checkChangeLog(current);
   return verifier.report(current);
+}
+
+/** Reports whether a verification has found unreadable files, and no data. */
+export function mayBeEncoded({ entries, batches, problems }: VerifyReport): boolean {
+  const isUnreadable = problems.some(({ message }) => message.includes(UNREADABLE_CAUSES));
+  return isUnreadable && entries + batches === 0;
 }
 
 class FilesVerifier {
@@ -162,8 +169,8 @@ class FilesVerifier {
       for (const { log, endBytes } of report.logs) if (endBytes > 0) read.add(log);
       for (const name of unreadableFiles(this.#files, 'wal', (number) => !read.has(number))) {
         // A power cut rarely garbles a manifest too, whereas a wrong key always does.
-        const mayBeEncoded = unreadableFiles(this.#files, 'manifest').length > 0;
-        if (mayBeEncoded || (this.#used.has(name) && syncIsBarrier(this.#files, name)))
+        const hasManifest = unreadableFiles(this.#files, 'manifest').length > 0;
+        if (hasManifest || (this.#used.has(name) && syncIsBarrier(this.#files, name)))
           this.#note(name, unreadableError(name));
       }
     });

@@ -206,6 +206,10 @@ export class FaultyFiles extends Directory<FaultyFile> {
     return this.#requests.every((request) => request.file !== undefined);
   }
 
+  get syncIsBarrier(): boolean {
+    return this.#options.durability !== 'manual' && !this.#lies;
+  }
+
   // Inspection, for figures and tests. These members also work after a power cut.
 
   /** Returns a copy of a file's contents as programs see them. @throws FERRIS_NOT_FOUND */

@@ -12,19 +12,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
 import { faultyFiles, Random } from '../../../engine/index.ts';
-import {
-  type FilesSource,
-  memoryFiles,
-  nodeFiles,
-  open,
-  repair,
-  wrapFiles,
-} from '../../../package/node.ts';
+import { type FilesSource, memoryFiles, nodeFiles, open, repair } from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { cli } from '../../cli/in-process.ts';
 import { sampleSize } from '../../support/tiers.ts';
 import { captureWarnings } from '../../support/warnings.ts';
-import { scrambled } from '../../support/wrappers.ts';
+import { dataScrambled, scrambled } from '../../support/wrappers.ts';
 
 const WRONG_KEY = 7;
 const CAUSES = /wrong encryption key/;
@@ -55,20 +48,6 @@ async function replace(source: FilesSource, name: string, bytes: Uint8Array): Pr
   volume.files.create(name).append(bytes);
   await volume.close();
 }
-
-/** Encodes only the files that hold values. */
-const dataScrambled = (source: FilesSource, key: number) =>
-  wrapFiles(source, (file) => {
-    if (!/\.(wal|sst)$/.test(file.name)) return {};
-    return {
-      append: (bytes) => file.append(bytes.map((byte) => byte ^ key)),
-      read(offset, into) {
-        const count = file.read(offset, into);
-        for (let i = 0; i < count; i++) into[i]! ^= key;
-        return count;
-      },
-    };
-  });
 
 describe.each([
   ['memory', () => memoryFiles()],
@@ -181,6 +160,18 @@ test.each(['at-once', 'manual'] as const)(
     expect(warnings.length > 0).toBe(durability === 'manual');
   },
 );
+
+test('a log that a power cut has garbled beside a readable manifest is not damage', async () => {
+  captureWarnings();
+  const files = faultyFiles('delayed', { durability: 'manual' });
+  const first = await openIn(files, { sync: 'none' });
+  await first.put('order', 'two coffees');
+  await first.close();
+  await replace(files, '000002.wal', new Random(1).bytes(200));
+  await using db = await openIn(files);
+  files.disk.completeSync();
+  expect((await db.verify()).valid).toBe(true);
+});
 
 test('a manifest that has lost its last edits is refused, and repair keeps every table', async () => {
   const directory = scratch();

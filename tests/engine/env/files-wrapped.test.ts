@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type FilesSource, memoryFiles, open, repair, wrapFiles } from '../../../engine/index.ts';
-import { scrambled, withOwnMount } from '../../support/wrappers.ts';
+import { dataScrambled, scrambled, withOwnMount } from '../../support/wrappers.ts';
 
 async function put(files: FilesSource<string>): Promise<void> {
   const db = await open({ files });
@@ -65,23 +65,11 @@ test.each(['a log', 'a table'])('repair accepts a damaged header: %s', async (ki
 
 test('repair detects the wrong key for a wrapper that encodes only logs and tables', async () => {
   const disk = memoryFiles();
-  const dataScrambled = (key: number) =>
-    wrapFiles(disk, (file) => {
-      if (!/wal|sst/.test(file.name)) return {};
-      return {
-        append: (bytes) => file.append(bytes.map((byte) => byte ^ key)),
-        read(offset, into) {
-          const count = file.read(offset, into);
-          for (let i = 0; i < count; i++) into[i]! ^= key;
-          return count;
-        },
-      };
-    });
-  const db = await open({ files: dataScrambled(90) });
+  const db = await open({ files: dataScrambled(disk) });
   await db.put('a', 'secret');
   await db.flush();
   await db.close();
-  await expect(repair(dataScrambled(7))).rejects.toThrow('has changed nothing');
+  await expect(repair(dataScrambled(disk, 7))).rejects.toThrow('has changed nothing');
 });
 
 const plain = (source: FilesSource) => ({ ...source });
