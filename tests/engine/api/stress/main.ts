@@ -43,6 +43,10 @@ async function runSeed(seed: number): Promise<number> {
   const target = random.chance(1, 6)
     ? simulatedWorker(random, job)
     : new SimulatedMachine(random, job);
+  // Any other warning reports an error in the background work.
+  console.warn = (text: string) => {
+    if (!(target.hardware?.mayHaveNoise && text.includes('cannot be read'))) fail(text);
+  };
   let hash = 0;
   const log = (text: string): void => {
     const line = `${loop.nowMs.toFixed(2)} ms  ${text}`;
@@ -65,9 +69,8 @@ function fail(error: unknown): void {
   process.exit(1);
 }
 
-// This also receives rejected promises. A warning reports an error in the background work.
+// This also receives rejected promises.
 process.on('uncaughtException', fail);
-console.warn = fail;
 
 while (hashes.length < seeds && realNowMs() < endMs)
   hashes.push(await runSeed(first + hashes.length));

@@ -93,7 +93,10 @@ const EVERYWHERE: Operations = {
 
   async verify(session) {
     const report = await session.db.verify();
-    const isValid = report.valid && report.files.every(({ state }) => state !== 'missing');
+    const mayHaveNoise = session.run.target.hardware?.mayHaveNoise;
+    const isNoise = mayHaveNoise && report.problems.every(({ message }) => /format/.test(message));
+    const isValid =
+      (report.valid || isNoise) && report.files.every(({ state }) => state !== 'missing');
     const mayBeUnreadable = session.hasLostPower || session.hasIoError;
     check(isValid || mayBeUnreadable, `verify must find no damage: ${show(report)}`);
   },

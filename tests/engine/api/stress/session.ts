@@ -30,6 +30,8 @@ export interface Hardware {
   readonly cutAtMs: number | undefined;
   /** The time of the first I/O error since the last `open`. */
   readonly ioErrorAtMs: number | undefined;
+  /** True once a power cut with delayed syncs may have left a file that the store cannot read. */
+  readonly mayHaveNoise: boolean;
   /** Makes one call to the disk fail, after `skip` calls of that kind. */
   failNext(call: DiskCall, skip: number): void;
   /** Cuts the power during a later call to the disk, or now if `calls` is 0. */

@@ -58,6 +58,7 @@ export class SimulatedMachine implements Target, Hardware {
   readonly hardware = this;
   cutAtMs: number | undefined;
   ioErrorAtMs: number | undefined;
+  mayHaveNoise = false;
   readonly #files: ReturnType<typeof faultyFiles>;
   readonly #job: Job;
   /** If not 0, syncs complete asynchronously, as they do on IndexedDB. */
@@ -111,6 +112,7 @@ export class SimulatedMachine implements Target, Hardware {
   #onPowerCut(): void {
     const { disk } = this.#files;
     this.cutAtMs = Date.now();
+    this.mayHaveNoise = this.#syncMs > 0;
     setImmediate(() => {
       const failure = new FerrisError('FERRIS_IO', 'the disk has no power');
       Object.assign(disk, { failure });
