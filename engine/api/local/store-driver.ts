@@ -338,7 +338,12 @@ export class StoreDriver {
     if (store.isWritable) store.parts().flusher.flushLongLog();
     if (!store.isWritable) return;
     store.sync();
-    if (!this.#volume.files.directoryDurable || !isSettled(store)) await this.#volume.upkeep();
+    if (this.#volume.files.directoryDurable && isSettled(store)) return;
+    try {
+      await this.#volume.upkeep();
+    } catch {
+      // Closing the volume also completes the syncs, so only the seal is lost.
+    }
   }
 
   /** Stops without closing the store. The caller must close the volume. */

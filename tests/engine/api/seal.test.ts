@@ -105,6 +105,17 @@ test('closing resolves if only the seal exceeds the quota of a delayed backend',
   await expect(db.close()).resolves.toBeUndefined();
 });
 
+test('closing does not depend on upkeep that is not due', async () => {
+  const source = faultyFiles('no upkeep', { durability: 'manual' });
+  const upkeep = () => Promise.reject(new Error('not implemented'));
+  const mount = async () => ({ ...(await source.mount()), upkeep });
+  const db = await openIn({ ...source, mount }, { sync: 'none' });
+  await db.put('status', 'shipped');
+  await db.close();
+  await using reopened = await openIn(source);
+  expect(await reopened.get('status')).toBe('shipped');
+});
+
 test('a change stream does not show a seal', async () => {
   const files = faultyFiles();
   let after: string | undefined;
