@@ -49,6 +49,8 @@ import { type Syncable, SyncQueue } from './sync-queue.ts';
 import { finishDeletions, unlinkInBackground } from './unlink.ts';
 
 const CHECK_INTERVAL_MS = 1000;
+/** Recovery opens several files in a row, which can share a check. */
+const OPEN_CHECK_INTERVAL_MS = 1;
 
 export interface NodeFilesOptions {
   /**
@@ -246,7 +248,7 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
   }
 
   beforeOpen(): void {
-    this.check();
+    if (performance.now() - this.#checkedMs >= OPEN_CHECK_INTERVAL_MS) this.check();
     if (this.failure?.place.detached) throw this.failure;
   }
 

@@ -85,6 +85,21 @@ describe.skipIf(process.platform === 'win32').each(['now', 'later'])('syncs: %s'
     if (loss === 'moved') expect(await read(`${data}.old`)).toBe('mistake');
   });
 
+  test("a table is not read from the directory's replacement", async () => {
+    captureWarnings();
+    const [data, other] = [join(scratch(), 'data'), join(scratch(), 'other')];
+    for (const path of [data, other]) {
+      await using db = await openAt(path);
+      await db.put('order', path === data ? 'ours' : 'mine');
+      await db.flush();
+    }
+    await using db = await openAt(data, { syncs });
+    renameSync(data, `${data}.old`);
+    renameSync(other, data);
+    skipOneSecond();
+    await expect(db.get('order')).rejects.toThrow(/FERRIS_IO.*replaced/);
+  });
+
   test('closing resolves after a temporary directory is removed', async () => {
     const warnings = captureWarnings();
     const data = join(scratch(), 'data');
