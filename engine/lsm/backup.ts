@@ -30,12 +30,6 @@ import type { TableRecord } from './manifest/edit.ts';
 import { checkpointIdentity, isCheckpointOf } from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
-import {
-  syncIsBarrier,
-  UNREADABLE_CAUSES,
-  unreadableFiles,
-  unrecognizedFiles,
-} from './unreadable.ts';
 
 /** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
@@ -185,10 +179,6 @@ function openTarget(target: Files, clock: Clock): Manifest {
     if (kind === undefined || kind === 'wal' || target.hasForeignFiles) throw notEmpty(name);
   }
   const manifest = Manifest.open({ files: target, clock }, false);
-  // Unlike an interrupted copy, an encrypted one has a manifest that cannot be read.
-  const [encoded] = manifest.number === 0 ? unreadableFiles(target, 'manifest') : [];
-  if (encoded && syncIsBarrier(target, encoded) && unrecognizedFiles(target).length > 0)
-    throw notEmpty(encoded, `cannot be read; ${UNREADABLE_CAUSES}`);
   // An interrupted copy may have left files that are not in the manifest.
   for (const name of target.list()) {
     const file = parseFileName(name);
@@ -274,7 +264,7 @@ function anotherDatabase(): FerrisError {
   return new FerrisError('FERRIS_EXISTS', message);
 }
 
-function notEmpty(name: string, problem = 'is not part of an earlier checkpoint'): FerrisError {
-  const message = `the checkpoint destination contains ${name}, which ${problem}; use an empty destination`;
+function notEmpty(name: string): FerrisError {
+  const message = `the checkpoint destination contains ${name}, which is not part of an earlier checkpoint; use an empty destination`;
   return new FerrisError('FERRIS_EXISTS', message, { file: name });
 }

@@ -24,7 +24,14 @@ import { Ingest, type Pause } from '../../lsm/ingest.ts';
 import type { Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
+import {
+  syncIsBarrier,
+  UNREADABLE_CAUSES,
+  unreadableFiles,
+  unrecognizedFiles,
+} from '../../lsm/unreadable.ts';
 import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
+import { warnOnce } from '../arguments.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { TaskQueue, yieldIfDue } from '../scheduling.ts';
 import type { Latencies, LatencyReport } from './latencies.ts';
@@ -166,6 +173,7 @@ export class LocalAdmin implements Administration {
     this.#usable();
     const volume = await target.mount();
     try {
+      checkReadable(volume.files, volume.name);
       const slices = checkpoint(pinned, volume.files, this.#clock, CHECKPOINT_NUMBERS_AHEAD);
       return await inSlices(slices, async () => {
         this.#usable();
@@ -238,6 +246,19 @@ export class LocalAdmin implements Administration {
   #usable(): Store {
     return this.#driver.store;
   }
+}
+
+/**
+ * An unreadable checkpoint may be the database's own copy under an earlier key, so it is replaced
+ * with a warning. A low file number shows that the destination is not a checkpoint at all.
+ */
+function checkReadable(target: Files, name: string): void {
+  const manifest = unreadableFiles(target, 'manifest').at(-1);
+  if (manifest === undefined || unrecognizedFiles(target).length === 0) return;
+  const problem = `the checkpoint destination ${name} cannot be read; ${UNREADABLE_CAUSES}`;
+  if (Number.parseInt(manifest, 10) < CHECKPOINT_NUMBERS_AHEAD && syncIsBarrier(target, manifest))
+    throw new FerrisError('FERRIS_EXISTS', `${problem}; use an empty destination`);
+  warnOnce(`${problem}; the new checkpoint replaces it`);
 }
 
 function ended(what: 'import' | 'backup'): FerrisError {

@@ -12,7 +12,14 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
 import { faultyFiles, Random } from '../../../engine/index.ts';
-import { type FilesSource, memoryFiles, nodeFiles, open, repair } from '../../../package/node.ts';
+import {
+  type FilesSource,
+  memoryFiles,
+  nodeFiles,
+  open,
+  repair,
+  restore,
+} from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { cli } from '../../cli/in-process.ts';
 import { sampleSize } from '../../support/tiers.ts';
@@ -198,13 +205,18 @@ test('repair keeps the output of a compaction whose edit has been cut off', asyn
   expect(await read(files)).toBe('shipped');
 });
 
-test('a checkpoint does not replace an encrypted one', async () => {
-  const target = memoryFiles();
+test('a checkpoint can change its key, but does not replace an encrypted database', async () => {
+  const warnings = captureWarnings();
+  const [copy, restored] = [memoryFiles(), memoryFiles()];
   await using db = await openIn(memoryFiles());
   await db.put('order', 'two coffees');
-  await db.checkpoint(scrambled(target));
-  await expect(db.checkpoint(target)).rejects.toThrow('FERRIS_EXISTS');
-  await db.checkpoint(scrambled(target));
+  for (const key of [90, 90, 3]) await db.checkpoint(scrambled(copy, key));
+  expect(warnings).toEqual([expect.stringMatching(CAUSES)]);
+  expect(await read(scrambled(copy, 3))).toBe('two coffees');
+
+  await restore(db.backup(), scrambled(restored));
+  await expect(db.checkpoint(restored)).rejects.toThrow(/FERRIS_EXISTS.*encryption key/);
+  expect(await read(scrambled(restored))).toBe('two coffees');
 });
 
 test('the command line neither advises nor runs a repair of an encrypted database', async () => {
