@@ -24,7 +24,7 @@ async function savePicture(picture, theme) {
   const url = `${address}${picture.page}/`;
   const page = await openPage(browser, url, { widthPx: 390, theme, scale: 1.5 });
   const clip = await (picture.step ? showStep(page, picture) : showLab(page, picture));
-  const style = '.figure-head, .figure-caption, .figure-steps { opacity: 0 }';
+  const style = '.figure-head, .figure-caption { opacity: 0 }';
   await sharp(await page.screenshot({ clip, style, animations: 'disabled' }))
     .webp({ quality: 60, effort: 6 })
     .toFile(`src/site/pictures/${picture.name}-${theme}.webp`);

@@ -23,6 +23,8 @@ export interface FigureView {
   readonly isVisible: boolean;
   /** Scrolls to the figure, unless it is in view. */
   reveal(): void;
+  /** Reveals the figure, and acts as its Step or Back button. */
+  step(direction: 'forward' | 'back'): void;
   /** Returns the share link with this fragment, if the figure has share links. */
   link(fragmentOf: (id: string) => string): string | undefined;
 }
@@ -72,12 +74,12 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
         return { ...control, action: same?.action, alias: same?.label };
       });
       const hidden = own.filter(({ label }) => !shown.some(({ alias }) => alias === label));
-      return [...shown, ...hidden].map((control) => inFull(player, control));
+      return [...shown, ...hidden];
     },
     controlFor(given) {
       const action =
         player.scenario.parse(given) ?? player.scenario.parse(withIds(given, nodeName));
-      return action && inFull(player, controlOf(player, view, action));
+      return action && controlOf(player, view, action);
     },
     async played() {
       do await pause();
@@ -88,8 +90,7 @@ export function handleOf(player: AnyPlayer, view: FigureView): FigureHandle {
       await pause();
     },
     async step(direction) {
-      view.reveal();
-      player[direction]();
+      view.step(direction);
       do await pause();
       while ((player.isMoving || player.isPreloading) && view.isVisible);
     },
@@ -111,18 +112,9 @@ function controlOf(
   const button = player.buttons.find((one) => JSON.stringify(one.action) === json);
   const press = (): void => {
     view.reveal();
-    void player.act(action);
+    void player.act(action, label);
   };
   return { label, action, unavailable: button?.unavailable ?? player.ended, press };
-}
-
-/** An action from the console plays to its end, even after a step. */
-function inFull(player: AnyPlayer, control: FigureControl): FigureControl {
-  const press = (): void => {
-    player.isStepping = false;
-    control.press();
-  };
-  return { ...control, press };
 }
 
 /** A live run is too long to replay for every read, so the console reads the run itself. */

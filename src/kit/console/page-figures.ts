@@ -6,6 +6,7 @@ import { reveal as scrollTo } from '../page/link-figure.ts';
 import { startedPlayer } from '../page/started-player.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import type { FigureElement } from '../ui/figure-view.ts';
 import { type FigureView, handleOf, liveHandleOf, type ShownControl } from './handles.ts';
 
 const FIGURES = '.figure:has([data-control="play"])';
@@ -56,6 +57,11 @@ function viewOf(root: HTMLElement): FigureView {
   };
   return {
     reveal,
+    step(direction) {
+      reveal();
+      root.dispatchEvent(new Event('figure-use', { bubbles: true }));
+      (root as FigureElement).ferrisStory?.[direction]();
+    },
     get isVisible() {
       return root.isConnected && !document.hidden && isOnScreen();
     },

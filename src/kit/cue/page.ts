@@ -105,8 +105,8 @@ function watchOverflow(view: HTMLElement): void {
 
 function followStep({ target, detail: player }: CustomEvent<AnyPlayer>): void {
   const figure = target as HTMLElement;
-  // The console also plays actions and steps.
-  if ((player.playing || player.isStepping) && !player.isCued) yieldToReader(figure);
+  // The console also plays actions.
+  if (player.playing && !player.isCued) yieldToReader(figure);
   const isInUse = figure.matches('[data-beside], [data-sheet]') || !hasMargin.matches;
   if (isInUse && !player.isFollowing && (player.isCued || !player.isPrompting))
     markSteps(figure.dataset['figure'], player);
@@ -172,7 +172,7 @@ if (document.documentElement.hasAttribute('data-cues')) {
     (event) => hasMargin.matches && showAnswer(event as CustomEvent),
   );
   document.addEventListener('pointerdown', () => point());
-  for (const type of ['pointerdown', 'keydown', 'figure-reveal'])
+  for (const type of ['pointerdown', 'keydown', 'figure-reveal', 'figure-use'])
     content.addEventListener(type, onFigureUse);
   addEventListener('click', onclick);
   all('.figure-slot .figure-view').forEach(watchOverflow);

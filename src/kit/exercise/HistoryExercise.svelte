@@ -83,7 +83,6 @@ function playSolution(actions: readonly A[]): void {
   void player.afterPreload(actions, () => {
     solutionHistory = { ...scriptOf(scenario), actions };
     player.replace(solutionHistory, 'solution');
-    player.isStepping = false;
     player.play();
   });
 }

@@ -1,8 +1,8 @@
 // Keeps a figure's branches and cursor across reloads. They are stored for each browser tab, so two
 // tabs never overwrite each other's runs.
 
-import type { Place } from '../play/branch-player.svelte.ts';
 import { currentBranch } from '../play/branches.ts';
+import type { Place } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
 
 const keyOf = ({ id, version }: { id: string; version: number }): string =>

@@ -11,6 +11,7 @@ export function cutAndRestart<W, A extends AnyAction, S, E extends AnyEvent>(
   player: Player<W, A, S, E>,
   restart: NoInfer<A>,
 ): void {
-  player.act({ do: 'cut' } as A);
-  player.act(restart);
+  const cut = { do: 'cut' } as A;
+  player.act(cut);
+  player.act(restart, player.scenario.label(cut));
 }

@@ -8,7 +8,7 @@
 //     Up, Down             another playback control (together they are one tab stop)
 //     Escape               close the share options or More
 
-import type { Playback } from './playback.svelte.ts';
+import type { Playback, Stepper } from './playback.svelte.ts';
 
 type PlayerKey =
   | 'toggle'
@@ -62,10 +62,10 @@ export function playerKey({
   return key === 'ArrowRight' ? 'nextEvent' : undefined;
 }
 
-const COMMANDS: Partial<Record<PlayerKey, (player: Playback) => void>> = {
-  toggle: (player) => player.toggle(),
-  back: (player) => player.back(),
-  forward: (player) => player.forward(),
+const COMMANDS: Partial<Record<PlayerKey, (player: Playback, stepper: Stepper) => void>> = {
+  toggle: (_, stepper) => stepper.toggle(),
+  back: (_, stepper) => stepper.back(),
+  forward: (_, stepper) => stepper.forward(),
   previousEvent: (player) => player.nudge(-1),
   nextEvent: (player) => player.nudge(1),
   start: (player) => player.seek(player.start),
@@ -73,12 +73,12 @@ const COMMANDS: Partial<Record<PlayerKey, (player: Playback) => void>> = {
 };
 
 /** Performs the command of a key press, unless the focused element handles that key. */
-export function controlByKey(player: Playback, event: KeyboardEvent): void {
+export function controlByKey(player: Playback, stepper: Stepper, event: KeyboardEvent): void {
   const key = playerKey(event);
   const command = key && COMMANDS[key];
   if (event.defaultPrevented || !command || keepsKey(event.target as HTMLElement, key)) return;
   event.preventDefault();
-  command(player);
+  command(player, stepper);
 }
 
 /** Reports whether a key press closes a figure's panel. In full screen, Escape exits instead. */

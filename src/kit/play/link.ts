@@ -2,6 +2,10 @@
 //
 //     <page>#f=<figure>.<base64url of JSON>       JSON: [1, version, seed, actions, cursor]
 //
+// If the cursor alone would select another step than the shared one, `.<action>.<step>` follows.
+// Actions count from 1, because 0 is the creation of the world, and steps count from 0. It is only
+// a hint, which the player ignores unless that step is at the cursor.
+//
 // Links are untrusted. Sizes are checked before parsing, and every action goes through the
 // scenario's `parse`. An invalid link yields a `Refusal` with a message, never an exception.
 
@@ -13,7 +17,11 @@ export interface Shared<A extends AnyAction> {
   readonly history: History<A>;
   /** Number of events applied. May be past the end of the run. */
   readonly cursor: number;
+  readonly step?: { readonly action: number; readonly index: number };
 }
+
+const HINT = /\.(\d{1,5})\.(\d{1,5})$/;
+const HINT_LENGTH_MAX = 12;
 
 export type RefusalKind = 'malformed' | 'too large' | 'other version' | 'unknown action';
 
@@ -40,8 +48,10 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
   fragment: string,
   scenario: Scenario<W, A, S, E>,
 ): Opened<A> {
-  if (fragment.length > LINK_CHARACTERS_MAX + 3) return refuse('too large');
-  const parsed = parseJson(fragment.slice(fragment.indexOf('.') + 1));
+  const [hint = '', hintedAction, hintedStep] = HINT.exec(fragment.slice(-HINT_LENGTH_MAX)) ?? [];
+  const end = fragment.length - hint.length;
+  if (end > LINK_CHARACTERS_MAX + 3) return refuse('too large');
+  const parsed = parseJson(fragment.slice(fragment.indexOf('.') + 1, end));
   if (!Array.isArray(parsed) || parsed.length !== 5) return refuse('malformed');
   const [format, version, seed, actions, cursor] = parsed as unknown[];
   if (!isCount(format) || !isCount(version)) return refuse('malformed');
@@ -57,7 +67,9 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
   const isKept = version === scenario.version || scenario.keeps?.(version, seed, trusted);
   if (isKept !== true) return refuse('other version');
   const history = { version: scenario.version, scenario: scenario.id, seed, actions: trusted };
-  return { ok: true, shared: { history, cursor } };
+  const step = { action: Number(hintedAction) - 1, index: Number(hintedStep) };
+  const isHinted = step.action < trusted.length;
+  return { ok: true, shared: { history, cursor, ...(isHinted && { step }) } };
 }
 
 const MESSAGES: Record<RefusalKind, string> = {

@@ -8,6 +8,9 @@ import type { Step } from './steps.ts';
 
 type Pacing<A extends AnyAction> = Pick<Scenario<unknown, A, unknown>, 'ticksPerMs' | 'atOnce'>;
 
+/** The longest times that a step may take, whatever the length of its sentence. */
+export type Limits = Partial<Pick<Timing, 'motionMs' | 'endMs'>>;
+
 export class Motion<A extends AnyAction> {
   readonly step: Step;
   readonly timing: Timing;
@@ -19,8 +22,7 @@ export class Motion<A extends AnyAction> {
   /** The step's length in virtual time, or 0 if its events play at equal intervals. */
   readonly #spanTicks: number;
 
-  /** @param msMax the longest time in which the step's events may play */
-  constructor(pacing: Pacing<A>, run: Run<A, AnyEvent>, step: Step, cursor: number, msMax: number) {
+  constructor(pacing: Pacing<A>, run: Run<A, AnyEvent>, step: Step, cursor: number, most: Limits) {
     const { ticksPerMs } = pacing;
     const from = Math.max(cursor, step.from ?? 0);
     const isAtStart = run.spans[step.action]?.first === cursor && cursor < step.end;
@@ -32,7 +34,10 @@ export class Motion<A extends AnyAction> {
     this.#fromTicks = this.#ticksAt(interrupts ? from + 1 : from);
     this.#spanTicks = ticksPerMs ? this.#ticksAt(step.end) - this.#fromTicks : 0;
     const { motionMs } = timingOf(step, step.end - from, this.#spanTicks / (ticksPerMs ?? 1));
-    this.timing = timingOf({ ...step, motionMs: Math.min(motionMs, msMax) }, step.end - from);
+    const { motionMs: motionMsMax = Infinity, endMs: endMsMax = Infinity } = most;
+    const fitted = { ...step, motionMs: Math.min(motionMs, motionMsMax, endMsMax) };
+    const timing = timingOf(fitted, step.end - from);
+    this.timing = { ...timing, endMs: Math.min(timing.endMs, endMsMax) };
   }
 
   /** From 0 to 1. */

@@ -74,6 +74,12 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     return (step.isDetail && steps.find(({ isDetail }) => !isDetail)) || step;
   }
 
+  /** Returns the cursor position from which a step plays. Playback passes over the details before it. */
+  startOf({ action, index, isDetail }: Step): number {
+    const earlier = this.stepsOf(action).slice(0, index);
+    return earlier.findLast((one) => isDetail || !one.isDetail)?.end ?? this.#spanOf(action).first;
+  }
+
   /** Returns the step that precedes a step or a cursor position. */
   before(position: Step | number): Step | undefined {
     const isStep = typeof position === 'object';
@@ -126,8 +132,11 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         from: draft.from && Math.min(draft.from.index, reached),
         end: reached,
         caption: captionOf(draft.caption),
+        name: draft.name,
+        recap: draft.recap,
         focus: [draft.focus ?? []].flat(),
-        describesMotion: draft.until !== undefined,
+        describesMotion: draft.until !== undefined || draft.isContinuous === true,
+        isContinuous: draft.isContinuous,
         motionMs: draft.motionMs,
         at: draft.at,
         code: draft.code,

@@ -42,7 +42,8 @@ export function timingOf(step: Step, events: number, virtualMs = 0): Timing {
   const limitMs = step.describesMotion ? readMs - GLANCE_MS : LEAD_IN_MS_MAX;
   const flightMs = Math.max(virtualMs, step.describesMotion ? limitMs : FLIGHT_MS_MIN);
   const naturalMs = virtualMs > 0 ? flightMs : (events - 1) * EVENT_MS;
-  const motionMs = events <= 0 ? 0 : (step.motionMs ?? Math.min(naturalMs, limitMs));
+  const isInstant = events <= 0 && !step.isContinuous;
+  const motionMs = isInstant ? 0 : (step.motionMs ?? Math.min(Math.max(naturalMs, 0), limitMs));
   const captionMs = step.describesMotion ? 0 : motionMs;
   return { motionMs, captionMs, endMs: Math.max(captionMs + readMs, motionMs + GLANCE_MS) };
 }

@@ -16,7 +16,12 @@ export interface Mark {
   readonly cursor: number;
 }
 
+/** The commands of Step, Back and Play. A figure's story (story.svelte.ts) extends its player's. */
+export type Stepper = Pick<Playback, 'forward' | 'back' | 'toggle'>;
+
 const SPEEDS = [1, 2, 4, 0.5];
+/** Names the reader's speed in the tab's storage, and the event that announces a change. */
+const SPEED_KEY = 'ferrisdb:speed';
 /** Caps the time that one late frame can skip. */
 const FRAME_MS_MAX = 100;
 
@@ -79,8 +84,15 @@ export abstract class Playback {
     if (this.playing) this.pause();
     else this.play();
   }
+  /** Selects the next speed for every figure, until the reader closes the tab. */
   changeSpeed(): void {
     this.#speed = SPEEDS[(SPEEDS.indexOf(this.#speed) + 1) % SPEEDS.length] as number;
+    try {
+      sessionStorage.setItem(SPEED_KEY, String(this.#speed));
+      dispatchEvent(new Event(SPEED_KEY));
+    } catch {
+      // Storage is blocked or full, so the speed applies only to this figure.
+    }
   }
   /** Moves the cursor by the smallest amount. */
   nudge(direction: 1 | -1): void {
@@ -88,14 +100,19 @@ export abstract class Playback {
   }
 
   /**
-   * Follows the visibility of the figure and the reader's motion preference, and exposes the player
-   * to the page and to tests as `figure.ferrisFigure`. Returns a function that destroys the player.
+   * Follows the visibility of the figure and the reader's speed and motion preference, and exposes
+   * the player as `figure.ferrisFigure`. Returns a function that destroys the player.
    */
   mount(figure: HTMLElement): () => void {
     const motion = matchMedia('(prefers-reduced-motion: reduce)');
     const followMotion = (): void => this.setReducedMotion(motion.matches);
     followMotion();
-    motion.addEventListener('change', followMotion);
+    const followSpeed = (): void => void (this.#speed = savedSpeed() ?? this.#speed);
+    followSpeed();
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    motion.addEventListener('change', followMotion, { signal });
+    for (const type of [SPEED_KEY, 'pageshow']) addEventListener(type, followSpeed, { signal });
     // A batch can hold several changes of the same element, and only the last one is current.
     const observer = new IntersectionObserver((entries) =>
       this.setVisible(entries.at(-1)?.isIntersecting ?? true),
@@ -104,7 +121,7 @@ export abstract class Playback {
     Object.assign(figure, { ferrisFigure: this });
     return () => {
       observer.disconnect();
-      motion.removeEventListener('change', followMotion);
+      listeners.abort();
       this.destroy();
     };
   }
@@ -146,4 +163,12 @@ export abstract class Playback {
     if (this.tick(elapsedMs) && this.#isVisible)
       this.#frameRequest ??= requestAnimationFrame(this.#onFrame);
   };
+}
+
+function savedSpeed(): number | undefined {
+  try {
+    return SPEEDS.find((speed) => String(speed) === sessionStorage.getItem(SPEED_KEY));
+  } catch {
+    return undefined;
+  }
 }

@@ -1,220 +1,390 @@
-// The player of a figure. It adds the figure's story, which consists of its first suggested presses,
-// to the histories of branch-player.svelte.ts (docs/decisions/0077-stories.md).
+// The player of a figure. It keeps the tree of the figure's histories, and changes the run that it
+// plays (run-player.svelte.ts) for a press, a share link, a cue or an edit of the engine.
 //
-//     start ──── prompt ──── press 1 ──── press 2 ──── end
-//          script       step step    step step step
-//
-// 1. At the prompt and at the end of the run, Step makes the next press of the story.
-// 2. Step and Back stop at the prompt, from either side. If the run already continues from there
-//    with a press, Step follows it again, unless the reader has typed something else.
-// 3. A press may replace the run. Back then returns from its first step to the earlier run.
-// 4. After Step, an action shows its first step and waits, until the reader presses Play.
+// On an `EditedEngine`, a run arrives asynchronously. The commands that follow a change of history
+// are queued until it has arrived, so callers need not know which engine is in use.
 
-import { BranchPlayer, type Place } from './branch-player.svelte.ts';
-import { type History, isScript, type Run } from './history.ts';
+import { shareLink } from '../engine.ts';
+import {
+  type Branches,
+  cueBranch,
+  currentBranch,
+  rootBranch,
+  switchTo,
+  withActions,
+} from './branches.ts';
+import { type Caption, type CaptionSource, captionOf } from './caption.ts';
+import {
+  type History,
+  isCut,
+  isPrepared,
+  isSame,
+  isScript,
+  prepare,
+  type Run,
+  run,
+  scriptOf,
+} from './history.ts';
+import type { Refusal } from './link.ts';
 import type { Moment } from './moment.ts';
 import type { Mark } from './playback.svelte.ts';
-import type { Subject } from './run-player.svelte.ts';
+import { type PressResult, press } from './press.ts';
+import { settingsText } from './repeats.ts';
+import { type EditedEngine, RunPlayer, type Subject } from './run-player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
-import { precedes, type Step } from './steps.ts';
+import type { Step } from './steps.ts';
 
-/** The story of a figure. Only its elements know the suggested press and what the reader has typed. */
-export interface Story {
-  /** The number of suggested presses after which the story ends. */
-  readonly pressCount: number;
-  /** Returns the suggested button, unless it is disabled or only the reader may press it. */
-  suggestion(): { click(): void } | undefined;
+export interface Place<A extends AnyAction> {
+  readonly branches: Branches<A>;
+  readonly cursor: number;
 }
 
-/** A suggested press, by the reader or by Step. */
-interface Press<A extends AnyAction> {
-  readonly earlier: readonly Press<A>[];
-  readonly origin: Place<A> & { readonly narrated: Subject; readonly isPrompt: boolean };
-  /** True if the resulting run has the events that led to the origin. */
-  continues: boolean;
-  /** The index of its last action. Undefined until it has changed the run. */
-  action?: number;
-  /** Its first step, and the position at which that step began. */
-  first?: { readonly step: Step; readonly cursor: number };
+/** How a history came about. It stays the same while a clock lengthens the history. */
+export interface Lineage {
+  /** The lineage that a press has extended or forked, and the cursor position of that press. */
+  readonly parent?: Lineage;
+  readonly pressedAt?: number;
+  /** True if the run has the script's events up to the position at which the figure opens. */
+  readonly hasPrompt: boolean;
+  /** The settings with which `actInstead` began this history or an ancestor. */
+  readonly settings: string;
 }
 
-const PREDICT_FIRST =
-  'The next step would answer the prediction in the text. Make your choice first.';
+/** Not a field, because the constructor of the superclass already needs it. */
+const lineages = new WeakMap<History<AnyAction>, Lineage>();
 
-export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends BranchPlayer<
-  W,
-  A,
-  S,
-  E
-> {
-  /** Without a story, Step and Back only move within the run, and every action plays in full. */
-  story: Story | undefined;
-  /** The suggested presses that have led to each history. */
-  readonly #pressesOf = new WeakMap<History<A>, readonly Press<A>[]>();
-  /** The press whose handler is still running, or is waiting for `Scenario.preload`. */
-  #open: Press<A> | undefined;
-  /** The history of the latest action. */
-  #acted: History<A> | undefined;
-  #cue: Moment<A> | undefined;
-  /** Set if the reader has edited a field since the last suggested press. */
-  #hasInput = false;
+/** The cue that was shown last. */
+interface Cued<A extends AnyAction> {
+  readonly history: History<A>;
+  /** The branch that the cues have set aside. */
+  readonly asideId: number;
+  readonly isPressed: boolean;
+  readonly moment: Moment<A>;
+}
 
-  /** True if the story continues here with a suggested press, provided that there is one. */
-  get awaitsPress(): boolean {
-    if (!this.story || this.isEdited || this.ended || this.isBeforePrompt) return false;
-    const { length } = this.#presses;
-    if (this.isAtPrompt) return this.story.pressCount > 0 && (length === 0 || this.#hasInput);
-    return this.isAtEnd && length < this.story.pressCount;
-  }
-  /** True if the next stop of Step is the prompt. */
-  get isBeforePrompt(): boolean {
-    if (!this.story || !this.hasPrompt || this.isAtPrompt || this.#isPastPrompt) return false;
-    const { nextStep } = this;
-    return !nextStep || this.#followsPrompt(nextStep);
+export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPlayer<W, A, S, E> {
+  #branches: Branches<A> = $state.raw() as Branches<A>;
+  #refusal: Refusal | undefined = $state.raw();
+  /** Identifies the press or link that is waiting for `Scenario.preload`. */
+  #pending: symbol | undefined = $state.raw();
+  /** Replaces the caption, as does the progress or failure of that wait. */
+  #notice: Caption | undefined = $state.raw();
+  /** The position to which the player returns when it leaves the edited engine. */
+  #unedited: (Place<A> & { readonly run: Run<A, E> }) | undefined;
+  /** The commands that are waiting for a run of the edited engine. */
+  #queued: (() => void)[] | undefined = $state.raw();
+  #cued: Cued<A> | undefined = $state.raw();
+  #linked: History<A> | undefined;
+  /** The history that `expectInstead` has named. */
+  #expected: History<A> | undefined;
+
+  constructor(scenario: Scenario<W, A, S, E>) {
+    super(scenario);
+    this.#branches = rootBranch(this.run.history, 'script', this.cursor);
   }
 
-  /** A suggested press may produce the script's own history. */
-  get hasActed(): boolean {
-    return this.#presses.length > 0 || !isScript(this.scenario, this.run.history);
-  }
-  get canGoBack(): boolean {
-    if (this.cursor > this.start || (this.start === 0 && this.step)) return true;
-    return (
-      (this.story && this.hasPrompt && this.#isPastPrompt) ||
-      this.#presses.some(({ continues }) => !continues)
-    );
-  }
-
-  /** Reports a press on any control of the figure, before its handler runs. */
-  notePress(isSuggested: boolean): void {
-    const { cursor, length, narrated, isAtPrompt: isPrompt } = this;
-    const hasBegun = ({ action = 0 }: Press<A>) =>
-      cursor === length || (this.run.spans[action]?.first ?? 0) < cursor;
-    const earlier = isPrompt ? [] : this.#presses.filter(hasBegun);
-    const origin = { ...this.place, narrated, isPrompt };
-    this.#open = isSuggested && this.story ? { earlier, origin, continues: true } : undefined;
-    this.#hasInput &&= !isSuggested;
-  }
-  noteInput(): void {
-    this.#hasInput = true;
-  }
-
-  override forward(): void {
-    if (this.story && this.isPreloading) return;
-    this.#open = undefined;
-    super.forward();
-    this.isStepping = this.story !== undefined;
-  }
-  override back(): void {
-    this.#open = undefined;
-    const step = this.previousStep;
-    const press = this.#presses.findLast(({ continues, origin }) => !continues || origin.isPrompt);
-    const passesPrompt =
-      this.hasPrompt && this.#isPastPrompt && !(step && this.#followsPrompt(step));
-    if (press && this.#leaves(press, step)) this.#undo(press);
-    else if (this.story && passesPrompt) this.seek(this.openedAt, true);
-    else super.back();
-  }
-  /** At the prompt, Play makes the suggested press. */
-  override toggle(): void {
-    if (!this.playing) this.isStepping = false;
-    const button = !this.playing && this.isAtPrompt && this.awaitsPress && this.story?.suggestion();
-    if (button) button.click();
-    else super.toggle();
-  }
-  override showCue(moment: Moment<A>, isPressed: boolean): Promise<void> | void {
-    this.#open = undefined;
-    this.#cue = moment;
-    return super.showCue(moment, isPressed);
-  }
-
-  protected override get hasPrompt(): boolean {
-    const presses = this.#presses;
-    if (this.isEdited || !presses[0]) return super.hasPrompt;
-    return presses[0].origin.isPrompt && presses.every(({ continues }) => continues);
-  }
-
-  protected override playNextStep(): void {
-    if (this.#wouldAnswer) {
-      this.notify(PREDICT_FIRST);
-      return;
+  /** Also runs the suggested press of a slow scenario in advance, so that it responds at once. */
+  override mount(figure: HTMLElement): () => void {
+    if (isPrepared(this.scenario) && !this.scenario.preload) {
+      const history = this.#expected ?? this.#suggestedHistory;
+      if (history) void prepare(this.scenario, history);
     }
-    const button = this.awaitsPress && this.story?.suggestion();
-    if (button) {
-      this.isStepping = true;
-      button.click();
-    } else if (this.isBeforePrompt) this.seek(this.openedAt, true);
-    else super.playNextStep();
+    return super.mount(figure);
   }
 
-  protected override onAction(history: History<A>): void {
-    const kept = this.#presses.filter(({ action = 0 }) => action < history.actions.length - 1);
-    this.#pressesOf.set(history, kept);
-    this.#acted = history;
-  }
+  // Displayed state.
 
-  protected override showRun(shown: Run<A, E>, cursor: number): void {
-    const { history } = shown;
-    const press = this.#open;
-    if (press && history !== this.run.history) {
-      press.continues &&= history === this.#acted && cursor >= press.origin.cursor;
-      press.action = history.actions.length - 1;
-      this.#pressesOf.set(history, [...press.earlier, press]);
-    }
-    super.showRun(shown, cursor);
+  override get caption(): Caption {
+    return this.#notice ?? super.caption;
   }
-
-  protected override onStep(step: Step): void {
-    if (this.#open) this.#open.first = { step, cursor: this.cursor };
+  get isPreloading(): boolean {
+    return this.#pending !== undefined || this.#queued !== undefined;
   }
-
-  protected override tick(elapsedMs: number): boolean {
-    if (!this.isPreloading) this.#open = undefined;
-    return super.tick(elapsedMs);
+  /** True while the run on display is that of a cue, which the reader has not extended. */
+  get isCued(): boolean {
+    return this.#cued?.history === this.run.history;
   }
-
-  get #presses(): readonly Press<A>[] {
-    return this.#pressesOf.get(this.run.history) ?? [];
+  /** The cue on display, if a prediction that the reader has not answered asks what follows it. */
+  get premise(): Moment<A> | undefined {
+    return this.isCued && this.#cued?.moment.isPremise?.() ? this.#cued.moment : undefined;
   }
-
   /** A failure's mark ahead of the cursor would answer a prediction. */
   override get marks(): readonly Mark[] {
-    const isPremise = this.isCued && this.#cue?.isPremise?.();
-    return isPremise ? super.marks.filter(({ cursor }) => cursor <= this.cursor) : super.marks;
+    return this.premise ? super.marks.filter(({ cursor }) => cursor <= this.cursor) : super.marks;
+  }
+  get lineage(): Lineage {
+    const { history } = this.run;
+    const hasPrompt = !lineages.has(history) && isScript(this.scenario, history);
+    if (!lineages.has(history)) lineages.set(history, { hasPrompt, settings: '' });
+    return lineages.get(history) as Lineage;
+  }
+  get hasPrompt(): boolean {
+    return !this.edited && this.lineage.hasPrompt;
+  }
+  /** The history that a link has last supplied, unless the figure already had it as a branch. */
+  get linked(): History<A> | undefined {
+    return this.#linked;
+  }
+  /** True while the figure shows a cue because of scrolling, and the reader has not moved it. */
+  get isFollowing(): boolean {
+    return (
+      this.isCued && !this.#cued?.isPressed && this.cursor === currentBranch(this.#branches).cursor
+    );
+  }
+  /** True if a cue has set aside a run that the reader made. */
+  get hasRunAside(): boolean {
+    const aside = this.isCued && this.#branches.list.find(({ id }) => id === this.#cued?.asideId);
+    return !!aside && !isScript(this.scenario, aside.history);
+  }
+  override get step(): Step | undefined {
+    return this.#notice ? undefined : super.step;
+  }
+  get branches(): Branches<A> {
+    return this.#branches;
+  }
+  /** The reason that the share link in the URL was rejected. */
+  get refusal(): Refusal | undefined {
+    return this.#refusal;
   }
 
-  /** True if Step would pass the end of a cue that is the premise of an unanswered prediction. */
-  get #wouldAnswer(): boolean {
-    if (!this.isCued || !this.#cue?.isPremise?.()) return false;
-    const { nextStep } = this;
-    const last = this.#cue.steps.at(-1);
-    return !nextStep || (last ? precedes(last, nextStep) : nextStep.end > this.#cue.cursor);
+  /** Shows a sentence instead of the caption, until the reader moves. */
+  notify(sentence: CaptionSource): void {
+    if (this.playing) this.seek(this.length);
+    this.#notice = captionOf(sentence);
   }
 
-  get #isPastPrompt(): boolean {
-    const { narrated } = this;
-    return typeof narrated === 'object'
-      ? this.#followsPrompt(narrated)
-      : this.cursor > this.openedAt;
+  // Navigation.
+
+  override seek(cursor: number, tween = false): void {
+    if (!this.#queued?.push(() => this.seek(cursor, tween))) super.seek(cursor, tween);
+  }
+  override play(): void {
+    if (!this.#queued?.push(() => this.play())) super.play();
   }
 
-  /** The first step of an action may have no events, and then ends where the figure opens. */
-  #followsPrompt({ action, end }: Step): boolean {
-    return end > this.openedAt || (this.run.spans[action]?.first ?? -1) >= this.openedAt;
+  // Actions and branches.
+
+  /**
+   * Applies `action` and plays its steps. press.ts decides where the action is inserted, before any
+   * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
+   * @param label the text of the pressed button
+   */
+  act(action: A, label = this.scenario.label(action)): Promise<void> | void {
+    if (this.#queued?.push(() => this.act(action, label))) return;
+    const { at, branches } = this.#press(action);
+    if (!branches) {
+      if (!this.playing) this.seek(at, true);
+      return;
+    }
+    const { history } = currentBranch(branches);
+    const isUrgent = isCut(action) || this.scenario.atOnce?.(action);
+    const finishesAction = this.isAtPrompt && at > this.cursor && !isUrgent;
+    return this.afterPreload(history.actions, () => {
+      const { lineage: parent } = this;
+      const caption = super.caption;
+      const hasPrompt = parent.hasPrompt && at >= this.openedAt;
+      lineages.set(history, { parent, pressedAt: at, hasPrompt, settings: parent.settings });
+      this.#showBranch(branches, this.cursor);
+      this.#playPress(label, caption, finishesAction);
+    });
+  }
+  /**
+   * Calls `proceed` when the scenario can apply these actions without blocking, which for most
+   * scenarios is immediately. Another press or a change of branch cancels the wait.
+   */
+  afterPreload(actions: readonly A[], proceed: () => void): Promise<void> | void {
+    if (!this.scenario.preload || this.edited) return proceed();
+    const pending = Symbol();
+    this.#pending = pending;
+    const finish = (error?: Error): void => {
+      if (this.#pending !== pending) return;
+      this.#pending = undefined;
+      this.#notice = error && [error.message];
+      if (!error) proceed();
+    };
+    const preloaded = this.scenario.preload(actions, (progress) => {
+      if (this.#pending === pending) this.#notice = [progress];
+    });
+    return preloaded ? preloaded.then(() => finish(), finish) : finish();
+  }
+  /** Replaces the run with these actions and plays the last one, as after a change of settings. */
+  actInstead(actions: readonly A[]): void {
+    const last = actions.at(-1);
+    const label = last ? this.scenario.label(last) : '';
+    const history = { ...scriptOf(this.scenario), actions };
+    lineages.set(history, { hasPrompt: false, settings: settingsText(actions) });
+    this.replace(history, label);
+    this.#playPress(label, [], false);
+  }
+  /** Declares, before the figure mounts, that its suggested press calls `actInstead(actions)`. */
+  expectInstead(actions: readonly A[]): void {
+    this.#expected = { ...scriptOf(this.scenario), actions };
+  }
+  switchTo(id: number): void {
+    this.pause();
+    const branches = switchTo(this.#branches, id, this.cursor);
+    this.#showBranch(branches, currentBranch(branches).cursor);
+  }
+  /** Discards all branches, and returns to the script at the initial position. */
+  reset(): void {
+    this.useOriginal();
+    this.beginAttempt();
+    this.#refusal = undefined;
+    this.replace(scriptOf(this.scenario), 'script');
+    this.showPoster();
+  }
+  /** Replaces all branches with one history, from a share link or an exercise. */
+  replace(history: History<A>, name: string, cursor = 0): void {
+    this.pause();
+    this.#showBranch(rootBranch(history, name), cursor);
+  }
+  /** Returns the URL fragment for this history, cursor and step. @throws if no link can replay it */
+  share(figure: string): string {
+    if (this.edited) throw new Error('A link cannot carry an edit. Restore the original to share.');
+    // Synchronous, because Safari denies clipboard access if a fetch follows the click.
+    const { cursor, step } = this;
+    const link = shareLink(figure, { ...currentBranch(this.#branches).history, cursor });
+    return step && this.needsHint ? `${link}.${step.action + 1}.${step.index}` : link;
+  }
+  /** Opens a share link. An invalid link sets `refusal` and changes nothing else. */
+  async open(fragment: string): Promise<void> {
+    const { decodeLink } = await import('./link.ts');
+    const opened = decodeLink(fragment, this.scenario);
+    this.#refusal = opened.ok ? undefined : opened.refusal;
+    if (!opened.ok) return;
+    this.useOriginal();
+    const { history, cursor, step } = opened.shared;
+    await this.afterPreload(history.actions, () => {
+      this.visit(history, cursor);
+      if (!this.narrateIfAt(step && this.stepsOf(step.action)[step.index])) this.narrateMotion();
+    });
+  }
+  /** Switches to the branch with this history, or replaces all branches if there is none. */
+  visit(history: History<A>, cursor: number): void {
+    this.useOriginal();
+    const known = this.#branches.list.find((branch) => isSame(branch.history, history));
+    if (known) this.#showBranch(switchTo(this.#branches, known.id, this.cursor), cursor);
+    else if (isScript(this.scenario, history)) this.replace(history, 'script', cursor);
+    else {
+      this.#linked = history;
+      this.replace(history, 'linked', cursor);
+    }
+  }
+  /** Seeks to a position in the initial run. */
+  show(cursor: number): void {
+    this.visit(scriptOf(this.scenario), cursor);
+  }
+  /** The branches and the cursor, for `restore`. */
+  get place(): Place<A> {
+    return this.#unedited ?? { branches: this.#branches, cursor: this.cursor };
+  }
+  restore({ branches, cursor }: Place<A>): void {
+    this.useOriginal();
+    this.#showBranch(branches, cursor);
+  }
+  /** Runs a history in time slices, so that showing it later does not block the page. */
+  prepare(history: History<A>): Promise<void> {
+    return prepare(this.scenario, history);
+  }
+  /** Shows a cue's moment on the original engine, or plays its steps. Other branches remain. */
+  showCue(moment: Moment<A>, isPressed: boolean): Promise<void> | void {
+    this.useOriginal();
+    return this.afterPreload(moment.history.actions, () => {
+      const history = { ...moment.history };
+      const saved = switchTo(this.#branches, this.#branches.currentId, this.cursor);
+      const asideId = this.isCued ? (this.#cued?.asideId as number) : saved.currentId;
+      const branches = cueBranch(saved, history, this.#cued?.history, this.scenario);
+      this.#cued = { history, asideId, isPressed, moment };
+      this.#showBranch(switchTo(branches, branches.currentId, moment.cursor), moment.cursor);
+      if (isPressed && moment.steps[0]) this.playSteps(moment.steps[0], moment.steps.length);
+      else this.narrate(this.endOf(moment));
+    });
+  }
+  /** Returns to the run that the cues have set aside. */
+  leaveCue(): void {
+    if (this.#cued && this.isCued) this.switchTo(this.#cued.asideId);
+  }
+  /** Switches to an edited engine, and plays one of its runs. */
+  useEdited(engine: EditedEngine<W, A, S, E>, first: Run<A, E>): void {
+    this.#unedited ??= { ...this.place, run: this.run };
+    this.#showBranch(rootBranch(first.history, 'edited'), 0, first);
+    this.edited = engine;
+    this.playAction(engine.startOf(first));
+  }
+  /** Returns to the engine as written, at the position that the reader had before any edit. */
+  useOriginal(): void {
+    if (!this.#unedited) return;
+    const { branches, cursor, run: earlier } = this.#unedited;
+    this.#showBranch(branches, cursor, earlier);
+    this.edited = undefined;
+    this.#unedited = undefined;
+  }
+  /** Replaces the branch's actions with others that produce the same events up to the cursor. */
+  amend(actions: readonly A[]): void {
+    this.#branches = withActions(this.#branches, actions, this.cursor);
+    const { history } = currentBranch(this.#branches);
+    lineages.set(history, this.lineage);
+    this.swapRun(run(this.scenario, history, this.run));
   }
 
-  /** Reports whether going back to `step`, or else to the start, would pass a press's first step. */
-  #leaves({ first }: Press<A>, step: Step | undefined): boolean {
-    if (!first) return !step;
-    const isInside = this.hasPrompt ? this.#isPastPrompt : this.cursor >= first.cursor;
-    return isInside && (!step || precedes(step, first.step));
+  protected get settings(): string | undefined {
+    return this.edited || this.isCued ? undefined : this.lineage.settings;
   }
 
-  /** Returns to the position before a press. A run that it continued remains on the slider. */
-  #undo({ origin, continues }: Press<A>): void {
-    if (continues) this.seek(origin.cursor, true);
-    else this.restore(origin);
-    this.narrate(origin.narrated);
+  protected override narrate(subject: Subject): void {
+    super.narrate(subject);
+    if (!this.#pending) this.#notice = undefined;
+  }
+
+  get #suggestedHistory(): History<A> | undefined {
+    const available = this.buttons.filter(({ unavailable }) => unavailable === undefined);
+    const suggested = available.find(({ isSuggested }) => isSuggested) ?? available[0];
+    const branches = suggested && this.#press(suggested.action).branches;
+    return branches && currentBranch(branches).history;
+  }
+
+  #press(action: A): PressResult<A> {
+    const position = {
+      cursor: this.cursor,
+      taken: this.taken,
+      isPlaying: this.playing,
+      stateAt: (cursor: number) => this.stateAt(cursor),
+    };
+    return press(this.rules, this.#branches, this.run, position, action);
+  }
+
+  /** @param known the run of the current branch, if the caller has it */
+  #showBranch(branches: Branches<A>, cursor: number, known?: Run<A, E>): void {
+    const { history } = currentBranch(branches);
+    const shown = known ?? (history === this.run.history ? this.run : undefined);
+    this.#pending = undefined;
+    this.#queued = undefined;
+    this.pause();
+    if (!shown && this.edited) {
+      void this.#showWhenRun(branches, cursor, this.edited.run(history));
+      return;
+    }
+    this.showRun(shown ?? run(this.scenario, history, this.run), cursor);
+    this.#branches = branches;
+  }
+
+  /** Queues commands until the run arrives. Another change of branch cancels the wait. */
+  async #showWhenRun(
+    branches: Branches<A>,
+    cursor: number,
+    coming: Promise<Run<A, E>>,
+  ): Promise<void> {
+    const queued: (() => void)[] = [];
+    this.#queued = queued;
+    const arrived = await coming;
+    if (this.#queued !== queued) return;
+    this.#showBranch(branches, cursor, arrived);
+    for (const command of queued) command();
+  }
+
+  #playPress(label: string, held: Caption, finishesAction: boolean): void {
+    const play = (): void => this.playPress(label, held, finishesAction);
+    if (!this.#queued?.push(play)) play();
   }
 }
 

@@ -12,17 +12,44 @@ import { markOf } from '../events/marks.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
 import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
 import { type Moment, poseOf } from './moment.ts';
-import { Motion } from './motion.ts';
+import { type Limits, Motion } from './motion.ts';
 import { Narration } from './narration.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 import { whyEnded } from './press.ts';
+import { type Brief, Repeats } from './repeats.ts';
 import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import type { Step, StepId } from './steps.ts';
 
 const TWEEN_MS = 200;
 /** The Step button answers promptly, so it plays the events of a step within this time. */
-const MANUAL_STEP_MS_MAX = 800;
+const MANUAL_STEP: Limits = { motionMs: 800 };
+/** A shorter wait for the first sentence is too short to read the label of the press. */
+const LABEL_MS_MIN = 500;
+
+/** A continuous step that is partway. A drawing that ignores it draws `state`. */
+export interface Between<S> {
+  readonly step: Step;
+  readonly before: S;
+  readonly after: S;
+  /** Linear, from 0 up to but not including 1. */
+  readonly progress: number;
+}
+
+/** Moves the cursor in place of the steps, as an endless clock does (src/kit/worlds/raft/). */
+export interface Driver {
+  tick(elapsedMs: number): void;
+  /** Called when the player pauses. */
+  stop(): void;
+}
+
+/** A caption that replaces the usual one until the reader moves. */
+interface Remark {
+  readonly caption: Caption;
+  readonly step?: Step | undefined;
+  /** Set if it lasts only while a step plays. */
+  readonly isPassing?: boolean;
+}
 
 /** An engine that the reader has edited (src/kit/code/panel/). */
 export interface EditedEngine<W, A extends AnyAction, S, E extends AnyEvent> {
@@ -43,8 +70,8 @@ export type Subject = Step | 'event' | 'cursor';
 
 export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> extends Playback {
   readonly scenario: Scenario<W, A, S, E>;
-  /** While set, playback shows one step and waits. */
-  isStepping = $state(false);
+  /** Set if a press plays the steps that the reader has already seen in brief (repeats.ts). */
+  shortensRepeats = false;
   protected edited: EditedEngine<W, A, S, E> | undefined = $state.raw();
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   protected taken = 0;
@@ -52,10 +79,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   #run: Run<A, E> = $state.raw() as Run<A, E>;
   #cursor = $state(0);
   #t = $state(1);
-  /** The playback position in virtual time, which may be between two events. */
+  /** The position in virtual time if it is between two events, and otherwise 0. */
   #clockTicks = $state(0);
   #narrated: Subject = $state.raw('cursor');
   #motion: Motion<A> | undefined = $state.raw();
+  #driver: Driver | undefined = $state.raw();
+  #partway: Pick<Between<S>, 'step' | 'progress'> | undefined = $state.raw();
+  #remark: Remark | undefined = $state.raw();
   #previous: S = $state.raw() as S;
   /** Set once a link or a cue has led into the setup of this run. */
   #showsSetup = $state(false);
@@ -73,7 +103,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     );
   });
   readonly #isAtPrompt = $derived.by(
-    () => this.#narrated === 'cursor' && this.#cursor === this.#openedAt && this.hasPrompt,
+    () => this.#narrated === 'cursor' && this.#cursor === this.openedAt && this.hasPrompt,
   );
   readonly #isPrompting = $derived.by(() => this.scenario.prompt !== undefined && this.#isAtPrompt);
   readonly #step = $derived.by(() => {
@@ -82,11 +112,9 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     if (narrated === 'event' || this.#isPrompting || this.#cursor === 0) return undefined;
     return this.#narration.endingAt(this.#cursor);
   });
-  /** The sentence that stays on display while the first events of a press play. */
-  #heldCaption: Caption | undefined = $state.raw();
   readonly #caption = $derived.by(
     () =>
-      this.#heldCaption ??
+      this.#remark?.caption ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
       this.captionAt(this.#isBeforeActions ? 0 : this.#cursor),
   );
@@ -102,10 +130,16 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   ]);
 
   /** The initial cursor position. */
-  readonly #openedAt: number;
+  readonly openedAt: number;
+  readonly #repeats = new Repeats();
+  /** The familiar steps of the press that is playing. */
+  #brief: Brief | undefined;
+  #firstStep: Step | undefined;
   #tweenMs = 0;
-  /** The number of steps that playback may still begin. A cue or stepping limits it. */
+  /** The number of steps that playback may still begin. A cue limits it. */
   #stepsLeft = Infinity;
+  /** Set if the step in motion continues from one of its details. */
+  #followsDetail = false;
 
   constructor(scenario: Scenario<W, A, S, E>) {
     super();
@@ -113,7 +147,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const pose = poseOf(scenario.id);
     this.#run = (pose?.run as Run<A, E> | undefined) ?? run(scenario, scriptOf(scenario));
     this.#cursor = pose?.cursor ?? this.posterCursor;
-    this.#openedAt = pose ? -1 : this.#cursor;
+    this.openedAt = pose ? -1 : this.#cursor;
     this.#previous = this.#state;
     if (pose) this.#narrated = this.endOf(pose);
   }
@@ -160,6 +194,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get t(): number {
     return this.#t;
   }
+  /** Undefined at the end of a step, and therefore in a still and in playback with reduced motion. */
+  get between(): Between<S> | undefined {
+    if (!this.#partway) return undefined;
+    const { step, progress } = this.#partway;
+    const before = this.stateAt(this.#narration.startOf(step));
+    return { step, before, after: this.stateAt(step.end), progress };
+  }
   /** Returns the state at any cursor position, for drawings that show several states. */
   stateAt(cursor: number): S {
     return this.#fold.at(cursor);
@@ -169,11 +210,11 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** True while a step plays, as opposed to a jump. */
   get isMoving(): boolean {
-    return this.#motion !== undefined;
+    return this.#motion !== undefined || this.#driver !== undefined;
   }
   /** True at the position at which the figure opens, even if the scenario has no `prompt`. */
   get isAtPrompt(): boolean {
-    return this.#isAtPrompt && !this.#motion;
+    return this.#isAtPrompt && !this.isMoving;
   }
   /** True while the caption asks for the first press. */
   get isPrompting(): boolean {
@@ -189,12 +230,32 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** The step that the caption belongs to, if any. */
   get step(): Step | undefined {
-    return this.#heldCaption ? undefined : this.#step;
+    return this.#remark ? this.#remark.step : this.#step;
   }
+  /** The step that is playing, or that the cursor has reached or is inside. */
+  get currentStep(): Step | undefined {
+    const isOutside = this.#isAtPrompt || this.#cursor <= this.start;
+    const step = this.#motion?.step ?? (this.#isAtPrompt ? undefined : this.#step);
+    return step ?? (isOutside ? undefined : this.nextStep);
+  }
+  /** The step, or the detail, with which the latest playback of this run began. */
+  get firstStep(): Step | undefined {
+    return this.#firstStep;
+  }
+  /** The step at which Back stops, unless the start comes first. */
+  get previousStep(): Step | undefined {
+    const position = this.#position;
+    const isPast = typeof position === 'object' && this.#cursor > position.end;
+    const step = isPast ? position : this.#narration.before(position);
+    return step && step.end >= this.start ? step : undefined;
+  }
+  /** True if the run passes through the position at which the figure opens. */
+  abstract get hasPrompt(): boolean;
   /** The step that follows the current position, if any. */
   get nextStep(): Step | undefined {
     const position = this.#position;
-    const isUnfinished = typeof position === 'object' && this.#cursor < position.end;
+    const isUnfinished =
+      typeof position === 'object' && (this.#cursor < position.end || !!this.#partway);
     return isUnfinished ? position : this.#narration.after(position);
   }
   /** True if Step has nothing more to show, so that Play replays. */
@@ -206,10 +267,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** Returns the steps that playback would show from the current position to the end of the run. */
   stepsAhead(): Step[] {
-    const steps: Step[] = [];
-    let step = this.#motion?.step ?? this.nextStep;
-    for (; step; step = this.#narration.after(step)) steps.push(step);
-    return steps.filter(({ isDetail }) => !isDetail);
+    return this.#stepsFrom(this.#motion?.step ?? this.nextStep);
   }
   sentencesAhead(): string[] {
     return this.stepsAhead().map(({ caption }) => captionText(caption));
@@ -233,8 +291,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** Virtual time of the current event, or slightly later during playback. */
   get nowTicks(): number {
-    const atTicks = this.entry?.timeTicks ?? 0;
-    return this.#motion ? Math.max(this.#clockTicks, atTicks) : atTicks;
+    return Math.max(this.#clockTicks, this.entry?.timeTicks ?? 0);
   }
   get posterCursor(): number {
     const { poster } = this.scenario;
@@ -253,28 +310,57 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** Pauses and jumps to `cursor`. If `tween` is set, animates the transition. */
   seek(cursor: number, tween = false): void {
     this.pause();
-    this.taken = 0;
-    this.narrate('cursor');
+    this.#leaveStep();
     this.moveTo(cursor, tween);
+  }
+  /** Pauses at the end of a step. */
+  showStep(step: Step): void {
+    this.seek(step.end, true);
+    this.narrate(step);
+  }
+  /** Pauses inside a continuous step. */
+  restInside(step: Step, progress: number): void {
+    const first = this.#narration.startOf(step);
+    const motion = new Motion(this.scenario, this.#run, step, first, {});
+    motion.elapsedMs = progress * motion.timing.motionMs;
+    this.seek(motion.dueFrom(first));
+    this.narrate(step);
+    this.#partway = { step, progress };
+    this.#clockTicks = motion.nowTicks;
   }
   /** Plays the next step and pauses. If a step is still in motion, it completes first. */
   forward(): void {
+    if (!this.finishStep()) this.playStep(this.nextStep);
+  }
+  /** Completes the step in motion, and reports whether that has brought its sentence into view. */
+  finishStep(): boolean {
     const moving = this.#motion?.step;
-    // During playback, a sentence that has not appeared yet is the next one.
-    const isUnseen = this.playing && !this.isStepping && moving !== this.#narrated;
-    if (moving) this.#showStep(moving);
-    if (!isUnseen) this.playNextStep();
+    const isUnseen = this.playing && (moving !== this.#narrated || this.#remark !== undefined);
+    if (moving) this.showStep(moving);
+    return moving !== undefined && isUnseen;
+  }
+  /** Plays one step from the current position, and pauses. */
+  playStep(step: Step | undefined): void {
+    const held = this.#remark?.isPassing ? this.#remark.caption : undefined;
+    const followsDetail = this.#step?.isDetail === true && !step?.isDetail;
+    this.pause();
+    this.taken = 0;
+    if (!step) return;
+    this.moveTo(Math.max(this.#cursor, this.#run.spans[step.action]?.first ?? 0), false);
+    this.#begin(step, MANUAL_STEP, held);
+    this.#followsDetail = followsDetail;
+    this.#noteShown(step);
   }
   /** Pauses at the end of the previous step. */
   back(): void {
     const step = this.previousStep;
-    if (step) this.#showStep(step);
+    if (step) this.showStep(step);
     else this.seek(this.start, true);
   }
   /** Reports whether a step ends at this position, or the run opens, starts or ends there. */
   isStop(cursor: number): boolean {
     if (cursor <= this.start || cursor >= this.length) return true;
-    return (cursor === this.#openedAt && this.hasPrompt) || !!this.#narration.endingAt(cursor);
+    return (cursor === this.openedAt && this.hasPrompt) || !!this.#narration.endingAt(cursor);
   }
   /** Moves by single events, and shows the event's own caption. */
   moveByEvents(count: number): void {
@@ -288,16 +374,37 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   override play(): void {
     this.taken = 0;
     const step = this.#motion?.step ?? this.nextStep;
-    if (step) this.#startPlaying(step);
+    if (step) this.#playFrom(step);
     else if (this.edited) this.playAction(this.edited.startOf(this.#run));
     else if (isScript(this.scenario, this.#run.history)) this.#playScript();
     else this.playAction(this.#run.spans.length - 1);
   }
   override pause(): void {
+    const driver = this.#driver;
     super.pause();
+    if (this.#motion && !this.#partway) this.#clockTicks = 0;
     this.#stepsLeft = Infinity;
-    this.#motion = undefined;
-    if (this.#heldCaption) this.narrate('cursor');
+    this.#motion = this.#driver = this.#brief = undefined;
+    if (this.#remark?.isPassing) this.narrate(this.#remark.step ?? 'cursor');
+    driver?.stop();
+  }
+
+  // Commands for a driver.
+
+  /** Gives the frames to a driver until the next pause. `playing` is true if it has no end. */
+  drive(driver: Driver, isEndless: boolean): void {
+    this.#driver = driver;
+    if (isEndless) super.play();
+    else this.requestFrames();
+  }
+  /** Shows a position and a time, which may be before the next event. */
+  glide(cursor: number, ticks: number): void {
+    this.moveTo(cursor, false);
+    this.#clockTicks = ticks;
+  }
+  /** Replaces the caption until the reader moves. */
+  remark(caption: Caption, step?: Step): void {
+    this.#remark = { caption, step };
   }
 
   // Commands for the player that changes the run.
@@ -307,38 +414,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     return this.#rules;
   }
 
-  /** True if the run passes through the position at which the figure opens. */
-  protected get hasPrompt(): boolean {
-    return !this.edited && isScript(this.scenario, this.#run.history);
-  }
-  protected get openedAt(): number {
-    return this.#openedAt;
-  }
-  protected get narrated(): Subject {
-    return this.#narrated;
-  }
-  /** The step at which Back stops, unless the start comes first. */
-  protected get previousStep(): Step | undefined {
-    const position = this.#position;
-    const isPast = typeof position === 'object' && this.#cursor > position.end;
-    const step = isPast ? position : this.#narration.before(position);
-    return step && step.end >= this.start ? step : undefined;
-  }
-
-  protected playNextStep(): void {
-    const step = this.nextStep;
-    this.pause();
-    this.taken = 0;
-    if (step) this.#begin(step, MANUAL_STEP_MS_MAX);
-  }
-
-  /** Called when a step begins to play. */
-  protected abstract onStep(step: Step): void;
+  /** The settings under which the reader has made this run, or undefined if it is not theirs. */
+  protected abstract get settings(): string | undefined;
 
   /** Shows a position in another run, without a transition. */
   protected showRun(shown: Run<A, E>, cursor: number): void {
-    this.narrate('cursor');
-    this.taken = 0;
+    this.#leaveStep();
+    this.#firstStep = undefined;
     this.#previous = this.#state;
     this.#run = shown;
     this.#cursor = clamp(cursor, this.length);
@@ -371,14 +453,31 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
 
   protected narrate(subject: Subject): void {
     this.#narrated = subject;
-    this.#heldCaption = undefined;
+    this.#remark = undefined;
+  }
+
+  /** Reports whether the caption is that of a step which the cursor alone does not select. */
+  protected get needsHint(): boolean {
+    const { step, cursor } = this;
+    const isPrompt = cursor === this.openedAt && isScript(this.scenario, this.#run.history);
+    return !!step && cursor <= step.end && (isPrompt || step !== this.#narration.endingAt(cursor));
+  }
+
+  /** Shows the sentence of a step if the cursor is inside it or at its end, and reports whether it is. */
+  protected narrateIfAt(step: Step | undefined): boolean {
+    const first = step ? this.#narration.startOf(step) : Infinity;
+    if (!step || this.#cursor < first || this.#cursor > step.end) return false;
+    const progress = (this.#cursor - first) / (step.end - first);
+    this.narrate(step);
+    if (step.isContinuous && progress < 1) this.#partway = { step, progress };
+    return true;
   }
 
   /** Partway through a step that describes motion, shows its sentence, as paused playback does. */
   protected narrateMotion(): void {
     const step = this.#step || this.#isAtPrompt ? undefined : this.nextStep;
     const first = step?.from ?? this.#run.spans[step?.action ?? -1]?.first ?? 0;
-    if (step?.describesMotion && first < this.#cursor) this.narrate(step);
+    if (step?.describesMotion && first < this.#cursor) this.narrateIfAt(step);
   }
 
   /** Several steps can end at one position, so a moment names its own. */
@@ -389,22 +488,60 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
 
   /** Plays `count` steps, starting with one step of an action. */
   protected playSteps({ action, index }: StepId, count: number): void {
-    const steps = this.#narration.stepsOf(action);
-    const previous = steps.slice(0, index).findLast(({ isDetail }) => !isDetail);
-    this.seek(previous?.end ?? this.#run.spans[action]?.first ?? 0);
+    const step = this.#narration.playedFrom(this.stepsOf(action)[index] as Step);
+    this.seek(this.#narration.startOf(step));
     this.#stepsLeft = count;
-    this.#startPlaying(steps[index] as Step, []);
+    this.#playFrom(step, []);
+  }
+
+  /** Plays from the start of an action. The caption is empty until its first sentence appears. */
+  protected playAction(action: number): void {
+    const step = this.#rewindTo(action);
+    if (step) this.#playFrom(step, []);
   }
 
   /**
-   * Plays from the start of an action. `held` stays on display until its first sentence appears. By
-   * default the caption is empty, because a new sentence would be replaced before it could be read.
+   * Plays the last action as the reader's press, which the next press follows. Its `label` is the
+   * caption of familiar steps, and of a long wait for the first sentence. `held` covers a short wait.
+   * @param finishesAction set to play the rest of the action at the cursor first
    */
-  protected playAction(action: number, held: Caption = []): void {
+  protected playPress(label: string, held: Caption, finishesAction: boolean): void {
+    const { spans, history } = this.#run;
+    const step = finishesAction ? this.nextStep : this.#rewindTo(spans.length - 1);
+    this.taken = Math.min((spans.at(-1)?.first ?? this.length) + 1, this.length);
+    if (!step) return;
+    const caption = [`${label}…`];
+    const action = history.actions.at(-1);
+    const isShortened = this.shortensRepeats && !(action && this.scenario.keepsPace?.(action));
+    if (isShortened && this.settings !== undefined)
+      this.#brief = this.#repeats.plan(this.settings, history, this.#stepsFrom(step), caption);
+    this.#playFrom(step, held);
+    const waitMs = this.#motion?.timing.captionMs ?? 0;
+    if (label && waitMs >= LABEL_MS_MIN) this.#remark = { caption, isPassing: true };
+  }
+
+  /** Moves to the start of an action, and returns the first step from there. */
+  #rewindTo(action: number): Step | undefined {
+    this.#leaveStep();
     this.moveTo(this.#run.spans[action]?.first ?? 0, false);
+    return this.#narration.firstFrom(action);
+  }
+
+  #leaveStep(): void {
+    this.taken = this.#clockTicks = 0;
+    this.#partway = undefined;
     this.narrate('cursor');
-    const step = this.#narration.firstFrom(action);
-    if (step) this.#startPlaying(step, held);
+  }
+
+  /** Returns the steps that playback shows from this one to the end of the run. */
+  #stepsFrom(first: Step | undefined): Step[] {
+    const steps: Step[] = [];
+    for (let step = first; step; step = this.#narration.after(step)) steps.push(step);
+    return steps.filter(({ isDetail }) => !isDetail);
+  }
+
+  #noteShown(step: Step): void {
+    if (this.settings !== undefined) this.#repeats.note(this.settings, this.#run.history, step);
   }
 
   /** A run that continues the previous one (history.ts) also continues its fold. */
@@ -429,7 +566,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
    */
   get #setupEnd(): number {
     const { spans, history } = this.#run;
-    const openedAt = clamp(this.#openedAt, this.length);
+    const openedAt = clamp(this.openedAt, this.length);
     const createdAt = spans[0]?.first ?? this.length;
     if (openedAt <= Math.max(createdAt, 1)) return openedAt;
     const setup = this.scenario.script.slice(0, this.scenario.setupCount ?? 0);
@@ -447,51 +584,72 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
   }
 
-  #showStep(step: Step): void {
-    this.seek(step.end, true);
-    this.narrate(step);
-  }
-
   #playScript(): void {
     const step = this.#narration.after(this.start);
     if (!step) return;
     this.seek(this.start);
-    this.#startPlaying(step, []);
+    this.#playFrom(step, []);
   }
 
-  #startPlaying(step: Step, held?: Caption): void {
+  #playFrom(step: Step, held?: Caption): void {
+    this.#firstStep = step;
     super.play();
-    this.#stepsLeft = this.isStepping ? 0 : this.#stepsLeft - 1;
-    if (this.isStepping) this.#begin(step, MANUAL_STEP_MS_MAX, held);
-    else this.#begin(this.#narration.playedFrom(step), Number.POSITIVE_INFINITY, held);
+    this.#playOn(step, held);
   }
 
-  #begin(step: Step, motionMsMax: number, held = this.#caption): void {
-    const msMax = this.isStill ? 0 : motionMsMax;
-    if (typeof this.#narrated !== 'object') this.#heldCaption = held;
-    this.#motion = new Motion(this.scenario, this.#run, step, this.#cursor, msMax);
-    this.#clockTicks = this.#motion.nowTicks;
-    this.onStep(step);
+  #playOn(next: Step, held?: Caption): void {
+    const step = this.#narration.playedFrom(next);
+    const endMs = this.#brief?.steps.get(step);
+    this.#stepsLeft--;
+    this.#begin(step, endMs === undefined ? {} : { endMs }, held);
+    if (endMs !== undefined) this.#showLabel(this.step);
+  }
+
+  /** `held` is the caption until the step's sentence appears, unless another step's is on display. */
+  #begin(step: Step, limits: Limits, held = this.#caption): void {
+    const resumed = this.#partway?.step === step ? this.#partway.progress : 0;
+    const from = resumed > 0 ? this.#narration.startOf(step) : this.#cursor;
+    const most = this.isStill ? { ...limits, motionMs: 0 } : limits;
+    const motion = new Motion(this.scenario, this.#run, step, from, most);
+    motion.elapsedMs = resumed * motion.timing.motionMs;
+    if (typeof this.#narrated !== 'object') this.#remark = { caption: held, isPassing: true };
+    this.#motion = motion;
+    this.#followsDetail = false;
+    this.#clockTicks = motion.nowTicks;
     this.requestFrames();
+  }
+
+  #showLabel(step: Step | undefined): void {
+    this.#remark = { caption: this.#brief?.label ?? [], step, isPassing: true };
   }
 
   protected tick(elapsedMs: number): boolean {
     this.#tweenMs += elapsedMs;
     if (this.#t < 1) this.#t = ease(this.#tweenMs / TWEEN_MS);
     if (this.#motion) this.#advance(this.#motion, elapsedMs * this.speed);
-    return this.#motion !== undefined || this.#t < 1;
+    this.#driver?.tick(elapsedMs * this.speed);
+    return this.isMoving || this.#t < 1;
   }
 
   #advance(motion: Motion<A>, elapsedMs: number): void {
-    const { step, timing } = motion;
     motion.elapsedMs += elapsedMs;
+    const { step, timing, progress } = motion;
+    const isBrief = this.#brief?.steps.has(step);
+    const isPartway = step.isContinuous && progress < 1 && !this.#followsDetail;
     this.#clockTicks = motion.nowTicks;
+    this.#partway = isPartway ? { step, progress } : undefined;
     this.moveTo(motion.dueFrom(this.#cursor), !motion.isInVirtualTime);
-    if (motion.elapsedMs >= timing.captionMs) this.narrate(step);
-    if (motion.progress < 1) return;
+    if (motion.elapsedMs >= timing.captionMs && (this.#narrated !== step || !isBrief)) {
+      this.narrate(step);
+      if (isBrief) this.#showLabel(step);
+    }
+    if (progress < 1) return;
     const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
-    if (!next) this.pause();
-    else if (motion.elapsedMs >= timing.endMs) this.#startPlaying(next);
+    if (next && motion.elapsedMs < timing.endMs) return;
+    this.#noteShown(step);
+    if (next) this.#playOn(next);
+    else this.pause();
+    if (!next && isBrief && step.recap) this.remark(captionOf(step.recap), step);
   }
 }
 

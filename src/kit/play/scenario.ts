@@ -109,6 +109,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    * finish. A power cut always interrupts.
    */
   atOnce?(action: A): boolean;
+  /** Reports whether a repeat of the action plays in full, so that the reader can interrupt it. */
+  keepsPace?(action: A): boolean;
   /**
    * Virtual ticks per millisecond of playback, before a step is fitted to its sentence. If absent,
    * a step's events play at equal intervals.

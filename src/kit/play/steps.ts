@@ -11,7 +11,7 @@
 // 4. The last step ends with the action, and appears after all of its events unless it has `until`.
 // 5. A detail is an additional step, which Step and Back visit but playback passes over.
 //
-// Steps are derived from the run and are not stored, so share links do not depend on them.
+// Steps are derived from the run and are not stored. A share link names one only as a hint.
 
 import type { Recorded } from '../engine.ts';
 import type { AnyEvent } from './action.ts';
@@ -84,15 +84,20 @@ export class Passage<A, S, E extends AnyEvent> {
   stepAt(
     event: E['type'] | Recorded<E> | undefined,
     focus?: StepDraft['focus'],
+    name?: string,
   ): StepDraft | undefined {
     const at = typeof event === 'string' ? (this.find(event) as Recorded<E> | undefined) : event;
-    return at && { caption: this.describe(at), at, focus };
+    return at && { caption: this.describe(at), at, focus, name };
   }
 }
 
 /** A step as a scenario declares it. Positions are entries, which are included, or cursors. */
 export interface StepDraft {
   readonly caption: CaptionSource;
+  /** A word or two for the slider. It names a phase, and not an outcome. */
+  readonly name?: string | undefined;
+  /** The result on which a repeated press ends, if the last step's caption does not state it. */
+  readonly recap?: CaptionSource | undefined;
   readonly until?: Recorded<unknown> | number | undefined;
   readonly at?: Recorded<unknown> | number | undefined;
   /** The first event that the drawing shows. The step's earlier events take no time. */
@@ -101,6 +106,11 @@ export interface StepDraft {
   readonly focus?: string | readonly string[] | undefined;
   /** Overrides the time in which the step's events play, at most the reading time by default. */
   readonly motionMs?: number;
+  /**
+   * Set if the drawing follows `player.between` for `motionMs`, so that the slider can rest inside
+   * the step. Its sentence appears first, and must be true throughout.
+   */
+  readonly isContinuous?: boolean | undefined;
   /** Set for a step that only Step and Back visit. It does not count toward STEPS_MAX. */
   readonly isDetail?: boolean | undefined;
   /** Set for a step that changes no picture. It is omitted unless its action ends the run. */
@@ -119,7 +129,8 @@ export interface StepDraft {
 /** The result of `narrate`. Falsy elements are skipped, so a step can depend on an event. */
 export type StepDrafts = readonly (StepDraft | false | undefined)[];
 
-export interface Step extends Pick<StepDraft, 'at' | 'code' | 'isDetail'> {
+export interface Step
+  extends Pick<StepDraft, 'name' | 'recap' | 'at' | 'code' | 'isContinuous' | 'isDetail'> {
   /** Index of the action in the history, or -1 for the events that precede all actions. */
   readonly action: number;
   /** The step's position among the `count` steps of its action. */
@@ -137,6 +148,10 @@ export interface Step extends Pick<StepDraft, 'at' | 'code' | 'isDetail'> {
 }
 
 export type StepId = Pick<Step, 'action' | 'index' | 'count'>;
+
+export function isSameStep(one: StepId | undefined, other: StepId | undefined): boolean {
+  return one?.action === other?.action && one?.index === other?.index;
+}
 
 export function precedes(one: StepId, other: StepId): boolean {
   return (one.action - other.action || one.index - other.index) < 0;

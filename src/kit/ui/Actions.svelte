@@ -11,6 +11,7 @@ export type Button<A extends AnyAction = AnyAction> = ActionButton<A | (() => vo
 import type { Snippet } from 'svelte';
 import Icon from './Icon.svelte';
 import Prose from './Prose.svelte';
+import { Steady } from './steady.svelte.ts';
 
 interface Props {
   player: AnyPlayer;
@@ -23,11 +24,21 @@ interface Props {
 }
 let { player, buttons, isSecondary = false, children }: Props = $props();
 
-const shown: readonly Button[] = $derived(buttons ?? player.buttons);
+const offered: readonly Button[] = $derived(buttons ?? player.buttons);
 const reasonOf = ({ action, unavailable }: Button) =>
   unavailable ?? (typeof action === 'function' ? undefined : player.ended);
-const available = $derived(isSecondary ? [] : shown.filter((one) => reasonOf(one) === undefined));
-const suggested = $derived(available.find(({ isSuggested }) => isSuggested) ?? available[0]);
+const available = $derived(isSecondary ? [] : offered.filter((one) => reasonOf(one) === undefined));
+const suggestion = new Steady(
+  () => player.isPlayingPress,
+  () => {
+    const button = available.find(({ isSuggested }) => isSuggested) ?? available[0];
+    return button && { button, place: offered.indexOf(button) };
+  },
+);
+const suggested = $derived(suggestion.value?.button);
+const shown = $derived(
+  offered.map((one, place) => (suggested && place === suggestion.value?.place ? suggested : one)),
+);
 
 /** The reason that the figure accepts no further action. The frame explains a run that has ended. */
 const whyFull = $derived.by(() => {
@@ -44,9 +55,9 @@ function notePress({ detail, target }: MouseEvent): void {
   pressed = detail === 0 && button && button === document.activeElement ? button : undefined;
 }
 
-function press({ action }: Button): void {
+function press({ action, label }: Button): void {
   if (typeof action === 'function') action();
-  else player.act(action);
+  else player.act(action, label);
 }
 
 // A button loses the focus when its own action disables it, so the suggested button takes over. The

@@ -36,9 +36,11 @@ import { clearLink, figureOfLink } from '../page/link-figure.ts';
 import { type Moment, poseOf } from '../play/moment.ts';
 import { Player as PlayerClass } from '../play/player.svelte.ts';
 import type { Scenario } from '../play/scenario.ts';
+import { Story } from '../play/story.svelte.ts';
 import Prose from './Prose.svelte';
 import SheetControls from './SheetControls.svelte';
-import { suggestedButton } from './suggested-button.ts';
+import { actionOnSlider, eventScale, StepScale } from './slider-scale.ts';
+import { submitButton, suggestedButton } from './suggested-button.ts';
 import type { TransportParts } from './Transport.svelte';
 
 interface Props {
@@ -68,7 +70,7 @@ interface Props {
   offersCode?: boolean;
   /** The number of suggested presses that Step makes before the story ends. An exercise has none. */
   storyPresses?: number | undefined;
-  /** Set to false for a lab or a game whose actions always play in full, and which has no story. */
+  /** Set to false for a lab or a game in which Step makes no suggested press. */
   hasStory?: boolean | undefined;
   /** Makes the slider stop at every event, as in an exercise, to choose the moment of a crash. */
   stopsAtEvents?: boolean | undefined;
@@ -97,14 +99,16 @@ let {
 
 const isExercise = hasContext('exercise');
 // svelte-ignore state_referenced_locally (a figure keeps its player and its story)
-if (hasStory)
-  player.story = {
-    pressCount: isExercise ? 0 : storyPresses,
-    suggestion() {
-      flushSync(); // the step that has just completed may change the buttons
-      return suggestedButton(root);
-    },
-  };
+const story = new Story(player, hasStory && !isExercise ? storyPresses : 0, () => {
+  flushSync(); // the step that has just completed may change the buttons
+  return suggestedButton(root);
+});
+// svelte-ignore state_referenced_locally (as above)
+player.shortensRepeats = !isExercise && !isRecording;
+$effect.pre(() => {
+  void player.run;
+  untrack(() => story.noteRun());
+});
 
 const uid = $props.id();
 let root = $state() as HTMLElement;
@@ -172,25 +176,35 @@ const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 let hasSuggestion = $state(true);
 $effect(() => {
   void [player.state, player.run, buttons, tab, lazyLoads];
-  if (player.awaitsPress) hasSuggestion = suggestedButton(root) !== undefined;
+  if (story.awaitsPress) hasSuggestion = suggestedButton(root) !== undefined;
 });
 
 const { isAtEnd, isAtPrompt } = $derived(player);
-const beginsPress = $derived(player.awaitsPress && hasSuggestion);
+const beginsPress = $derived(story.awaitsPress && hasSuggestion);
 const replays = $derived(isAtEnd && !(beginsPress && isAtPrompt));
-/** Set while a reader who is stepping is partway through an action. */
-const awaitsStep = $derived(player.isStepping && !isAtEnd && !isAtPrompt);
 const offersReset = $derived(
-  hasStory && !player.isFollowing && !player.hasRunAside && player.hasActed,
+  hasStory && !player.isFollowing && !player.hasRunAside && story.hasActed,
 );
-const snaps = $derived(hasStory && !stopsAtEvents && !isExercise && !areToolsOpen);
+
+const countsEvents = $derived(stopsAtEvents || isExercise || areToolsOpen);
+const action = $derived(beginsPress && isAtPrompt ? undefined : actionOnSlider(player));
+const scale = $derived(countsEvents ? eventScale(player) : new StepScale(player, story, action));
+const current = $derived.by(() => {
+  const step = countsEvents ? player.step : player.currentStep;
+  if (!step || (!countsEvents && step.action !== action)) return undefined;
+  const played = player.stepsOf(step.action).filter(({ isDetail }) => !isDetail);
+  const nth = played.findIndex(({ index }) => index >= step.index);
+  const name = played.every(({ name }) => name) ? played[nth]?.name : undefined;
+  if (countsEvents && played.length < 2) return undefined;
+  return { step, label: name ?? `${nth + 1} of ${played.length}` };
+});
 const transport: TransportParts = $derived({
   back: {
     control: 'back',
     text: 'Back',
     icon: 'back',
     'aria-label': 'Step back',
-    'aria-disabled': !player.canGoBack,
+    'aria-disabled': !story.canGoBack,
   },
   play: {
     ...(replays && !player.playing && { text: 'Replay' }),
@@ -200,15 +214,23 @@ const transport: TransportParts = $derived({
     control: 'forward',
     text: 'Step',
     icon: 'forward',
-    onclick: () => player.forward(),
+    onclick: () => story.forward(),
     'aria-label': 'Step forward',
     'aria-keyshortcuts': SHORTCUTS.forward,
-    'aria-disabled': isAtEnd && !beginsPress && !player.isBeforePrompt,
+    'aria-disabled': !beginsPress && !story.canGoForward,
   },
   scrubber: {
-    label: 'Event',
-    valueText: `${player.cursor} of ${player.length}: ${captionText(player.caption)}`,
-    isStop: snaps ? (cursor) => player.isStop(cursor) : undefined,
+    label: countsEvents ? 'Event' : 'Step',
+    valueText: [
+      countsEvents ? `${player.cursor} of ${player.length}` : (current?.label ?? []),
+      captionText(player.caption),
+    ]
+      .flat()
+      .join(': '),
+    scale,
+    hasLabels: true,
+    current,
+    hidesLaterNames: player.premise !== undefined,
   },
   afterScrubber: offersReset
     ? { control: 'reset', text: 'Start over', icon: 'restart', onclick: startOver }
@@ -257,9 +279,9 @@ function resumeFollowing(): void {
 }
 
 onMount(() => {
-  Object.assign(root, { ferrisView: view });
+  Object.assign(root, { ferrisView: view, ferrisStory: story });
   root.addEventListener('click', notePress, true);
-  root.querySelector('.figure-side')?.addEventListener('input', () => player.noteInput());
+  if (!isExercise) root.addEventListener('input', noteInput);
   root.addEventListener('keydown', closeTools);
   root.addEventListener('pointerup', explainDisabled);
   const address = followAddress(root, id, player);
@@ -271,11 +293,21 @@ function startOver(): void {
   if (figureOfLink(location.hash) === id) clearLink();
   if (!(document.activeElement as Element).closest('.figure-tools'))
     root.focus({ preventScroll: true }); // the pressed button is about to disappear
+  story.notePress(false);
   player.reset();
 }
 
 function notePress({ target }: MouseEvent): void {
-  player.notePress(suggestedButton(root)?.contains(target as Node) ?? false);
+  const control = (target as Element).closest('button, [role="button"], [type="radio"]');
+  if (control && !control.closest('.figure-controls'))
+    story.notePress(control === suggestedButton(root));
+}
+
+function noteInput({ target }: Event): void {
+  const field = target as HTMLInputElement;
+  if (field.type !== 'text' || !field.closest('.figure-view, .figure-side')) return;
+  const submission = () => submitButton(root, field);
+  story.noteInput(field.value !== '' && submission() ? submission : undefined);
 }
 
 /** A touch screen has no tooltips, so a press on a disabled action shows its reason. */
@@ -323,6 +355,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
 
 <Frame
   {player}
+  stepper={story}
   {question}
   {transport}
   isReady={ready}
@@ -335,7 +368,6 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   data-sheet={sheet && ''}
   data-width="full"
   data-offers-code={offersCode ? '' : undefined}
-  data-awaits-step={awaitsStep ? '' : undefined}
   data-tools={areToolsOpen ? '' : undefined}
   data-preloading={player.isPreloading ? '' : undefined}
   data-edited={player.isEdited ? '' : undefined}

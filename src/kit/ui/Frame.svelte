@@ -6,13 +6,15 @@ import { onMount, type Snippet } from 'svelte';
 import type { HTMLAttributes } from 'svelte/elements';
 import { isFerrisError } from '../engine.ts';
 import { closesPanel, controlByKey } from '../play/keys.ts';
-import type { Playback } from '../play/playback.svelte.ts';
+import type { Playback, Stepper } from '../play/playback.svelte.ts';
 import Lazy from './Lazy.svelte';
 import Prose from './Prose.svelte';
 import Transport, { type TransportParts } from './Transport.svelte';
 
 interface Props extends HTMLAttributes<HTMLElement> {
   player: Playback;
+  /** Default: the player. */
+  stepper?: Stepper;
   question: string;
   /** False until the figure has opened the link in the URL. */
   isReady: boolean;
@@ -36,6 +38,7 @@ interface Props extends HTMLAttributes<HTMLElement> {
 }
 let {
   player,
+  stepper = player,
   question,
   isReady,
   transport,
@@ -87,7 +90,9 @@ async function share(): Promise<void> {
 
 function dismiss(): void {
   shared = undefined;
-  root?.querySelector<HTMLElement>('[data-control="share"]')?.focus({ preventScroll: true });
+  // On a phone, Share is hidden and cannot take the focus from More.
+  for (const control of ['more', 'share'])
+    root?.querySelector<HTMLElement>(`[data-control="${control}"]`)?.focus({ preventScroll: true });
 }
 
 /** After a click on an action, the figure takes the keys, so that Space pauses instead of repeating it. */
@@ -98,7 +103,7 @@ function onclick({ target, detail }: MouseEvent): void {
 }
 
 function onkeydown(event: KeyboardEvent): void {
-  controlByKey(player, event);
+  controlByKey(player, stepper, event);
   if (!shared || !closesPanel(event)) return;
   event.preventDefault(); // the same key would also close a sheet
   dismiss();
@@ -131,7 +136,7 @@ function onkeydown(event: KeyboardEvent): void {
   </header>
   {@render children?.()}
   <div class="figure-controls">
-    <Transport {player} parts={transport} onshare={linkHere && share} />
+    <Transport {player} {stepper} parts={transport} onshare={linkHere && share} />
     {@render extraControl?.()}
   </div>
   <div class="figure-sharing" hidden={!shared}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The panel that More opens: single events, speed, full screen, branches and the list of events.
+// The panel that More opens: single events, speed, sharing on a phone, full screen, branches and the list of events.
 // Its place depends on the layout of the figure (src/kit/styles/tools.css).
 import EventList from '../draw/EventList.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
@@ -15,10 +15,22 @@ interface Props {
 }
 let { player, figure, onclose, onstartover }: Props = $props();
 
-function enlarge(): void {
-  figure.querySelector<HTMLElement>('[data-control="more"]')?.focus({ preventScroll: true });
+const controlNamed = (name: string): HTMLElement | null =>
+  figure.querySelector(`[data-control="${name}"]`);
+
+function close(): void {
+  controlNamed('more')?.focus({ preventScroll: true });
   onclose();
+}
+
+function enlarge(): void {
+  close();
   void showFullScreen(figure);
+}
+
+function share(): void {
+  close();
+  controlNamed('share')?.click();
 }
 </script>
 
@@ -43,6 +55,16 @@ function enlarge(): void {
   <button class="action" type="button" onclick={() => player.changeSpeed()}>
     Speed {player.speedText}
   </button>
+  {#if controlNamed('share')}
+    <button
+      class="action figure-tools-share"
+      type="button"
+      aria-label="Share a link to this moment"
+      onclick={share}
+    >
+      Share
+    </button>
+  {/if}
   <button class="action figure-enlarge" type="button" onclick={enlarge}>Full screen</button>
   <span class="transport-count">
     Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {(

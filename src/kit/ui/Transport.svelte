@@ -1,6 +1,7 @@
 <script lang="ts" module>
 import type { HTMLButtonAttributes } from 'svelte/elements';
 import type { IconName } from './Icon.svelte';
+import type { ScrubberParts } from './Scrubber.svelte';
 
 /** A button. It shows an icon, or else a value such as the speed, above its text. */
 interface Control extends HTMLButtonAttributes {
@@ -16,13 +17,9 @@ export interface TransportParts {
   readonly back: Control;
   /** Overrides the attributes of Play. */
   readonly play?: Partial<Control>;
-  readonly afterPlay: Control;
-  readonly scrubber: {
-    readonly label: string;
-    readonly valueText: string;
-    /** Selects the positions at which the scrubber stops without Shift. Default: all. */
-    readonly isStop?: ((cursor: number) => boolean) | undefined;
-  };
+  /** Default: the speed, which otherwise follows the scrubber if there is room. */
+  readonly afterPlay?: Control;
+  readonly scrubber: ScrubberParts;
   /** Follows the scrubber, and may come and go. */
   readonly afterScrubber?: Control | undefined;
   /** The displayed time, next to the scrubber. */
@@ -37,38 +34,45 @@ export interface TransportParts {
 // The playback controls of every figure. They form a single tab stop, and Up and Down move between
 // them.
 import { playerKey, SHORTCUTS } from '../play/keys.ts';
-import type { Playback } from '../play/playback.svelte.ts';
+import type { Playback, Stepper } from '../play/playback.svelte.ts';
 import Icon from './Icon.svelte';
 import Prose from './Prose.svelte';
-import { drawnMarks } from './scrubber-marks.ts';
+import Scrubber from './Scrubber.svelte';
 
 interface Props {
   player: Playback;
+  stepper: Stepper;
   parts: TransportParts;
   /** Absent if the run cannot be shared. */
   onshare: (() => void) | undefined;
 }
-let { player, parts, onshare }: Props = $props();
+let { player, stepper, parts, onshare }: Props = $props();
 
 const uid = $props.id();
 let root: HTMLElement;
 /** The control that currently holds the tab stop. */
 let focused = $state('scrubber');
-let isShiftDown = false;
-/** Width of the scrubber. The initial value suits a phone, and applies until it is measured. */
-let linePx = $state(130);
 
-const { start } = $derived(player);
-const stop = $derived(focused === 'reset' && !parts.afterScrubber ? 'scrubber' : focused);
-const marks = $derived(player.marks.filter(({ cursor }) => cursor > start));
-const fractionOf = (cursor: number): number =>
-  (cursor - start) / Math.max(player.length - start, 1);
+/** A control that appeared during a drag would change the width of the scrubber. */
+let shownAfter: Control | undefined;
+const afterScrubber = $derived.by(() => {
+  if (!player.isScrubbing) shownAfter = parts.afterScrubber;
+  return shownAfter;
+});
+const stop = $derived(focused === 'reset' && !afterScrubber ? 'scrubber' : focused);
+const speed: Control = $derived({
+  control: 'speed',
+  text: 'Speed',
+  value: player.speedText,
+  onclick: () => player.changeSpeed(),
+});
 
 function onkeydown(event: KeyboardEvent): void {
   const key = playerKey(event);
   if (key !== 'previousControl' && key !== 'nextControl') return;
   event.preventDefault();
-  const controls = [...root.querySelectorAll<HTMLElement>('[data-control]')];
+  const all = [...root.querySelectorAll<HTMLElement>('[data-control]')];
+  const controls = all.filter(({ offsetWidth }) => offsetWidth > 0);
   const now = controls.findIndex(({ dataset }) => dataset.control === stop);
   controls.at((now + (key === 'nextControl' ? 1 : -1)) % controls.length)?.focus();
 }
@@ -76,29 +80,6 @@ function onkeydown(event: KeyboardEvent): void {
 function onfocusin({ target }: FocusEvent): void {
   const control = (target as HTMLElement).closest<HTMLElement>('[data-control]');
   if (control?.dataset.control) focused = control.dataset.control;
-}
-
-/** A drag moves to the nearest stop. Any other input, such as a swipe, continues in its direction. */
-function scrub({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
-  const { isStop } = parts.scrubber;
-  const wanted = input.valueAsNumber;
-  let [below, above] = [wanted, wanted];
-  while (isStop && !isShiftDown && !isStop(below)) below--;
-  while (isStop && !isShiftDown && !isStop(above)) above++;
-  const isAbove = player.isScrubbing ? above - wanted < wanted - below : wanted > player.cursor;
-  player.seek(isAbove ? above : below);
-  input.valueAsNumber = player.cursor;
-}
-
-function grabScrubber({ shiftKey }: PointerEvent): void {
-  isShiftDown = shiftKey;
-  player.pause();
-  player.isScrubbing = true;
-}
-
-function releaseScrubber(): void {
-  isShiftDown = false;
-  player.isScrubbing = false;
 }
 </script>
 
@@ -114,6 +95,9 @@ function releaseScrubber(): void {
   </button>
 {/snippet}
 
+<!-- A narrower window may hide the control that holds the tab stop. -->
+<svelte:window onresize={() => root.contains(document.activeElement) || (focused = 'scrubber')} />
+
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (its keys move between its controls) -->
 <div
   class="transport"
@@ -125,7 +109,7 @@ function releaseScrubber(): void {
   {onfocusin}
 >
   {@render button({
-    onclick: () => player.back(),
+    onclick: () => stepper.back(),
     'aria-keyshortcuts': SHORTCUTS.back,
     ...parts.back,
   })}
@@ -133,43 +117,24 @@ function releaseScrubber(): void {
     control: 'play',
     text: player.playing ? 'Pause' : 'Play',
     icon: player.playing ? 'pause' : 'play',
-    onclick: () => player.toggle(),
+    onclick: () => stepper.toggle(),
     'aria-keyshortcuts': SHORTCUTS.toggle,
     ...parts.play,
   })}
-  {@render button(parts.afterPlay)}
-  <div class="scrubber" bind:clientWidth={linePx}>
-    <span class="scrubber-past" style:width="{fractionOf(player.cursor) * 100}%"></span>
-    {#each drawnMarks(marks, player.length - start, linePx) as { kind, cursor }, place (place)}
-      <span class="scrubber-mark" data-kind={kind} style:--at={fractionOf(cursor)}></span>
-    {/each}
-    <input
-      class="scrubber-range"
-      type="range"
-      min={start}
-      max={player.length}
-      value={player.cursor}
-      data-control="scrubber"
-      tabindex={stop === 'scrubber' ? 0 : -1}
-      aria-label={parts.scrubber.label}
-      aria-valuetext={parts.scrubber.valueText}
-      oninput={scrub}
-      onpointerdown={grabScrubber}
-      onpointermove={({ shiftKey }) => (isShiftDown = shiftKey && player.isScrubbing)}
-      onpointerup={releaseScrubber}
-      onpointercancel={releaseScrubber}
-    />
-  </div>
+  {@render button(parts.afterPlay ?? speed)}
+  <Scrubber {player} tabindex={stop === 'scrubber' ? 0 : -1} {...parts.scrubber} />
   {#if parts.seconds}
     <span class="transport-count" style:--digits="6ch"><b>{parts.seconds}</b> s</span>
   {/if}
-  {#if parts.afterScrubber}{@render button(parts.afterScrubber)}{/if}
+  {#if afterScrubber}{@render button(afterScrubber)}{/if}
+  {#if parts.afterPlay}{@render button({ ...speed, 'data-optional': '' })}{/if}
   {#if onshare}
     {@render button({
       control: 'share',
       text: 'Share',
       icon: 'share',
       onclick: onshare,
+      'data-optional': parts.afterPlay && '',
       'aria-label': 'Share a link to this moment',
     })}
   {/if}

@@ -3,6 +3,7 @@
 
 import type { Moment } from '../play/moment.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import type { Story } from '../play/story.svelte.ts';
 
 export interface FigureView {
   /** Selects the moment's tab, and shows the moment or, after a press, plays its steps. */
@@ -27,8 +28,9 @@ export interface SheetLink {
   readonly onpress: () => void;
 }
 
-/** The root of a figure. It has the two properties once it has hydrated. */
+/** The root of a figure. It has these properties once it has hydrated. */
 export interface FigureElement extends HTMLElement {
   ferrisFigure?: AnyPlayer;
+  ferrisStory?: Story;
   ferrisView?: FigureView;
 }

@@ -2,7 +2,7 @@
 // promoted to the browser's top layer, so it keeps its run, its inputs and any imported file.
 
 import { controlByKey } from '../play/keys.ts';
-import type { Playback } from '../play/playback.svelte.ts';
+import type { Playback, Stepper } from '../play/playback.svelte.ts';
 import { coverPage } from './cover-page.ts';
 
 /** The width at which figures use their widest layout. */
@@ -50,12 +50,13 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
 /** A presentation remote sends Page Up and Page Down, or arrows, whichever element has the focus. */
 function controlFromAnywhere(figure: HTMLElement, event: KeyboardEvent): void {
   const player: Playback | undefined = Reflect.get(figure, 'ferrisFigure');
-  if (player) controlByKey(player, event);
+  const stepper: Stepper = Reflect.get(figure, 'ferrisStory') ?? player;
+  if (player) controlByKey(player, stepper, event);
   const isTaken = event.defaultPrevented || (event.target as Element).matches('textarea, select');
   if (!player || isTaken || event.ctrlKey || !event.key.startsWith('Page')) return;
   event.preventDefault();
-  if (event.key === 'PageUp') player.back();
-  else player.forward();
+  if (event.key === 'PageUp') stepper.back();
+  else stepper.forward();
 }
 
 /** Uses a transform, because WebKit's `zoom` does not scale lengths in rem. */

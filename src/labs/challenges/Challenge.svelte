@@ -137,7 +137,7 @@ async function playSolution(): Promise<void> {
 </script>
 
 <div class="challenge" data-challenge={challenge.id} bind:this={root}>
-  <Figure {player} {question} stageHeight="18rem" actions="none" hasStory={false}>
+  <Figure {player} {question} stageHeight="18rem" actions="none" hasStory={false} stopsAtEvents>
     {#snippet stage()}<BankMap {player} onmove={makeMove} />{/snippet}
     {#snippet controls()}
       <div class="panel" bind:this={panel}>

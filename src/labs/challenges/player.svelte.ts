@@ -28,6 +28,7 @@ export class ChallengePlayer extends Player<BankWorld, Move, BankState, BankEven
     const scenario = challengeScenario(challenge, recording);
     super({
       ...scenario,
+      keepsPace: () => true, // a move interrupts the previous one at the moment of the press
       narrate: (passage) =>
         this.givenWin
           ? withCode(challenge.safeguard, passage, summarizeMove(passage))
@@ -56,10 +57,10 @@ export class ChallengePlayer extends Player<BankWorld, Move, BankState, BankEven
     return run === this.#ownRun && this.#finalWin?.moves.length === run.history.actions.length;
   }
 
-  override act(move: Move): void {
+  override act(move: Move, label?: string): void {
     const before = this.run;
     this.#isOwn = true;
-    void super.act(move);
+    void super.act(move, label);
     if (this.run !== before) this.#ownRun = this.run;
   }
   override replace(history: History<Move>, name: string, cursor?: number): void {

@@ -324,10 +324,6 @@ function showLinked(): void {
   .lab :global(:is(.figure-head, .figure-caption)) {
     order: -1;
   }
-
-  .lab :global(.figure-steps) {
-    top: var(--space-1);
-  }
 }
 
 /* A line break ends a comment and can be part of a string, so SQL keeps its white space. */

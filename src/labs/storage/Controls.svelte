@@ -4,6 +4,7 @@ import { cutAndRestart } from '../../kit/play/crash.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
+import { Steady } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import { type LsmScenario, TEXT_LENGTH_MAX } from '../../kit/worlds/lsm/scenario.ts';
 import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
@@ -28,6 +29,14 @@ const suggested: Suggestion | undefined = $derived(
   phase === 'off' ? { action: RESTART } : suggest(player.run.history.actions.slice(0, done), put),
 );
 
+const label = new Steady(
+  () => player.playing,
+  () =>
+    suggested
+      ? (suggested.label ?? player.scenario.label(suggested.action))
+      : 'Your turn: type any key',
+);
+
 // The drawing and the suggested press also change the fields.
 $effect(() => {
   void [key, value];
@@ -40,18 +49,20 @@ function act(action: LsmAction): void {
   else player.act(action);
 }
 
+/** While the button still names the press that is playing, it skips to the end of that press. */
 function follow({ detail }: MouseEvent): void {
   if (detail > 1 && player.playing) return; // a double click would also make the next press
-  if (!suggested) {
+  if (player.playing) player.seek(end);
+  else if (!suggested) {
     form.querySelector('input')?.focus();
     form.querySelector('input')?.select();
-    return;
+  } else {
+    const { action } = suggested;
+    if (action.do === 'put') ({ key, value } = action);
+    // The suggested crash follows the acknowledgment, even if the reader has paused the write.
+    if (action.do === 'cut') player.seek(end);
+    act(action);
   }
-  const { action } = suggested;
-  if (action.do === 'put') ({ key, value } = action);
-  // The suggested crash follows the acknowledgment, even if the write is still playing.
-  if (action.do === 'cut') player.seek(end);
-  act(action);
 }
 
 function refuse(): void {
@@ -92,11 +103,7 @@ function onsubmit(event: SubmitEvent): void {
     style:grid-area="next"
     onclick={follow}
   >
-    <span class="ui-ellipsis">
-      {suggested
-        ? (suggested.label ?? player.scenario.label(suggested.action))
-        : 'Your turn: type any key'}
-    </span>
+    <span class="ui-ellipsis">{label.value}</span>
   </button>
   <div class="fields ui-equal">
     <TextField label="Key" bind:value={key} />

@@ -126,6 +126,7 @@ function clearRefusal(): void {
     type="button"
     data-primary
     data-manual={suggested ? undefined : ''}
+    data-submits={player.isAtPrompt ? '' : undefined}
     onclick={follow}
   >
     <span class="ui-ellipsis" translate="no">{suggestedLabel}</span>
@@ -149,6 +150,7 @@ function clearRefusal(): void {
           tabindex={index === 0 ? 0 : -1}
           data-kind={kind}
           data-label={label}
+          data-submits={action.do === 'put' ? '' : undefined}
           aria-disabled={unavailable !== undefined}
           title={unavailable}
           onclick={() => unavailable || act(action)}

@@ -3,6 +3,7 @@
 import type { Write } from '../../kit/page/carried-write.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
+import { Steady } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import { leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { requestIn } from '../../kit/worlds/raft/moves.ts';
@@ -24,27 +25,34 @@ let { player, key = $bindable(), value = $bindable(), write, isSwarm }: Props = 
 let form: HTMLFormElement;
 
 /** A press follows the action that is being narrated, instead of interrupting it. */
-const position = $derived(player.playing && !player.isRunning ? player.length : player.cursor);
+const isNarrating = $derived(player.playing && !player.clock.isRunning);
+const position = $derived(isNarrating ? player.length : player.cursor);
 const begunCount = $derived(
   player.run.spans.filter(({ first, end }) => first < position || end <= position).length,
 );
 const actions = $derived(player.run.history.actions.slice(0, begunCount));
 const now = $derived(player.stateAt(position));
 const suggested = $derived(isSwarm ? undefined : suggest(now, actions, write));
+const label = new Steady(
+  () => isNarrating,
+  () => suggested?.label ?? (player.clock.isRunning ? 'Stop the clock' : 'Keep it running'),
+);
 const isBasic = $derived(isBasicAfter(actions));
 
-const act: RaftPlayer['act'] = (action) => {
+const act: RaftPlayer['act'] = (action, text) => {
   if (position !== player.cursor) player.seek(position);
-  player.act(action);
+  player.act(action, text);
 };
 
+/** While the button still names the press that is playing, it skips to the end of that press. */
 function follow({ detail }: MouseEvent): void {
   if (detail > 1 && player.playing) return; // a double click would also make the next press
   // The lesson stops the clock, or a cut-off leader could step down before the next press.
-  const { isRunning } = player;
-  if (isRunning) player.hold();
-  if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
-  else if (suggested) act(suggested.action);
+  const { isRunning } = player.clock;
+  if (isRunning) player.clock.hold();
+  if (isNarrating) player.seek(position);
+  else if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
+  else if (suggested) act(suggested.action, suggested.label);
   else if (!isRunning) player.play();
 }
 
@@ -76,11 +84,7 @@ function onsubmit(event: SubmitEvent): void {
 {/snippet}
 
 <form bind:this={form} inert={player.ended !== undefined} {onsubmit}>
-  {@render button(
-    suggested?.label ?? (player.isRunning ? 'Stop the clock' : 'Keep it running'),
-    'next',
-    follow,
-  )}
+  {@render button(label.value, 'next', follow)}
   <div class="fields ui-equal">
     <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
     <TextField label="Value" maxlength={TEXT_LENGTH_MAX} bind:value />

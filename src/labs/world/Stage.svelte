@@ -61,8 +61,8 @@ function select(next: Selection): void {
     close();
     return;
   }
-  if (!isOpen) wasRunning = player.isRunning;
-  player.hold();
+  if (!isOpen) wasRunning = player.clock.isRunning;
+  player.clock.hold();
   selected = next;
   isOpen = true;
 }

@@ -1,6 +1,7 @@
 // The scenarios of the Raft lab, which links from the console also open.
 
-import { buttonOf, type ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { buttonOf } from '../../kit/worlds/raft/actions.ts';
+import { remainder } from '../../kit/worlds/raft/idle.ts';
 import { narrateLogMap } from '../../kit/worlds/raft/log-story.ts';
 import { ELECT_A } from '../../kit/worlds/raft/moves.ts';
 import {
@@ -20,20 +21,9 @@ export const TEXT_LENGTH_MAX = 32;
 /** Play runs virtual time this many times slower than real time. */
 export const SLOWDOWN = 50;
 
-/** Returns the duration of an action that only lets a fixed time pass. */
-export function idleTicksOf(action: ClusterAction | undefined): number | undefined {
-  return action?.do === 'run' && Object.keys(action).length === 2 ? action.ticks : undefined;
-}
-
 /** Returns a scenario whose run can grow without a replay. */
 export function labScenario(options: ClusterOptions): ClusterScenario {
-  return {
-    ...clusterScenario({ narrate: narrateLogMap, ...options }),
-    remainder(done, longer) {
-      const ticks = (idleTicksOf(longer) ?? 0) - (idleTicksOf(done) ?? Infinity);
-      return ticks > 0 ? { do: 'run', ticks } : undefined;
-    },
-  };
+  return { ...clusterScenario({ narrate: narrateLogMap, ...options }), remainder };
 }
 
 /** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */

@@ -52,7 +52,6 @@ export function drawStill(
   for (const element of view.querySelectorAll('*'))
     for (const name of INTERACTIVE) if (element.hasAttribute(name)) element.removeAttribute(name);
   view.setAttributes({ class: 'figure-view', inert: '', 'aria-hidden': 'true' });
-  caption.querySelector('.figure-steps')?.remove();
 
   // The elements around the figure can have styles for its drawing.
   for (let inner = figure; inner.parentNode; inner = inner.parentNode)

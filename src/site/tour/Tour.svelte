@@ -102,9 +102,10 @@ function advance(event: SubmitEvent): void {
     return;
   }
   root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
-  const actions = press.actionsOf(write);
+  const { label, actionsOf } = press;
+  const actions = actionsOf(write);
   player.seek(starts[pressCount]!);
-  for (const action of actions) player.act(action);
+  for (const action of actions) player.act(action, label);
   if (actions.length === 0) player.play();
   void whenIdle().then(() => preload(index + 1));
 }

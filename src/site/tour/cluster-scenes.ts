@@ -63,16 +63,19 @@ export function replicateWrite(write: Write): Scene {
     'To survive the loss of a server, five servers each keep a log. One of them, the leader, copies its entries to the others. Here, a network fault has cut off D and E.';
   const steps = (passage: ClusterPassage): StepDrafts => [
     {
+      name: 'Send',
       caption: sentence`The client sends ${writeText(write)} to the leader, A, which appends it to its log.`,
       until: passage.find('raft.append'),
       focus: entryParts([A], INDEX),
     },
     {
+      name: 'Replicate',
       caption: 'A sends the entry to the others. B and C sync it to their disks, and confirm it.',
       until: passage.find('raft.commit')?.index,
       focus: entryParts([B, C], INDEX),
     },
     {
+      name: 'Commit',
       caption: sentence`Three of five servers are a majority, so the write is ${{ concept: 'committed' }}, and A acknowledges it without waiting for D and E. If any two servers are lost, a copy remains.`,
       focus: [...entryParts([A, B, C], INDEX), ...partsOf([FIRST_CLIENT])],
     },
@@ -90,6 +93,7 @@ export function outliveLeader(write: Write): Scene {
       action: { do: 'stage', stage: 'Crash the leader' },
       steps: (passage) => [
         {
+          name: 'Crash',
           caption:
             'A crashes, and the network heals. Suppose that E’s timer is the first to expire.',
           at: passage.find('net.links'),
@@ -97,12 +101,14 @@ export function outliveLeader(write: Write): Scene {
           focus: partsOf([A, E]),
         },
         {
+          name: 'Request',
           caption:
             'E starts a new round of voting, called a term, and asks the others for their votes.',
           until: passage.end,
           focus: partsOf([E]),
         },
         {
+          name: 'Vote',
           caption:
             'B and C refuse, because E’s log is behind theirs. E needs three votes, and any three servers include one that has your write, so E can’t win.',
           focus: entryParts([B, C], INDEX),
@@ -114,17 +120,20 @@ export function outliveLeader(write: Write): Scene {
       action: { do: 'timeout', node: B, ...SETTLING },
       steps: (passage) => [
         {
+          name: 'Vote',
           caption: 'No log is ahead of B’s, so the others vote for B.',
           until: passage.find('raft.append'),
           focus: partsOf([B]),
         },
         {
+          name: 'Catch up',
           caption:
             'The new leader starts its term with an empty entry, a no-op, and sends D and E what they missed.',
           until: passage.end,
           focus: entryParts([D, E], INDEX),
         },
         {
+          name: 'Result',
           caption: sentence`${writeText(write)} has outlived its leader, and is on every server. These rules for logs and votes are the Raft algorithm.`,
           focus: entryParts([B, C, D, E], INDEX),
         },

@@ -19,6 +19,7 @@ export function removeSync(write: Write): Scene {
       put: (passage) => [
         appendStep(passage),
         {
+          name: 'Reply',
           caption:
             'The edited store skips the sync, and acknowledges the write as durable. Reads find the write, so nothing looks wrong to the client.',
           focus: 'client',
@@ -28,6 +29,7 @@ export function removeSync(write: Write): Scene {
       restart: (passage) => [
         outageStep(passage, 'The power cut erases the record, which never reached the disk.'),
         {
+          name: 'Restart',
           caption: sentence`${writeText(write)} is ${LOST} again. Only a power cut reveals this bug, which is why databases are tested with simulated ones. The edit ends with this stop.`,
           focus: 'client',
           motionMs: 0,

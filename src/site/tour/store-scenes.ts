@@ -74,6 +74,7 @@ function copiesIn(kind: Place['kind'], state: LsmState): string[] {
 
 export function appendStep(passage: LsmPassage): StepDraft {
   return {
+    name: 'Append',
     caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is not on the disk yet, only in the operating system’s page cache.`,
     from: passage.find('client.write'),
     until: passage.find('wal.append'),
@@ -83,7 +84,13 @@ export function appendStep(passage: LsmPassage): StepDraft {
 }
 
 export function outageStep(passage: LsmPassage, caption: CaptionSource): StepDraft {
-  return { caption, at: passage.find('power.restored')?.index, motionMs: 0, focus: 'memory' };
+  return {
+    name: 'Power cut',
+    caption,
+    at: passage.find('power.restored')?.index,
+    motionMs: 0,
+    focus: 'memory',
+  };
 }
 
 export function loseWrite(): Scene {
@@ -96,6 +103,7 @@ export function loseWrite(): Scene {
       put: (passage) => [
         appendStep(passage),
         {
+          name: 'Reply',
           caption:
             'The store keeps a copy in memory, and acknowledges the write without waiting for the disk. The client now believes that the write is safe.',
           focus: 'client',
@@ -105,6 +113,7 @@ export function loseWrite(): Scene {
       restart: (passage) => [
         outageStep(passage, 'The power cut erases the memory, including the page cache.'),
         {
+          name: 'Restart',
           caption: sentence`The store restarts, and ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
           focus: 'client',
         },
@@ -122,12 +131,14 @@ export function syncWrite(write: Write): Scene {
       put: (passage) => [
         appendStep(passage),
         {
+          name: 'Sync',
           caption: sentence`The store syncs the log while the client waits. The record is now ${DURABLE}.`,
           at: passage.all('file.durable').at(-1),
           motionMs: 0,
           focus: copiesIn('log', passage.after),
         },
         {
+          name: 'Reply',
           caption:
             'The store updates its memory and acknowledges the write only after the sync. Because the log is written first, it is called a write-ahead log.',
           focus: 'client',
@@ -147,11 +158,13 @@ export function recoverWrite(write: Write): Scene {
       restart: (passage) => [
         outageStep(passage, 'The memory is erased, but every record of the log is on the disk.'),
         {
+          name: 'Replay',
           caption: 'On restart, the store reads its log and repeats each write. This is recovery.',
           from: passage.find('memtable.insert'),
           until: passage.all('memtable.insert').at(-1),
         },
         {
+          name: 'Result',
           caption: sentence`${writeText(write)} is back. The store acknowledges only what the log has on disk, so recovery restores every acknowledged write.`,
           focus: copiesIn('memtable', passage.after),
           motionMs: 0,
@@ -165,6 +178,7 @@ function searchStep({ entries }: Place): StepDraft {
   const levels = searchLevels(entries, SOUGHT);
   const skipped = levels.filter((level, index) => level >= entries[index]!.height!);
   return {
+    name: 'Search',
     caption: sentence`The memtable is a skip list, sorted by bytes (capitals first). A search for ${word(SOUGHT)} takes the highest links, and jumps over ${skipped.length} of the ${entries.length} entries. In a long list, it skips nearly all.`,
     motionMs: 0,
   };
@@ -180,8 +194,9 @@ export function sortWrite(write: Write): Scene {
     presses: [{ label: 'Insert it, then search', actionsOf: () => [] }],
     steps: {
       put: (passage) => [
-        { caption: prompt, at: passage.all('file.durable').at(-1) },
+        { name: 'Log', caption: prompt, at: passage.all('file.durable').at(-1) },
         {
+          name: 'Insert',
           caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, in key order. Some entries have towers of links that jump over others.`,
           at: passage.find('memtable.insert'),
           motionMs: 0,
@@ -196,12 +211,14 @@ export function sortWrite(write: Write): Scene {
 export function flushWrite(write: Write): Scene {
   const flush = (passage: LsmPassage): StepDrafts => [
     {
+      name: 'Write',
       caption: 'The store writes the entries to the table in key order, and syncs the file.',
       from: passage.find('memtable.freeze'),
       until: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
       focus: passage.after.tables.map((table) => partOf(table)),
     },
     {
+      name: 'Clean up',
       caption: sentence`The store deletes the old log only after the table is durable, so ${word(write.key)} was on disk at every moment. But that disk belongs to a single server.`,
       focus: copiesIn('table', passage.after),
     },

@@ -31,22 +31,26 @@ export function competeForWrite({ key, value }: Write): Scene {
     const version = passage.find('lab.append')?.event.version;
     if (action.do === 'start') return [{ caption: prompt }];
     if (action.do !== 'commit') {
-      if (after.operationCount < preparation.length) return transactionLab.narrate(passage);
+      const name = `${action.client} ${action.do}s`;
+      if (after.operationCount < preparation.length)
+        return transactionLab.narrate(passage).map((step) => step && { ...step, name });
       const caption = sentence`Both read ${word(key)}, and a shaded band marks each read. Their writes wait in the clients: Ann’s rename is a delete on one server and a put on the other.`;
-      return [{ caption, focus: ['operation-3', 'operation-4'] }];
+      return [{ name, caption, focus: ['operation-3', 'operation-4'] }];
     }
     if (action.client === 'Bob') {
       const caption = sentence`Bob’s update would bring ${word(key)} back. But the key has changed since he read it, inside his band, so the coordinators abort his transaction, and he must retry.`;
-      return [{ caption, focus: `entry-${version}` }];
+      return [{ name: 'Validate', caption, focus: `entry-${version}` }];
     }
     return [
       {
+        name: 'Validate',
         caption:
           'Both of Ann’s writes go into one log entry. Nothing that she read has changed, so it commits.',
         at: passage.find('lab.decide'),
         focus: `entry-${version}`,
       },
       {
+        name: 'Apply',
         caption: `The delete and the put both take effect at version ${version}, on different servers. A transaction’s writes survive together or not at all.`,
         focus: `version-${version}`,
       },

@@ -80,6 +80,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
       ...steps,
       {
         ...trouble,
+        name: 'Result',
         caption: minorityText(passage.after) ?? splitText(passage.after) ?? trouble.caption,
       },
     ];
@@ -91,12 +92,15 @@ export function narrate(passage: ClusterPassage): StepDrafts {
     .map((node) => node.id);
   if (cutOff.length > 0) {
     const caption = `${letterOf(id)} leads, because it reaches ${reached} of the ${voters} servers. ${lettersText(cutOff)} cannot reach a majority, and so cannot win an election.`;
-    return [...steps, { caption, focus: partsOf([id, ...cutOff]), code: 'summary' }];
+    return [
+      ...steps,
+      { name: 'Result', caption, focus: partsOf([id, ...cutOff]), code: 'summary' },
+    ];
   }
   const isSameLeader = leadersOf(passage.before)[0]?.term === leader.term;
   if (isSameLeader && reached < voters) {
     const caption = `${letterOf(id)} still reaches ${reached} of the ${voters} servers, counting itself. That is a majority, so it remains the leader.`;
-    return [...steps, { caption, focus: partsOf([id]), code: 'summary' }];
+    return [...steps, { name: 'Result', caption, focus: partsOf([id]), code: 'summary' }];
   }
   const followers = passage.after.nodes.filter((node) => node.leader === id && node.id !== id);
   const caption =
@@ -107,9 +111,11 @@ export function narrate(passage: ClusterPassage): StepDrafts {
     .all('raft.timer')
     .findLast((at) => at.node !== id && nodeOf(passage.stateAfter(at), at.node)?.leader === id);
   const code = reset ? { name: 'heartbeat', at: reset } : 'summary';
-  const result = { caption, until: passage.end, focus: partsOf([id]), code };
+  const result = { name: 'Lead', caption, until: passage.end, focus: partsOf([id]), code };
   const isFailover = stages && passage.action.do === 'crash';
-  return [...steps, isFailover ? { ...result, motionMs: HEARTBEATS_MS } : result];
+  const elected = (stages ?? steps.filter(({ name }) => name === 'Count')).at(-1);
+  const motion = isFailover && { motionMs: HEARTBEATS_MS };
+  return [...steps, { ...result, ...motion, recap: elected?.caption }];
 }
 
 /** Explains that a cluster without a leader cannot elect one, if no majority is connected. */
@@ -156,6 +162,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
   const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
   return [
     {
+      name: 'Timeout',
       caption: crash
         ? `${letterOf(crash.node)} crashes and its heartbeats stop. The election timers run down until a server becomes a candidate.`
         : 'With no leader, the election timers run down. The first server to time out becomes a candidate.',
@@ -164,12 +171,14 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       focus: partsOf([(crash ?? ran).node]),
     },
     {
+      name: 'Request',
       caption: `${name} has timed out first, so it starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
       until: firstSent('vote-reply'),
       code: ran,
       focus,
     },
     {
+      name: 'Vote',
       caption: 'Each server has one vote per term, and gives it to the first candidate that asks.',
       until: deciding?.index,
       code: {
@@ -179,6 +188,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       focus: 'tally',
     },
     {
+      name: 'Count',
       caption: [
         `${name} has received ${votes} of the 5 votes, a majority, so it becomes the `,
         { concept: 'leader' },

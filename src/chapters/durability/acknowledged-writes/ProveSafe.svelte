@@ -69,13 +69,11 @@ async function tryAll(): Promise<void> {
 function showLoss(): void {
   if (!proof?.loss) return;
   player.replace(proof.loss.history, 'the loss');
-  player.isStepping = false;
   player.play();
 }
 
 function playSolution(): void {
   player.replace({ ...scriptOf(noOrders), actions: SAFE }, 'solution');
-  player.isStepping = false;
   player.play();
 }
 </script>

@@ -37,6 +37,7 @@ export function narrate(passage: OrdersPassage): StepDrafts {
   if (action.do === 'cut')
     return [
       {
+        name: 'Power cut',
         caption: 'The power fails. Restart to see which orders survive.',
         focus: 'memory',
         code: 'power.cut',
@@ -63,18 +64,22 @@ function written(passage: OrdersPassage): StepDrafts {
     appended
       ? {
           at: appended,
+          name: 'Append',
           caption: sentence`The store appends ${order} to its log. The record is in memory, in the page cache, so it is ${VOLATILE}.`,
         }
       : {
+          name: 'Send',
           caption: `A client sends ${order} to the store.`,
           at: passage.find('client.write'),
           code: 'sent',
         },
     write.stage === 'refused' && {
+      name: 'Reply',
       caption: `A sync has failed, so the store cannot know what is on disk. It returns an error for ${order}.`,
       code: appended ? 'syncFailed' : 'readOnly',
     },
     acknowledged && {
+      name: 'Reply',
       caption: ['With sync ', mode, `, the store ${policyOf(write, lies, covered)}.`],
       code: write.sync === 'normal' ? 'limit' : lies && write.promised ? 'lied' : 'mode',
     },
@@ -105,6 +110,7 @@ function restarted(passage: OrdersPassage): StepDrafts {
     (write) => !write.fate && /volatile|asked/.test(recordOf(write, before.store)),
   );
   const erased = {
+    name: 'Power cut',
     caption:
       unsynced.length > 0
         ? `The power cut erases the server’s memory. The store had not synced ${namesOf(unsynced)}.`
@@ -117,6 +123,7 @@ function restarted(passage: OrdersPassage): StepDrafts {
     return [
       erased,
       {
+        name: 'Recover',
         caption: sentence`Recovery finds that ${DURABLE} data is missing, so the store refuses to open with ${code(refusal.code)}.`,
         focus: 'disk',
         code: passage.all('wal.replay.bad').at(-1) ?? 'refused',
@@ -125,10 +132,22 @@ function restarted(passage: OrdersPassage): StepDrafts {
   if (!passage.find('store.open.end'))
     return [
       erased,
-      { caption: 'The store begins to recover from its log.', focus: 'disk', code: 'interrupted' },
+      {
+        name: 'Recover',
+        caption: 'The store begins to recover from its log.',
+        focus: 'disk',
+        code: 'interrupted',
+      },
     ];
   const [first, ...rest] = outcomes(before.store, after.store);
   return [erased, first && { ...first, at: passage.end, motionMs: 600 }, ...rest];
+}
+
+/** Names the step about some orders without their fate: "Order 3" or "Orders 1–2". */
+function nameOf(writes: readonly WriteState[]): string {
+  const [first = 0, last = 0] = [writes[0]?.id, writes.at(-1)?.id];
+  if (first === last) return `Order ${first}`;
+  return last - first + 1 === writes.length ? `Orders ${first}–${last}` : `${writes.length} orders`;
 }
 
 /** Returns a step for each outcome of a restart. The worst comes last, so that it stays. */
@@ -139,7 +158,14 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
   ).map((verdict) => writesWithVerdict(after, verdict).filter((write) => !wasMissing(write)));
   const step = (writes: readonly WriteState[], code: string, ...rest: Caption) =>
     writes.length > 0
-      ? [{ caption: [capitalize(namesOf(writes)), ...rest], focus: partsOf(writes), code }]
+      ? [
+          {
+            name: nameOf(writes),
+            caption: [capitalize(namesOf(writes)), ...rest],
+            focus: partsOf(writes),
+            code,
+          },
+        ]
       : [];
   const were = (writes: readonly WriteState[]) => (writes.length === 1 ? 'was' : 'were');
   const modes = listText([...new Set(lost.map(({ sync }) => sync))]);
@@ -185,6 +211,7 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
     ? steps
     : [
         {
+          name: 'Recover',
           caption: 'The store reopens, and has no new order to recover.',
           focus: 'disk',
           code: 'replayed',

@@ -3,6 +3,7 @@
 import { untrack } from 'svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import BytesStage from './BytesStage.svelte';
 import ModesStage from './ModesStage.svelte';
@@ -42,10 +43,16 @@ const showsFields = $derived(
 );
 const record = $derived(log.records[selected]);
 const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
-const isDamaged = $derived(player.buttons[0]?.unavailable === undefined);
-const suggestsFlip = $derived(
-  !isDamaged && !player.state.append && log.records.length > WRITES.length,
+const offer = new Steady(
+  () => player.playing,
+  () => {
+    const { append, isTorn } = player.state;
+    const isDamaged = player.buttons[0]?.unavailable === undefined;
+    const suggestsFlip = !isDamaged && !append && log.records.length > WRITES.length;
+    return { isDamaged, isTorn, suggestsFlip };
+  },
 );
+const { isDamaged, isTorn, suggestsFlip } = $derived(offer.value);
 
 /** The reader's append, until its sync. */
 const unsynced = $derived(
@@ -103,7 +110,7 @@ function onsubmit(event: SubmitEvent): void {
           data-manual={isDamaged ? '' : undefined}
           data-label={isDamaged ? undefined : 'Append'}
         >
-          {player.state.isTorn ? 'Remove the tail' : isDamaged ? 'Restore all bytes' : 'Append'}
+          {isTorn ? 'Remove the tail' : isDamaged ? 'Restore all bytes' : 'Append'}
         </button>
         <button
           class="action"

@@ -62,6 +62,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
   prompt:
     'The log holds five writes. Press “Append” to follow a sixth to the disk, with any key and value that you like.',
   narrate,
+  keepsPace: (action) => action.do === 'append', // the reader can cut the power until its sync
   events: {
     ...appendEvents,
     'log.write': ({ write, sync }) =>

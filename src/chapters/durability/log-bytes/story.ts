@@ -49,6 +49,7 @@ export function narrate(passage: LogPassage): StepDrafts {
     changeStep(passage),
     damageStep(passage, recovery),
     {
+      name: 'Recover',
       caption:
         action.do === 'tear' && recovery.phase === 'opened'
           ? tornResultOf(recovery, after.log)
@@ -65,22 +66,25 @@ function appendSteps(passage: LogPassage): StepDrafts {
   const { offset, size } = written.event;
   const { length } = passage.after.log.records;
   return [
-    passage.stepAt('log.frame', ['length', 'payload']),
-    passage.stepAt('log.checksum', 'checksum'),
+    passage.stepAt('log.frame', ['length', 'payload'], 'Encode'),
+    passage.stepAt('log.checksum', 'checksum', 'Checksum'),
     {
       at: written,
       focus: `record-${length}`,
+      name: 'Write',
       caption: sentence`The store writes all ${size} bytes at offset ${offset}. They are ${VOLATILE}: a power cut could erase them from the page cache.`,
     },
     {
       at: passage.find('wal.sync'),
       focus: `record-${length}`,
+      name: 'Sync',
       caption: sentence`The store syncs the log, which makes all ${offset + size} bytes ${DURABLE}. Only now does it acknowledge the write.`,
     },
     {
       focus: ['checksums', 'outcome'],
       code: passage.all('wal.replay.record').at(-1),
       motionMs: RECOVERY_MS,
+      name: 'Recover',
       caption: sentence`After a crash, recovery verifies each ${CHECKSUM} and replays ${length > 1 ? `all ${length} writes` : 'the write'}. Now flip a bit, or cut the power during an append.`,
     },
   ];
@@ -114,12 +118,16 @@ function recordAt({ records }: LogState, at: number): number {
 function changeStep(passage: LogPassage): StepDraft | undefined {
   const { action, before } = passage;
   const cut = passage.find('log.cut');
-  if (cut) return { ...passage.stepAt(cut, `record-${before.log.records.length + 1}`)!, from: cut };
+  if (cut)
+    return {
+      ...passage.stepAt(cut, `record-${before.log.records.length + 1}`, 'Power cut')!,
+      from: cut,
+    };
   const at = passage.all('log.change').at(-1);
-  if (!at) return passage.stepAt('log.discard', 'log');
+  if (!at) return passage.stepAt('log.discard', 'log', 'Truncate');
   const log = before.log;
   const number = recordAt(log, at.event.offset);
-  const step = { at, focus: number > 0 ? `record-${number}` : 'log' };
+  const step = { name: 'Change', at, focus: number > 0 ? `record-${number}` : 'log' };
   if (action.do === 'mend') return { ...step, caption: 'The original bytes are restored.' };
   const old = action.do === 'set' ? (log.bytes[action.offset] ?? 0) : 0;
   const isFlip =
@@ -148,6 +156,7 @@ function damageStep(passage: LogPassage, { bad: [first] }: RecoveryState): StepD
     caption = sentence`Recovery computes the ${first.reason === 'header checksum' ? 'frame ' : ''}${CHECKSUM} of ${record}, and it doesn’t match the stored one.`;
   const at = passage.all('wal.replay.bad').at(-1);
   return {
+    name: 'Verify',
     caption,
     at,
     focus: 'checksums',

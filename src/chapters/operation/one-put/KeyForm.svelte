@@ -1,6 +1,7 @@
 <script lang="ts">
 // Lets the reader put a key of their own, which restarts the figure, and then run the background work.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import { FIRST_KEY, KEY, type onePut, SETTLE } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof onePut> } = $props();
@@ -8,7 +9,11 @@ let { player }: { player: PlayerOf<typeof onePut> } = $props();
 const uid = $props.id();
 const key = $derived(player.state.key || FIRST_KEY);
 const { done, group } = $derived(player.state.began);
-const hasWork = $derived(done !== undefined && group === undefined);
+const work = new Steady(
+  () => player.playing,
+  () => done !== undefined && group === undefined,
+);
+const hasWork = $derived(work.value);
 let typed = $state('');
 
 function put(event: SubmitEvent): void {

@@ -1,8 +1,10 @@
 <script lang="ts">
 // Figure: two transfers that lock the same rows, and their wait-for graph.
 import type { LockProgress } from '../../../kit/engine.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import { RING_OF_TWO } from './graph.ts';
 import { nameOf } from './run.ts';
 import { deadlock, type LockOrder, step, type TransferState } from './scenario.ts';
@@ -14,6 +16,12 @@ const ORDERS: readonly (readonly [LockOrder, string])[] = [
   ['opposite', 'Payer first'],
   ['same', 'Ann first'],
 ];
+
+const player = new Player(deadlock);
+const settled = new Steady(
+  () => player.playing,
+  () => player.state,
+);
 
 /** Suggests the transaction that is furthest behind, which interleaves the two. A retry is last. */
 function suggestedIn({ deadlock, progress }: TransferState): number | undefined {
@@ -36,8 +44,8 @@ function buttonLabel(state: TransferState, transaction: number): string {
 }
 </script>
 
-<Figure scenario={deadlock} question="Can both transfers finish?" storyPresses={6} actions="none">
-  {#snippet stage(player)}
+<Figure {player} question="Can both transfers finish?" storyPresses={6} actions="none">
+  {#snippet stage()}
     <TwoTransactions view={player.state} ring={RING_OF_TWO}>
       {#snippet card(transaction)}
         {@const isUnavailable = player.buttons[transaction]?.unavailable !== undefined}
@@ -45,17 +53,17 @@ function buttonLabel(state: TransferState, transaction: number): string {
           <button
             class="action"
             type="button"
-            data-primary={transaction === suggestedIn(player.state) ? '' : undefined}
+            data-primary={transaction === suggestedIn(settled.value) ? '' : undefined}
             aria-disabled={isUnavailable}
             onclick={() => isUnavailable || player.act(step(transaction))}
           >
-            {buttonLabel(player.state, transaction)}
+            {buttonLabel(settled.value, transaction)}
           </button>
         </TransactionCard>
       {/snippet}
     </TwoTransactions>
   {/snippet}
-  {#snippet controls(player)}
+  {#snippet controls()}
     <RadioRow
       label="Lock order"
       options={ORDERS}

@@ -10,7 +10,15 @@ import Table from '../../../kit/draw/Table.svelte';
 import { plural } from '../../../kit/ui/format.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { MemtableState, Probe } from './projection.ts';
-import { cardsOf, columnsOf, linksOf, type Shelf, shelvesOf, skippedBy } from './shelves.ts';
+import {
+  type Card,
+  cardsOf,
+  columnsOf,
+  linksOf,
+  type Shelf,
+  shelvesOf,
+  skippedBy,
+} from './shelves.ts';
 
 interface Props {
   now: MemtableState;
@@ -19,8 +27,10 @@ interface Props {
   hasLogs?: boolean;
   /** The part that stays in view if the shelves are wider than the figure. */
   followed?: string | undefined;
+  /** The progress of the entries from the frozen memtable to the newest table, while they travel. */
+  copied?: number | undefined;
 }
-let { now, heightRem = 16.2, hasLogs = true, followed }: Props = $props();
+let { now, heightRem = 16.2, hasLogs = true, followed, copied }: Props = $props();
 
 /** A short label for each result of checking a memtable or table. */
 const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
@@ -69,6 +79,15 @@ const topOf = (shelf: number) =>
 const widthOf = (from: number, to: number) => (edges[to] ?? 0) - (edges[from] ?? 0);
 const at = (column: number, shelf: number) =>
   `translate(calc(${widthOf(0, column)} * var(--column)), ${topOf(shelf)})`;
+
+/** The entries of the newest table travel one after another, in key order. */
+function placeOf({ column, shelf, newest }: Card): string {
+  if (copied === undefined || shelf !== MEMORY_SHELVES) return at(column, shelf);
+  const { rows } = shelves[shelf] as Shelf;
+  const part = Math.min(Math.max(copied * rows.length - rows.indexOf(newest), 0), 1);
+  const top = `calc(${1 - part} * ${topOf(shelf - 1)} + ${part} * ${topOf(shelf)})`;
+  return `translate(calc(${widthOf(0, column)} * var(--column)), ${top})`;
+}
 </script>
 
 <!--
@@ -144,7 +163,7 @@ const at = (column: number, shelf: number) =>
         class="card entry-card"
         class:tombstone={value === null}
         translate="no"
-        data-moves
+        data-moves={copied === undefined ? '' : undefined}
         data-part="entry-{sequence}"
         data-concept={shelves[card.shelf]?.concept}
         data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
@@ -152,7 +171,7 @@ const at = (column: number, shelf: number) =>
         style:--hue={hueOf(key)}
         style:--turn={card.shelf >= MEMORY_SHELVES && now.flushingTo ? card.column : undefined}
         style:--width={widthOf(card.column, card.column + card.width)}
-        style:transform={at(card.column, card.shelf)}
+        style:transform={placeOf(card)}
       >
         {#if end}<span class="kind">range delete:</span>
           {key} up to {end}{:else if value === null && isCrowded && !isDense}deleted{:else}

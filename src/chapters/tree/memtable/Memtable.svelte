@@ -13,6 +13,7 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import FlushStage from './FlushStage.svelte';
 import { buttonsFor, DELETED_KEY, KEY_LENGTH_MAX, limitOf } from './scenario.ts';
@@ -41,12 +42,19 @@ let isTyped = $derived.by(() => {
 });
 
 const now = $derived(player.stateAfterBegun);
-const buttons = $derived(buttonsFor(player.playing ? now : player.state, key));
-const available = $derived(buttons.filter(({ unavailable }) => unavailable === undefined));
-const suggested = $derived(
-  available.find(({ action, isSuggested }) => (isTyped ? action.do === 'put' : isSuggested)) ??
-    available[0],
+const offered = $derived(buttonsFor(player.playing ? now : player.state, key));
+const suggestion = new Steady(
+  () => player.playing && !isTyped,
+  () => {
+    const available = offered.filter(({ unavailable }) => unavailable === undefined);
+    const button =
+      available.find(({ action, isSuggested }) => (isTyped ? action.do === 'put' : isSuggested)) ??
+      available[0];
+    return { button, place: offered.indexOf(button as (typeof offered)[number]) };
+  },
 );
+const suggested = $derived(suggestion.value.button);
+const buttons = $derived(suggested ? offered.with(suggestion.value.place, suggested) : offered);
 /** The field and the power cut appear with the reader's first move, and then stay. */
 let hasBegun = $state(false);
 $effect(() => {
@@ -62,6 +70,9 @@ const shown = $derived.by(() => {
   const last = rows.findIndex(({ sequence }) => step.focus.includes(`entry-${sequence}`));
   return withFlushed(state, rows.slice(0, last + 1));
 });
+
+/** While a flush copies its entries, the drawing has the finished table, and moves them into it. */
+const copying = $derived(player.between);
 
 /** The button disappears with the power, so a reader at the keyboard continues at Restart. */
 function cutPower({ detail }: MouseEvent): void {
@@ -88,7 +99,11 @@ function act(action: MemtableAction): void {
 >
   {#snippet stage()}
     <div class="stage">
-      <FlushStage now={shown} followed={player.step?.focus.at(-1)} />
+      <FlushStage
+        now={copying?.after ?? shown}
+        copied={copying?.progress}
+        followed={player.step?.focus.at(-1)}
+      />
       {#if hasBegun && !player.state.isOff}
         <button class="action cut" type="button" data-kind="fault" data-unlisted onclick={cutPower}>
           <Icon name="crash" size={16} />Cut the power

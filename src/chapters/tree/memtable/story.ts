@@ -32,6 +32,7 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
+const COPY_MS = 2400;
 
 export function narrate(passage: MemtablePassage): StepDrafts {
   const steps = stepsOf(passage).filter((step) => !!step);
@@ -61,12 +62,18 @@ function stepsOf(passage: MemtablePassage): StepDrafts {
       return getSteps(passage);
     case 'flush':
     case 'work':
-      return [freezeStep(passage), ...flushSteps(passage), tombstoneStep(passage)];
+      return [
+        earlierFlushStep(passage),
+        freezeStep(passage),
+        ...flushSteps(passage),
+        tombstoneStep(passage),
+      ];
     case 'restart':
       return restartSteps(passage);
     case 'cut':
       return [
         passage.find('power.cut') && {
+          name: 'Power cut',
           caption: cutText(passage.before),
           focus: 'memory',
           code: 'power.cut',
@@ -100,7 +107,7 @@ function restartSteps(passage: MemtablePassage): StepDrafts {
     count > 0
       ? `${start} replays ${plural(count, 'write')} from the log into memory. No acknowledged write is lost.`
       : `${start} finds nothing to replay, because every acknowledged write is in a table.`;
-  return [{ ...opened, caption }];
+  return [{ ...opened, name: 'Recover', caption }];
 }
 
 /** Explains the table that a write leaves if it finds both memtables full. */
@@ -110,12 +117,28 @@ function stallStep(passage: MemtablePassage): StepDraft | undefined {
   return (
     at &&
     written && {
+      name: 'Wait',
       caption: `Both memtables are full, so the write waits until the frozen one is flushed to table ${written.event.table}.`,
       at,
       code: 'tableWritten',
       focus: `table-${written.event.table}`,
     }
   );
+}
+
+/** Explains the table that a flush leaves first, if it finds a memtable that is already frozen. */
+function earlierFlushStep(passage: MemtablePassage): StepDraft | undefined {
+  const frozenAt = passage.find('memtable.freeze')?.index ?? -1;
+  const written = passage.find('client.contents', ({ index }) => index < frozenAt);
+  if (!written) return undefined;
+  const { table, rows } = written.event;
+  return {
+    name: 'Finish',
+    caption: `One memtable is already frozen, so the store first finishes its flush, which writes ${plural(rows.length, 'entry', 'entries')} to table ${table}.`,
+    until: frozenAt,
+    code: { name: 'tableWritten', at: written },
+    focus: `table-${table}`,
+  };
 }
 
 /**
@@ -148,6 +171,7 @@ function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   const at = passage.find('memtable.freeze');
   return (
     at && {
+      name: 'Freeze',
       caption: 'The store freezes the memtable, and starts an empty one for new writes.',
       from: at,
       at,
@@ -156,7 +180,7 @@ function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   );
 }
 
-/** Narrates the last flush of an action, which may finish an earlier one first. */
+/** Narrates the last flush of an action. */
 function flushSteps(passage: MemtablePassage): StepDrafts {
   const written = passage.all('client.contents').at(-1);
   const frozenAt = passage.find('memtable.freeze')?.index ?? -1;
@@ -181,16 +205,19 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
   return [
     ...entrySteps(passage, table, rows),
     {
+      name: 'Write',
       caption:
         dropped > 0
           ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText}.`
           : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
       at: written,
       code: showsLoop ? copied : 'tableWritten',
-      motionMs: 400,
+      // A flush in slices has already moved some of its entries.
+      ...(showsLoop ? { isContinuous: true, motionMs: COPY_MS } : { motionMs: 400 }),
       focus,
     },
     passage.find('file.delete', ({ index }) => index > written.index) && {
+      name: 'Switch',
       caption: `Table ${table} is durable and the manifest lists it, so the store frees the frozen memtable and deletes its log.`,
       motionMs: 0,
       focus: [focus, 'log'],
@@ -208,6 +235,7 @@ function tombstoneStep(passage: MemtablePassage): StepDraft | undefined {
     .find(({ key, value }) => value && key === tombstone?.key);
   if (!tombstone || !old || !passage.find('store.flush.end')) return undefined;
   return {
+    name: 'Result',
     caption: sentence`The disk now holds both the tombstone for ${word(old.key)} and the value that it hides.`,
     focus: [`entry-${tombstone.sequence}`, `entry-${old.sequence}`],
     code: 'summary',
@@ -226,6 +254,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   if (value !== null)
     return [
       {
+        name: 'Put',
         caption: sentence`${code(`${visible(key)} = ${value}`)} goes to the log, and then into the memtable.${kept}`,
         code: at,
         focus,
@@ -239,11 +268,13 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   );
   return [
     {
+      name: 'Delete',
       caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : visible(key))} to the log and the memtable.`,
       at,
       focus,
     },
     hidden[0] && {
+      name: 'Result',
       caption: sentence`The old value of ${word(hidden[0].key)} stays in table ${hidden[0].table}, because tables are immutable. The ${marker} hides it.`,
       code: 'tableUnchanged',
       focus: hidden.map((old) => `entry-${old.sequence}`),
@@ -262,8 +293,9 @@ function getSteps(passage: MemtablePassage): StepDrafts {
     .find(({ id }) => id === asked.find(({ ends }) => ends)?.place)
     ?.rows.find((row) => row.key === key);
   return [
-    ...misses.map((ask) => passage.stepAt(ask, partAt(ask))),
+    ...misses.map((ask) => passage.stepAt(ask, partAt(ask), 'Check')),
     read && {
+      name: 'Result',
       caption: resultText(passage, read.event.key),
       at: read,
       code: asks.find(({ event }) => event.ends) ?? 'store.get',

@@ -5,6 +5,7 @@ import { fullCaption } from '../../../kit/play/full.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import CoinFlips from './CoinFlips.svelte';
 import { randomHeight } from './coin.ts';
@@ -23,6 +24,10 @@ let typed: string | undefined = $state();
 const now = $derived(player.stateAfterBegun);
 const key = $derived(typed ?? nextKey(now));
 const hasBegun = $derived(typed !== undefined || !(player.isAtPrompt || player.isFollowing));
+const large = new Steady(
+  () => player.playing,
+  () => player.buttons[1]!,
+);
 
 function insert(event: SubmitEvent): void {
   event.preventDefault();
@@ -67,7 +72,7 @@ function insert(event: SubmitEvent): void {
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}
-      {@const { action, isSuggested } = player.buttons[1]!}
+      {@const { action, isSuggested } = large.value}
       {@const suggestsLarge = isSuggested && typed === undefined}
       <form class="ui-row" onsubmit={insert}>
         <TextField

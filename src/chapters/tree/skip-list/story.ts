@@ -94,21 +94,24 @@ function searched(passage: ListPassage): StepDrafts {
         focus: 'linked-list',
         code: 'walk',
         motionMs: SEARCH_MS,
+        name: 'Walk',
         caption: 'A plain linked list has no shortcuts, so the search visits every key on the way.',
       },
-      { focus: 'linked-list', code: 'search.end', caption: cost },
+      { focus: 'linked-list', code: 'search.end', name: 'Result', caption: cost },
     ];
   return [
     first?.event.order === 'after' && {
       at: first,
       code: 'drop',
       focus: `${encodeURI(first.event.to)}:${first.event.level}`,
+      name: 'Top level',
       caption: sentence`The search starts on the top level. The link to ${code(first.event.to)} overshoots ${code(target)}, so the search drops a level.`,
     },
     {
       at: shortcuts.at(-1),
       code: stops.length > 0 ? 'shortcut' : 'drop',
       focus: stops.length > 0 ? stops.map(encodeURI) : 'head',
+      name: 'Skip',
       caption:
         stops.length > 0
           ? `The upper levels carry the search to ${listText(stops.slice(-STOPS_MAX))}, which skips ${plural(skipped, 'key')}.`
@@ -117,6 +120,7 @@ function searched(passage: ListPassage): StepDrafts {
     {
       focus: ['skip-list', 'linked-list'],
       code: 'search.end',
+      name: 'Result',
       caption: sentence`${cost} A plain linked list needs ${plain}.`,
     },
   ];
@@ -124,12 +128,13 @@ function searched(passage: ListPassage): StepDrafts {
 
 function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   return [
-    passage.stepAt('large.build', 'list'),
+    passage.stepAt('large.build', 'list', 'Build'),
     {
       until: passage.all('large.level').at(-1),
       motionMs: SEARCH_MS,
       focus: 'skip-list',
       code: 'jump',
+      name: 'Skip list',
       caption: `The search for key ${grouped(large.target)} starts with long jumps, and takes shorter ones on each lower level.`,
     },
     {
@@ -137,10 +142,11 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
       motionMs: WALK_MS,
       focus: 'linked-list',
       code: 'linked list',
+      name: 'Plain list',
       caption:
         'A plain linked list has no shortcuts, so the same search visits every key on the way.',
     },
-    passage.stepAt('large.end', ['skip-list', 'linked-list']),
+    passage.stepAt('large.end', ['skip-list', 'linked-list'], 'Result'),
   ];
 }
 
@@ -171,16 +177,17 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
       motionMs: SEARCH_MS,
       focus: part,
       code: 'search.end',
+      name: 'Search',
       caption: /^[^a-z]/.test(key)
         ? sentence`The insert searches for the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
         : sentence`The insert searches for the position of ${name}: right past smaller keys, and down at a larger one. It belongs after ${code(links[0]?.event.from ?? HEAD)}.`,
     },
     // The highest possible tower ends without another flip, so Play shows its last link in the last step.
     ...links.map((link, level) => ({
-      ...passage.stepAt(link, `${part}:${level}`)!,
+      ...passage.stepAt(link, `${part}:${level}`, `Level ${level}`)!,
       isDetail: level === LEVELS - 1,
     })),
-    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${part}:${LEVELS - 1}`),
+    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${part}:${LEVELS - 1}`, 'Result'),
   ];
 }
 

@@ -58,6 +58,7 @@ interface Props {
   /** See Figure.svelte. */
   storyPresses?: number;
   hasStory?: boolean;
+  stopsAtEvents?: boolean;
 }
 let {
   scenario,
@@ -76,6 +77,7 @@ let {
   beside,
   storyPresses,
   hasStory,
+  stopsAtEvents,
 }: Props = $props();
 
 const LABELS: Readonly<Record<TabId, string>> = {
@@ -155,6 +157,7 @@ const otherTabs = $derived(
     {controls}
     {storyPresses}
     {hasStory}
+    {stopsAtEvents}
   />
 </div>
 

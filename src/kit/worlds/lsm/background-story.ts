@@ -29,6 +29,7 @@ export function freezeStep(passage: LsmPassage): StepDraft | undefined {
   const cause = isRequested ? 'The' : 'The memtable is full, so the';
   return (
     at && {
+      name: 'Freeze',
       caption: `${cause} store freezes memtable ${at.event.memtable}, and starts a new memtable and a new log for later writes.`,
       from: at,
       at,
@@ -53,6 +54,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
   return [
     freezeStep(passage),
     {
+      name: 'Write',
       caption: sentence`The flush copies ${copied} to a new file, table ${table.number}, in key order. The file is still ${VOLATILE}.`,
       from: written,
       at: written,
@@ -60,6 +62,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       focus,
     },
     synced && {
+      name: 'Sync',
       caption: sentence`A sync makes table ${table.number} ${DURABLE}. It isn’t in the manifest, the list of tables, so recovery would still use the log.`,
       from: synced,
       at: synced,
@@ -67,6 +70,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       focus,
     },
     edit && {
+      name: 'Manifest',
       caption: `One atomic edit of the manifest adds table ${table.number} to the database, and makes the old log obsolete.`,
       from: edit,
       at: edit,
@@ -74,6 +78,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       focus: ['manifest', focus],
     },
     deleted && {
+      name: 'Clean up',
       caption: `The store drops the frozen memtable and deletes the old log. Reads now use table ${table.number}, which never changes.`,
       from: deleted,
       code: 'memtableDropped',
@@ -95,7 +100,7 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
     ? `Memtable ${memtable} holds only deleted keys that no table has, so its flush writes no table.`
     : `${subject} flushes memtable ${memtable} to table ${table}, with the newest entry of each key.`;
   const code = isEmpty ? { name: 'tombstoneDropped', at: end } : (end ?? from);
-  return { caption, from, until: passage.end, code, focus: tablePart(table) };
+  return { name: 'Flush', caption, from, until: passage.end, code, focus: tablePart(table) };
 }
 
 /** Divides a compaction's inputs into those that it picked and those already in its output level. */
@@ -128,7 +133,7 @@ export function compactionSummary(passage: LsmPassage): StepDraft {
   const outputs = passage.find('compaction.end')?.event.outputs ?? [];
   const focus = [...begun.event.inputs, ...outputs].map(tablePart);
   const code = passage.find('compaction.move') ?? begun;
-  return { caption: compactionText(passage), until: passage.end, focus, code };
+  return { name: 'Compact', caption: compactionText(passage), until: passage.end, focus, code };
 }
 
 /** Explains the inputs that the policy chose (engine/lsm/compaction/leveled.ts). */
@@ -183,8 +188,9 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       : 'It leaves out old versions, and tombstones with nothing left to hide.';
   const deleted = passage.all('file.delete').findLast(isTable);
   return [
-    { ...summary, until: passage.first + 1 },
+    { ...summary, name: 'Pick', until: passage.first + 1 },
     written[0] && {
+      name: 'Merge',
       caption: `The merge writes ${tablesText(outputs)} in key order. ${omitted}`,
       from: written[0],
       until: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
@@ -192,11 +198,12 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       focus,
     },
     edit && {
-      ...passage.stepAt(edit, ['manifest', ...focus])!,
+      ...passage.stepAt(edit, ['manifest', ...focus], 'Manifest')!,
       motionMs: 600,
       code: 'compaction.end',
     },
     passage.find('compaction.end') && {
+      name: 'Clean up',
       caption: compactionResult(passage),
       code: deleted && { name: 'oldTablesDeleted', at: deleted },
       motionMs: 600,

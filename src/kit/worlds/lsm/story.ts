@@ -37,7 +37,7 @@ import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
 const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
 
 const say = (caption: CaptionSource, code: string, focus = 'client'): StepDrafts => [
-  { caption, code, focus },
+  { name: 'Result', caption, code, focus },
 ];
 
 export function narrateLsm(passage: LsmPassage): StepDrafts {
@@ -128,7 +128,10 @@ function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
   if (steps.length <= stepsMax) return steps;
   const caption = `The levels are over their limits, so ${steps.length - stepsMax + 1} compactions move tables down, one after another.`;
   const code = steps[stepsMax - 1]?.code;
-  return [...steps.slice(0, stepsMax - 1), { caption, code, until: passage.end, focus: 'disk' }];
+  return [
+    ...steps.slice(0, stepsMax - 1),
+    { name: 'Compact', caption, code, until: passage.end, focus: 'disk' },
+  ];
 }
 
 function write(passage: LsmPassage): StepDrafts {
@@ -144,6 +147,7 @@ function write(passage: LsmPassage): StepDrafts {
   const acknowledged = passage.find('store.write.acknowledge');
   const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${word(entry.key)}`;
   const append: StepDraft = {
+    name: 'Append',
     caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
     from: passage.find('client.write'),
     until: appended,
@@ -153,6 +157,7 @@ function write(passage: LsmPassage): StepDrafts {
   };
   const sync = isSyncing &&
     synced && {
+      name: 'Sync',
       caption: sentence`The store syncs the log. The record is now ${DURABLE}, so it would survive a power cut.`,
       from: synced,
       at: synced,
@@ -164,6 +169,7 @@ function write(passage: LsmPassage): StepDrafts {
       ? 'where capitals sort first'
       : 'in key order';
   const insert = inserted && {
+    name: 'Insert',
     caption: sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${inserted.event.height}.`,
     from: inserted,
     at: inserted,
@@ -181,12 +187,16 @@ function write(passage: LsmPassage): StepDrafts {
       ...background,
     ];
   }
-  const result = { ...acknowledgment(passage.stateAfter(acknowledged)), at: acknowledged };
+  const result = {
+    name: 'Reply',
+    ...acknowledgment(passage.stateAfter(acknowledged)),
+    at: acknowledged,
+  };
   if (background.length === 0) return [freeze, append, sync, insert, result];
   const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
   return [
     freeze,
-    { caption, until: inserted, code: 'logged', focus: record },
+    { name: 'Write', caption, until: inserted, code: 'logged', focus: record },
     result,
     ...background,
   ];
@@ -198,7 +208,11 @@ function acknowledgment(state: LsmState): StepDraft {
   const older = copiesOf(readPlaces(state), key).slice(1);
   const old = older.findLast(({ entry }) => entry.value !== null);
   if (!old)
-    return { caption: `${start}. Select an entry to see its versions and bytes.`, focus: 'client' };
+    return {
+      caption: `${start}. Select an entry to see its versions and bytes.`,
+      recap: sentence`${start} of ${word(key)}, which is now ${DURABLE} in the log, and in the memtable.`,
+      focus: 'client',
+    };
   const reason = old.place.kind === 'table' ? ', because a table never changes' : '';
   return {
     caption: `${start}. The ${value === null ? 'tombstone' : 'new entry'} only hides the old value, which remains in ${nameOf(old.place)}${reason}.`,
@@ -237,7 +251,8 @@ function get(passage: LsmPassage, key: string): StepDrafts {
       ({ index, event }) => index === at.index - 1 && event.verdict === 'no',
     );
     const code = at.event.type === 'store.get' ? 'outOfRange' : filtered;
-    return passed.length > 0 ? [{ caption: sentences.join(' '), code, from: at, at, focus }] : [];
+    const step = { caption: sentences.join(' '), code, from: at, at, focus };
+    return passed.length > 0 ? [{ name: `Level ${passed.at(-1)?.level}`, ...step }] : [];
   });
   const found = first.event.answer === 'put' ? 'a value' : 'a tombstone';
   const value = passage.find('client.read')?.event.value;
@@ -245,6 +260,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
   const cost = `It searched ${blocks.length} of ${plural(tables.length, 'table')}.`;
   return [
     {
+      name: 'Memtable',
       caption: sentence`A get looks from newest to oldest, and stops at the first entry for its key. The memtable has ${first.event.ends ? found : 'none'} for ${word(key)}.`,
       from: first,
       at: first,
@@ -253,6 +269,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
     },
     ...levels.slice(2 - STEPS_MAX),
     value !== undefined && {
+      name: 'Result',
       caption:
         value === null
           ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
@@ -276,6 +293,7 @@ function scan({ after, end }: LsmPassage, from: string): StepDrafts {
   const hidden = skipped > 0 ? ` It skips ${entriesText(skipped)} of old or deleted data.` : '';
   return [
     {
+      name: 'Merge',
       caption: sentence`A scan merges the memtable and ${plural(places.length - 1, 'table')} in key order, starting at ${word(from)}.`,
       until: end,
       code: 'scanStart',
@@ -303,6 +321,7 @@ function many(passage: LsmPassage): StepDrafts {
   ];
   return [
     {
+      name: 'Write',
       caption: `The client sends ${MANY_WRITES} random writes.`,
       until: frozen?.index ?? writes.end,
       code: 'summary',
@@ -310,6 +329,7 @@ function many(passage: LsmPassage): StepDrafts {
     },
     ...flushDetails(writes),
     frozen && {
+      name: 'Flush',
       caption:
         'Whenever the memtable is full, the store flushes it to a new table in level 0. A narrow stripe is one entry.',
       until: writes.end,
@@ -318,6 +338,7 @@ function many(passage: LsmPassage): StepDrafts {
     },
     ...cycles,
     compactions.some((cycle) => cycle.find('client.write')) && {
+      name: 'Repeat',
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
       until: passage.end,
       motionMs: 7000,
@@ -348,6 +369,7 @@ function recovery(passage: LsmPassage): StepDrafts {
   const opened = passage.find('store.open.end');
   return [
     {
+      name: 'Power cut',
       caption: sentence`Without power, the memory is erased, and any bytes that were not synced are ${LOST}.`,
       at: passage.find('power.restored')?.index ?? passage.end,
       code: 'power.cut',
@@ -355,12 +377,14 @@ function recovery(passage: LsmPassage): StepDrafts {
       focus: 'memory',
     },
     loaded && {
+      name: 'Manifest',
       caption: `Recovery reads the manifest, which lists ${listed}.${ignoring}`,
       from: loaded,
       at: loaded,
       focus: ['manifest', ...[ignored, oldLog ?? []].flat().map((place) => partOf(place))],
     },
     replayed[0] && {
+      name: 'Replay',
       caption: sentence`Recovery rebuilds the memtable by replaying the log, in which ${writesText(memtable.entries)} survived.`,
       from: replayed[0],
       until: replayed.at(-1),
@@ -368,6 +392,7 @@ function recovery(passage: LsmPassage): StepDrafts {
       focus: partOf(memtable),
     },
     opened && {
+      name: 'Result',
       caption: losses(passage.after, ignoring),
       from: opened,
       at: passage.end,
@@ -377,6 +402,7 @@ function recovery(passage: LsmPassage): StepDrafts {
     opened &&
       lost.length === 0 &&
       remainsOf(passage.after) === 'manifest' && {
+        name: 'Erasure',
         caption: sentence`The manifest still names ${word(deletedKey!)}. The first flush or compaction after a restart writes a new manifest, so press “Compact”.`,
         code: 'summary',
         focus: 'search',

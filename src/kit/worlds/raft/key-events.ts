@@ -41,6 +41,32 @@ const WEIGHTS: Partial<Record<WorldEvent['type'], number>> = {
   'client.return': 3,
 };
 
+/** The names of steps on the slider, by their event or by the role that a server takes. */
+const NAMES: Partial<Record<WorldEvent['type'] | RoleEvent['role'], string>> = {
+  'client.invoke': 'Send',
+  'client.send': 'Retry',
+  'client.return': 'Reply',
+  'net.links': 'Network',
+  'net.drop': 'Drop',
+  'node.crash': 'Crash',
+  'node.start': 'Restart',
+  'raft.start': 'Restart',
+  'raft.vote': 'Vote',
+  'raft.append': 'Append',
+  'raft.reject': 'Check',
+  'raft.truncate': 'Repair',
+  'raft.commit': 'Commit',
+  'raft.read': 'Confirm',
+  'pre-candidate': 'Pre-vote',
+  candidate: 'Timeout',
+  leader: 'Count',
+  follower: 'New term',
+};
+
+export function stepNameOf({ event }: Entry): string | undefined {
+  return NAMES[event.type === 'raft.role' ? event.role : event.type];
+}
+
 /** Reports whether an event is the immediate effect of an action that is one fault or call. */
 export function isCause({ do: verb }: ClusterAction, event: WorldEvent): boolean {
   if (['run', 'tell', 'stage', 'network'].includes(verb)) return false;

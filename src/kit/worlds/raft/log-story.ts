@@ -15,7 +15,7 @@ import type { NodeView } from '../projections/cluster-node.ts';
 import { contentsOf, entryParts, mainEntry } from './entries.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
 import { isBehind, workingLeader } from './moves.ts';
-import { type ClusterPassage, outcomeCode, stepsAfter } from './narrate.ts';
+import { type ClusterPassage, outcomeCode, stepsAfter, withName } from './narrate.ts';
 import { confirmedBy } from './scene.ts';
 import { sidesOf } from './sides.ts';
 import { partsOf, reachOf, situationOf } from './situation.ts';
@@ -49,7 +49,8 @@ export function narrateLogMap(passage: ClusterPassage): StepDrafts {
       ? { ...step, until: all[nth + 1]?.[0].index ?? passage.end }
       : step;
   });
-  return [cause?.step, ...steps, resultOf(passage)];
+  const told = cause ? [cause.step, ...steps] : steps;
+  return [...told.map(withName), { name: 'Result', ...resultOf(passage) }];
 }
 
 /** Reports whether an event would distract from the outcome of the action during playback. */
@@ -82,7 +83,7 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const end = (arrival ?? at).index + 1;
   const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
-  return { step: { caption, until: appended ?? end, code: at }, end };
+  return { step: { name: 'Send', caption, until: appended ?? end, code: at }, end };
 }
 
 function requestText({ call, key, value }: Request): Caption {
@@ -131,7 +132,8 @@ function logEventOf(entry: Entry, passage: ClusterPassage): KeyEvent | undefined
         added.kind === 'noop'
           ? `${letter} has a majority of the votes, so it leads term ${added.term}. It starts the term with an empty entry, a no-op.`
           : sentence`${letter} appends ${entryText(state, added)} to its log as entry ${added.index}, and sends the entry to the other servers.`;
-      return { ...step(6, caption, focus), topic: `append ${node} ${added.kind}` };
+      const name = added.kind === 'noop' ? 'Count' : 'Append';
+      return { ...step(6, caption, focus), name, topic: `append ${node} ${added.kind}` };
     }
     case 'raft.commit': {
       const { server } = after();

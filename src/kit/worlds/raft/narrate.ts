@@ -14,7 +14,7 @@ import type { ClusterState } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { msText } from '../time.ts';
 import { type ClusterAction, clusterLabel } from './actions.ts';
-import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
+import { causeStep, isCause, type KeyEvent, keyEventOf, stepNameOf } from './key-events.ts';
 import { partsOf, situationOf } from './situation.ts';
 
 export type ClusterPassage = Passage<ClusterAction, ClusterState, WorldEvent>;
@@ -61,7 +61,14 @@ export function eventSteps(
     const key = entry.index > (at?.index ?? -1) ? keyEventOf(entry, passage) : undefined;
     return key && isWanted(key) ? key : undefined;
   });
-  return steps.map((step) => withRecovery(step, passage));
+  return steps.map((step) => withRecovery(withName(step), passage));
+}
+
+/** Names a step after its event. */
+export function withName(step: StepDraft): StepDraft {
+  return typeof step.at === 'object'
+    ? { name: stepNameOf(step.at as Recorded<WorldEvent>), ...step }
+    : step;
 }
 
 /** If the step is a restart, names the code that loads Raft's state, which runs somewhat later. */
