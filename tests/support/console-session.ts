@@ -65,6 +65,7 @@ export function pageFigure(player: AnyPlayer, isInView = true): PageFigure {
     caption: '',
     isVisible: false,
     reveal() {},
+    step: (direction) => player[direction](),
     link: (fragmentOf) => `https://example.org/${fragmentOf(id)}`,
   });
   player.setVisible(false);

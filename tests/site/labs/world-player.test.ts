@@ -73,7 +73,7 @@ test('presses during Play keep the clock running, and are narrated on one branch
     frames(25_000, () => captions.add(captionText(player.caption)));
   }
   expect([...captions].join('\n')).toMatch(/sends Ada = 1.*basic Raft.*A loses power.*term 2/s);
-  expect(player.isRunning).toBe(true);
+  expect(player.clock.isRunning).toBe(true);
   expect(player.branches.list).toHaveLength(1);
   expectLinkToReplay(player);
 });
@@ -158,7 +158,8 @@ test.each(['toggle', 'pause', 'hold'] as const)(
     const isElected = () => player.state.nodes.some((one) => one.term > 1 && one.role === 'leader');
     while (!isElected()) frames(FRAME_MS);
     frames(500);
-    player[stop]();
+    if (stop === 'hold') player.clock.hold();
+    else player[stop]();
     expect(captionText(player.caption)).toMatch(/^. leads term \d/);
   },
 );
