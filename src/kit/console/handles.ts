@@ -112,7 +112,7 @@ function controlOf(
   const button = player.buttons.find((one) => JSON.stringify(one.action) === json);
   const press = (): void => {
     view.reveal();
-    void player.act(action, label);
+    void player.act(action);
   };
   return { label, action, unavailable: button?.unavailable ?? player.ended, press };
 }

@@ -11,7 +11,6 @@ export function cutAndRestart<W, A extends AnyAction, S, E extends AnyEvent>(
   player: Player<W, A, S, E>,
   restart: NoInfer<A>,
 ): void {
-  const cut = { do: 'cut' } as A;
-  player.act(cut);
-  player.act(restart, player.scenario.label(cut));
+  player.act({ do: 'cut' } as A);
+  player.act(restart);
 }

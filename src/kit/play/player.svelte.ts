@@ -63,6 +63,8 @@ interface Cued<A extends AnyAction> {
 }
 
 export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPlayer<W, A, S, E> {
+  /** The text of the button whose handler is running. It is the caption of a brief step. */
+  pressLabel: string | undefined;
   #branches: Branches<A> = $state.raw() as Branches<A>;
   #refusal: Refusal | undefined = $state.raw();
   /** Identifies the press or link that is waiting for `Scenario.preload`. */
@@ -167,16 +169,16 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
   /**
    * Applies `action` and plays its steps. press.ts decides where the action is inserted, before any
    * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
-   * @param label the text of the pressed button
    */
-  act(action: A, label = this.scenario.label(action)): Promise<void> | void {
-    if (this.#queued?.push(() => this.act(action, label))) return;
+  act(action: A): Promise<void> | void {
+    if (this.#queued?.push(() => this.act(action))) return;
     const { at, branches } = this.#press(action);
     if (!branches) {
       if (!this.playing) this.seek(at, true);
       return;
     }
     const { history } = currentBranch(branches);
+    const label = this.pressLabel ?? this.scenario.label(action);
     const isUrgent = isCut(action) || this.scenario.atOnce?.(action);
     const finishesAction = this.isAtPrompt && at > this.cursor && !isUrgent;
     return this.afterPreload(history.actions, () => {
@@ -214,7 +216,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     const history = { ...scriptOf(this.scenario), actions };
     lineages.set(history, { hasPrompt: false, settings: settingsText(actions) });
     this.replace(history, label);
-    this.#playPress(label, [], false);
+    this.#playPress(this.pressLabel ?? label, [], false);
   }
   /** Declares, before the figure mounts, that its suggested press calls `actInstead(actions)`. */
   expectInstead(actions: readonly A[]): void {

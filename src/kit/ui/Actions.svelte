@@ -55,9 +55,9 @@ function notePress({ detail, target }: MouseEvent): void {
   pressed = detail === 0 && button && button === document.activeElement ? button : undefined;
 }
 
-function press({ action, label }: Button): void {
+function press({ action }: Button): void {
   if (typeof action === 'function') action();
-  else player.act(action, label);
+  else player.act(action);
 }
 
 // A button loses the focus when its own action disables it, so the suggested button takes over. The

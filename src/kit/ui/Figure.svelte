@@ -97,6 +97,8 @@ let {
   stopsAtEvents = false,
 }: Props = $props();
 
+const CONTROLS = 'button, [role="button"], [type="radio"]';
+
 const isExercise = hasContext('exercise');
 // svelte-ignore state_referenced_locally (a figure keeps its player and its story)
 const story = new Story(player, hasStory && !isExercise ? storyPresses : 0, () => {
@@ -298,9 +300,12 @@ function startOver(): void {
 }
 
 function notePress({ target }: MouseEvent): void {
-  const control = (target as Element).closest('button, [role="button"], [type="radio"]');
-  if (control && !control.closest('.figure-controls'))
-    story.notePress(control === suggestedButton(root));
+  const control = (target as Element).closest<HTMLElement>(CONTROLS);
+  if (!control || control.closest('.figure-controls')) return;
+  story.notePress(control === suggestedButton(root));
+  const text = control.matches('.action') ? control.textContent.trim() : undefined;
+  player.pressLabel = control.dataset['label'] ?? text;
+  setTimeout(() => (player.pressLabel = undefined)); // a form is submitted after the click
 }
 
 function noteInput({ target }: Event): void {

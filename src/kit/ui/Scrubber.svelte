@@ -41,7 +41,7 @@ let {
 const LETTER_PX = 5.6;
 const NAME_GAP_PX = 6;
 /** A narrower line, as on a phone, has only the current name. */
-const NAMES_PX_MIN = 160;
+const NAMES_PX_MIN = 210;
 /** A pointer that has moved this far is dragging. */
 const DRAG_PX = 6;
 

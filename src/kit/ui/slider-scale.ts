@@ -44,7 +44,8 @@ const VALUES = 1000;
 const SIDE = 0.15;
 /** A drag that is this close to the end of a continuous step shows that end. */
 const SNAP = 0.05;
-/** The space around a name, in characters. */
+/** The least width of a name, and the space around it, in characters. */
+const NAME_MIN = 6;
 const NAME_GAP = 2;
 
 export function eventScale(player: Playback): Scale {
@@ -145,7 +146,8 @@ export class StepScale implements Scale {
 function divide({ from, to, first, steps }: Segment): Segment[] {
   const played = steps.filter(({ isDetail }) => !isDetail);
   const isNamed = played.every(({ name }) => name);
-  const weightOf = ({ name = '' }: Step): number => (isNamed ? name.length + NAME_GAP : 1);
+  const weightOf = ({ name = '' }: Step): number =>
+    isNamed ? Math.max(name.length, NAME_MIN) + NAME_GAP : 1;
   const share = (count: number): number =>
     played.slice(0, count).reduce((sum, step) => sum + weightOf(step), 0);
   const edge = (count: number): number =>

@@ -57,10 +57,10 @@ export class ChallengePlayer extends Player<BankWorld, Move, BankState, BankEven
     return run === this.#ownRun && this.#finalWin?.moves.length === run.history.actions.length;
   }
 
-  override act(move: Move, label?: string): void {
+  override act(move: Move): void {
     const before = this.run;
     this.#isOwn = true;
-    void super.act(move, label);
+    void super.act(move);
     if (this.run !== before) this.#ownRun = this.run;
   }
   override replace(history: History<Move>, name: string, cursor?: number): void {

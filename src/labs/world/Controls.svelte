@@ -39,9 +39,9 @@ const label = new Steady(
 );
 const isBasic = $derived(isBasicAfter(actions));
 
-const act: RaftPlayer['act'] = (action, text) => {
+const act: RaftPlayer['act'] = (action) => {
   if (position !== player.cursor) player.seek(position);
-  player.act(action, text);
+  player.act(action);
 };
 
 /** While the button still names the press that is playing, it skips to the end of that press. */
@@ -52,7 +52,7 @@ function follow({ detail }: MouseEvent): void {
   if (isRunning) player.clock.hold();
   if (isNarrating) player.seek(position);
   else if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
-  else if (suggested) act(suggested.action, suggested.label);
+  else if (suggested) act(suggested.action);
   else if (!isRunning) player.play();
 }
 

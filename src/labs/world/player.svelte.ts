@@ -50,10 +50,10 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   }
 
   /** While the clock runs, the action takes effect at once, and the clock keeps running. */
-  override act(action: ClusterAction, label?: string): void {
+  override act(action: ClusterAction): void {
     const { isRunning } = this.clock;
     this.clock.discardUnseen(action);
-    super.act(action, label);
+    super.act(action);
     if (!isRunning || this.ended) return;
     const steps = this.stepsOf(this.run.spans.length - 1);
     this.#pressEnd = steps.at(-2)?.end ?? this.length; // the last step is a summary

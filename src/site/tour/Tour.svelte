@@ -102,10 +102,9 @@ function advance(event: SubmitEvent): void {
     return;
   }
   root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
-  const { label, actionsOf } = press;
-  const actions = actionsOf(write);
+  const actions = press.actionsOf(write);
   player.seek(starts[pressCount]!);
-  for (const action of actions) player.act(action, label);
+  for (const action of actions) player.act(action);
   if (actions.length === 0) player.play();
   void whenIdle().then(() => preload(index + 1));
 }
