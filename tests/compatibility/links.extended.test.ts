@@ -17,6 +17,8 @@ import { clusterOfSize, SIZES } from '../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../src/labs/world/swarm.ts';
 import { scenarios as chapterScenarios } from '../../src/site/scenarios.ts';
 import recorded from '../fixtures/golden/hashes/links.json';
+import recordedBehavior from '../fixtures/golden/hashes/links-behavior.json';
+import { behaviorHash } from '../support/behavior-hash.ts';
 import { expectGolden } from '../support/golden.ts';
 import { connectSqlite } from '../support/sqlite-figures.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
@@ -38,13 +40,16 @@ const replacements = globSync('content/docs/**/*.mdx')
   .flatMap((page) => readFileSync(page, 'utf8').match(/<Replaces [^>]*>/g) ?? [])
   .join();
 const hashes: Record<string, string> = { ...recorded };
+const behaviorHashes: Record<string, string> = { ...recordedBehavior };
 
 const checksum = (text: string): string => crc32(text).toString(16).padStart(8, '0');
 
-function expectSameReplay(figure: string, link: string, hash: string): void {
+function expectSameReplay(figure: string, link: string, hash: string, behavior: string): void {
   const key = `${figure}, link ${checksum(link)}`;
   hashes[key] ??= hash;
   assert(hash === hashes[key], DIFFERENT_RUN);
+  behaviorHashes[key] ??= behavior;
+  assert(behavior === behaviorHashes[key], DIFFERENT_RUN);
 }
 
 function checkLink(figure: string, link: string): void {
@@ -58,9 +63,9 @@ function checkLink(figure: string, link: string): void {
   }
   expect(opened.shared).toMatchObject({ history: { seed }, cursor });
   expect(opened.shared.history.actions).toEqual(actions);
-  const { hash, error } = run(scenario, opened.shared.history);
+  const { hash, entries, error } = run(scenario, opened.shared.history);
   expect(error).toBeUndefined();
-  expectSameReplay(figure, link, hash);
+  expectSameReplay(figure, link, hash, behaviorHash(entries));
 }
 
 const links = releasesWith('links.json')
@@ -92,9 +97,13 @@ for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.momen
     expect(opened).toEqual(moment);
     const live = new LiveRun(setup, moment.history);
     live.advanceTo(moment.atTicks);
-    expectSameReplay(setup.id, link, checksum(canonical(live.entries)));
+    expectSameReplay(setup.id, link, checksum(canonical(live.entries)), behaviorHash(live.entries));
   });
 
 test('every link that was replayed has a recorded hash', () => {
   expectGolden('hashes/links.json', Object.fromEntries(Object.entries(hashes).sort()));
+  expectGolden(
+    'hashes/links-behavior.json',
+    Object.fromEntries(Object.entries(behaviorHashes).sort()),
+  );
 });

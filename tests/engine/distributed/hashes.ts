@@ -4,6 +4,7 @@
 import { swarmRun } from '../../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../../engine/trace/events.ts';
 import { Recorder } from '../../../engine/trace/recorder.ts';
+import { behaviorHash } from '../../support/behavior-hash.ts';
 
 export const SEEDS = [1, 2, 3, 4];
 
@@ -18,5 +19,5 @@ export function databaseHash(seed: number): string {
       recorder.trace(event);
     },
   });
-  return `${name}, seed ${seed}: ${verdict.kind}, ${recorder.hash} of ${recorder.entries.length} events`;
+  return `${name}, seed ${seed}: ${verdict.kind}, ${recorder.hash} ${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
 }

@@ -2,6 +2,7 @@
 // counter programs run under every kind of fault, including disk faults.
 
 import { Random, Timeline, World, type WorldAction } from '../../../engine/index.ts';
+import { behaviorHash } from '../../support/behavior-hash.ts';
 import { durableCounter, gossip, listener } from './programs.ts';
 
 export const SEEDS = [1, 2, 3, 4, 5];
@@ -25,7 +26,7 @@ export function worldHash(seed: number): string {
       }),
     actionsOf(new Random(seed)),
   );
-  return `${timeline.hash} of ${timeline.length} events`;
+  return `${timeline.hash} ${behaviorHash(timeline.recorder.entries)} of ${timeline.length} events`;
 }
 
 function actionsOf(random: Random): WorldAction[] {

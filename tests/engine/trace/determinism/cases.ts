@@ -9,6 +9,7 @@ import { isFerrisError, utf8 } from '../../../../engine/index.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
 import { Recorder } from '../../../../engine/trace/recorder.ts';
+import { behaviorHash } from '../../../support/behavior-hash.ts';
 
 export const SEEDS = [1, 2, 3, 4, 5];
 
@@ -24,7 +25,7 @@ export function traceHash(seed: number): string {
     disk = disk.restart({ random: random.fork('restart') });
   }
   live(disk, random, recorder);
-  return `${recorder.hash} of ${recorder.entries.length} events`;
+  return `${recorder.hash} ${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
 }
 
 function live(disk: FaultyFiles, random: Random, { trace }: Recorder): void {

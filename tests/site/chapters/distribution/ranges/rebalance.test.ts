@@ -10,6 +10,7 @@ import { moving } from '../../../../../src/chapters/distribution/ranges/moving/s
 import type { MovingAction } from '../../../../../src/chapters/distribution/ranges/moving/world.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
+import { behaviorHash } from '../../../../support/behavior-hash.ts';
 
 test('alternating between the two buttons evens out the load', { tags: 'extended' }, () => {
   const actions = [...moving.script];
@@ -50,4 +51,5 @@ test('drawing the orders leaves the hash of a released link unchanged', {
 }, () => {
   const actions: MovingAction[] = [...BALANCED, { do: 'load', load: 'hashed orders' }];
   expect(run(moving, { ...scriptOf(moving), actions }).hash).toBe('8583bc5c');
+  expect(behaviorHash(run(moving, { ...scriptOf(moving), actions }).entries)).toBe('8583bc5c');
 });
