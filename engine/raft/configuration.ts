@@ -112,7 +112,7 @@ export function checkConfiguration(configuration: Configuration): void {
   if (duplicate !== undefined) throw invalid(`server ${duplicate} is in it twice; name it once`);
 }
 
-/** These messages are sent to clients and appear in traces, so they are part of trace hashes. */
+/** These messages are sent to simulated clients, so rewording one changes the bytes of a run. */
 function invalid(problem: string): FerrisError {
   return new FerrisError('FERRIS_INVALID_ARGUMENT', `a configuration is refused: ${problem}`);
 }

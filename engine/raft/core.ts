@@ -151,7 +151,7 @@ export class Core {
     this.answers.push({ type: 'refused', context, reason });
   }
 
-  /** Traces an ignored message. `reason` is part of the trace hash, so its wording is fixed. */
+  /** Traces an ignored message. `reason` is free text for a person who reads the trace. */
   drop(from: NodeId, message: Message, reason: string): void {
     this.trace?.({
       type: 'raft.drop',

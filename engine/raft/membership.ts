@@ -175,7 +175,7 @@ export function transfer(core: Core, to: NodeId): void {
     abortTransfer(core, leadership);
     return;
   }
-  // Simulated clients receive this message, so its wording is part of the trace hash.
+  // Simulated clients receive this message, so rewording it changes the bytes of a run.
   if (!core.configurations.current.voters.includes(to))
     throw new FerrisError(
       'FERRIS_INVALID_ARGUMENT',

@@ -1,13 +1,12 @@
 // A share link from a release replays the same events, or is rejected as another version's link.
 //
-// golden/hashes/links.json has the trace hash of each link. `npm run record` adds the hashes of new
-// links but never replaces one, because that would hide a link that now shows a different run.
+// golden/hashes/links.json has the behavior hash of each link. `npm run record` adds the hashes of
+// new links but never replaces one, because that would hide a link that now shows a different run.
 
 import { globSync, readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { assert, beforeAll, expect, test } from 'vitest';
 import { DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
-import { canonical } from '../../engine/trace/recorder.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import { openLiveLink, REPLAY_IDS } from '../../src/labs/live/run/live-link.ts';
@@ -17,7 +16,6 @@ import { clusterOfSize, SIZES } from '../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../src/labs/world/swarm.ts';
 import { scenarios as chapterScenarios } from '../../src/site/scenarios.ts';
 import recorded from '../fixtures/golden/hashes/links.json';
-import recordedBehavior from '../fixtures/golden/hashes/links-behavior.json';
 import { behaviorHash } from '../support/behavior-hash.ts';
 import { expectGolden } from '../support/golden.ts';
 import { connectSqlite } from '../support/sqlite-figures.ts';
@@ -30,7 +28,7 @@ beforeAll(connectSqlite);
 const DIFFERENT_RUN = `A released link to this figure now replays different events. Do one of the following:
 - If the change is unintended, restore the old behavior.
 - If the figure now shows anything different, reject the old links, so that they say why. In its \`defineScenario\` call, increment \`version\` (by default 1). If the servers have changed, follow "Raising a behavior version" in tests/compatibility/README.md.
-- Only if every step looks as it did, as when an event merely gains a field, delete the figure's lines from tests/fixtures/golden/hashes/links.json.
+- If an event has only gained a field, or its free text was reworded, follow "Changing an event without changing the run" in the same file.
 Then use npm run record.`;
 const REMOVED = 'This released figure is missing. Restore it, or name it in a page’s <Replaces>.';
 
@@ -40,16 +38,13 @@ const replacements = globSync('content/docs/**/*.mdx')
   .flatMap((page) => readFileSync(page, 'utf8').match(/<Replaces [^>]*>/g) ?? [])
   .join();
 const hashes: Record<string, string> = { ...recorded };
-const behaviorHashes: Record<string, string> = { ...recordedBehavior };
 
 const checksum = (text: string): string => crc32(text).toString(16).padStart(8, '0');
 
-function expectSameReplay(figure: string, link: string, hash: string, behavior: string): void {
+function expectSameReplay(figure: string, link: string, hash: string): void {
   const key = `${figure}, link ${checksum(link)}`;
   hashes[key] ??= hash;
   assert(hash === hashes[key], DIFFERENT_RUN);
-  behaviorHashes[key] ??= behavior;
-  assert(behavior === behaviorHashes[key], DIFFERENT_RUN);
 }
 
 function checkLink(figure: string, link: string): void {
@@ -63,9 +58,9 @@ function checkLink(figure: string, link: string): void {
   }
   expect(opened.shared).toMatchObject({ history: { seed }, cursor });
   expect(opened.shared.history.actions).toEqual(actions);
-  const { hash, entries, error } = run(scenario, opened.shared.history);
+  const { entries, error } = run(scenario, opened.shared.history);
   expect(error).toBeUndefined();
-  expectSameReplay(figure, link, hash, behaviorHash(entries));
+  expectSameReplay(figure, link, behaviorHash(entries));
 }
 
 const links = releasesWith('links.json')
@@ -97,13 +92,9 @@ for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.momen
     expect(opened).toEqual(moment);
     const live = new LiveRun(setup, moment.history);
     live.advanceTo(moment.atTicks);
-    expectSameReplay(setup.id, link, checksum(canonical(live.entries)), behaviorHash(live.entries));
+    expectSameReplay(setup.id, link, behaviorHash(live.entries));
   });
 
 test('every link that was replayed has a recorded hash', () => {
   expectGolden('hashes/links.json', Object.fromEntries(Object.entries(hashes).sort()));
-  expectGolden(
-    'hashes/links-behavior.json',
-    Object.fromEntries(Object.entries(behaviorHashes).sort()),
-  );
 });

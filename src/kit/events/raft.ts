@@ -21,7 +21,7 @@ const VOTE_DENIALS: Partial<Record<WorldEventOf<'raft.vote'>['reason'], string>>
   'heard from leader': 'it has recently heard from a leader',
 };
 
-/** Display text for `raft.drop` reasons, which can't be reworded because traces are hashed. */
+/** Display text for some `raft.drop` reasons. Any other reason is shown as the engine words it. */
 const IGNORED: Readonly<Record<string, string>> = {
   'it answers another election': 'it belongs to a different election',
   'it is of an old term': 'its term is stale',

@@ -19,5 +19,5 @@ export function databaseHash(seed: number): string {
       recorder.trace(event);
     },
   });
-  return `${name}, seed ${seed}: ${verdict.kind}, ${recorder.hash} ${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
+  return `${name}, seed ${seed}: ${verdict.kind}, ${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
 }

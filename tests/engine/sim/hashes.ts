@@ -1,5 +1,5 @@
-// Cases that check that a seed gives the same trace hash in Node and in every browser. Gossip and
-// counter programs run under every kind of fault, including disk faults.
+// Cases that check that a seed gives the same hash in Node and in every browser. Gossip and counter
+// programs run under every kind of fault, including disk faults.
 
 import { Random, Timeline, World, type WorldAction } from '../../../engine/index.ts';
 import { behaviorHash } from '../../support/behavior-hash.ts';
@@ -26,7 +26,7 @@ export function worldHash(seed: number): string {
       }),
     actionsOf(new Random(seed)),
   );
-  return `${timeline.hash} ${behaviorHash(timeline.recorder.entries)} of ${timeline.length} events`;
+  return `${behaviorHash(timeline.recorder.entries)} of ${timeline.length} events`;
 }
 
 function actionsOf(random: Random): WorldAction[] {

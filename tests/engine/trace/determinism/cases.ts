@@ -1,4 +1,4 @@
-// Cases that check that a seed gives the same trace hash in Node and in every browser. A store on a
+// Cases that check that a seed gives the same hash in Node and in every browser. A store on a
 // simulated disk runs, loses power, recovers and continues, and all its events are hashed, bytes
 // included.
 
@@ -25,7 +25,7 @@ export function traceHash(seed: number): string {
     disk = disk.restart({ random: random.fork('restart') });
   }
   live(disk, random, recorder);
-  return `${recorder.hash} ${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
+  return `${behaviorHash(recorder.entries)} of ${recorder.entries.length} events`;
 }
 
 function live(disk: FaultyFiles, random: Random, { trace }: Recorder): void {

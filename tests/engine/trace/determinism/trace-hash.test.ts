@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expectGolden } from '../../../support/golden.ts';
 import { SEEDS, traceHash } from './cases.ts';
 
-test('the same seed gives the recorded trace hash, in Node', () => {
+test('the same seed gives the recorded behavior hash, in Node', () => {
   expectGolden('hashes/store.json', SEEDS.map(traceHash));
 });
 

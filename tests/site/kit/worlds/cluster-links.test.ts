@@ -14,9 +14,8 @@ import { behaviorHash } from '../../../support/behavior-hash.ts';
 /** Three servers; a put, the leader crashes, another put. */
 const CRASH =
   '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjQ5NDQyfSx7ImRvIjoiY3Jhc2giLCJub2RlIjozLCJzdXJ2aXZlIjoibm90aGluZyJ9LHsiZG8iOiJydW4iLCJ0aWNrcyI6NzAwMDAwfSx7ImRvIjoicHV0IiwiY2xpZW50IjoxMDAsImtleSI6ImEiLCJ2YWx1ZSI6IjIiLCJmb3JUaWNrcyI6MjkzNTM5fV0sMzcwXQ';
-/** What `cluster.hash` said there. */
-const CRASH_HASH = 'a9065d2d';
-const CRASH_BEHAVIOR_HASH = '683d1c3b';
+/** The behavior hash of the run in the release that created the link. */
+const CRASH_HASH = '683d1c3b';
 
 /** Three servers; the leader's disk hangs, and it leads on. */
 const HANGS =
@@ -29,8 +28,7 @@ test.skipIf(BEHAVIOR_VERSION > 2)('a link whose run is unchanged opens', () => {
   if (!opened.ok) throw new Error(opened.refusal.message);
   expect(opened.shared.history.version, 'shared again, it is a link of today').toBe(world.version);
   const remedy = 'the figure world-3 changed; restore its run, or see engine/sim/behavior.ts';
-  expect(run(world, opened.shared.history).hash, remedy).toBe(CRASH_HASH);
-  expect(behaviorHash(run(world, opened.shared.history).entries), remedy).toBe(CRASH_BEHAVIOR_HASH);
+  expect(behaviorHash(run(world, opened.shared.history).entries), remedy).toBe(CRASH_HASH);
 });
 
 test('a link whose run has changed is refused with an explanation', () => {

@@ -50,6 +50,5 @@ test('drawing the orders leaves the hash of a released link unchanged', {
   tags: 'extended',
 }, () => {
   const actions: MovingAction[] = [...BALANCED, { do: 'load', load: 'hashed orders' }];
-  expect(run(moving, { ...scriptOf(moving), actions }).hash).toBe('8583bc5c');
   expect(behaviorHash(run(moving, { ...scriptOf(moving), actions }).entries)).toBe('8583bc5c');
 });
