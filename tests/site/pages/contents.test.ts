@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { mdxToJs } from 'satteri';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { numberExercises } from '../../../src/build/markdown/number-exercises.mjs';
 import {
   allChapters,
@@ -20,10 +20,14 @@ test('the parts and the conclusion list every chapter in the order of its number
 
 test.each(allChapters)('$slug refers to its figures with cues', ({ slug }) => {
   const page = readFileSync(`content/docs/${slug}.mdx`, 'utf8');
-  expect(page).toContain('<Cue ');
+  assert(
+    page.includes('<Cue '),
+    `content/docs/${slug}.mdx has no <Cue>, but a chapter needs at least one. Add one as described under "Refer to a figure" in content/docs/contribute/figures.mdx.`,
+  );
   const [prose] = page.split(/^## Exercise/m);
-  expect(prose).not.toMatch(/\b(press|select|choose) \*\w/i);
-  expect(page).not.toContain('<Elsewhere');
+  const instructions = prose!.match(/\b(press|select|choose) \*\w[^*\n]*\*?/gi) ?? [];
+  expect(instructions, 'Replace each instruction with a <Cue> that performs it').toEqual([]);
+  assert(!page.includes('<Elsewhere'), 'In a chapter, use <Cue> instead of <Elsewhere>.');
 });
 
 /** Returns the prerequisites that a reader of these pages has not read when they are needed. */
