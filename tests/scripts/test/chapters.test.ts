@@ -12,6 +12,7 @@ test('a chapter has the files and the directory with its name, and no other chap
   expect(LOCKS.own).toContain('tests/site/chapters/sql/locks.test.ts');
   expect(LOCKS.own).toContain('tests/site/chapters/sql/locks/lock-upgrade.test.ts');
   expect(LOCKS.shared).toContain('tests/site/chapters/answers.extended.test.ts');
+  expect(LOCKS.shared).toContain('tests/site/chapters/cues.long.test.ts');
   expect([...LOCKS.own, ...LOCKS.shared].join()).not.toContain('sql/vacuum');
   const titles = ['sql/locks: a', 'all chapters: a', 'sql/locks-2: a', 'mysql/locks: a'];
   expect(titles.filter((title) => title.match(LOCKS.title))).toEqual(titles.slice(0, 2));

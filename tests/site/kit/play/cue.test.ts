@@ -9,6 +9,7 @@ import { type Cue, planCue } from '../../../../src/kit/cue/cue.ts';
 import { isShowing } from '../../../../src/kit/cue/marks.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { checkCues } from '../../../support/page-cues.ts';
 
 const FLUSH: Cue = { of: memtable, play: { do: 'flush' }, steps: 2, outcome: '5 of the 6 entries' };
 
@@ -40,6 +41,20 @@ test.each<[Partial<Cue>, RegExp]>([
   [{ play: { do: 'fly' } }, /not a valid action/],
 ])('a cue with %o is rejected', (change, message) => {
   expect(() => planCue({ ...FLUSH, ...change })).toThrow(message);
+});
+
+test('the check of a page names each wrong cue', { tags: 'extended' }, async () => {
+  const source = `import { FLUSH, memtable } from '#src/chapters/tree/memtable/scenario.ts';
+
+<Cue of={memtable} play={FLUSH} outcome={({ frozen }) => !frozen}>Right</Cue>
+
+- <Cue of={memtable} play={FLUSH} outcome="THIS IS FALSE">Flush *now*</Cue>`;
+  expect(await checkCues('page.mdx', source)).toEqual({
+    count: 2,
+    problems: [
+      expect.stringMatching(/“Flush now” in page.mdx is wrong: it promises THIS IS FALSE/),
+    ],
+  });
 });
 
 test('a cue plays only its steps, and Play then continues to the end', async () => {
