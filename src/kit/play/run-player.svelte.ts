@@ -507,8 +507,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
    */
   protected playPress(label: string, held: Caption, finishesAction: boolean): void {
     const { spans, history } = this.#run;
-    const narratesRest = finishesAction && !this.#isRestRepeated;
-    const step = narratesRest ? this.nextStep : this.#rewindTo(spans.length - 1);
+    const step = finishesAction ? this.nextStep : this.#rewindTo(spans.length - 1);
     this.taken = Math.min((spans.at(-1)?.first ?? this.length) + 1, this.length);
     if (!step) return;
     const caption = [`${label}…`];
@@ -519,12 +518,6 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     this.#playFrom(step, held);
     const waitMs = this.#motion?.timing.captionMs ?? 0;
     if (label && waitMs >= LABEL_MS_MIN) this.#remark = { caption, isPassing: true };
-  }
-
-  /** True if the last action has every sentence that lies before it, as when it repeats a read. */
-  get #isRestRepeated(): boolean {
-    const own = this.stepsOf(this.#run.spans.length - 1).map(({ caption }) => captionText(caption));
-    return this.sentencesAhead().every((sentence) => own.includes(sentence));
   }
 
   /** Moves to the start of an action, and returns the first step from there. */

@@ -105,8 +105,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    */
   remainder?(done: A, longer: A): A | undefined;
   /**
-   * Reports whether the action interrupts one that is still playing, instead of waiting for it to
-   * finish. A power cut always interrupts.
+   * Reports whether the action interrupts one that is still playing, or in which the figure opens,
+   * instead of waiting for it to finish. A power cut always interrupts.
    */
   atOnce?(action: A): boolean;
   /** Reports whether a repeat of the action plays in full, so that the reader can interrupt it. */

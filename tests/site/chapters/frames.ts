@@ -10,6 +10,7 @@ export const FRAME_MS = 50;
 export interface Frame<S> {
   /** The sentence of the current step, which is empty before the first step. */
   readonly sentence: string;
+  /** In a continuous step, the state toward which the drawing moves. */
   readonly state: S;
 }
 
@@ -30,7 +31,8 @@ export function framesOf<W, A extends AnyAction, S, E extends AnyEvent>(
     press(player);
     while (player.playing) {
       pending?.((nowMs += FRAME_MS));
-      frames.push({ sentence: captionText(player.step?.caption ?? []), state: player.state });
+      const state = player.between?.after ?? player.state;
+      frames.push({ sentence: captionText(player.step?.caption ?? []), state });
     }
   }
   clock.mockRestore();

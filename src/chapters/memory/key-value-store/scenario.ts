@@ -50,6 +50,7 @@ export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, 
 
   opening: `The table starts empty, with ${BUCKETS} buckets.`,
   poster: lastCallBeforeRestart,
+  atOnce: () => true, // the opening only announces a get, which a press need not narrate
   prompt: ({ table }) =>
     `The table holds ${hashCount(table)} keys. Get cy to see how the table finds one key without searching the rest.`,
   narrate,

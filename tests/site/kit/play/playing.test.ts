@@ -125,9 +125,9 @@ describe('a press at the prompt', () => {
     expect(captions).toContain(captionText(player.stepsOf(3).at(-1)!.caption));
   });
 
-  test('does not narrate them twice if it repeats the unfinished action', () => {
-    const player = playerOf({ ...narrated, poster: () => 1 });
-    expect(press(player, write(3)).sentences).toEqual(['begin 3', 'end 3']);
+  test('acts at once if the scenario says so', () => {
+    const player = playerOf({ ...narrated, poster: () => 1, atOnce: () => true });
+    expect(press(player, write(2)).sentences).toEqual(['begin 2', 'end 2']);
   });
 
   test('acts at once if it is a power cut', () => {

@@ -19,6 +19,7 @@ const mount = (player: { mount(figure: HTMLElement): unknown }) => player.mount(
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('addEventListener', () => {});
   vi.stubGlobal('matchMedia', () => new EventTarget());
   vi.stubGlobal(
     'IntersectionObserver',

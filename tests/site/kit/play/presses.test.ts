@@ -108,7 +108,8 @@ for (const { page, scenario } of oneIn(20, scenarios))
       const why = player.buttons.find((one) => scenario.label(one.action) === label)?.unavailable;
       expect(player.playing || why, `${label} shows something`).toBeTruthy();
       if (!player.playing) continue;
-      expect(player.stepsAhead().length, `steps of ${label}`).toBeLessThanOrEqual(5);
+      const own = player.stepsAhead().filter((step) => step.action === player.run.spans.length - 1);
+      expect(own.length, `steps of ${label}`).toBeLessThanOrEqual(5);
       checkRun(scenario, player.run);
       const afterwards = player.stateAt(player.length);
       const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);

@@ -151,7 +151,7 @@ test.each<[string, (player: AnyPlayer) => void]>([
   player.act({ do: 'write', count: 3 });
   player.seek(player.length);
   press(player);
-  const [first, last] = watch(player).filter(({ text }) => text !== '');
+  const [first, last] = watch(player).filter(({ text }) => text.endsWith('.'));
   expect([first?.text, last?.text]).toEqual(['Written.', 'Done.']);
   expect(first?.ms).toBeGreaterThanOrEqual(2000);
 });
@@ -186,6 +186,7 @@ test('a figure that was hidden and shown within one batch of observations is vis
       observe() {}
     },
   );
+  vi.stubGlobal('addEventListener', () => {});
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {} }));
   const player = new Player(ledger);
   const onChange = vi.spyOn(player, 'setVisible');
