@@ -1,8 +1,8 @@
 // npm run record -- [FILTER ...]
 //
-// Updates the recorded files by running every test file that imports tests/support/golden.ts, and
-// lists the changes. The released share links are checked first, because new recordings would
-// otherwise make a change that breaks them look harmless.
+// Updates the recorded files by running every test file that imports tests/support/golden.ts or
+// has an inline snapshot, and lists the changes. The released share links are checked first,
+// because new recordings would otherwise make a change that breaks them look harmless.
 
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
@@ -10,16 +10,20 @@ import { type CliOptions, parseCLI, startVitest } from 'vitest/node';
 
 const USAGE = `Usage: npm run record -- [FILTER ...]
 
-Updates content/recorded/, tests/fixtures/golden/ and the locations of the source pages.
+Updates content/recorded/, tests/fixtures/golden/, snapshots and the source pages' locations.
 A filter limits the tests that record. It is either a path, such as tests/engine/raft, or part
-of a test's title, such as tree/compaction. Vitest's options are also accepted.`;
+of a test's title, such as tree/compaction. Snapshots are updated in each test file that
+mentions a filter. Vitest's options are also accepted.`;
 
 const NOT_RECORDED = `These are recorded separately:
   benchmarks                         npm run bench -- --record (see bench/README.md)
   large storage measurements         npm run record -- tests/site/chapters/recorded.long
   Rust, Go, Python and Java samples  npx node scripts/record-ports.ts`;
 
+const SITE_TESTS = globSync('tests/site/**/*.test.ts').map((path) => path.replaceAll('\\', '/'));
+const SNAPSHOT_TESTS = SITE_TESTS.filter((path) => readFileSync(path).includes('InlineSnapshot'));
 const RECORDED = [
+  ...SNAPSHOT_TESTS,
   'content/recorded/**',
   'tests/fixtures/golden/**',
   'src/site/source/locations.json',
@@ -67,12 +71,13 @@ async function runTests(filters: string[], options: CliOptions = {}): Promise<bo
     printList(names);
     console.log(`${message}\n`);
   }
-  if (passed === 0 && failures.size === 0) console.log(`No test matches.\n\n${USAGE}\n`);
-  return passed > 0 && failures.size === 0;
+  const hasMatch = passed > 0 || failures.size > 0 || options.passWithNoTests === true;
+  if (!hasMatch) console.log(`No test matches.\n\n${USAGE}\n`);
+  return hasMatch && failures.size === 0;
 }
 
 /** Reports whether everything was recorded and every check passed. */
-async function record(filters: string[], options: CliOptions): Promise<boolean> {
+async function record(paths: string[], snapshots: string[], options: CliOptions): Promise<boolean> {
   console.log('Checking that the mutants apply');
   const mutantsApply = await runTests(MUTANT_TESTS);
   console.log('Replaying the released share links');
@@ -81,13 +86,17 @@ async function record(filters: string[], options: CliOptions): Promise<boolean> 
     return false;
   }
   console.log('Recording, which can take a few minutes');
-  const exclude = filters.length > 0 ? LINK_TESTS : [...LINK_TESTS, ...LONG_TESTS];
-  const selection = { related: ['tests/support/golden.ts'], exclude };
-  const testsPass = await runTests(filters, { ...options, ...selection });
+  const exclude = paths.length > 0 ? LINK_TESTS : [...LINK_TESTS, ...LONG_TESTS];
+  const passWithNoTests = snapshots.length > 0;
+  const selection = { related: ['tests/support/golden.ts'], exclude, passWithNoTests };
+  const testsPass = await runTests(paths, { ...options, ...selection });
+  const snapshotsPass = snapshots.length === 0 || (await runTests(snapshots, { update: true }));
+  // A snapshot of another length may need other line breaks.
+  if (snapshots.length > 0) spawnSync(process.execPath, ['scripts/format.mjs', ...snapshots]);
   const locations = spawnSync(process.execPath, ['scripts/source-locations.ts'], {
     stdio: 'inherit',
   });
-  return mutantsApply && testsPass && locations.status === 0;
+  return mutantsApply && testsPass && snapshotsPass && locations.status === 0;
 }
 
 async function main(): Promise<boolean> {
@@ -100,8 +109,11 @@ async function main(): Promise<boolean> {
   const paths = filter.filter((word) => /\btests?\b/.test(word));
   const titles = filter.filter((word) => !paths.includes(word));
   if (titles.length > 0) options.testNamePattern = titles.join('|');
+  const isNamed = (path: string) =>
+    filter.some((word) => (path + readFileSync(path)).includes(word));
+  const snapshots = filter.length > 0 ? SNAPSHOT_TESTS.filter(isNamed) : SNAPSHOT_TESTS;
   const before = readRecorded();
-  const succeeded = await record(paths, options);
+  const succeeded = await record(paths, snapshots, options);
   const changed = [...readRecorded()].filter(([path, text]) => text !== before.get(path));
   if (changed.length === 0) console.log('No recorded file changed.');
   else console.log('These files changed. Review them, and the text around each changed number:');
