@@ -4,6 +4,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { errorOfEdit, STORAGE_EDIT, STORAGE_REFUSED } from '../../support/browser/edit-report.ts';
 import { captionOf, moment, startFigure } from '../../support/browser/figure.ts';
 import { violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 const PAGE = 'distribution/election/';
 const SEARCH = { timeout: 30_000 };
@@ -80,7 +81,7 @@ test('a reader watches the vote check run, deletes it, and sees two leaders in o
   await expect(figure.locator('[data-change="removed"]')).toContainText('voted already');
 
   await expect(button(figure, 'Replay')).toBeVisible({ timeout: 60_000 });
-  await expect(captionOf(figure)).toContainText(/both leaders of term \d/);
+  await expect(captionOf(figure)).toContainText(mentioning('leaders', 'term'));
   await expect(figure.locator('.server', { hasText: 'leader' })).toHaveCount(2);
   expect(await violations(page, { include: '[data-code]' })).toEqual([]);
   await figure.getByRole('button', { name: 'Share' }).click();

@@ -2,9 +2,12 @@
 // checked the outcome of each.
 
 import { expect, type Page, test } from '@playwright/test';
+import { logBytes } from '../../../src/chapters/durability/log-bytes/scenario.ts';
+import { DELETE, FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { faultsOfCues, PAGES_WITH_CUES } from '../../support/browser/cues.ts';
 import { captionOf, moment, startFigure, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { captionFor } from '../../support/captions.ts';
 
 const LAPTOP = { width: 1280, height: 650 };
 const PHONE = { width: 390, height: 700 };
@@ -57,7 +60,11 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const before = await words.boundingBox();
     for (const close of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
       await words.press('Enter');
-      await expect(captionOf(page.getByRole('dialog'))).toContainText('tombstone');
+      await expect(captionOf(page.getByRole('dialog'))).toHaveText(
+        captionFor(memtable, {
+          play: [FLUSH, DELETE, { do: 'get', key: 'eel' }],
+        }),
+      );
       expect(await violations(page)).toEqual([]);
       await close();
       await expect(words).toBeFocused();
@@ -72,9 +79,9 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     await cue(page, 'Freeze.').click();
     await sheet.getByRole('button', { name: 'Next Flush.' }).click();
     await sheet.getByRole('button', { name: 'Next Switch.' }).click();
-    await expect(captionOf(sheet)).toContainText('deletes its log');
+    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH] }));
     await sheet.getByRole('button', { name: 'Previous Flush.' }).click();
-    await expect(captionOf(sheet)).toContainText('A flush writes 5');
+    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH], step: -2 }));
     await page.goBack();
     await expect(cue(page, 'Freeze.')).toBeFocused();
   });
@@ -169,7 +176,9 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const prediction = page.locator('.predict').first();
     await prediction.locator('.choice').first().click();
     await prediction.getByRole('button', { name: 'See what happens' }).click();
-    await expect(captionOf(page.locator('[data-beside]'))).toContainText('refuses to open');
+    await expect(captionOf(page.locator('[data-beside]'))).toHaveText(
+      captionFor(logBytes, { play: [{ do: 'set', offset: 136, value: 54 }] }),
+    );
   });
 
   test('keeps the reader’s place through a resize, also under a sheet', async ({ page }) => {

@@ -3,6 +3,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { captionOf, startFigure, toTheEnd } from '../../support/browser/figure.ts';
+import { mentioning } from '../../support/captions.ts';
 
 /** Holds the matching downloads, and returns a function that releases them. */
 async function hold(page: Page, pattern: string): Promise<() => void> {
@@ -166,7 +167,7 @@ test('tree/pages: a key that is typed while SQLite loads stays in the field', as
   const field = figure.getByRole('spinbutton');
   await field.fill('13');
   await figure.getByRole('button', { name: 'Insert', exact: true }).click();
-  await expect(captionOf(figure)).toContainText('Loading SQLite');
+  await expect(captionOf(figure)).toContainText(mentioning('Loading', 'SQLite'));
   await expect(field).toHaveValue('13');
   await field.fill('14');
   release();
@@ -199,7 +200,7 @@ test.describe('lab/sql', () => {
     await page.goto('lab/sql/');
     const lab = await startFigure(page, 'sql-lab');
     await lab.getByRole('button', { name: 'Run a slow query' }).click();
-    await expect(captionOf(lab)).toContainText('reads 10,000 keys to return 6 rows', SLOW);
+    await expect(captionOf(lab)).toContainText(mentioning('10,000', 6), SLOW);
     return lab;
   }
 

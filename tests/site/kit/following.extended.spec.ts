@@ -5,8 +5,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { parse } from 'node-html-parser';
+import { flushCrash } from '../../../src/chapters/durability/recovery/flush-scenario.ts';
+import { validation } from '../../../src/chapters/transactions/serializable/scenario.ts';
+import { DELETE, FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import type { CuePlan } from '../../../src/kit/cue/cue.ts';
 import { outDir } from '../../../src/site/address.mjs';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import { PAGES_WITH_CUES } from '../../support/browser/cues.ts';
 import { captionOf, type Hooked, moment, toTheEnd } from '../../support/browser/figure.ts';
 import {
@@ -16,6 +20,7 @@ import {
   watchForTrouble,
 } from '../../support/browser/pages.ts';
 import { LIMIT_FOLLOWING_BYTES, watchWeight } from '../../support/browser/weight.ts';
+import { captionFor } from '../../support/captions.ts';
 
 const NARROWEST = { width: 1152, height: 700 };
 const PHONE = { width: 390, height: 700 };
@@ -97,13 +102,13 @@ test('scrolling back restores the picture, down to the opening, and nothing is a
   await page.goto('tree/memtable/');
   const caption = captionOf(beside(page));
   const opening = (await caption.textContent())!;
-  for (const [words, text] of [
-    ['Switch.', 'deletes its log'],
-    ['checks them', 'skips table 6'],
-    ['Switch.', 'deletes its log'],
+  for (const [words, play] of [
+    ['Switch.', [FLUSH]],
+    ['checks them', [FLUSH, DELETE, FLUSH, { do: 'get', key: 'ray' }]],
+    ['Switch.', [FLUSH]],
   ] as const) {
     await read(cue(page, words));
-    await expect(caption).toContainText(text);
+    await expect(caption).toHaveText(captionFor(memtable, { play }));
     await expect(caption).toHaveAttribute('aria-live', 'off');
     await expect(page.locator('.cue[aria-current="step"]')).toContainText(words);
   }
@@ -116,7 +121,7 @@ test('the reader’s run stays through its section, and is then one press away',
   await page.goto('tree/memtable/');
   const figure = beside(page);
   await figure.getByRole('button', { name: 'Delete eel' }).click();
-  await expect(captionOf(figure)).toContainText('tombstone');
+  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [DELETE] }));
   await toTheEnd(figure);
   const own = await moment(figure);
   await read(cue(page, 'memtable is full'));
@@ -153,10 +158,18 @@ test('a shared run stays on arrival', async ({ page }) => {
   const link = await cue(page, 'the table is written').getAttribute('href');
   await page.goto('preface/');
   await page.goto(`durability/recovery/${link}`);
-  await expect(captionOf(beside(page))).toContainText('leftover table 4');
+  await expectCaptionAfter(captionOf(beside(page)), flushCrash, [
+    { do: 'flush' },
+    { do: 'cut' },
+    { do: 'restart' },
+  ]);
   await page.mouse.wheel(0, 130);
   await settle(page);
-  await expect(captionOf(beside(page))).toContainText('leftover table 4');
+  await expectCaptionAfter(captionOf(beside(page)), flushCrash, [
+    { do: 'flush' },
+    { do: 'cut' },
+    { do: 'restart' },
+  ]);
 });
 
 test('a result waits until its prediction is out of view', async ({ page }) => {
@@ -193,7 +206,8 @@ test('with the data saver, scrolling downloads no script, and the stills appear'
 
 test('a still appears on a phone and in print, and a tap plays it', async ({ page }) => {
   await page.goto('tree/memtable/');
-  const still = page.locator('.still', { hasText: 'The tombstone hides it' });
+  const hasText = captionFor(memtable, { play: [FLUSH, DELETE] });
+  const still = page.locator('.still', { hasText });
   await expect(still).toBeHidden();
   await page.emulateMedia({ media: 'print' });
   await expect(still).toBeVisible();
@@ -201,7 +215,7 @@ test('a still appears on a phone and in print, and a tap plays it', async ({ pag
   await page.setViewportSize(PHONE);
   await expect(still.locator('[data-focus]')).not.toHaveCount(0);
   await still.click();
-  await expect(captionOf(page.getByRole('dialog'))).toContainText('The tombstone hides it');
+  await expect(captionOf(page.getByRole('dialog'))).toHaveText(hasText);
   await page.keyboard.press('Escape');
   await expect(still).toBeInViewport();
 });
@@ -244,8 +258,8 @@ test('all chapters: nine of ten sections with a cue have a still, without contro
 test('a link to a short section shows that section’s picture', async ({ page }) => {
   await page.setViewportSize({ width: 2560, height: 1300 });
   await page.goto('transactions/serializable/#wide-scans-cause-conflicts');
-  await expect(page.locator('[data-beside] .figure-caption')).toContainText(
-    'aborted, because Bob booked 15:00',
+  await expect(page.locator('[data-beside] .figure-caption')).toHaveText(
+    captionFor(validation, { given: [{ do: 'run', read: 'scan the whole day', others: [15] }] }),
   );
 });
 

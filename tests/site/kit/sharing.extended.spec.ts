@@ -1,6 +1,8 @@
 // Tests the options that Share opens, and what the recipient of a shared exercise sees.
 
 import { expect, test } from '@playwright/test';
+import { election } from '../../../src/chapters/distribution/election/scenario.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   openElsewhere,
@@ -113,9 +115,12 @@ test('a link that is shared partway through a step opens with that step’s sent
   await figure.getByRole('button', { name: 'Crash the leader' }).click();
   await page.clock.runFor(1500);
   const other = await openElsewhere(browser, await openShare(figure));
-  await expect(captionOf(figure)).toContainText('its heartbeats stop');
-  await expect(captionOf(await startFigure(other, 'election'))).toContainText(
-    'its heartbeats stop',
+  await expectCaptionAfter(captionOf(figure), election, [{ do: 'crash', node: 4 }], 1);
+  await expectCaptionAfter(
+    captionOf(await startFigure(other, 'election')),
+    election,
+    [{ do: 'crash', node: 4 }],
+    1,
   );
   await other.context().close();
 });

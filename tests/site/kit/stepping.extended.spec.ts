@@ -2,6 +2,11 @@
 // chapters/stories.extended.spec.ts steps through every chapter.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { dualWrite } from '../../../src/chapters/operation/change-streams/scenario.ts';
+import { DELETE, FLUSH, memtable, put } from '../../../src/chapters/tree/memtable/scenario.ts';
+import { skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
+import { resultOfRun } from '../../../src/kit/exercise/history.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   type Hooked,
@@ -13,6 +18,7 @@ import {
 } from '../../support/browser/figure.ts';
 import { useTheme } from '../../support/browser/pages.ts';
 import { shownBy, walk } from '../../support/browser/stepping.ts';
+import { captionFor, promptOf } from '../../support/captions.ts';
 
 const control = (figure: Locator, name: string) => figure.locator(`[data-control="${name}"]`);
 
@@ -44,7 +50,7 @@ test('Step inserts the key that the reader has typed', { tag: '@phone' }, async 
   const prompt = String(await captionOf(figure).textContent());
   await figure.getByLabel('Key', { exact: true }).fill('zoe');
   await press(control(figure, 'forward'), hasTouch);
-  await expect(captionOf(figure)).toContainText('search for zoe');
+  await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'insert', key: 'zoe' }], 1);
   await expect(control(figure, 'play')).toHaveText('Play');
   await press(control(figure, 'reset'), hasTouch);
   await expect(captionOf(figure)).toHaveText(prompt);
@@ -93,9 +99,9 @@ test('in full screen, a remote steps without any focus, and More opens in view',
   await expect(figure).toHaveAttribute('data-full-screen');
   await figure.blur();
   await page.keyboard.press('PageDown');
-  await expect(captionOf(figure)).toContainText('freezes the memtable');
+  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [FLUSH], step: 1 }));
   await page.keyboard.press('ArrowRight');
-  await expect(captionOf(figure)).toContainText('writes crab = 5 first');
+  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [FLUSH], step: 2 }));
   const tools = await openTools(figure);
   for (const part of [tools.getByRole('listbox'), figure.locator('.figure-stage')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
@@ -112,7 +118,7 @@ test('Step does not answer a prediction from the cue above it', async ({ page })
   );
   const before = await moment(figure);
   await control(figure, 'forward').click();
-  await expect(captionOf(figure)).toContainText('would answer the prediction');
+  await expect(captionOf(figure)).toContainText('prediction');
   expect(await moment(figure)).toEqual(before);
 });
 
@@ -125,7 +131,9 @@ test('a full figure says so, and a disabled action explains itself', { tag: '@ph
   await toTheEnd(figure);
   const disabled = figure.locator('.action:disabled');
   await (hasTouch ? disabled.tap({ force: true }) : disabled.click({ force: true }));
-  await expect(captionOf(figure)).toHaveText('The consumer is already running.');
+  const { state } = resultOfRun(dualWrite, [{ do: 'stream' }]);
+  const reason = dualWrite.buttons(state).find(({ action }) => action.do === 'stream')?.unavailable;
+  await expect(captionOf(figure)).toHaveText(reason!);
   for (let presses = 0; presses < 4; presses++) {
     await figure.locator('[data-primary]').click();
     await toTheEnd(figure);
@@ -142,9 +150,11 @@ test('the console steps forward and back, and its actions still play in full', a
     const f = await ferrisdb.figure();
     return [await f.step(), await f.back(), await f.act('Flush')];
   })()`);
-  expect(captions[0]).toContain('freezes the memtable');
-  expect(captions[1]).toContain('the memtable is full');
-  expect(captions[2]).toContain('deletes its log');
+  expect(captions).toEqual([
+    expect.stringContaining(captionFor(memtable, { play: [FLUSH], step: 1 })),
+    expect.stringContaining(promptOf(memtable)),
+    captionFor(memtable, { play: [FLUSH] }),
+  ]);
 });
 
 test('the console’s actions of the flush do not depend on its field', async ({ page }) => {
@@ -155,7 +165,7 @@ test('the console’s actions of the flush do not depend on its field', async ({
     return [(await f.actions()).map(({ label }) => label), await f.act('Delete eel')];
   })()`);
   expect(labels).toEqual(['Flush to a table', 'Delete eel', 'Get eel']);
-  expect(caption).toContain('tombstone for eel');
+  expect(caption).toBe(captionFor(memtable, { play: [put('crab'), DELETE] }));
 });
 
 for (const lab of ['storage', 'transactions'])

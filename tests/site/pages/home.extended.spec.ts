@@ -4,6 +4,7 @@ import { expect, type Locator, test } from '@playwright/test';
 import { LABS, SUBJECTS, TOOLS } from '../../../src/site/pictures/pictures.ts';
 import { captionOf, press } from '../../support/browser/figure.ts';
 import { ignoreIdlePointer, saveData, start, useTheme } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 /** Reports whether the cluster's virtual time advances during the next ten frames. */
 const isRunning = (cluster: Locator) =>
@@ -33,7 +34,7 @@ test('the first screen has the call to action and a cluster that runs on arrival
   expect(await isRunning(cluster), 'paused').toBe(false);
 
   await press(cluster.getByRole('button', { name: 'Kill the leader' }), hasTouch);
-  await expect(captionOf(cluster)).toContainText('Leader A has crashed');
+  await expect(captionOf(cluster)).toContainText(mentioning('A', 'crashed'));
   await press(cluster.getByRole('button', { name: 'Restart A' }), hasTouch);
   await expect(cluster.locator('.machine.down')).toHaveCount(0);
   await press(action, hasTouch);

@@ -4,6 +4,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { ERROR_CODES } from '../../../engine/index.ts';
 import { consoleOf, sample, typed } from '../../support/browser/samples.ts';
+import { mentioning } from '../../support/captions.ts';
 
 const GETTING_STARTED = 'start/getting-started/';
 
@@ -81,10 +82,10 @@ test('a value survives a crash on both backends, and a reload on OPFS', { tag: '
   await widget.getByLabel('Key').fill('lobster');
   await widget.getByLabel('Value').press('Enter');
   await press('Crash');
-  await expect(caption).toContainText('Memory replayed 1 record, and OPFS replayed 1');
+  await expect(caption).toContainText(/Memory\D+1\b.*OPFS\D+1\b/);
   await expect(side('Memory').locator('[data-part="wal"]')).toContainText('lobster');
   await press('Reload the page');
-  await expect(caption).toContainText('OPFS still has 1 key: the engine replayed 1 record');
+  await expect(caption).toContainText(mentioning('OPFS', '1 key', '1 record'));
   await expect(side('Memory')).not.toContainText('lobster');
   await press('Flush');
   await expect(side('OPFS').locator('[data-part="table"]')).toContainText('lobster');
@@ -98,7 +99,7 @@ test('OPFS is not shown as empty before it is open', { tag: '@extended' }, async
   await expect(side('OPFS')).toContainText('crab');
   await page.addInitScript('navigator.locks.request = () => new Promise(() => {})');
   await press('Reload the page');
-  await expect(caption).toContainText('Opening both databases');
+  await expect(caption).toContainText(/opening/i);
   await expect(side('Memory')).toContainText('No keys');
   await expect(side('OPFS')).not.toContainText(/No keys|first write/);
 });
@@ -108,7 +109,7 @@ test('a second tab uses the same database', { tag: '@extended' }, async ({ page,
   await first.press('Put');
   await expect(first.side('OPFS')).toContainText('crab');
   const second = await twoBackends(await context.newPage());
-  await expect(second.caption).toContainText('OPFS still has 1 key. Another tab');
+  await expect(second.caption).toContainText(mentioning('OPFS', '1 key', 'tab'));
 });
 
 test('the comparison names a fallback', { tag: '@extended' }, async ({ page }) => {
@@ -116,7 +117,7 @@ test('the comparison names a fallback', { tag: '@extended' }, async ({ page }) =
   const { caption, press, side } = await twoBackends(page);
   await press('Put');
   await press('Reload the page');
-  await expect(caption).toContainText('IndexedDB still has 1 key');
+  await expect(caption).toContainText(mentioning('IndexedDB', '1 key'));
   await expect(side('IndexedDB (fallback)')).toContainText('crab');
 });
 

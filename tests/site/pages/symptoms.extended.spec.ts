@@ -2,10 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { resultOfRun } from '../../../src/kit/exercise/history.ts';
+import type { AnyAction } from '../../../src/kit/play/scenario.ts';
+import { CHALLENGES } from '../../../src/labs/challenges/challenges.ts';
+import { challengeScenario } from '../../../src/labs/challenges/scenario.ts';
 import { moments, symptoms } from '../../../src/site/symptoms.ts';
 import { captionOf, press } from '../../support/browser/figure.ts';
 import { watchForTrouble } from '../../support/browser/pages.ts';
-import { CAUSES } from './symptom-captions.ts';
+import { scenarios } from '../../support/browser/scenarios.ts';
+import { captionFor } from '../../support/captions.ts';
 
 const useSmallScreen = (page: Page, hasTouch: boolean) =>
   page.setViewportSize(hasTouch ? { width: 390, height: 700 } : { width: 1280, height: 650 });
@@ -15,6 +20,23 @@ const linkOf = (page: Page, name: string) => page.getByRole('link', { name, exac
 
 const LINKS: string[] =
   readFileSync('content/docs/symptoms.mdx', 'utf8').match(/(?<=\.\.\.moments\.)\w+/g) ?? [];
+
+type Moment = (typeof moments)[string] & { event?: string; nth?: number };
+
+const SCENARIOS = [
+  ...scenarios.map(({ scenario }) => scenario),
+  ...CHALLENGES.map((one) => challengeScenario(one)),
+];
+
+/** Returns the caption at which a link opens its figure. */
+function causeOf(name: string): string {
+  const { figure, actions, event, nth = 1 }: Moment = moments[name]!;
+  const scenario = SCENARIOS.find(({ id }) => id === figure)!;
+  const given = actions as AnyAction[];
+  const { entries } = resultOfRun(scenario, given);
+  const entry = entries.filter((one) => one.event.type === event)[nth - 1];
+  return captionFor(scenario, { given, at: entry ? entry.index + 1 : entries.length });
+}
 
 test('the index lists every entry, and a landing survives a reload and leads to its chapter', async ({
   page,
@@ -33,7 +55,7 @@ test('the index lists every entry, and a landing survives a reload and leads to 
   await expect(bannerOf(page)).toBeVisible();
   await page.reload();
   await expect(bannerOf(page)).toContainText('Transactions deadlock');
-  await expect(captionOf(page.locator('[data-figure="deadlock"]'))).toHaveText(CAUSES['deadlock']!);
+  await expect(captionOf(page.locator('[data-figure="deadlock"]'))).toHaveText(causeOf('deadlock'));
   await linkOf(page, 'Read chapter').click();
   await expect(page.getByRole('heading', { name: 'In your database' })).toBeVisible();
 });
@@ -60,7 +82,7 @@ for (const [id, name] of SAMPLE)
 
     const figure = page.locator(`[data-figure="${id}"]`);
     const remedy = linkOf(page, 'See the remedy');
-    await expect(captionOf(figure)).toHaveText(CAUSES[name]!);
+    await expect(captionOf(figure)).toHaveText(causeOf(name));
     await expect(bannerOf(page)).toContainText(title);
     for (const part of [bannerOf(page), figure.locator('.figure-stage'), captionOf(figure), remedy])
       await expect(part).toBeInViewport({ ratio: 0.95 });

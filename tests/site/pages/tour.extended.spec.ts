@@ -4,6 +4,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { stops } from '../../../src/site/tour/stops.ts';
 import { captionOf, press, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 const WHOLE = { ratio: 0.99 };
 
@@ -60,12 +61,13 @@ for (const [key, value] of [
         );
         do {
           const caption = await captionOf(figure).textContent();
+          const label = await button.textContent();
           await press(button, hasTouch);
           await toTheEnd(figure);
           await expect(captionOf(figure)).not.toHaveText(caption!);
           await expect(figure).toBeInViewport(WHOLE);
           await expect.poll(() => button.boundingBox()).toEqual(buttonBox);
-          if (/B and C refuse/.test((await captionOf(figure).textContent())!))
+          if (label?.includes('Crash the leader'))
             await expect(figure.getByText('no: E’s log is behind')).toHaveCount(2);
         } while (!(await button.textContent())?.includes('Next:'));
         for (const [selector, count] of Object.entries(COPIES[index]!))
@@ -124,7 +126,7 @@ for (const key of ['!', 'Priya', 'yak', '東'])
     await advance(figure);
     const skipped = figure.locator('.column:has(i:not(.floor) .followed)');
     await expect(skipped).toContainText(['bee', 'jay']);
-    await expect(captionOf(figure)).toContainText(`over ${await skipped.count()} of`);
+    await expect(captionOf(figure)).toContainText(mentioning(await skipped.count(), 5));
   });
 
 test('a full field names its limit', async ({ page }) => {

@@ -1,9 +1,11 @@
 // A page that the browser has translated shows the same states as the original, and stays usable.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import type { AnyPlayer } from '../../../src/kit/play/player.svelte.ts';
 import { builtPages, start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
 import { split, translate } from '../../support/browser/translator.ts';
+import { captionFor } from '../../support/captions.ts';
 
 const SAMPLE = ['durability/acknowledged-writes/', 'distribution/election/', 'lab/storage/'];
 
@@ -59,7 +61,8 @@ test('captions, buttons and predictions are translated, and keys and code are no
   const figure = page.locator('.figure').first();
   await start(figure);
   await figure.getByRole('button', { name: '«Flush' }).click();
-  await expect(figure.locator('.figure-caption')).toContainText(/«.*deletes its log/);
+  const caption = captionFor(memtable, { play: [FLUSH] });
+  await expect(figure.locator('.figure-caption')).toHaveText(`«${caption}»`);
   await expect(page.locator(':is(.figure-stage, code, pre) font')).toHaveCount(0);
 
   const prediction = page.locator('.predict').first();
