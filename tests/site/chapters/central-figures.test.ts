@@ -93,7 +93,9 @@ describe('tree/skip-list', () => {
   test('the list takes the longest keys up to its limit, and then names the lab', () => {
     const player = after(skipList, [EMPTY, ...inserts(SCROLLING_NODES_MAX + 1, 0)]);
     expect(player.state.nodes).toHaveLength(SCROLLING_NODES_MAX);
-    expect(lastCaptions(player).at(-1)).toContain('Start over, or continue in the storage lab');
+    expect(lastCaptions(player).at(-1)).toMatchInlineSnapshot(
+      `"This figure has room for only 28 keys. Start over, or continue in the storage lab."`,
+    );
   });
 
   test('a published link still stops at its own limit', () => {
@@ -135,6 +137,7 @@ describe('tree/memtable', () => {
 
   test('the log restores every write after a cut at any event of a flush', () => {
     const { first, end } = after(memtable, [...FULL, FLUSH]).run.spans.at(-1)!;
+    const captions = new Set<string>();
     for (let events = 1; events <= end - first; events++) {
       const crash = [
         { do: 'cut', after: events },
@@ -143,10 +146,15 @@ describe('tree/memtable', () => {
       const player = after(memtable, [...FULL, FLUSH, ...crash]);
       const { tables, memtable: active } = player.state;
       expect(tables.length > 0 || active.rows.length === FULL.length).toBe(true);
-      expect(lastCaptions(player)[0]).toMatch(
-        tables.length > 0 ? /nothing to replay/ : /replays 6 writes/,
-      );
+      captions.add(`${tables.length} tables: ${lastCaptions(player)[0]}`);
     }
+    expect([...captions]).toMatchInlineSnapshot(`
+      [
+        "0 tables: Recovery replays 6 writes from the log into memory. No acknowledged write is lost.",
+        "0 tables: The manifest never listed table 4, so recovery ignores it and replays 6 writes from the log into memory. No acknowledged write is lost.",
+        "1 tables: Recovery finds nothing to replay, because every acknowledged write is in a table.",
+      ]
+    `);
   });
 });
 
@@ -160,18 +168,22 @@ test('durability/acknowledged-writes: a later round reports only its own orders'
     ...writes('none'),
     ...crash,
   ]);
-  expect(lastCaptions(player).slice(1)).toEqual([
-    'Orders 7 to 12 reached the disk before the power cut, and survived.',
-    expect.stringMatching(/^Orders 13 to 18 were acknowledged and then lost/),
-  ]);
+  expect(lastCaptions(player).slice(1)).toMatchInlineSnapshot(`
+    [
+      "Orders 7 to 12 reached the disk before the power cut, and survived.",
+      "Orders 13 to 18 were acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
+    ]
+  `);
 });
 
 test('distribution/election: a leader survives two crashed followers, and two servers elect none', () => {
   const crash = (node: number) => serverButtons(election.initial, node)[0]!.action;
   const actions = [election.script[0]!, crash(1), crash(2)];
-  expect(lastCaptions(after(election, actions)).at(-1)).toContain('still reaches 3 of the 5');
-  expect(lastCaptions(after(election, [...actions, crash(4)])).at(-1)).toContain(
-    'at most 2 of the 5',
+  expect(lastCaptions(after(election, actions)).at(-1)).toMatchInlineSnapshot(
+    `"D still reaches 3 of the 5 servers, counting itself. That is a majority, so it remains the leader."`,
+  );
+  expect(lastCaptions(after(election, [...actions, crash(4)])).at(-1)).toMatchInlineSnapshot(
+    `"A candidate can get at most 2 of the 5 votes, and needs 3. No election can succeed until a majority is running and connected."`,
   );
 });
 

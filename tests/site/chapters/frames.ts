@@ -4,12 +4,15 @@ import { vi } from 'vitest';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../src/kit/play/scenario.ts';
+import type { Step } from '../../../src/kit/play/steps.ts';
 
 export const FRAME_MS = 50;
 
 export interface Frame<S> {
   /** The sentence of the current step, which is empty before the first step. */
   readonly sentence: string;
+  /** The number of steps that the press has begun to play. */
+  readonly step: number;
   /** In a continuous step, the state toward which the drawing moves. */
   readonly state: S;
 }
@@ -28,20 +31,26 @@ export function framesOf<W, A extends AnyAction, S, E extends AnyEvent>(
   let frames: Frame<S>[] = [];
   for (const press of presses) {
     frames = [];
+    const steps = new Set<Step>();
     press(player);
     while (player.playing) {
       pending?.((nowMs += FRAME_MS));
-      const state = player.between?.after ?? player.state;
-      frames.push({ sentence: captionText(player.step?.caption ?? []), state });
+      if (player.step) steps.add(player.step);
+      const sentence = captionText(player.step?.caption ?? []);
+      frames.push({ sentence, step: steps.size, state: player.between?.after ?? player.state });
     }
   }
   clock.mockRestore();
   return frames;
 }
 
-/** Returns the state in the first frame whose sentence matches. @throws if there is none */
-export function stateUnder<S>(frames: readonly Frame<S>[], sentence: RegExp): S {
-  const frame = frames.find((one) => sentence.test(one.sentence));
-  if (!frame) throw new Error(`No sentence matches ${sentence}.`);
+/**
+ * Returns the state under a step's sentence when it appears. Steps count from 1, without details.
+ *
+ * @throws if the press has no such step
+ */
+export function stateUnder<S>(frames: readonly Frame<S>[], step: number): S {
+  const frame = frames.find((one) => one.step === step);
+  if (!frame) throw new Error(`The press has no step ${step}.`);
   return frame.state;
 }

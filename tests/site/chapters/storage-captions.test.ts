@@ -14,26 +14,29 @@ import { eventCaptions } from './sentences.ts';
 
 test('durability/group-commit: the disk is busy for as long as the sentence says so', () => {
   const frames = framesOf(groupCommit, (player) => player.actInstead(loadUnder({}, {})));
-  const busy = frames.filter(({ sentence }) => sentence.startsWith('While the disk is busy'));
+  const busy = frames.filter(({ step }) => step === 2);
+  expect(busy[0]?.sentence).toMatchInlineSnapshot(
+    `"While the disk is busy with a sync, 4 more writes wait in a queue."`,
+  );
   expect(new Set(busy.map(({ state }) => state.syncs.at(-1)?.doneTicks))).toEqual(
     new Set([NOT_YET]),
   );
 });
 
 test('durability/recovery: the power is back before recovery is said to restore writes', () => {
-  expect(stateUnder(framesOf(crashAnywhere, crash), /restores/).store.files.power).not.toBe('off');
+  expect(stateUnder(framesOf(crashAnywhere, crash), 3).store.files.power).not.toBe('off');
 });
 
 test('tree/memtable: a flush’s entries are drawn in the table when the sentence counts them', () => {
   const frames = framesOf(memtable, (player) => player.act({ do: 'flush' }));
-  expect(stateUnder(frames, /A flush writes 5 of/).tables[0]?.rows).toHaveLength(5);
+  expect(stateUnder(frames, 2).tables[0]?.rows).toHaveLength(5);
 });
 
 test('tree/manifest: the manifest figure names only files that it draws', {
   tags: 'extended',
 }, () => {
   const crashed = framesOf(manifest, (player) => player.act({ do: 'crash', when: 'after' }));
-  expect(tablesOf(stateUnder(crashed, /table 9/))).toContainEqual({
+  expect(tablesOf(stateUnder(crashed, 1))).toContainEqual({
     number: 9,
     role: 'new',
     isSynced: true,
@@ -43,12 +46,12 @@ test('tree/manifest: the manifest figure names only files that it draws', {
     (player) => player.act({ do: 'crash', when: 'after' }),
     (player) => player.act({ do: 'fill' }),
   );
-  expect(tablesOf(stateUnder(added, /table 12/))).toContainEqual({
+  expect(tablesOf(stateUnder(added, 2))).toContainEqual({
     number: 12,
     role: 'new',
     isSynced: true,
   });
-  expect(switchedSuperblockOf(stateUnder(added, /superblock/))).toMatchObject({
+  expect(switchedSuperblockOf(stateUnder(added, 3))).toMatchObject({
     detail: '→ manifest 13',
   });
 });

@@ -40,18 +40,18 @@ function findingsAfter(id: string, ...moves: Move[]) {
   return rehearsal.state.findings;
 }
 
-const EXPECTED: Record<string, [loss: number[], safe: number[], rescue: RegExp, cost: RegExp]> = {
-  'lost-update': [[70, 120, 80], [70, 150, 80], /A aborts Cy’s \$20/, /663 ms instead of 415/],
-  fsync: [[100, 100, 100], [70, 130, 100], /finds Ann’s \$30 on its disk/, /248 ms instead of 240/],
-  majority: [[100, 100, 100], [70, 130, 100], /B confirms .* a majority/, /248 ms instead of 208/],
-  'double-payment': [[40, 160, 100], [70, 130, 100], /recognizes the retry/, /adds 0 ms .* has 3/],
-  'stale-read': [[100, 100, 100], [70, 130, 100], /Bob asks A/, /120 ms instead of 80/],
-  'bit-flip': [[100, 0, 100], [100, 100, 100], /S1 rejects the record/, /of which 8 are checksums/],
+const EXPECTED: Record<string, [loss: number[], safe: number[], cost: RegExp]> = {
+  'lost-update': [[70, 120, 80], [70, 150, 80], /663 ms instead of 415/],
+  fsync: [[100, 100, 100], [70, 130, 100], /248 ms instead of 240/],
+  majority: [[100, 100, 100], [70, 130, 100], /248 ms instead of 208/],
+  'double-payment': [[40, 160, 100], [70, 130, 100], /adds 0 ms .* has 3/],
+  'stale-read': [[100, 100, 100], [70, 130, 100], /120 ms instead of 80/],
+  'bit-flip': [[100, 0, 100], [100, 100, 100], /of which 8 are checksums/],
 };
 
 describe.each(CHALLENGES)('$id', (challenge) => {
   const { id, safeguard, solution } = challenge;
-  const [loss, safe, rescue, cost] = EXPECTED[id]!;
+  const [loss, safe, cost] = EXPECTED[id]!;
 
   test('its solution wins with its last move, and is narrated', { tags: 'extended' }, () => {
     const rehearsal = new Rehearsal(safeguard);
@@ -80,13 +80,12 @@ describe.each(CHALLENGES)('$id', (challenge) => {
     expect(suggestionsAfter(challenge, solution.moves.slice(0, -1))).toEqual([CHECK]);
   });
 
-  test('with the safeguard on, the same moves are harmless, and the replay shows why', {
+  test('with the safeguard on, the same moves are harmless', {
     tags: 'extended',
   }, () => {
     const replay = replayOf(challenge, solution.moves);
     expect(replay.scenario.script.slice(0, solution.moves.length)).toEqual(solution.moves);
     expect(replay.balances).toEqual(safe);
-    expect(captionText(rescueOf(replay.scenario))).toMatch(rescue);
     checkSteps(replay.scenario, run(replay.scenario, scriptOf(replay.scenario)));
     expect(costOf(safeguard)).toMatch(cost);
   });
@@ -146,70 +145,177 @@ const FLIP: Move = { do: 'flip', node: 11, account: 1 };
 const BLACKOUT: Move = { do: 'blackout' };
 const PAID = [PAY, WAIT, WAIT];
 
+test('each replay opens on the work of its safeguard', { tags: 'extended' }, () => {
+  const rescues = CHALLENGES.map((challenge) => {
+    const { scenario } = replayOf(challenge, challenge.solution.moves);
+    return `${challenge.id}: ${captionText(rescueOf(scenario))}`;
+  });
+  expect(rescues).toMatchInlineSnapshot(`
+    [
+      "lost-update: Bob’s balance changed after it was read, so A aborts Cy’s $20. The laptop will read the new balance and try again.",
+      "fsync: A restarts and finds Ann’s $30 on its disk, because it synced its log before it acknowledged the transfer.",
+      "majority: B confirms Ann’s $30 only now that a majority has it on disk, so it survives the loss or isolation of any one coordinator.",
+      "double-payment: A recognizes the retry by its session and sequence number, and repeats its decision without moving Ann’s $30 again.",
+      "stale-read: Bob asks A, which must first hear from a majority that it is still the leader. It cannot, so it gives Bob no old balance.",
+      "bit-flip: S1 reads its disk, and the damaged record does not match its checksum. S1 rejects the record instead of serving it.",
+    ]
+  `);
+});
+
+const verdictAfter = (id: string, moves: Move[]) =>
+  lastSentence(challengeScenario(challengeOf(id)), [...moves, CHECK]);
+
 describe('a correct check says why the bank survived', { tags: 'extended' }, () => {
   const unplug = (node: number): Move => ({ do: 'unplug', node });
 
-  test.each<[string, RegExp, Move[]]>([
-    ['lost-update', /no customer has paid/, []],
-    ['lost-update', /was the only transfer/, PAID],
-    ['lost-update', /Cy’s laptop read \$130 for Bob/, [...PAID, CY_PAYS, WAIT, WAIT]],
-    ['fsync', /no server has lost power/, PAID],
-    ['fsync', /killing A did not cut its power/, [...PAID, KILL]],
-    ['fsync', /B, C, S1 and S2 never lost power/, [...PAID, unplug(1)]],
-    ['fsync', /: S1 and S2 never lost power/, [...PAID, ...[1, 2, 3].map(unplug), REPAIR]],
-    ['fsync', /power failed before/, [PAY, BLACKOUT, REPAIR, WAIT, WAIT]],
-    ['majority', /reached B and C, because nothing stopped/, PAID],
-    ['majority', /already on the cables when A went down/, [PAY, WAIT, KILL, WAIT]],
-    ['majority', /sent the transfer again, and B copied it to C/, [PAY, KILL, WAIT, WAIT]],
-    ['majority', /had already copied/, [...PAID, ISOLATE]],
-    ['majority', /copy it to the others later/, [PAY, ISOLATE, WAIT, WAIT, REPAIR]],
-    ['double-payment', /confirmation of its first commit/, PAID],
-    ['double-payment', /already on Ann’s cable/, [PAY, WAIT, KILL, WAIT]],
-    ['double-payment', /first commit had never taken effect/, [PAY, CUT, REPAIR, WAIT, WAIT]],
-    ['double-payment', /gave up/, [PAY, WAIT, CUT, ...Array<Move>(6).fill(WAIT)]],
-    ['stale-read', /A, which is the only leader/, PAID],
-    ['stale-read', /A stepped down when its clock/, [ISOLATE, ...PAID]],
-    ['stale-read', /A stepped down when it heard of the election/, [STOP, CUT, ...PAID]],
-    ['stale-read', /A went down/, [KILL, ...PAID]],
-    ['stale-read', /Bob asked A, but so did Ann/, [STOP, ISOLATE, PAY, WAIT]],
-    ['stale-read', /no newer leader had confirmed/, [...PAID, STOP, ISOLATE]],
-    ['bit-flip', /no bit has been flipped/, []],
-    ['bit-flip', /serves reads from its memory/, [FLIP]],
-    ['bit-flip', /it is off, so Bob read from S2/, [FLIP, unplug(11)]],
-    ['bit-flip', /newer record/, [FLIP, ...PAID]],
-    ['bit-flip', /second flip/, [FLIP, FLIP]],
-  ])('%s: %s', (id, reason, moves) => {
-    const sentence = lastSentence(challengeScenario(challengeOf(id)), [...moves, CHECK]);
-    expect(sentence).toMatch(/^The bank survived: /);
-    expect(sentence).toMatch(reason);
+  /** Each list of moves is harmless for another reason. */
+  function reasons(id: string, ...attempts: Move[][]): string[] {
+    const verdicts = attempts.map((moves) => verdictAfter(id, moves));
+    expect(new Set(verdicts).size).toBe(attempts.length);
+    return verdicts;
+  }
+
+  test('lost-update', () => {
+    const verdicts = reasons('lost-update', [], PAID, [...PAID, CY_PAYS, WAIT, WAIT]);
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: no customer has paid yet, so there was no transfer to go wrong.",
+     "The bank survived: Ann’s $30 was the only transfer, so nothing changed Bob’s balance between its read and its commit.",
+     "The bank survived: the transfers did not overlap. Cy’s laptop read $130 for Bob, which already included the earlier payment.",
+   ]
+ `);
+  });
+
+  test('fsync', () => {
+    const verdicts = reasons(
+      'fsync',
+      PAID,
+      [...PAID, KILL],
+      [...PAID, unplug(1)],
+      [...PAID, ...[1, 2, 3].map(unplug), REPAIR],
+      [PAY, BLACKOUT, REPAIR, WAIT, WAIT],
+    );
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: no server has lost power since Ann’s $30 was confirmed, so the transfer is still in memory.",
+     "The bank survived: killing A did not cut its power, so the operating system still wrote Ann’s $30 to disk.",
+     "The bank survived: B, C, S1 and S2 never lost power, and so kept Ann’s $30 in memory.",
+     "The bank survived: S1 and S2 never lost power, and so kept Ann’s $30 in memory.",
+     "The bank survived: the power failed before Ann’s $30 was confirmed, so the laptop was still trying, and succeeded afterward.",
+   ]
+ `);
+  });
+
+  test('majority', () => {
+    const verdicts = reasons(
+      'majority',
+      PAID,
+      [PAY, WAIT, KILL, WAIT],
+      [PAY, KILL, WAIT, WAIT],
+      [...PAID, ISOLATE],
+      [PAY, ISOLATE, WAIT, WAIT, REPAIR],
+    );
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: just after A confirmed Ann’s $30, its copies reached B and C, because nothing stopped them.",
+     "The bank survived: A’s copies of Ann’s $30 were already on the cables when A went down, and they still reached B and C.",
+     "The bank survived: Ann had no confirmation when the fault came, so the laptop sent the transfer again, and B copied it to C.",
+     "The bank survived: A had already copied Ann’s $30 to B and C before the fault, so a new leader would have it too.",
+     "The bank survived: no leader was elected without Ann’s $30, so A was able to copy it to the others later.",
+   ]
+ `);
+  });
+
+  test('double-payment', () => {
+    const verdicts = reasons(
+      'double-payment',
+      PAID,
+      [PAY, WAIT, KILL, WAIT],
+      [PAY, CUT, REPAIR, WAIT, WAIT],
+      [PAY, WAIT, CUT, ...Array<Move>(6).fill(WAIT)],
+    );
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: Ann’s laptop received the confirmation of its first commit, so it had no reason to retry.",
+     "The bank survived: the confirmation was already on Ann’s cable, and it still arrived, so the laptop had no reason to retry.",
+     "The bank survived: Ann’s laptop retried, but its first commit had never taken effect, so only the retry moved money.",
+     "The bank survived: Ann’s laptop gave up before it got a confirmation, so the bank has promised nothing about Ann’s $30.",
+   ]
+ `);
+  });
+
+  test('stale-read', () => {
+    const verdicts = reasons(
+      'stale-read',
+      PAID,
+      [ISOLATE, ...PAID],
+      [STOP, CUT, ...PAID],
+      [KILL, ...PAID],
+      [STOP, ISOLATE, PAY, WAIT],
+      [...PAID, STOP, ISOLATE],
+    );
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: Bob asked A, which is the only leader and has Ann’s $30. No leader was out of date.",
+     "The bank survived: A stepped down when its clock showed that the others had gone silent. Bob asked the new leader, C.",
+     "The bank survived: A stepped down when it heard of the election over its cables. Bob asked the new leader, C.",
+     "The bank survived: A went down, and a server that is down or restarted no longer leads. Bob asked the new leader, C.",
+     "The bank survived: Bob asked A, but so did Ann. Without a majority, A cannot confirm Ann’s $30, so the old balance is still correct.",
+     "The bank survived: Bob asked A, which has no majority, but no newer leader had confirmed a transfer, so A was not out of date.",
+   ]
+ `);
+  });
+
+  test('bit-flip', () => {
+    const verdicts = reasons(
+      'bit-flip',
+      [],
+      [FLIP],
+      [FLIP, unplug(11)],
+      [FLIP, ...PAID],
+      [FLIP, FLIP],
+    );
+    expect(verdicts).toMatchInlineSnapshot(`
+   [
+     "The bank survived: no bit has been flipped, so both replicas are intact.",
+     "The bank survived: S1 has a wrong balance on its disk, but it serves reads from its memory, which is intact.",
+     "The bank survived: S1 has the wrong balance on its disk, but it is off, so Bob read from S2.",
+     "The bank survived: a payment has written a newer record of the flipped balance, which replaces the damaged one.",
+     "The bank survived: the second flip restored the bit, so both replicas are intact.",
+   ]
+ `);
   });
 });
 
-test.each<[string, Move[]]>([
-  ['lost-update', [PAY, CY_PAYS]],
-  ['double-payment', [PAY, WAIT, CUT, REPAIR, WAIT]],
-])(
-  '%s: a check during a payment does not say that the bank survived',
-  { tags: 'extended' },
-  (id, moves) => {
-    const sentence = lastSentence(challengeScenario(challengeOf(id)), [...moves, CHECK]);
-    expect(sentence).toMatch(/^Bob checked too early: .* check again\.$/);
-    expect(sentence.length).toBeLessThanOrEqual(140);
-  },
-);
+test('a check during a payment does not say that the bank survived', { tags: 'extended' }, () => {
+  const verdicts = [
+    verdictAfter('lost-update', [PAY, CY_PAYS]),
+    verdictAfter('double-payment', [PAY, WAIT, CUT, REPAIR, WAIT]),
+  ];
+  expect(verdicts).toMatchInlineSnapshot(`
+    [
+      "Bob checked too early: he started his check while Cy’s $20 was still in progress. It has now ended, so check again.",
+      "Bob checked too early: he started his check while Ann’s $30 was still in progress. It has now ended, so check again.",
+    ]
+  `);
+  for (const verdict of verdicts) expect(verdict.length).toBeLessThanOrEqual(140);
+});
 
-test.each<[string, Move[], RegExp]>([
-  [
-    'stale-read',
-    [],
-    /old balance, \$100\. The \$30 is safe in the newer log, but the old leader, A,/,
-  ],
-  ['stale-read', [WAIT, WAIT], /old balance, \$100\. S\d has \$130, but the old leader, A,/],
-  ['majority', [], /The \$30 that the bank confirmed to Ann is not there/],
-])('%s: a win tells a stale read from lost money', { tags: 'extended' }, (id, delay, sentence) => {
-  const challenge = challengeOf(id);
-  const moves = challenge.solution.moves.toSpliced(-1, 0, ...delay);
-  expect(lastSentence(challengeScenario(challenge), moves)).toMatch(sentence);
+test('a win tells a stale read from lost money', { tags: 'extended' }, () => {
+  const winAfter = (id: string, ...delay: Move[]) => {
+    const challenge = challengeOf(id);
+    const moves = challenge.solution.moves.toSpliced(-1, 0, ...delay);
+    return lastSentence(challengeScenario(challenge), moves);
+  };
+  expect(winAfter('stale-read')).toMatchInlineSnapshot(
+    `"Bob reads an old balance, $100. The $30 is safe in the newer log, but the old leader, A, is behind that log, and so is S1."`,
+  );
+  expect(winAfter('stale-read', WAIT, WAIT)).toMatchInlineSnapshot(
+    `"Bob reads an old balance, $100. S1 has $130, but the old leader, A, told him to read an earlier version."`,
+  );
+  expect(winAfter('majority')).toMatchInlineSnapshot(
+    `"Bob reads Ann $100, Bob $100 and Cy $100 from S1. The $30 that the bank confirmed to Ann is not there."`,
+  );
 });
 
 test('extra checks do not lose a flipped bit', { tags: 'extended' }, () => {
@@ -230,7 +336,9 @@ describe('the map', () => {
     rehearsal.run(...moves);
     expect(leadersIn(rehearsal.state)).toEqual([2, 1]);
     expect(leaderFor(rehearsal.state, 100)).toBe(1);
-    expect(lastSentence(challengeScenario(challengeOf('stale-read')), moves)).toMatch(/asking A/);
+    expect(lastSentence(challengeScenario(challengeOf('stale-read')), moves)).toMatchInlineSnapshot(
+      `"Ann’s laptop is still waiting. It keeps asking A, which still responds as the leader but cannot commit without a majority."`,
+    );
 
     rehearsal.run(CUT, WAIT);
     const { state } = rehearsal;

@@ -1,7 +1,7 @@
 // Plays the live cluster as the page does, and compares each displayed caption with the chart, the
 // commit count and the map in every frame, including those in which the pacer holds it.
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
 import { machineName } from '../../../src/kit/draw/cluster/names.ts';
 import { CaptionPacer } from '../../../src/kit/play/caption-pacer.ts';
@@ -69,43 +69,103 @@ function captionsOf(steps: readonly Step[]): string[] {
   return shown.map(({ text }) => text);
 }
 
-test.each<[string, Step[], string[]]>([
+describe('the captions are true and readable when', { tags: 'extended' }, () => {
+  test('the leader is killed', () => {
+    const captions = captionsOf([kill(1), 38, 'repair', 15]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'the leader is killed',
-    [kill(1), 38, 'repair', 15],
-    ['A has crashed', 'commit again', 'A is off', 'A restarts', 'Each coin'],
-  ],
+    "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
+    "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
+    "A is off, but the other coordinators are still a majority, so transfers can commit. Losing one more would stop the bank.",
+    "A restarts from its disk and catches up on the log entries that it missed.",
+    "Each coin is a transfer. The leader, B, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
+  ]
+`);
+  });
+
+  test('the leader is unplugged', () => {
+    const captions = captionsOf([unplug(1), 28]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'the leader is unplugged',
-    [unplug(1), 28],
-    ['A has crashed', 'stop waiting for A', 'commit again'],
-  ],
+    "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
+    "B is the new leader, but clients cannot read current balances until the storage servers stop waiting for A and follow B.",
+    "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
+  ]
+`);
+  });
+
+  test('the majority is lost and restored', () => {
+    const captions = captionsOf([unplug(2), unplug(3), 15, 'repair', 15]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'the majority is lost and restored',
-    [unplug(2), unplug(3), 15, 'repair', 15],
-    ['no majority', 'Transfers resume once', 'commit again'],
-  ],
+    "B and C are off, so there is no majority, and throughput falls to zero. The bank stops instead of risking its $800. Select a coordinator to start it again.",
+    "A majority of the coordinators is available. Transfers resume once it has elected a leader and the clients have found that leader.",
+    "Transfers commit again under the reelected leader, A, and the total is still $800: no transfer was lost or applied twice.",
+  ]
+`);
+  });
+
+  test('the leader is isolated', () => {
+    const captions = captionsOf([cut(1, 2), 6, cut(1, 3), 15]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'the leader is isolated',
-    [cut(1, 2), 6, cut(1, 3), 15],
-    ['B cannot reach', 'A is cut off', 'commit again'],
-  ],
+    "B cannot reach the leader and falls behind. The other coordinators are still a majority, so transfers can commit.",
+    "Leader A is cut off from the majority, so throughput falls until the other coordinators elect a new leader and the clients find it.",
+    "Transfers commit again under the new leader, C, and the total is still $800: no transfer was lost or applied twice.",
+  ]
+`);
+  });
+
+  test('idle and client cables are cut', () => {
+    const captions = captionsOf([cut(2, 3), 7, cut(1, 100), cut(1, 101), 8, cut(1, 102), 10]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'idle and client cables are cut',
-    [cut(2, 3), 7, cut(1, 100), cut(1, 101), 8, cut(1, 102), 10],
-    ['only for an election', 'Client k and Client m cannot', 'No client'],
-  ],
+    "B and C cannot reach each other, but followers talk only to the leader. They need this cable only for an election.",
+    "Client k and Client m cannot reach the leader, so their transfers wait and eventually time out. A client that reaches the leader can still commit.",
+    "No client can reach the leader, so throughput falls to zero. The leader still reaches a majority, so no election replaces it.",
+  ]
+`);
+  });
+
+  test('the fast follower is cut off', () => {
+    const captions = captionsOf([
+      slowDisk(2),
+      7,
+      cut(1, 3),
+      7,
+      { do: 'disk', node: 2, fault: 'well' },
+      slowDisk(2),
+      5,
+    ]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'the fast follower is cut off',
-    [slowDisk(2), 7, cut(1, 3), 7, { do: 'disk', node: 2, fault: 'well' }, slowDisk(2), 5],
-    ['commits do not wait', 'C cannot reach', 'every commit waits'],
-  ],
-  ['a storage server is lost', [cut(1, 11), 36], ['go stale', 'too long', 'no replicas']],
+    "B has a slow disk, but the leader and the faster follower are a majority, so commits do not wait for it.",
+    "C cannot reach the leader and falls behind. The other coordinators are still a majority, so transfers can commit.",
+    "Every majority now includes a slow disk, so every commit waits for one and latency rises.",
+  ]
+`);
+  });
+
+  test('a storage server is lost', () => {
+    const captions = captionsOf([cut(1, 11), 36]);
+    expect(captions).toMatchInlineSnapshot(`
   [
-    'a range is moved',
-    [{ do: 'restart', node: 15 }, 7, move, 15],
-    ['no replicas', 'first copies', 'now serves', 'Each coin'],
-  ],
-])('the captions are true and readable when %s', { tags: 'extended' }, (_, steps, story) => {
-  expect(captionsOf(steps)).toEqual(story.map((part) => expect.stringContaining(part)));
+    "S1 cannot reach the leader, so its balances go stale and clients read the other replicas. If it stays silent, the leader replaces its replicas.",
+    "S1 has been silent for too long, so the leader has other servers copy its ranges from the remaining replicas.",
+    "S1 cannot reach the leader, but it has no replicas now: other servers store every range.",
+  ]
+`);
+  });
+
+  test('a range is moved', () => {
+    const captions = captionsOf([{ do: 'restart', node: 15 }, 7, move, 15]);
+    expect(captions).toMatchInlineSnapshot(`
+  [
+    "S5 is running, but has no replicas. Drag a pair of accounts onto it, or select the pair and then an empty slot.",
+    "To take over Cy and Dee, S5 first copies the range from another replica. The old replica is dropped only after the copy is complete.",
+    "S5 now serves Cy and Dee. Clients learn the new location when the old server turns them away.",
+    "Each coin is a transfer. The leader, A, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
+  ]
+`);
+  });
 });

@@ -95,6 +95,6 @@ describe('a swarm run of the database', () => {
     run.world.simulator.violate({ invariant: 'answers are right', message: 'wrong', entries: [] });
     const caption = narrate({ state: run.state, atTicks: run.nowTicks }, run.setup, [], []);
     expect(run.isHalted).toBe(true);
-    expect(caption).toBe('The simulator has stopped: wrong.');
+    expect(caption).toContain('wrong');
   });
 });

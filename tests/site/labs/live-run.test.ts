@@ -195,21 +195,42 @@ describe('the caption matches the run', () => {
     const run = started(kill(1), kill(2));
     run.advance(100 * MS);
     expect(measure(run).commits).toBe(0);
-    expect(captionOf(run)).toContain('A and B are off, so there is no majority');
+    expect(captionOf(run)).toMatchInlineSnapshot(
+      `"A and B are off, so there is no majority, and throughput falls to zero. The bank stops instead of risking its $800. Select a coordinator to start it again."`,
+    );
     for (const action of repairs(run.state, SANDBOX)) run.act(action);
     run.advance(1_000 * MS);
     expect(measure(run).commits).toBeGreaterThan(5);
     expect(repairs(run.state, SANDBOX)).toEqual([]);
   });
 
-  test.each([
-    { slow: [1], isSlower: true, text: 'Every commit waits' },
-    { slow: [2], isSlower: false, text: 'commits do not wait' },
-    { slow: [2, 3], isSlower: true, text: 'every commit waits' },
-    { slow: [11], isSlower: false, text: 'commits do not wait' },
-  ])('with slow disks on $slow', ({ slow, isSlower, text }) => {
+  function captionWith(slow: number[], isSlower: boolean): string {
     const run = started(...slow.map(slowDisk));
     expect(measure(run).latencyMs > 350).toBe(isSlower);
-    expect(captionOf(run)).toContain(text);
+    return captionOf(run);
+  }
+
+  test('with a slow disk on the leader', () => {
+    expect(captionWith([1], true)).toMatchInlineSnapshot(
+      `"Every commit waits for the slow disk of the leader, A, so latency rises and throughput falls. Its heartbeats still arrive, so no election replaces it."`,
+    );
+  });
+
+  test('with a slow disk on one follower', () => {
+    expect(captionWith([2], false)).toMatchInlineSnapshot(
+      `"B has a slow disk, but the leader and the faster follower are a majority, so commits do not wait for it."`,
+    );
+  });
+
+  test('with slow disks on both followers', () => {
+    expect(captionWith([2, 3], true)).toMatchInlineSnapshot(
+      `"Every majority now includes a slow disk, so every commit waits for one and latency rises."`,
+    );
+  });
+
+  test('with a slow disk on a storage server', () => {
+    expect(captionWith([11], false)).toMatchInlineSnapshot(
+      `"S1 has a slow disk, but commits do not wait for it: a transfer is already durable in the coordinators’ log."`,
+    );
   });
 });

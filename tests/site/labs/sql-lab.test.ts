@@ -73,19 +73,21 @@ describe('one session', { tags: 'extended', shuffle: false }, () => {
     const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
     const sentences = (action: number) =>
       narration.stepsOf(action).map(({ caption }) => captionText(caption));
-    expect(sentences(0)).toEqual([
-      'The client scans the whole table orders, and fetches all 10,000 keys over the network.',
-      expect.stringMatching(
-        /^The statement reads 10,000 keys to return 6 rows, and takes \d{3} ms/,
-      ),
-    ]);
-    expect(sentences(1)).toEqual([
-      'The build copies the rows into the index, one batch in each transaction.',
-      expect.stringMatching(/crashes\. No batch can commit, so the build stalls at 3,000 entries/),
-      expect.stringMatching(/^After \d+ ms without a leader, the other two servers elect server/),
-      'The client finds the new leader, and the build resumes from its saved position.',
-      expect.stringMatching(/^The index is complete, with 10,000 entries/),
-    ]);
+    expect(sentences(0)).toMatchInlineSnapshot(`
+      [
+        "The client scans the whole table orders, and fetches all 10,000 keys over the network.",
+        "The statement reads 10,000 keys to return 6 rows, and takes 248 ms. An index is missing.",
+      ]
+    `);
+    expect(sentences(1)).toMatchInlineSnapshot(`
+      [
+        "The build copies the rows into the index, one batch in each transaction.",
+        "The leader, server 3, crashes. No batch can commit, so the build stalls at 3,000 entries.",
+        "After 136 ms without a leader, the other two servers elect server 1.",
+        "The client finds the new leader, and the build resumes from its saved position.",
+        "The index is complete, with 10,000 entries. The crash paused the build, but lost none of its committed batches.",
+      ]
+    `);
   });
 
   test('another cluster replays the same events', async () => {

@@ -247,33 +247,55 @@ describe('the drawing’s state equals the store’s', () => {
 
 describe('the narration', () => {
   test('follows the engine’s order in a put', () => {
-    const verbs = (...own: LsmAction[]) => sentences(...own).map((one) => one.split(' ')[2]);
-    expect(verbs(put('Ada'))).toEqual(['appends', 'syncs', 'inserts', 'acknowledges']);
-    expect(sentences(NO_SYNC, put('Ada'))).toEqual([expect.stringContaining('without a sync')]);
+    expect(sentences(put('Ada'))).toMatchInlineSnapshot(`
+      [
+        "The store appends Ada to the log, as a record of 35 bytes. The record is volatile until a sync.",
+        "The store syncs the log. The record is now durable, so it would survive a power cut.",
+        "The store inserts Ada into the skip list, in key order. Its tower of links gets a random height, here 3.",
+        "The store acknowledges the put. Select an entry to see its versions and bytes.",
+      ]
+    `);
+    expect(sentences(NO_SYNC, put('Ada'))).toMatchInlineSnapshot(`
+      [
+        "The store appends, inserts and acknowledges Ada without a sync. The record is volatile: a power cut would lose it.",
+      ]
+    `);
   });
 
   test('names the tables that a range or a filter rules out', () => {
-    expect(sentences(FLUSH, { do: 'get', key: 'ant' })[1]).toContain(
-      'outside the range of table 6',
+    expect(sentences(FLUSH, { do: 'get', key: 'ant' })[1]).toMatchInlineSnapshot(
+      `"The key is outside the range of table 6. Table 4 has a value."`,
     );
-    expect(sentences(FLUSH, { do: 'get', key: 'fox' })[1]).toContain('filter rules out table 6');
+    expect(sentences(FLUSH, { do: 'get', key: 'fox' })[1]).toMatchInlineSnapshot(
+      `"A Bloom filter rules out table 6."`,
+    );
   });
 
   test('says whether a lost write had been acknowledged', () => {
-    expect(sentences(put('Ada'), ...crash()).at(-1)).toContain('lost nothing');
-    expect(sentences(put('Ada'), ...crash(5)).at(-1)).toMatch(
-      /lost Ada = v.*not been acknowledged/,
+    expect(sentences(put('Ada'), ...crash()).at(-1)).toMatchInlineSnapshot(
+      `"The power cut lost nothing. Recovery has replayed 5 writes from the log."`,
     );
-    expect(sentences(NO_SYNC, put('Ada'), ...crash()).at(-1)).toMatch(/lost Ada = v, acknowledged/);
+    expect(sentences(put('Ada'), ...crash(5)).at(-1)).toMatchInlineSnapshot(
+      `"The power cut lost Ada = v, which had not been acknowledged yet. Earlier writes survived."`,
+    );
+    expect(sentences(NO_SYNC, put('Ada'), ...crash()).at(-1)).toMatchInlineSnapshot(
+      `"The power cut lost Ada = v, acknowledged without a sync. Earlier writes survived."`,
+    );
   });
 
   test('explains the position of a capital only if it looks unsorted', () => {
-    expect(sentences(put('Maria'))[2]).toContain('capitals sort first');
+    expect(sentences(put('Maria'))[2]).toMatchInlineSnapshot(
+      `"The store inserts Maria into the skip list, where capitals sort first. Its tower of links gets a random height, here 3."`,
+    );
     for (const key of ['maria', 'Ada']) expect(sentences(put(key))[2]).not.toContain('capitals');
   });
 
   test('reports the limit of a run', { tags: 'extended' }, () => {
-    expect(sentences(...Array(40).fill(MANY))).toEqual([expect.stringContaining('its limit')]);
+    expect(sentences(...Array(40).fill(MANY))).toMatchInlineSnapshot(`
+      [
+        "This run has reached its limit of 20,000 events. You can still examine it and rewind it, or start over.",
+      ]
+    `);
   });
 });
 
@@ -299,10 +321,16 @@ describe('erasing a key', () => {
 
   test('the captions lead to a disk without the key', () => {
     expect(search('Maria', ...compacted)).toEqual(['000001.man key Maria']);
-    expect(sentences(...compacted).at(-1)).toContain('cut the power and compact');
-    expect(sentences(...compacted, ...crash()).at(-1)).toContain('Compact');
+    expect(sentences(...compacted).at(-1)).toMatchInlineSnapshot(
+      `"No table has Maria now, but the manifest still names it in an old key range. For a new manifest, cut the power and compact."`,
+    );
+    expect(sentences(...compacted, ...crash()).at(-1)).toMatchInlineSnapshot(
+      `"The manifest still names Maria. The first flush or compaction after a restart writes a new manifest, so press “Compact”."`,
+    );
     const erased = [...compacted, ...crash(), COMPACT];
-    expect(sentences(...erased).at(-1)).toContain('No file contains the key Maria');
+    expect(sentences(...erased).at(-1)).toMatchInlineSnapshot(
+      `"The store has deleted the old manifest. No file contains the key Maria any more."`,
+    );
     expect(search('Maria', ...erased)).toEqual([]);
     expect(sentences(...erased, COMPACT).at(-1)).not.toContain('Maria');
   });
@@ -327,7 +355,9 @@ describe('erasing a key', () => {
 
   test('a key that never bounded a table needs no restart', () => {
     const own = [put('marta'), FLUSH, remove('marta'), put('a'), put('z'), COMPACT];
-    expect(sentences(...own).at(-1)).toContain('No file contains the key marta');
+    expect(sentences(...own).at(-1)).toMatchInlineSnapshot(
+      `"The store has deleted the old files. No file contains the key marta any more."`,
+    );
     expect(search('marta', ...own)).toEqual([]);
   });
 
@@ -350,13 +380,14 @@ describe('“Write many”', () => {
     const script = [...storageLab.script, MANY, MANY, MANY];
     const player = new Player({ ...storageLab, script });
     const steps = [3, 2, 1].flatMap((back) => player.stepsOf(script.length - back));
-    const captionAfter = (index: number) =>
-      captionText(steps.find(({ end }) => end > index)!.caption);
+    const numbersAfter = (index: number) =>
+      captionText(steps.find(({ end }) => end > index)!.caption)
+        .match(/\d+/g)
+        ?.map(Number);
     for (const { event, index } of player.entries.slice(player.run.spans.at(-3)!.first)) {
-      if (event.type === 'store.flush.begin')
-        expect(captionAfter(index)).toContain(`to table ${event.table}`);
+      if (event.type === 'store.flush.begin') expect(numbersAfter(index)).toContain(event.table);
       if (event.type !== 'compaction.begin') continue;
-      expect(captionAfter(index)).toMatch(new RegExp(`^Level ${event.outputLevel - 1} .*overlaps`));
+      expect(numbersAfter(index)).toContain(event.outputLevel - 1);
       expect(steps.find(({ end }) => end === index + 1)?.focus).toEqual(
         event.inputs.map((number) => `table-${number}`),
       );
@@ -366,10 +397,12 @@ describe('“Write many”', () => {
   test('plays a summary that accounts for every input', () => {
     const played = sentences(MANY);
     expect(played).toHaveLength(5);
-    expect(played[2]).toContain(
-      'Level 0 reached 3 tables, so a compaction merges them with the overlapping table 4 of level 1',
+    expect(played[2]).toMatchInlineSnapshot(
+      `"Level 0 reached 3 tables, so a compaction merges them with the overlapping table 4 of level 1. It writes 536 bytes."`,
     );
-    expect(played[4]).toMatch(/written [\d.]+ bytes for each byte put/);
+    expect(played[4]).toMatchInlineSnapshot(
+      `"40 writes caused 5 flushes and 1 compaction, which “Back” revisits. So far, the store has written 18.2 bytes for each byte put."`,
+    );
   });
 });
 

@@ -119,16 +119,17 @@ test('a transaction outlasts crashes that take longer than the default read wind
   expect(state.transactions[0]?.status).toBe('committed');
 });
 
-test.for([
-  ['', true],
-  ['Ann get a, ', false],
-] as const)('an overwrite after “%s” is called a lost update: %s', ([reread, isLost]) => {
-  const script = `Ann get a, Bob put a 1, Bob commit, ${reread}Ann put a 2, Ann commit`;
-  const { result, fold } = played(actionsOf(script, 'read committed'));
-  const narration = new Narration(transactionLab, result, (cursor) => fold.at(cursor));
-  expect(captionText(narration.captionAt(result.entries.length)).includes('lost update')).toBe(
-    isLost,
+test('an overwrite is called a lost update, unless the key was read again', () => {
+  const captionAfter = (reread: string) => {
+    const script = `Ann get a, Bob put a 1, Bob commit, ${reread}Ann put a 2, Ann commit`;
+    const { result, fold } = played(actionsOf(script, 'read committed'));
+    const narration = new Narration(transactionLab, result, (cursor) => fold.at(cursor));
+    return captionText(narration.captionAt(result.entries.length));
+  };
+  expect(captionAfter('')).toMatchInlineSnapshot(
+    `"Ann commits at version 14, and overwrites a, which changed after Ann’s read. Bob’s write is a lost update."`,
   );
+  expect(captionAfter('Ann get a, ')).not.toContain('lost update');
 });
 
 test('every value reads back as it was typed', () => {

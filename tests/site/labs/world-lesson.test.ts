@@ -179,10 +179,10 @@ test('a get that returns an older value than the servers show names the write th
   const get = request(1, 'dev');
   const outage = [request(1, 'dev', '42'), crash(3), crash(4), crash(5)];
   const put = requestIn(after(...outage), 1, 'dev', '99');
-  expect(sentencesOf(five, ...outage, put, restart(5), get).at(-1)).toMatch(
-    /^The get returns 42\. It began before dev = 99 was acknowledged/,
+  expect(sentencesOf(five, ...outage, put, restart(5), get).at(-1)).toMatchInlineSnapshot(
+    `"The get returns 42. It began before dev = 99 was acknowledged, so the older value is also correct."`,
   );
-  expect(sentencesOf(five, ...outage, put, restart(5), get, get).at(-1)).toMatch(
-    /^The get returns 99\. A read adds nothing/,
+  expect(sentencesOf(five, ...outage, put, restart(5), get, get).at(-1)).toMatchInlineSnapshot(
+    `"The get returns 99. A read adds nothing to the log."`,
   );
 });

@@ -72,7 +72,20 @@ test('presses during Play keep the clock running, and are narrated on one branch
     player.act(action);
     frames(25_000, () => captions.add(captionText(player.caption)));
   }
-  expect([...captions].join('\n')).toMatch(/sends Ada = 1.*basic Raft.*A loses power.*term 2/s);
+  expect([...captions]).toMatchInlineSnapshot(`
+    [
+      "The client sends Ada = 1 to A.",
+      "Client k receives an acknowledgment for put Ada.",
+      "A has applied Ada = 1 and acknowledged it. A follower applies the write when it learns of the commit.",
+      "A is the leader in term 1 and can reach every voter, so it can commit writes.",
+      "The servers now run the paper’s basic Raft: every timeout starts an election, and a cut-off leader doesn’t step down by itself.",
+      "Server A loses power, and its in-memory state is lost.",
+      "There is no leader, so the next server to time out will start an election.",
+      "C’s election timer has expired, so C asks for votes in term 2.",
+      "C has a majority of the votes, so it leads term 2. It starts the term with an empty entry, a no-op.",
+      "C is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.",
+    ]
+  `);
   expect(player.clock.isRunning).toBe(true);
   expect(player.branches.list).toHaveLength(1);
   expectLinkToReplay(player);
@@ -91,14 +104,22 @@ test('a press after a rewind keeps the run that was played as a branch', () => {
 
 test('Next message delivers one message at a time, also past the end of the run', () => {
   const player = new RaftPlayer(five);
+  const captions = new Set<string>();
   for (let count = 0; count < 30; count++) {
     const { cursor } = player;
     player.nextMessage();
     frames(2000);
     const passed = player.entries.slice(cursor, player.cursor);
     expect(passed.filter(({ event }) => event.type === 'net.deliver')).toHaveLength(1);
-    expect(captionText(player.caption)).toMatch(/^(Heartbeat|Append response) from . to .\./);
+    // Node names and timeouts vary from one message to the next.
+    captions.add(captionText(player.caption).replace(/\b([A-E]|\d+\.\d)\b/g, '_'));
   }
+  expect([...captions]).toMatchInlineSnapshot(`
+    [
+      "Heartbeat from _ to _. _ sets its election timeout to _ ms.",
+      "Append response from _ to _. No log, term or vote changes.",
+    ]
+  `);
 });
 
 test('a message shows the fields that its event omits', () => {
@@ -143,10 +164,10 @@ test('a narrated put shows its request and its copies in flight, each under its 
   frames(Infinity, () => {
     const flying = player.state.network.messages.filter(({ fate }) => fate === 'flying');
     const { name } = flying.find((one) => /^(request|append)$/.test(one.name)) ?? {};
-    seen.push(`${name}: ${captionText(player.caption)}`);
+    seen.push(`${name} in step ${player.step?.index}`);
   });
-  for (const start of ['request: The client sends', 'append: A appends'])
-    expect(seen.filter((one) => one.startsWith(start)).length * FRAME_MS).toBeGreaterThan(1500);
+  for (const flight of ['request in step 0', 'append in step 1'])
+    expect(seen.filter((one) => one === flight).length * FRAME_MS).toBeGreaterThan(1500);
 });
 
 test.each(['toggle', 'pause', 'hold'] as const)(
@@ -160,7 +181,9 @@ test.each(['toggle', 'pause', 'hold'] as const)(
     frames(500);
     if (stop === 'hold') player.clock.hold();
     else player[stop]();
-    expect(captionText(player.caption)).toMatch(/^. leads term \d/);
+    expect(captionText(player.caption)).toMatchInlineSnapshot(
+      `"D leads term 2, and is waiting for a majority to confirm entry 2."`,
+    );
   },
 );
 
@@ -171,7 +194,9 @@ test('a pause between two narrated steps drops the earlier sentence', () => {
   player.act(WAIT);
   while (!player.step || player.cursor <= player.step.end) frames(FRAME_MS);
   player.toggle();
-  expect(captionText(player.caption)).toMatch(/^There is no leader yet/);
+  expect(captionText(player.caption)).toMatchInlineSnapshot(
+    `"There is no leader yet: D is still collecting the votes of term 2."`,
+  );
 });
 
 test('a pause during a step keeps its sentence', () => {
@@ -179,5 +204,5 @@ test('a pause during a step keeps its sentence', () => {
   player.act(request(1, 'a', '1'));
   frames(500);
   player.toggle();
-  expect(captionText(player.caption)).toMatch(/^The client sends/);
+  expect(captionText(player.caption)).toMatchInlineSnapshot(`"The client sends a = 1 to A."`);
 });

@@ -57,14 +57,14 @@ describe.each([1, 2])('distribution/election, after %i leader crashes', (count) 
   const play = () => framesOf(election, ...Array.from({ length: count }, () => crashLeader));
 
   test('the leader is down as soon as it is said to crash', () => {
-    expect(leadersOf(stateUnder(play(), /crashes/))).toEqual([]);
+    expect(leadersOf(stateUnder(play(), 1))).toEqual([]);
   });
 
   test('the candidate’s requests and the votes are in flight under their sentences', () => {
     const frames = play();
-    expect(inFlight(stateUnder(frames, /asks the others/), 'vote')).not.toEqual([]);
+    expect(inFlight(stateUnder(frames, 2), 'vote')).not.toEqual([]);
     expect(shortestFlightMs(frames, 'vote')).toBeGreaterThan(VISIBLE_MS_MIN);
-    expect(inFlight(stateUnder(frames, /one vote per term/), 'vote-reply')).not.toEqual([]);
+    expect(inFlight(stateUnder(frames, 3), 'vote-reply')).not.toEqual([]);
   });
 });
 
@@ -72,30 +72,32 @@ test('distribution/commit: the leader, the commit and the balances are drawn bef
   tags: 'extended',
 }, () => {
   const frames = framesOf(crashTransfer, (player) => player.actInstead([{ do: 'interrupt' }]));
-  const { database } = stateUnder(frames, /apply the entry/);
+  const { database } = stateUnder(frames, 4);
   expect(balanceOn(database, 11, ACCOUNTS[0].key)).toBe(70);
-  expect(commitVersion(stateUnder(frames, /newly elected/).database)).toBeDefined();
-  expect(frames[0]?.sentence).toContain('The client sends');
+  expect(commitVersion(stateUnder(frames, 3).database)).toBeDefined();
+  expect(frames[0]?.sentence).toMatchInlineSnapshot(
+    `"The client sends both new balances to the leader, A."`,
+  );
 });
 
 test('distribution/replica-lag: the record and the value are drawn before they are described', {
   tags: 'extended',
 }, () => {
-  expect(stateUnder(framesOf(reload, act(RUN)), /record 2/).logs[1]).toEqual(['Oslo', 'Rome']);
-  expect(stateUnder(framesOf(failover, act(RUN)), /sees Rome/).calls[ANN]?.response).toMatchObject({
+  expect(stateUnder(framesOf(reload, act(RUN)), 2).logs[1]).toEqual(['Oslo', 'Rome']);
+  expect(stateUnder(framesOf(failover, act(RUN)), 3).calls[ANN]?.response).toMatchObject({
     value: 'Rome',
   });
 });
 
 test('distribution/messages: C is paused as soon as it is said to be', () => {
   const frames = framesOf(messages, (player) => player.act(player.buttons[0]!.action));
-  expect(stateUnder(frames, /is paused/).cluster.nodes[2]?.machine).toBe('paused');
+  expect(stateUnder(frames, 1).cluster.nodes[2]?.machine).toBe('paused');
 });
 
 test('distribution/real-log: a restarted server doesn’t hold the vote that it lost', () => {
   const frames = framesOf(realLog, act(crash), act(restart));
-  expect(heldBy(voterIn(stateUnder(frames, /restarts/)))).toBeUndefined();
-  expect(voterIn(stateUnder(frames, /holds no vote/)).saved.vote).toBe(0);
+  expect(heldBy(voterIn(stateUnder(frames, 1)))).toBeUndefined();
+  expect(voterIn(stateUnder(frames, 2)).saved.vote).toBe(0);
 });
 
 test('distribution/snapshots: the chunks and the later entries can be followed', () => {

@@ -25,23 +25,27 @@ const sentences = (player: AnyPlayer) =>
 test('distribution/ranges: a stale read is redirected', () => {
   const player = new Player(ranges);
   player.act({ do: 'read' });
-  expect(sentences(player)).toEqual([
-    'Client k follows its cache to S1, which no longer owns the range and responds with “moved”.',
-    'Client k asks the coordinator which server has cod, and caches the result: S2.',
-    'S2 returns 10, the latest value. The stale cache cost 2 extra requests, but the result is correct.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
+      "Client k asks the coordinator which server has cod, and caches the result: S2.",
+      "S2 returns 10, the latest value. The stale cache cost 2 extra requests, but the result is correct.",
+    ]
+  `);
 });
 
 test('distribution/commit: a transfer survives its leader', () => {
   const player = new Player(crashTransfer);
   player.actInstead([{ do: 'interrupt' }]);
-  expect(sentences(player)).toEqual([
-    'The client sends both new balances to the leader, A.',
-    'A crashes just after sending both new balances to the followers.',
-    'B, the newly elected leader, has the transfer’s log entry and finds no conflict, so the transfer commits.',
-    'The storage servers apply the entry to their accounts.',
-    'No money was lost, because one log entry holds both new balances. Another client reads a total of $200.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "The client sends both new balances to the leader, A.",
+      "A crashes just after sending both new balances to the followers.",
+      "B, the newly elected leader, has the transfer’s log entry and finds no conflict, so the transfer commits.",
+      "The storage servers apply the entry to their accounts.",
+      "No money was lost, because one log entry holds both new balances. Another client reads a total of $200.",
+    ]
+  `);
 });
 
 test('distribution/ranges: a split changes no load, so a move is suggested next', {
@@ -49,14 +53,16 @@ test('distribution/ranges: a split changes no load, so a move is suggested next'
 }, () => {
   const player = new Player(moving);
   player.act(choicesIn(player.state)[0]?.action as MovingAction);
-  expect(sentences(player)).toEqual([
-    'The range is split before eel, which takes one log entry and copies 0 bytes.',
-    'S1 still gets every request, because it has every range. Move one of them to an idle server.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "The range is split before eel, which takes one log entry and copies 0 bytes.",
+      "S1 still gets every request, because it has every range. Move one of them to an idle server.",
+    ]
+  `);
   const move = choicesIn(player.stateAt(player.length)).find(({ isSuggested }) => isSuggested);
   player.act(move?.action as MovingAction);
-  expect(sentences(player).at(-1)).toBe(
-    'Requests follow their ranges, so S1 gets 20, S2 gets 20 and S3 gets 0 per second.',
+  expect(sentences(player).at(-1)).toMatchInlineSnapshot(
+    `"Requests follow their ranges, so S1 gets 20, S2 gets 20 and S3 gets 0 per second."`,
   );
 });
 
@@ -65,37 +71,43 @@ test('operation/load: an overload fills the queue, unless the queue is limited',
 }, () => {
   const player = new Player(load);
   playWith(player, { perSecond: 500 });
-  expect(sentences(player)).toEqual([
-    'Requests arrive at 500 per second, whether or not a connection is free.',
-    'The servers complete only about 370 per second, so the excess waits in the queue, which keeps growing.',
-    'After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "Requests arrive at 500 per second, whether or not a connection is free.",
+      "The servers complete only about 370 per second, so the excess waits in the queue, which keeps growing.",
+      "After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.",
+    ]
+  `);
   playWith(player, { queueMax: QUEUE_LIMIT });
-  expect(sentences(player).at(-1)).toBe(
-    'The limit cuts the p99 latency to 53 ms. In all, 744 requests complete and 220 are rejected.',
+  expect(sentences(player).at(-1)).toMatchInlineSnapshot(
+    `"The limit cuts the p99 latency to 53 ms. In all, 744 requests complete and 220 are rejected."`,
   );
 });
 
 test('operation/one-put: a put is acknowledged long before the servers are done with it', () => {
   const player = new Player(onePut);
   player.actInstead([{ do: 'put', key: 'crab' }]);
-  expect(sentences(player)).toEqual([
-    'Client k sends its put of crab to A, the leader of the coordinators, and waits.',
-    'After 2.7 ms, A learns that a majority has synced crab, so the put is committed.',
-    'After 3.7 ms, client k receives the acknowledgment. No storage server has synced crab yet.',
-    'After 204 ms, each storage server flushes crab from its full memtable to a table, and deletes its log.',
-    'One second after the put, 6 files contain crab. It was written to 12 files in total.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "Client k sends its put of crab to A, the leader of the coordinators, and waits.",
+      "After 2.7 ms, A learns that a majority has synced crab, so the put is committed.",
+      "After 3.7 ms, client k receives the acknowledgment. No storage server has synced crab yet.",
+      "After 204 ms, each storage server flushes crab from its full memtable to a table, and deletes its log.",
+      "One second after the put, 6 files contain crab. It was written to 12 files in total.",
+    ]
+  `);
 });
 
 test('operation/one-put: an early acknowledgment loses the write', () => {
   const player = new Player(whenToAnswer);
   player.actInstead([{ do: 'answer', key: 'crab', piece: 'sync' }]);
-  expect(sentences(player)).toEqual([
-    'You acknowledge the write after 2.1 ms, when 1 of the 3 coordinators has synced it.',
-    'A is destroyed with its disk. The others lose power, and keep only what they had synced.',
-    'The acknowledged write is lost, because no surviving coordinator had synced it.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "You acknowledge the write after 2.1 ms, when 1 of the 3 coordinators has synced it.",
+      "A is destroyed with its disk. The others lose power, and keep only what they had synced.",
+      "The acknowledged write is lost, because no surviving coordinator had synced it.",
+    ]
+  `);
 });
 
 test('all chapters: the default narration names the fault, its consequences and the outcome', () => {
@@ -103,12 +115,16 @@ test('all chapters: the default narration names the fault, its consequences and 
   const options = { id: 'bank', seed: 7, storage: 5, clients: 3, script, opening: '' };
   const player = new Player(databaseScenario(options));
   player.act({ do: 'crash', node: 1, forTicks: 300_000 });
-  expect(sentences(player)).toEqual([
-    'A crashes. Commits pause until the other coordinators elect a new leader.',
-    'C wins an election and becomes the leader.',
-    'In 307 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "A crashes. Commits pause until the other coordinators elect a new leader.",
+      "C wins an election and becomes the leader.",
+      "In 307 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.",
+    ]
+  `);
   player.seek(player.length);
   player.act({ do: 'crash', node: 3, forTicks: 10_000 });
-  expect(sentences(player).at(-1)).toContain('the coordinators have no majority');
+  expect(sentences(player).at(-1)).toMatchInlineSnapshot(
+    `"Nothing can commit, because the coordinators have no majority. Restart one of them."`,
+  );
 });

@@ -102,14 +102,16 @@ describe('the narration', () => {
   const crash = (node: number) => ({ do: 'crash', node, forTicks: 600_000 });
 
   test('explains why a minority elects no leader', () => {
-    expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toContain(
-      'at most 2 of the 5 votes, and needs 3',
+    expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toMatchInlineSnapshot(
+      `"A candidate can get at most 2 of the 5 votes, and needs 3. No election can succeed until a majority is running and connected."`,
     );
   });
 
   test('reports a split vote, and no winner', () => {
     const text = sentencesOf(equalTimeouts, { do: 'run', ticks: 400_000 }).join(' ');
-    expect(text).toMatch(/The vote in term \d was split/);
+    expect(text).toMatchInlineSnapshot(
+      `"B’s election timer has expired, so B asks for votes in term 1. The vote in term 1 was split among A, B, C, D and E, so B times out and starts term 2. C has also timed out, so it asks for votes in term 2 as a rival candidate. The vote of term 2 is split among A, B, C, D and E, so no candidate has 3 votes. No term has had a leader."`,
+    );
     expect(text).not.toContain('wins');
   });
 });

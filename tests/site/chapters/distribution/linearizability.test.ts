@@ -160,17 +160,19 @@ describe('the exercise "break a lease"', () => {
 
 describe('the narration', () => {
   test('of the suggested press points at the two reads that conflict', () => {
-    expect(sentencesOf(editor, { do: 'check' })).toEqual([
-      'b’s read returns 2 at 8 ms, so x must have become 2 by then.',
-      'c’s read starts later, at 10 ms, but returns 1.',
-      'Not linearizable: no write sets x back to 1 after it has become 2, so c’s read can’t return 1.',
-    ]);
+    expect(sentencesOf(editor, { do: 'check' })).toMatchInlineSnapshot(`
+      [
+        "b’s read returns 2 at 8 ms, so x must have become 2 by then.",
+        "c’s read starts later, at 10 ms, but returns 1.",
+        "Not linearizable: no write sets x back to 1 after it has become 2, so c’s read can’t return 1.",
+      ]
+    `);
   });
 
   test('of the leases compares what the two reads return', () => {
     const read = { do: 'get', client: 101, key: 'x', forTicks: 350_000 };
-    expect(sentencesOf(leases, read).at(-1)).toMatch(
-      /^Leases: m’s get returns 1 .* ReadIndex: m’s get returns 2 /,
+    expect(sentencesOf(leases, read).at(-1)).toMatchInlineSnapshot(
+      `"Leases: m’s get returns 1 after 22 ms (a stale read). ReadIndex: m’s get returns 2 after 181 ms."`,
     );
   });
 });

@@ -140,18 +140,20 @@ describe('the direct membership change', () => {
 
 describe('the narration', () => {
   test('of the suggested press counts both majorities', () => {
-    expect(sentencesOf(membership, configure({ voters: [1, 2, 3, 4, 5] }))).toEqual([
-      'C appends a joint configuration, which lists the old and new sets of voters. Decisions now need a majority of each.',
-      'With B and C, a majority of the old set has the change. The change must also reach 3 of the 5 servers in the new set.',
-      'Both majorities have stored the joint configuration, so C commits it.',
-      'C then replicates a second entry, which lists only the new set.',
-      'The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.',
-    ]);
+    expect(sentencesOf(membership, configure({ voters: [1, 2, 3, 4, 5] }))).toMatchInlineSnapshot(`
+      [
+        "C appends a joint configuration, which lists the old and new sets of voters. Decisions now need a majority of each.",
+        "With B and C, a majority of the old set has the change. The change must also reach 3 of the 5 servers in the new set.",
+        "Both majorities have stored the joint configuration, so C commits it.",
+        "C then replicates a second entry, which lists only the new set.",
+        "The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.",
+      ]
+    `);
   });
 
   test('ends on the missing majority if A and B are cut off', () => {
-    expect(sentencesOf(membership, GROW_PARTITIONED).at(-1)).toContain(
-      'With C, D and E, a majority of the new set has the change. The change must also reach 2 of the 3 servers in the old',
+    expect(sentencesOf(membership, GROW_PARTITIONED).at(-1)).toMatchInlineSnapshot(
+      `"With C, D and E, a majority of the new set has the change. The change must also reach 2 of the 3 servers in the old set."`,
     );
   });
 });

@@ -166,14 +166,20 @@ describe('the sweeps', () => {
 
 describe('the narration', () => {
   test('of a crash during a pause says that the peers see no change', () => {
-    expect(sentencesOf(messages, PAUSE, CRASH)[0]).toContain('its peers see no change');
+    expect(sentencesOf(messages, PAUSE, CRASH)[0]).toMatchInlineSnapshot(
+      `"C crashes, but its peers see no change, because it was already silent."`,
+    );
   });
 
   test('of the suggested press ends on the false suspicion', () => {
-    expect(sentencesOf(messages, { do: 'pause', node: 3, forTicks: 300 * MS })).toEqual([
-      'C is paused, so its heartbeats stop and its peers hear only silence.',
-      'B has processed no heartbeat from C for 120 ms, so its timeout expires and it suspects a crash.',
-      'A and B suspect that C has crashed, but it is only paused. Missing heartbeats don’t reveal their cause.',
-    ]);
+    expect(
+      sentencesOf(messages, { do: 'pause', node: 3, forTicks: 300 * MS }),
+    ).toMatchInlineSnapshot(`
+      [
+        "C is paused, so its heartbeats stop and its peers hear only silence.",
+        "B has processed no heartbeat from C for 120 ms, so its timeout expires and it suspects a crash.",
+        "A and B suspect that C has crashed, but it is only paused. Missing heartbeats don’t reveal their cause.",
+      ]
+    `);
   });
 });

@@ -25,9 +25,19 @@ describe('a client with a stale range map', () => {
     ]);
     expect(state.read).toEqual({ value: 10, isOld: false });
     expect(holderIn(state.cached)).toBe(holderIn(state.ranges));
-    expect(eventCaptions(ranges, CORRECTED)).toContain(
-      'Client k follows its cache to S1, which no longer owns the range and responds with “moved”.',
-    );
+    expect(
+      eventCaptions(ranges, CORRECTED).filter((caption) => caption.includes('S1')),
+    ).toMatchInlineSnapshot(`
+      [
+        "Each server has one range. cod is on S1, and its value is 10.",
+        "Client k asks the coordinator which server has cod, and caches the result: S1.",
+        "Client k follows its cached map, and asks S1 for cod.",
+        "S1 returns 10, the latest value.",
+        "S2 copies the range of cod. Meanwhile, S1 still serves reads.",
+        "Client k follows its cached map, and asks S1 for cod.",
+        "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
+      ]
+    `);
     expect(resultOfRun(ranges, [...CORRECTED, READ]).state.requests).toHaveLength(1);
   });
 

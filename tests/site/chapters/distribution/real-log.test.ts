@@ -143,15 +143,17 @@ test('a violation names servers by letter', () => {
 
 describe('the narration', () => {
   test('of the suggested press tells why the lost vote is harmless', () => {
-    expect(sentencesOf(realLog, crash('nothing'))).toEqual([
-      'B loses power before the sync finishes, so its vote for A is lost.',
-      'The disk has no record of that vote, so after a restart B could vote again in term 1.',
-      'Losing the vote is safe only because B never sent it. A won with C’s vote.',
-    ]);
+    expect(sentencesOf(realLog, crash('nothing'))).toMatchInlineSnapshot(`
+      [
+        "B loses power before the sync finishes, so its vote for A is lost.",
+        "The disk has no record of that vote, so after a restart B could vote again in term 1.",
+        "Losing the vote is safe only because B never sent it. A won with C’s vote.",
+      ]
+    `);
   });
 
   test('stops the step in which B sends its vote while the vote is in flight', () => {
-    const cue = { of: realLog, given: HOLDING, play: finishSync, steps: 2, outcome: 'B send' };
+    const cue = { of: realLog, given: HOLDING, play: finishSync, steps: 2, outcome: 'B' };
     const { entries } = resultOfRun(realLog, [...HOLDING, finishSync]);
     const { network } = entries
       .slice(0, planCue(cue).plan.cursor)
@@ -163,8 +165,8 @@ describe('the narration', () => {
   });
 
   test('tells that a stored vote survives a crash', () => {
-    expect(sentencesOf(realLog, finishSync, crash('nothing')).at(-1)).toContain(
-      'B’s vote for A is on its disk',
+    expect(sentencesOf(realLog, finishSync, crash('nothing')).at(-1)).toMatchInlineSnapshot(
+      `"B’s vote for A is on its disk, so even after a crash B can’t vote for another candidate in term 1."`,
     );
   });
 });

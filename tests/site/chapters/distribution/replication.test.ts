@@ -89,12 +89,14 @@ describe('the figures of the page on replication', () => {
 
 describe('the narration', () => {
   test('of the suggested press stops when a majority has the write', () => {
-    expect(sentencesOf(replication, put('1'))).toEqual([
-      'The client sends x = 1 to the leader, C, which appends it to its log.',
-      'C sends the entry to its followers. Each one confirms it only when it is on disk.',
-      'C, A and B have the entry on disk. That is a majority, so the write is committed.',
-      'The client gets its acknowledgment without waiting for D and E. With 3 copies on disk, the write survives losing any two disks.',
-    ]);
+    expect(sentencesOf(replication, put('1'))).toMatchInlineSnapshot(`
+      [
+        "The client sends x = 1 to the leader, C, which appends it to its log.",
+        "C sends the entry to its followers. Each one confirms it only when it is on disk.",
+        "C, A and B have the entry on disk. That is a majority, so the write is committed.",
+        "The client gets its acknowledgment without waiting for D and E. With 3 copies on disk, the write survives losing any two disks.",
+      ]
+    `);
   });
 
   test('explains why a minority gets no acknowledgment', () => {
@@ -104,25 +106,37 @@ describe('the narration', () => {
         ...[5, 4, 2].map((node) => ({ do: 'crash', node }) as const),
         put('1'),
       ).at(-1),
-    ).toContain('x = 1 is on 2 disks and needs 3');
+    ).toMatchInlineSnapshot(
+      `"x = 1 is on 2 disks and needs 3, so the client gets no acknowledgment yet."`,
+    );
   });
 
   test('attributes an election to the leadership transfer that started it', () => {
     const stuck: ClusterAction = { do: 'disk', node: 3, fault: 'stuck', forTicks: 1_000 };
     const run = (ticks: number): ClusterAction => ({ do: 'run', ticks });
     // The last action ends before the election does, so no weightier event displaces its start.
-    expect(sentencesOf(keepOne, stuck, put('1'), run(400_000), run(50_000))).toContain(
-      'D was chosen by the leader as its successor, so D asks for votes in term 2 at once.',
-    );
+    expect(sentencesOf(keepOne, stuck, put('1'), run(400_000), run(50_000))).toMatchInlineSnapshot(`
+      [
+        "C transfers leadership to D.",
+        "C can’t write to its disk, so it steps down as leader.",
+        "D was chosen by the leader as its successor, so D asks for votes in term 2 at once.",
+        "D wins a majority and becomes leader in term 2.",
+        "D is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.",
+      ]
+    `);
   });
 
   test('of an exercise names the cause, the key events and the result', () => {
-    expect(sentencesOf(keepOne, { do: 'isolate', node: 3, forTicks: 400_000 })).toEqual([
-      'A partition separates C from A, B, D and E.',
-      'D’s election timer has expired, so D asks for votes in term 2.',
-      'D wins a majority and becomes leader in term 2.',
-      'C has lost contact with a majority, so it steps down as leader.',
-      'D is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.',
-    ]);
+    expect(
+      sentencesOf(keepOne, { do: 'isolate', node: 3, forTicks: 400_000 }),
+    ).toMatchInlineSnapshot(`
+      [
+        "A partition separates C from A, B, D and E.",
+        "D’s election timer has expired, so D asks for votes in term 2.",
+        "D wins a majority and becomes leader in term 2.",
+        "C has lost contact with a majority, so it steps down as leader.",
+        "D is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.",
+      ]
+    `);
   });
 });

@@ -55,12 +55,14 @@ describe('the figures of the page on snapshots', () => {
 
 describe('the narration', () => {
   test('of the suggested press follows the snapshot to C', () => {
-    expect(sentencesOf(snapshots, heal)).toEqual([
-      'C needs entry 2 next, but A’s log now starts after entry 6.',
-      'A sends its 136-byte snapshot instead, in 3 chunks.',
-      'C installs the complete snapshot, which replaces entries 1 to 6.',
-      'The later entries are still in A’s log, so they need no snapshot.',
-      'C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.',
-    ]);
+    expect(sentencesOf(snapshots, heal)).toMatchInlineSnapshot(`
+      [
+        "C needs entry 2 next, but A’s log now starts after entry 6.",
+        "A sends its 136-byte snapshot instead, in 3 chunks.",
+        "C installs the complete snapshot, which replaces entries 1 to 6.",
+        "The later entries are still in A’s log, so they need no snapshot.",
+        "C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.",
+      ]
+    `);
   });
 });

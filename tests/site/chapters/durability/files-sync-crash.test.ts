@@ -30,12 +30,16 @@ describe('the figure of one file on one disk', () => {
     expect(state.files.map(({ size }) => size)).toEqual([0]);
     checkRewind(disk, { ...scriptOf(disk), actions: SOLUTION });
     const vanished = entries.find(({ event }) => event.type === 'power.file');
-    expect(eventCaptions(disk, SOLUTION)[vanished!.index]).toContain('orders is lost');
+    expect(eventCaptions(disk, SOLUTION)[vanished!.index]).toMatchInlineSnapshot(
+      `"orders is lost, because its name was not durable."`,
+    );
   });
 
   test('a lost sector within the file is not described as data that remains', () => {
     const sentences = sentencesAfter(disk, (player) => cutAndRestart(player, RESTART_WITH_GAP));
-    expect(sentences.at(-1)).toContain('the 256 at offset 768 never reached the disk');
+    expect(sentences.at(-1)).toMatchInlineSnapshot(
+      `"The file has 1536 bytes, but the 256 at offset 768 never reached the disk. Reading them returns wrong data and no error."`,
+    );
   });
 
   test('the surviving sector of a torn order is drawn as torn', () => {

@@ -90,10 +90,12 @@ describe('the figure of the log’s bytes', () => {
     const said = entries
       .filter(({ event }) => event.type === 'log.change')
       .map(({ index }) => captions[index]);
-    expect(said).toEqual([
-      'Byte 120 is now 01 instead of 00.',
-      '1 byte at offset 120 is restored.',
-    ]);
+    expect(said).toMatchInlineSnapshot(`
+      [
+        "Byte 120 is now 01 instead of 00.",
+        "1 byte at offset 120 is restored.",
+      ]
+    `);
   });
 
   test('links with unsupported actions are refused', () => {
@@ -120,18 +122,20 @@ describe('the reader’s append', () => {
     checkRewind(logBytes, { ...scriptOf(logBytes), actions });
 
   test('is narrated with the record’s own numbers', () => {
-    expect(sentencesAfter(logBytes, (player) => player.act(APPEND))).toEqual([
-      'The store encodes put cod = 12 in 20 bytes, and adds a 16-byte frame that holds this length.',
-      'The checksum (CRC) of the payload is 4f6c4cea. It goes into the frame, and a second checksum covers the frame itself.',
-      'The store writes all 36 bytes at offset 245. They are volatile: a power cut could erase them from the page cache.',
-      'The store syncs the log, which makes all 281 bytes durable. Only now does it acknowledge the write.',
-      'After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit, or cut the power during an append.',
-    ]);
+    expect(sentencesAfter(logBytes, (player) => player.act(APPEND))).toMatchInlineSnapshot(`
+      [
+        "The store encodes put cod = 12 in 20 bytes, and adds a 16-byte frame that holds this length.",
+        "The checksum (CRC) of the payload is 4f6c4cea. It goes into the frame, and a second checksum covers the frame itself.",
+        "The store writes all 36 bytes at offset 245. They are volatile: a power cut could erase them from the page cache.",
+        "The store syncs the log, which makes all 281 bytes durable. Only now does it acknowledge the write.",
+        "After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit, or cut the power during an append.",
+      ]
+    `);
   });
 
   test('each sentence appears with its stage, and the file grows only at the write', () => {
     const frames = framesOf(logBytes, (player) => player.act(APPEND));
-    const states = [/encodes/, /CRC/, /volatile/, /syncs/].map((text) => stateUnder(frames, text));
+    const states = [1, 2, 3, 4].map((step) => stateUnder(frames, step));
     expect(states.map((state) => `${state.append?.stage} ${state.log.bytes.length}`)).toEqual([
       'framed 245',
       'checksummed 245',

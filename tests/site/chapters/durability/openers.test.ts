@@ -21,38 +21,46 @@ const sentences = (player: AnyPlayer) =>
 test('durability/acknowledged-writes: the shop loses only an unconfirmed order', () => {
   const player = new Player(shop);
   player.act({ do: 'cut' });
-  expect(sentences(player)).toEqual([
-    'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.",
+    ]
+  `);
   player.act({ do: 'restart' });
-  expect(sentences(player)).toEqual([
-    'The power is back, but memory is empty. The store has only its log.',
-    'Recovery reads the log and copies each complete record back into memory.',
-    'Only part of order 4 reached the disk. It was never confirmed, so its customer knows to try again.',
-    '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "The power is back, but memory is empty. The store has only its log.",
+      "Recovery reads the log and copies each complete record back into memory.",
+      "Only part of order 4 reached the disk. It was never confirmed, so its customer knows to try again.",
+      "3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.",
+    ]
+  `);
 });
 
 test('durability/files-sync-crash: a file keeps its synced bytes, and some others by chance', () => {
   const player = new Player(disk);
   cutAndRestart(player, { do: 'restart', luck: 'any' });
-  expect(sentences(player)).toEqual([
-    'The power cut erased the page cache, and the program had not synced orders C and D.',
-    'This time, C was torn and D was lost. A torn write is one that only partly reached the disk.',
-    'The file has 904 bytes: 768 were already durable, and 136 remain by chance. Only a sync guarantees that data survives.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "The power cut erased the page cache, and the program had not synced orders C and D.",
+      "This time, C was torn and D was lost. A torn write is one that only partly reached the disk.",
+      "The file has 904 bytes: 768 were already durable, and 136 remain by chance. Only a sync guarantees that data survives.",
+    ]
+  `);
   expect(player.stateAt(player.length).files[0]).toMatchObject({ size: 904, chanceBytes: 136 });
 });
 
 test('durability/acknowledged-writes: the sync mode explains why an acknowledged order is lost', () => {
   const player = new Player(acknowledgedWrites);
   cutAndRestart(player, { do: 'restart', survive: 'nothing' });
-  expect(sentences(player)).toEqual([
-    'The power cut erases the server’s memory. The store had not synced orders 3 and 4.',
-    'Orders 1 and 2 reached the disk before the power cut, and survived.',
-    'Order 4 was lost, but never acknowledged, so no client was misled.',
-    'Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.',
-  ]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "The power cut erases the server’s memory. The store had not synced orders 3 and 4.",
+      "Orders 1 and 2 reached the disk before the power cut, and survived.",
+      "Order 4 was lost, but never acknowledged, so no client was misled.",
+      "Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
+    ]
+  `);
 });
 
 test('durability/recovery: a cut can be repeated on a lying disk, and undone', () => {
@@ -60,7 +68,9 @@ test('durability/recovery: a cut can be repeated on a lying disk, and undone', (
   const { cursor, run } = player;
   crash(player);
   crash(player, { lies: true });
-  expect(sentences(player).at(-1)).toContain('the disk lied');
+  expect(sentences(player).at(-1)).toMatchInlineSnapshot(
+    `"The guarantee is broken: recovery lost 5 writes that had been acknowledged as durable, because the disk lied about its syncs."`,
+  );
   rerun(player, { lies: false });
   expect([player.cursor, player.run.hash]).toEqual([cursor, run.hash]);
 });

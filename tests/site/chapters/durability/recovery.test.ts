@@ -112,8 +112,8 @@ describe('crash anywhere', () => {
     const outcome = crashAt(whole, cursor, state);
     expect(outcome).toMatchObject({ asked: 6, survived: 5, promised: 5 });
     const { message } = verdictOf(outcome, state);
-    expect(typeof message === 'string' ? message : captionText(message)).toBe(
-      'The first 5 of 6 writes survived. That includes everything acknowledged as durable: writes 1 to 5.',
+    expect(typeof message === 'string' ? message : captionText(message)).toMatchInlineSnapshot(
+      `"The first 5 of 6 writes survived. That includes everything acknowledged as durable: writes 1 to 5."`,
     );
   });
 

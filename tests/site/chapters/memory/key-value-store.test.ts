@@ -35,13 +35,17 @@ describe('the figure of a hash table', () => {
     const last = states.at(-1) as HashFigureState;
     expect(last.table.buckets).toHaveLength(16);
     expect(last.result).toBe(`[${keysOf(last).join(', ')}]`);
-    expect(captions.at(-1)).toContain('This order is arbitrary.');
+    expect(captions.at(-1)).toMatchInlineSnapshot(
+      `"The table lists 16 keys in bucket order. This order is arbitrary."`,
+    );
     expect(hashTable.buttons(last)[1]?.unavailable).toBeDefined();
   });
 
   test('an empty key is shown as a pair of quotation marks', () => {
     const [first] = sentencesAfter(hashTable, (player) => player.act({ do: 'get', key: '' }));
-    expect(first).toContain('The hash of "" ends in');
+    expect(first).toMatchInlineSnapshot(
+      `"The hash of "" ends in 000. These 3 bits select one of the 8 buckets."`,
+    );
   });
 
   test('the highlighted entry is the subject of the event', () => {
@@ -74,7 +78,9 @@ describe('the figure of a hash table', () => {
     const { states, captions } = replay([put('ann'), { do: 'cut' }, { do: 'get', key: 'ann' }]);
     const reload = states.findIndex(({ isLost }) => isLost);
     expect(keysOf(states[reload] as HashFigureState)).toEqual(['ann']);
-    expect(captions[reload - 1]).toContain('1 entry was volatile and is now lost');
+    expect(captions[reload - 1]).toMatchInlineSnapshot(
+      `"The program restarts with empty memory. The table’s 1 entry was volatile and is now lost."`,
+    );
     expect(hashCount((states.at(-1) as HashFigureState).table)).toBe(0);
     expect(states.at(-1)?.result).toBe('undefined');
   });

@@ -81,8 +81,8 @@ describe('a hash table compared with a sorted list', () => {
     const cursor = order.poster?.(entries) ?? 0;
     const asked = entries.slice(0, cursor).reduce(order.project, order.initial);
     expect(asked.range).toEqual({ from: 'd', to: 'h' });
-    expect(eventCaptions(order)[cursor - 1]).toBe(
-      'The client requests every key from d up to h, in order: scan("d", "h").',
+    expect(eventCaptions(order)[cursor - 1]).toMatchInlineSnapshot(
+      `"The client requests every key from d up to h, in order: scan("d", "h")."`,
     );
   });
 

@@ -68,11 +68,13 @@ describe('compareBytes in five languages', () => {
   test('the comparison is narrated line by line', () => {
     expect(
       sentencesAfter(comparingKeys, (player) => player.act({ do: 'compare', pair: 'crab:crow' })),
-    ).toEqual([
-      'A type follows its name: both keys are byte arrays, or Uint8Array, and the result is a number.',
-      'The loop subtracts each pair of bytes. The cast as number is only for the type checker, and converts nothing.',
-      'The letters a and o differ, so the “not equal” test !== succeeds, and the function returns.',
-      'The result, 97 − 111, is negative, so crab sorts before crow. Apart from the syntax, the two functions work the same way.',
-    ]);
+    ).toMatchInlineSnapshot(`
+      [
+        "A type follows its name: both keys are byte arrays, or Uint8Array, and the result is a number.",
+        "The loop subtracts each pair of bytes. The cast as number is only for the type checker, and converts nothing.",
+        "The letters a and o differ, so the “not equal” test !== succeeds, and the function returns.",
+        "The result, 97 − 111, is negative, so crab sorts before crow. Apart from the syntax, the two functions work the same way.",
+      ]
+    `);
   });
 });

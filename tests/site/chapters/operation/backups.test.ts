@@ -45,9 +45,15 @@ test('copying the rows back keeps the orders from before and after the mistake',
 test('the captions name the orders that each remedy lacks', { tags: 'extended' }, () => {
   const last = (...actions: ShopAction[]) =>
     sentencesAfter(badDelete, (player) => player.actInstead([MISTAKE, ...actions])).at(-1);
-  expect(last(restore(3))).toMatch(/last good moment.*orders 7 and 8/);
-  expect(last(restore(4))).toMatch(/too far.* 0 of the 8/);
-  expect(last(COPY)).toContain('still lacks orders 4, 5 and 6');
+  expect(last(restore(3))).toMatchInlineSnapshot(
+    `"At the last good moment, the copy has every deleted order, but lacks orders 7 and 8. Copy its rows back into the cluster."`,
+  );
+  expect(last(restore(4))).toMatchInlineSnapshot(
+    `"The restore goes too far and replays the DELETE too, so the copy has 0 of the 8 orders."`,
+  );
+  expect(last(COPY)).toMatchInlineSnapshot(
+    `"The cluster still lacks orders 4, 5 and 6. Drag the marker to a later commit, and try again."`,
+  );
 });
 
 test('the suggested presses lead from the mistake to a complete repair', () => {

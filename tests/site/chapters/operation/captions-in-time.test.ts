@@ -13,7 +13,7 @@ test('operation/load: the queue has formed when the servers are said to fall beh
   const frames = framesOf(load, (player) =>
     player.actInstead([{ do: 'run', perSecond: 500, connections: 8, queueMax: null }]),
   );
-  expect(stateUnder(frames, /only about/).waiting).toBeGreaterThan(50);
+  expect(stateUnder(frames, 2).waiting).toBeGreaterThan(50);
 });
 
 test('operation/one-put: each phase has begun when its time is quoted', {
@@ -21,9 +21,9 @@ test('operation/one-put: each phase has begun when its time is quoted', {
 }, () => {
   const frames = framesOf(onePut, (player) => player.actInstead(onePut.script));
   const first = framesOf(onePut, (player) => player.actInstead(onePut.script.slice(0, 1)));
-  expect(stateUnder(first, /majority/).began.majority).toBeDefined();
-  expect(stateUnder(frames, /flush/).began.table).toBeDefined();
-  expect(stateUnder(frames, /compaction/).began.merge).toBeDefined();
+  expect(stateUnder(first, 3).began.majority).toBeDefined();
+  expect(stateUnder(frames, 2).began.table).toBeDefined();
+  expect(stateUnder(frames, 3).began.merge).toBeDefined();
 });
 
 test('operation/simulation: the election has begun when it is described', () => {
@@ -35,6 +35,8 @@ test('operation/simulation: the election has begun when it is described', () => 
       ({ event }) => event.type === 'twins.event' && event.lines[0]?.event.type === 'net.send',
     );
   });
-  expect(stateUnder(frames, /starts an election/).count).toBeGreaterThan(firstSend);
-  expect(frames[0]?.sentence).toContain('real clock');
+  expect(stateUnder(frames, 3).count).toBeGreaterThan(firstSend);
+  expect(frames[0]?.sentence).toMatchInlineSnapshot(
+    `"Both runs use the same seed, but server C also reads the real clock."`,
+  );
 });

@@ -25,8 +25,8 @@ describe('two seconds of load', () => {
   });
 
   test('captions report pending requests', { tags: 'extended' }, () => {
-    expect(eventCaptions(load, [{ do: 'run', ...OVERLOAD }]).at(-1)).toMatch(
-      /^After 2000 ms: \d+ requests? completed in the last 10 ms\. \d+ are pending, and the oldest has waited \d+ ms\.$/,
+    expect(eventCaptions(load, [{ do: 'run', ...OVERLOAD }]).at(-1)).toMatchInlineSnapshot(
+      `"After 2000 ms: 2 requests completed in the last 10 ms. 238 are pending, and the oldest has waited 486 ms."`,
     );
   });
 

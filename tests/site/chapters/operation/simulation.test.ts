@@ -30,8 +30,8 @@ describe('the same seed twice', () => {
     const other = resultOfRun(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state;
     expect(state.divergedAt).toBe(other.divergedAt);
     const said = eventCaptions(twins, actions)[state.divergedAt! - 1];
-    expect(said).toMatch(
-      /is the first that differs\. First run: C sets its election timeout .* Second run: C sets its election timeout/,
+    expect(said).toMatchInlineSnapshot(
+      `"Event 13 is the first that differs. First run: C sets its election timeout to 260.2 ms. Second run: C sets its election timeout to 178.9 ms."`,
     );
     expect(actions.map(twins.parse)).toEqual(actions);
   });
@@ -92,11 +92,13 @@ test('the real clock leads to two runs with different leaders', () => {
   const clocks = divergentClocks(twins.seed, 1);
   expect(
     sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', number: 1, clocks }])),
-  ).toEqual([
-    'Both runs use the same seed, but server C also reads the real clock.',
-    expect.stringMatching(/^Server C’s random election timeout .*: 226 ms against 1[56]\d ms\.$/),
-    'The server whose timeout expires first starts an election.',
-    'From then on, the runs diverge: each colored message has no match in the other run.',
-    'The first run elected A, and the second elected C. The seed no longer determines the outcome.',
-  ]);
+  ).toMatchInlineSnapshot(`
+    [
+      "Both runs use the same seed, but server C also reads the real clock.",
+      "Server C’s random election timeout now depends on the real clock, so the runs differ: 226 ms against 155 ms.",
+      "The server whose timeout expires first starts an election.",
+      "From then on, the runs diverge: each colored message has no match in the other run.",
+      "The first run elected A, and the second elected C. The seed no longer determines the outcome.",
+    ]
+  `);
 });

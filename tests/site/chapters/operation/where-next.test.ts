@@ -50,8 +50,10 @@ describe('seven decisions', () => {
 
 test('switching to a B-tree names the closest database and the cost', { tags: 'extended' }, () => {
   const action = { do: 'decide', decision: 'tree', option: 'btree' } as const;
-  expect(sentencesAfter(decisions, (player) => player.act(action))).toEqual([
-    'Apart from FerrisDB, no database is closer than FoundationDB, which differs in deployment.',
-    'In 200 separate puts, this B-tree writes 116 bytes per byte of data, because each small put copies whole pages. The LSM tree writes 2.',
-  ]);
+  expect(sentencesAfter(decisions, (player) => player.act(action))).toMatchInlineSnapshot(`
+    [
+      "Apart from FerrisDB, no database is closer than FoundationDB, which differs in deployment.",
+      "In 200 separate puts, this B-tree writes 116 bytes per byte of data, because each small put copies whole pages. The LSM tree writes 2.",
+    ]
+  `);
 });

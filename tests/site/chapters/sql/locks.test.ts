@@ -8,10 +8,12 @@ import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { sentencesOf } from './sentences.ts';
 
 test('the suggested press causes the deadlock', () => {
-  expect(sentencesOf(deadlock, 'act', step(1))).toEqual([
-    'T2 waits, because Ann’s row is locked by T1.',
-    'Deadlock: T2 waits for T1, which waits for T2. Aborting one victim, here T2, breaks the cycle.',
-  ]);
+  expect(sentencesOf(deadlock, 'act', step(1))).toMatchInlineSnapshot(`
+    [
+      "T2 waits, because Ann’s row is locked by T1.",
+      "Deadlock: T2 waits for T1, which waits for T2. Aborting one victim, here T2, breaks the cycle.",
+    ]
+  `);
 });
 
 test('both figures rewind', () => {

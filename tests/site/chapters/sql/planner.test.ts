@@ -36,12 +36,16 @@ test('a link with actions that the buttons do not offer changes nothing', {
 });
 
 test('the import is narrated with the estimate that is wrong', () => {
-  expect(sentencesAfter(staleStatistics, (player) => player.act({ do: 'import' }))).toEqual([
-    expect.stringContaining('but not the statistics'),
-    'From its statistics, the planner still expects 1 entry in by_status and 5 in by_customer, so it chooses by_status.',
-    expect.stringContaining('every new order'),
-    'The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.',
-  ]);
+  expect(
+    sentencesAfter(staleStatistics, (player) => player.act({ do: 'import' })),
+  ).toMatchInlineSnapshot(`
+    [
+      "The import adds new orders of other customers. It updates the indexes, but not the statistics.",
+      "From its statistics, the planner still expects 1 entry in by_status and 5 in by_customer, so it chooses by_status.",
+      "The query reads the entry and the row of every new order, and discards those of other customers.",
+      "The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.",
+    ]
+  `);
 });
 
 test('an index on both columns keeps the query cheap although the statistics are stale', {

@@ -23,27 +23,63 @@ import { captionText } from '../../../../src/kit/play/caption.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { pageOfExercise } from '../page-paths.ts';
 
-const CASES: [PredictionDeclaration, AnyScenario, answer: string, caption: string][] = [
-  [tornInsert, rows, 'lost', 'Recovery discards the torn record'],
-  [columnOrder, indexes, 'status', 'The other column order reads fewer'],
-  [groupMemory, memory, '3', 'held only 3 sums'],
-  [batchTrips, roundTrips, '2', 'in 2 round trips instead of 101'],
-  [deletedOrder, pagination, '11', 'OFFSET never returned order 12'],
-  [concurrentInsert, ownOrders, 'own', 'Ann aborts'],
-  [sameOrder, deadlock, 'waits', 'so T2 gets Ann’s row'],
-  [slowWriter, indexBuild, 'aborts', 'The slow writer aborts'],
-];
+/** Checks the answer of a prediction, and returns the caption at which its link opens. */
+function evidenceOf(prediction: PredictionDeclaration, scenario: AnyScenario, answer: string) {
+  expect(prediction.answer).toBe(answer);
+  expect(prediction.choices.filter(({ id }) => id === answer)).toHaveLength(1);
+  const opened = decodeLink(prediction.see as string, scenario);
+  if (!opened.ok) throw new Error('The figure rejects the link.');
+  const { history, cursor } = opened.shared;
+  const player = new Player(scenario);
+  player.visit(history, cursor);
+  return captionText(player.caption);
+}
 
-for (const [prediction, scenario, answer, caption] of CASES)
-  test(`${pageOfExercise(prediction.id)}: ${prediction.id} is answered by its figure`, () => {
-    expect(prediction.answer).toBe(answer);
-    expect(prediction.choices.filter(({ id }) => id === answer)).toHaveLength(1);
-    const opened = decodeLink(prediction.see as string, scenario);
-    if (!opened.ok) throw new Error('The figure rejects the link.');
-    const { history, cursor } = opened.shared;
-    const player = new Player(scenario);
-    player.visit(history, cursor);
-    expect(captionText(player.caption)).toContain(caption);
-  });
+test('sql/rows: the figure answers the prediction', () => {
+  expect(evidenceOf(tornInsert, rows, 'lost')).toMatchInlineSnapshot(
+    `"Recovery discards the torn record, so the row and its index entries are all lost. The INSERT never returned."`,
+  );
+});
+
+test('sql/indexes: the figure answers the prediction', () => {
+  expect(evidenceOf(columnOrder, indexes, 'status')).toMatchInlineSnapshot(
+    `"With the index, the query reads 12 keys instead of 18, for 2 rows. The other column order reads fewer."`,
+  );
+});
+
+test('sql/queries: the figure answers the prediction', () => {
+  expect(evidenceOf(groupMemory, memory, '3')).toMatchInlineSnapshot(
+    `"The query read 8 orders, but held only 3 sums, one for each group."`,
+  );
+});
+
+test('sql/joins: the figure answers the prediction', () => {
+  expect(evidenceOf(batchTrips, roundTrips, '2')).toMatchInlineSnapshot(
+    `"The batch loads the same page in 2 round trips instead of 101, and in 4 ms instead of 202 ms."`,
+  );
+});
+
+test('sql/pagination: the figure answers the prediction', () => {
+  expect(evidenceOf(deletedOrder, pagination, '11')).toMatchInlineSnapshot(
+    `"OFFSET never returned order 12, because the delete shifted the positions. The cursor continues from a key, which does not move."`,
+  );
+});
+
+test('transactions/serializable: the figure answers the prediction', () => {
+  expect(evidenceOf(concurrentInsert, ownOrders, 'own')).toMatchInlineSnapshot(
+    `"Ann aborts, because Bob wrote order 13 inside the range of the index that she read."`,
+  );
+});
+
+test('sql/locks: the figure answers the prediction', () => {
+  expect(evidenceOf(sameOrder, deadlock, 'waits')).toMatchInlineSnapshot(
+    `"T1 is committed and releases its locks, so T2 gets Ann’s row."`,
+  );
+});
+
+test('sql/migrations: the figure answers the prediction', () => {
+  expect(evidenceOf(slowWriter, indexBuild, 'aborts')).toMatchInlineSnapshot(
+    `"The slow writer aborts, because the table’s definition has changed since the writer read it. Order 2 keeps its total."`,
+  );
+});

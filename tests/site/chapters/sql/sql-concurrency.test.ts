@@ -82,17 +82,23 @@ describe('sql/joins', () => {
   test('the suggested presses load the page with a loop, and then with a join', {
     tags: 'extended',
   }, () => {
-    expect(sentencesOf(roundTrips, 'act', load('loop'))).toEqual([
-      'The first query asks for the 100 orders. Its request and response make one round trip.',
-      'The orders have no names, so the loop asks for the first order’s customer, and waits again.',
-      'The loop repeats that for the other 99 orders, one round trip after another.',
-      'The loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.',
-    ]);
+    expect(sentencesOf(roundTrips, 'act', load('loop'))).toMatchInlineSnapshot(`
+      [
+        "The first query asks for the 100 orders. Its request and response make one round trip.",
+        "The orders have no names, so the loop asks for the first order’s customer, and waits again.",
+        "The loop repeats that for the other 99 orders, one round trip after another.",
+        "The loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
+      ]
+    `);
     const actions = [load('loop'), load('join')];
-    expect(sentencesAfter(roundTrips, (player) => player.actInstead(actions))).toEqual([
-      'The join asks for the orders and their names in one query.',
-      'The join loads the same page in 1 round trip instead of 101, and in 2 ms instead of 202 ms.',
-    ]);
+    expect(
+      sentencesAfter(roundTrips, (player) => player.actInstead(actions)),
+    ).toMatchInlineSnapshot(`
+      [
+        "The join asks for the orders and their names in one query.",
+        "The join loads the same page in 1 round trip instead of 101, and in 2 ms instead of 202 ms.",
+      ]
+    `);
     checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [load('batch'), load('join')] });
   });
 
@@ -156,14 +162,18 @@ describe('sql/joins', () => {
 
 describe('transactions/serializable', () => {
   test('the suggested press causes the conflict, and an index prevents it', () => {
-    expect(sentencesOf(ownOrders, 'actInstead', race('updates'))).toEqual([
-      'Ann reads all 12 orders, because no index can find the matching ones.',
-      'Ann writes orders 3, 8 and 11, but has not committed yet.',
-      'Meanwhile, Bob writes orders 2, 5 and 9, and commits first.',
-      'Ann aborts, because Bob wrote orders 2, 5 and 9 inside the range of the table that she read.',
-    ]);
-    expect(sentencesOf(ownOrders, 'actInstead', race('updates', 'customer_id')).at(-1)).toBe(
-      'Both transactions are committed, because Bob wrote nothing inside the ranges that Ann read.',
+    expect(sentencesOf(ownOrders, 'actInstead', race('updates'))).toMatchInlineSnapshot(`
+      [
+        "Ann reads all 12 orders, because no index can find the matching ones.",
+        "Ann writes orders 3, 8 and 11, but has not committed yet.",
+        "Meanwhile, Bob writes orders 2, 5 and 9, and commits first.",
+        "Ann aborts, because Bob wrote orders 2, 5 and 9 inside the range of the table that she read.",
+      ]
+    `);
+    expect(
+      sentencesOf(ownOrders, 'actInstead', race('updates', 'customer_id')).at(-1),
+    ).toMatchInlineSnapshot(
+      `"Both transactions are committed, because Bob wrote nothing inside the ranges that Ann read."`,
     );
   });
 
@@ -188,17 +198,19 @@ describe('sql/migrations', () => {
     resultOfRun(indexBuild, actions).entries.at(-1)?.event;
 
   test('the suggested press makes a batch abort, which keeps the index correct', () => {
-    expect(sentencesOf(indexBuild, 'act', { do: 'race', id: 5 })).toEqual([
-      'A writer updates order 5 to $96, and writes that index entry itself.',
-      'The open batch still holds $95. If it committed, order 5 would have two entries.',
-      'The batch aborts instead of committing, because an order that it read has changed.',
-      'After the abort, a smaller batch reads the current totals, so order 5 has one correct entry: $96.',
-    ]);
+    expect(sentencesOf(indexBuild, 'act', { do: 'race', id: 5 })).toMatchInlineSnapshot(`
+      [
+        "A writer updates order 5 to $96, and writes that index entry itself.",
+        "The open batch still holds $95. If it committed, order 5 would have two entries.",
+        "The batch aborts instead of committing, because an order that it read has changed.",
+        "After the abort, a smaller batch reads the current totals, so order 5 has one correct entry: $96.",
+      ]
+    `);
   });
 
   test('a statement that fails during the rename is narrated', () => {
-    expect(sentencesOf(rename, 'act', steps('first')[0]!).at(-1)).toBe(
-      'UPDATE orders SET total = 29, amount = 29 WHERE id = 1 fails: table orders has no column named amount.',
+    expect(sentencesOf(rename, 'act', steps('first')[0]!).at(-1)).toMatchInlineSnapshot(
+      `"UPDATE orders SET total = 29, amount = 29 WHERE id = 1 fails: table orders has no column named amount."`,
     );
   });
 

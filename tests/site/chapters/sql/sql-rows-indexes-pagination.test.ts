@@ -28,12 +28,14 @@ const beforeFirstSync = (entries: readonly { event: { type: string } }[]) =>
 
 describe('sql/rows', () => {
   test('the suggested press follows a row into the log', () => {
-    expect(sentencesOf(rows, 'act', { do: 'insert' })).toEqual([
-      'The row is stored under its primary key, 4. The other columns are the value.',
-      'Each index gets one more key, which ends with the row’s ID: (1, 4) and (new, 4).',
-      'The store appends 3 keys to its log, as one record of 87 bytes that is not synced yet.',
-      'The log is synced, and the INSERT returns. The order is durable, and is stored as 3 keys.',
-    ]);
+    expect(sentencesOf(rows, 'act', { do: 'insert' })).toMatchInlineSnapshot(`
+      [
+        "The row is stored under its primary key, 4. The other columns are the value.",
+        "Each index gets one more key, which ends with the row’s ID: (1, 4) and (new, 4).",
+        "The store appends 3 keys to its log, as one record of 87 bytes that is not synced yet.",
+        "The log is synced, and the INSERT returns. The order is durable, and is stored as 3 keys.",
+      ]
+    `);
   });
 
   test('an interrupted INSERT loses its own keys and no others, and can be retried', () => {
@@ -106,16 +108,20 @@ describe('sql/rows', () => {
 
 describe('sql/indexes: scattered rows', () => {
   test('the suggested presses scan the table, and then add an index', () => {
-    expect(sentencesOf(scatteredRows, 'act', { do: 'query' })).toEqual([
-      'The table is sorted by order ID, not by customer, so the query tests every row.',
-      'The query read all 120 rows to find 4. Add an index, and compare.',
-    ]);
-    expect(sentencesOf(scatteredRows, 'act', { do: 'index' })).toEqual([
-      'The index copies the customer_id of every row, and keeps the copies in sorted order.',
-      'In the index, the 4 entries of customer 14 are adjacent, so the query reads only that range.',
-      'Each entry points to its row, so the query looks up only those rows.',
-      'The query read 8 keys instead of 120: 4 index entries and 4 rows.',
-    ]);
+    expect(sentencesOf(scatteredRows, 'act', { do: 'query' })).toMatchInlineSnapshot(`
+      [
+        "The table is sorted by order ID, not by customer, so the query tests every row.",
+        "The query read all 120 rows to find 4. Add an index, and compare.",
+      ]
+    `);
+    expect(sentencesOf(scatteredRows, 'act', { do: 'index' })).toMatchInlineSnapshot(`
+      [
+        "The index copies the customer_id of every row, and keeps the copies in sorted order.",
+        "In the index, the 4 entries of customer 14 are adjacent, so the query reads only that range.",
+        "Each entry points to its row, so the query looks up only those rows.",
+        "The query read 8 keys instead of 120: 4 index entries and 4 rows.",
+      ]
+    `);
   });
 
   test.each(['index', 'next'] as const)('after %s, distant rows have adjacent entries', (verb) => {
@@ -133,13 +139,17 @@ describe('sql/indexes', () => {
 
   test('the advantage of a usable index grows with the table', { tags: 'extended' }, () => {
     const action = { do: 'query', where: 'day', index: 'day, status' };
-    expect(sentencesOf(indexes, 'actInstead', action)).toEqual([
-      'The index is sorted by day first, so the matching entries are adjacent. The query scans only that range.',
-      'Each entry ends with an order’s ID, so the query looks up only those rows.',
-      'With the index, the query reads 6 keys instead of 18. These are 3 entries and their rows.',
-    ]);
-    expect(sentencesOf(indexes, 'actInstead', { ...action, orders: 3000 }).at(-1)).toContain(
-      '6 keys instead of 3,000',
+    expect(sentencesOf(indexes, 'actInstead', action)).toMatchInlineSnapshot(`
+      [
+        "The index is sorted by day first, so the matching entries are adjacent. The query scans only that range.",
+        "Each entry ends with an order’s ID, so the query looks up only those rows.",
+        "With the index, the query reads 6 keys instead of 18. These are 3 entries and their rows.",
+      ]
+    `);
+    expect(
+      sentencesOf(indexes, 'actInstead', { ...action, orders: 3000 }).at(-1),
+    ).toMatchInlineSnapshot(
+      `"With the index, the query reads 6 keys instead of 3,000. These are 3 entries and their rows."`,
     );
   });
 
@@ -212,12 +222,14 @@ describe('sql/pagination', () => {
   });
 
   test('the suggested press causes the duplicate', () => {
-    expect(sentencesOf(pagination, 'act', { do: 'shift' })).toEqual([
-      'Order 16 arrives, and every older order moves back one position.',
-      'OFFSET reads and discards the first 3 orders, and returns 13, 12 and 11.',
-      'The cursor jumps to id < 13, and reads only 12, 11 and 10.',
-      'OFFSET returned order 13 twice, because the insert shifted the positions. The cursor continues from a key, which does not move.',
-    ]);
+    expect(sentencesOf(pagination, 'act', { do: 'shift' })).toMatchInlineSnapshot(`
+      [
+        "Order 16 arrives, and every older order moves back one position.",
+        "OFFSET reads and discards the first 3 orders, and returns 13, 12 and 11.",
+        "The cursor jumps to id < 13, and reads only 12, 11 and 10.",
+        "OFFSET returned order 13 twice, because the insert shifted the positions. The cursor continues from a key, which does not move.",
+      ]
+    `);
   });
 
   test('for the same last page, OFFSET reads the whole of a large table', () => {

@@ -126,8 +126,16 @@ test('the isolation level determines which transaction aborts, and why', () => {
     const action = { ...BOTH_LEAVE, story: 'Lost update', isolation: level } as const;
     return sentencesAfter(isolation, (player) => player.actInstead([action])).join('\n');
   };
-  expect(said('snapshot')).toContain('balance, which Bob also writes');
-  expect(said('serializable')).toContain('balance, which Bob read');
+  expect(said('snapshot')).toMatchInlineSnapshot(`
+    "Ann runs “get balance” (100) and “put balance + 20” (balance = 120), and then commits.
+    Bob’s transaction aborts, because another has written balance, which Bob also writes.
+    The rule holds: the balance is 120, and should be 120. A serial order gives the same result."
+  `);
+  expect(said('serializable')).toMatchInlineSnapshot(`
+    "Ann runs “get balance” (100) and “put balance + 20” (balance = 120), and then commits.
+    Bob’s transaction aborts, because another has written balance, which Bob read.
+    The rule holds: the balance is 120, and should be 120. A serial order gives the same result."
+  `);
 });
 
 test('the doctors are drawn where the store has them, in every order and at every level', () => {
@@ -155,8 +163,10 @@ test.each(LEVELS)('a commit is labeled with the keys that the engine checks: %s'
 
 test('serializable isolation aborts whichever doctor commits second', () => {
   const changed = { order: 'bababa', isolation: 'serializable' } as const;
-  expect(sentencesAfter(isolation, (player) => playWith(player, changed)).at(-1)).toContain(
-    'aborts Ann’s transaction',
+  expect(
+    sentencesAfter(isolation, (player) => playWith(player, changed)).at(-1),
+  ).toMatchInlineSnapshot(
+    `"Bob’s key has changed, so serializable isolation aborts Ann’s transaction. Ann stays on call."`,
   );
 });
 

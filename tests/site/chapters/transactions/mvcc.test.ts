@@ -67,9 +67,11 @@ describe('readers and compaction', () => {
     const { state } = resultOfRun(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
     const said = eventCaptions(readers, SOLUTION);
-    expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8, which no reader can see.');
-    expect(said.at(-1)).toBe(
-      'The compaction dropped nothing, because a reader can see every remaining version.',
+    expect(said.at(-3)).toMatchInlineSnapshot(
+      `"The compaction dropped 1, 4 and 8, which no reader can see."`,
+    );
+    expect(said.at(-1)).toMatchInlineSnapshot(
+      `"The compaction dropped nothing, because a reader can see every remaining version."`,
     );
   });
 
@@ -83,7 +85,9 @@ test('a write is narrated for the reader that the slider selected', () => {
   const said = sentencesAfter(asOf, (player) =>
     player.actInstead([...asOf.script, { do: 'read', at: 6 }, { do: 'put', key: 'crab' }]),
   );
-  expect(said.at(-1)).toContain('The reader at 6 ignores write 9');
+  expect(said.at(-1)).toMatchInlineSnapshot(
+    `"A new reader sees crab at $13. The reader at 6 ignores write 9, which came after it started, so its result does not change."`,
+  );
 });
 
 test('after a lost update, each reader sees its own version of the repeated price', () => {

@@ -50,10 +50,14 @@ test('a sentence about a commit appears only after the commit', () => {
 
 test('a commit resumes the statement that was waiting for it', () => {
   const actions = [begin('Row lock'), ...[1, 0, 1, 1].map(step)];
-  expect(sentencesAfter(lostUpdateRace, (player) => player.actInstead(actions))).toEqual([
-    'Bob commits.',
-    'Ann locks and reads 130.',
-  ]);
+  expect(
+    sentencesAfter(lostUpdateRace, (player) => player.actInstead(actions)),
+  ).toMatchInlineSnapshot(`
+    [
+      "Bob commits.",
+      "Ann locks and reads 130.",
+    ]
+  `);
 });
 
 test('the prediction’s answer is the duplicate', () => {

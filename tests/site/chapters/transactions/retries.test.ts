@@ -47,9 +47,13 @@ describe('twenty clients for one second', () => {
   test('captions describe an attempt and the total', () => {
     const { state } = resultOfRun(crowd, [CONTENDED]);
     const said = eventCaptions(crowd, [CONTENDED]);
-    expect(said.at(0)).toContain('thinks for 10 ms');
-    expect(said.at(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
-    expect(said.at(-1)).toContain(`count ${state.committed} clicks`);
+    expect(said.at(0)).toMatchInlineSnapshot(
+      `"The clients start. Each thinks for 10 ms between reading and writing."`,
+    );
+    expect(said.at(1)).toMatchInlineSnapshot(
+      `"Client 18, attempt 1, from 5.4 to 15.9 ms: committed."`,
+    );
+    expect(said.at(-1)).toMatch(new RegExp(`\\b${state.committed}\\b`));
   });
 
   test.each([

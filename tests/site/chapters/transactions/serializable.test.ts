@@ -44,7 +44,9 @@ test('the read range ends where the scan ended', () => {
 });
 
 test('the reason names the hour that was written', () => {
-  expect(eventCaptions(validation).at(-2)).toContain('room 11:00 has been written since');
+  expect(eventCaptions(validation).at(-2)).toMatchInlineSnapshot(
+    `"The transaction read the range from room 09:00, but room 11:00 has been written since its snapshot."`,
+  );
 });
 
 test('invalid actions in a link are rejected', () => {

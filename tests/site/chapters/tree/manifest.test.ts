@@ -184,8 +184,10 @@ describe('the figure of damage', () => {
       { do: 'rot', file: '000014.wal' },
       { do: 'verify' },
     ];
-    expect(sentencesAfter(damage, (player) => player.actInstead(actions)).at(-1)).toMatch(
-      'log 14 looks like a torn tail',
+    expect(
+      sentencesAfter(damage, (player) => player.actInstead(actions)).at(-1),
+    ).toMatchInlineSnapshot(
+      `"Verification finds no problems, because the damage in log 14 looks like a torn tail."`,
     );
   });
 

@@ -68,8 +68,10 @@ describe('the memtable figure', () => {
       { do: 'flush' },
       { do: 'delete', key: DELETED_KEY },
     ];
-    expect(sentencesAfter(memtable, (player) => player.actInstead(actions)).at(-1)).toBe(
-      'The old value of eel stays in table 4, because tables are immutable. The tombstone hides it.',
+    expect(
+      sentencesAfter(memtable, (player) => player.actInstead(actions)).at(-1),
+    ).toMatchInlineSnapshot(
+      `"The old value of eel stays in table 4, because tables are immutable. The tombstone hides it."`,
     );
   });
 
@@ -91,15 +93,21 @@ describe('the memtable figure', () => {
 
   test('every event has a description', () => {
     const cut: MemtableAction[] = [...RANGE_DELETED, { do: 'put', key: 'tuna' }];
-    for (const actions of [memtable.script, WITH_SNAPSHOT, cut]) {
-      const captions = eventCaptions(memtable, [
+    const runs = [memtable.script, WITH_SNAPSHOT, cut].map((actions) =>
+      eventCaptions(memtable, [
         ...actions,
         { do: 'release' },
         { do: 'cut' },
         { do: 'restart', survive: 'nothing' },
-      ]);
-      expect(captions.at(-1)).toContain('The store is open');
-    }
+      ]),
+    );
+    expect(runs.map((captions) => captions.at(-1))).toMatchInlineSnapshot(`
+      [
+        "The store is open, with 2 tables and 0 records replayed from its logs.",
+        "The store is open, with 1 table and 0 records replayed from its logs.",
+        "The store is open, with 2 tables and 1 record replayed from its logs.",
+      ]
+    `);
   });
 
   test('the shelves show what the store has, wherever an entry is', { tags: 'extended' }, () => {
@@ -228,5 +236,7 @@ test('a key of spaces is visible in every sentence', () => {
   const after = (verb: 'put' | 'get') =>
     sentencesAfter(memtable, (player) => player.act({ do: verb, key: ' ' })).join();
   expect(after('put')).toContain('␣ = ');
-  expect(after('get')).toContain('so ␣ does not exist');
+  expect(after('get')).toMatchInlineSnapshot(
+    `"Memtable 1 has no entry for this key, so the lookup continues.,The get finds no entry, so ␣ does not exist."`,
+  );
 });

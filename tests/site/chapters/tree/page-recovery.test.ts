@@ -95,7 +95,9 @@ test('the log grows with every transfer, and the latest frames are drawn', () =>
   const transfers = Array(5).fill(transfer);
   const { state } = resultOfRun(wal, transfers);
   expect(wal.buttons(state)[0]!.unavailable).toBeUndefined();
-  expect(eventCaptions(wal, transfers).at(-1)).toContain('grown to 10 frames');
+  expect(eventCaptions(wal, transfers).at(-1)).toMatchInlineSnapshot(
+    `"SQLite syncs the log, and acknowledges the transfer. The log has grown to 10 frames."`,
+  );
   expect(shownRange(state.files.log.slots)).toEqual([6, 10]);
   const reused = resultOfRun(wal, [...transfers, CHECKPOINT, WAL_TRANSFER]).state;
   expect(shownRange(reused.files.log.slots)).toEqual([0, 4]);
@@ -110,5 +112,7 @@ test('a tear ruins either account’s page, and the caption says when a tear is 
   const tornAt = (after: number) => [TRANSFER, ...crash('torn', after)];
   for (const after of [5, 6])
     expect(resultOfRun(overwrite, tornAt(after)).state.audit?.outcome).toBe('corrupt');
-  expect(eventCaptions(overwrite, tornAt(4)).at(-2)).toContain('happened to leave');
+  expect(eventCaptions(overwrite, tornAt(4)).at(-2)).toMatchInlineSnapshot(
+    `"The torn write happened to leave every page well formed. SQLite has no journal, so it uses the file as it is."`,
+  );
 });

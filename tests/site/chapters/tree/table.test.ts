@@ -33,9 +33,11 @@ describe('the figure of a table', () => {
     const missing: TableAction = { do: 'get', key: MISSING_KEY, entries: 10_000 };
     const actions = [getStored(10_000), missing, getStored(), ...tableLookup.script];
     checkRewind(tableLookup, { ...scriptOf(tableLookup), actions });
-    expect(sentencesOf(tableLookup, missing).at(-1)).toContain('read nothing from disk');
-    expect(sentencesOf(tableLookup, getStored(100_000)).at(-1)).toContain(
-      '1 of 245 blocks: 4 KiB, or 0.36% of the file',
+    expect(sentencesOf(tableLookup, missing).at(-1)).toMatchInlineSnapshot(
+      `"eel:garden is not in this table. The filter ruled it out, so the lookup read nothing from disk."`,
+    );
+    expect(sentencesOf(tableLookup, getStored(100_000)).at(-1)).toMatchInlineSnapshot(
+      `"crab:060000 is 12. Guided by the index, the lookup read 1 of 245 blocks: 4 KiB, or 0.36% of the file."`,
     );
     expect(tableLookup.parse({ ...missing, entries: 1e7 })).toBeUndefined();
   });
@@ -79,8 +81,10 @@ describe('the figure of a table', () => {
 
   test('the last caption of a lookup reports its cost', () => {
     const { played, state } = lookUp('eel:moray');
-    expect(eventCaptions(tableLookup, played.history.actions).at(-1)).toBe(
-      `eel:moray is 4. Guided by the index, the lookup read 1 of 5 blocks: ${state.readBytes} bytes, or 10% of the file.`,
+    const caption = eventCaptions(tableLookup, played.history.actions).at(-1);
+    expect(caption).toContain(String(state.readBytes));
+    expect(caption).toMatchInlineSnapshot(
+      `"eel:moray is 4. Guided by the index, the lookup read 1 of 5 blocks: 76 bytes, or 10% of the file."`,
     );
   });
 

@@ -39,7 +39,11 @@ test('an eviction names the leader and the failed server', () => {
     { do: 'crash', node: FIRST_STORAGE },
     { do: 'command', node: FIRST_CLIENT, command },
   ]);
-  expect(captions).toEqual([expect.stringMatching(/^A evicts the failed storage server S1\b/)]);
+  expect(captions).toMatchInlineSnapshot(`
+    [
+      "A evicts the failed storage server S1, so that the log can be trimmed.",
+    ]
+  `);
 });
 
 test('messages are described by their purpose', () => {
@@ -49,25 +53,36 @@ test('messages are described by their purpose', () => {
 
 test('a step of the wall clock is described with its size', () => {
   const step: DatabaseAction = { do: 'clock', node: COORDINATOR, wallStepTicks: 60 * SECOND };
-  expect(captionsOf('coordinator.clock', [step])).toEqual([
-    'The wall clock of A has jumped forward by 60000 ms.',
-  ]);
+  expect(captionsOf('coordinator.clock', [step])).toMatchInlineSnapshot(`
+    [
+      "The wall clock of A has jumped forward by 60000 ms.",
+    ]
+  `);
 });
 
-test.each([
-  [{ type: 'storage.corrupt', reason: 'bad checksum' }, 'its store is corrupt: bad checksum.'],
-  [{ type: 'storage.rebuild', stage: 'blocked' }, 'S1 cannot replace its damaged store'],
-  [{ type: 'storage.rebuild', stage: 'started' }, 'S1 starts to copy its ranges'],
-  [{ type: 'storage.rebuild', stage: 'finished' }, 'S1 has rebuilt its store'],
-] as const)('%o has a caption', (event, words) => {
-  const entry = { index: 0, node: FIRST_STORAGE, timeTicks: 0, event };
-  expect(captionText(describeEvent(entry, []))).toContain(words);
+test('corruption and each stage of a rebuild have a caption', () => {
+  const captions = [
+    { type: 'storage.corrupt', reason: 'bad checksum' },
+    ...['blocked', 'started', 'finished'].map((stage) => ({ type: 'storage.rebuild', stage })),
+  ].map((event) => describeEvent({ index: 0, node: FIRST_STORAGE, timeTicks: 0, event }, []));
+  expect(captions.map(captionText)).toMatchInlineSnapshot(`
+    [
+      "S1 finds that its store is corrupt: bad checksum.",
+      "S1 cannot replace its damaged store yet, because some ranges have no intact replica.",
+      "S1 starts to copy its ranges from its peers into a new store.",
+      "S1 has rebuilt its store and deletes the damaged one.",
+    ]
+  `);
 });
 
 test('a client that has its own name is not called “Client”', () => {
   const event = { type: 'transaction.version', version: 7 };
   const entry = { index: 0, node: FIRST_CLIENT, timeTicks: 0, event };
   const nodeName = () => 'Ann’s laptop';
-  expect(captionText(describeEvent(entry, [], { nodeName }))).toMatch(/^Ann’s laptop reads/);
-  expect(captionText(describeEvent(entry, []))).toMatch(/^Client k reads/);
+  expect(captionText(describeEvent(entry, [], { nodeName }))).toMatchInlineSnapshot(
+    `"Ann’s laptop reads at version 7, so all servers show it the same snapshot."`,
+  );
+  expect(captionText(describeEvent(entry, []))).toMatchInlineSnapshot(
+    `"Client k reads at version 7, so all servers show it the same snapshot."`,
+  );
 });

@@ -9,9 +9,13 @@ import { type Cue, planCue } from '../../../../src/kit/cue/cue.ts';
 import { isShowing } from '../../../../src/kit/cue/marks.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { captionFor } from '../../../support/captions.ts';
 import { checkCues } from '../../../support/page-cues.ts';
 
-const FLUSH: Cue = { of: memtable, play: { do: 'flush' }, steps: 2, outcome: '5 of the 6 entries' };
+const FLUSH: Cue = { of: memtable, play: { do: 'flush' }, steps: 2, outcome: '5' };
+const FREEZES = captionFor(memtable, { play: [{ do: 'flush' }], step: 1 });
+/** The details of the table's five entries precede this step. */
+const WRITES = captionFor(memtable, { play: [{ do: 'flush' }], step: 7 });
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -29,15 +33,12 @@ async function play(player: AnyPlayer, cue: Cue): Promise<string[]> {
   return [...captions].filter(Boolean);
 }
 
-test.each<[Partial<Cue>, RegExp]>([
-  [
-    { outcome: '4 of the 6 entries' },
-    /promises 4 of the 6 entries, but stops at “A flush writes 5/,
-  ],
-  [{ outcome: 'rites 5' }, /promises/],
-  [{ outcome: [/flush/, () => false] }, /promises/],
+test.each<[Partial<Cue>, RegExp | string]>([
+  [{ outcome: '4 of the 6 entries' }, `promises 4 of the 6 entries, but stops at “${WRITES}”`],
+  [{ outcome: WRITES.replace(/^.*?\w(?=\w)/, '') }, /promises/], // begins inside a word
+  [{ outcome: [/./, () => false] }, /promises/],
   [{ outcome: [] }, /states no outcome/],
-  [{ steps: 4 }, /has no step 4\n {2}1\. The store freezes/],
+  [{ steps: 4 }, `has no step 4\n  1. ${FREEZES}`],
   [{ play: { do: 'fly' } }, /not a valid action/],
 ])('a cue with %o is rejected', (change, message) => {
   expect(() => planCue({ ...FLUSH, ...change })).toThrow(message);
@@ -59,7 +60,7 @@ test('the check of a page names each wrong cue', { tags: 'extended' }, async () 
 
 test('a cue plays only its steps, and Play then continues to the end', async () => {
   const player = new Player(memtable);
-  expect(await play(player, FLUSH)).toEqual([expect.stringContaining('A flush writes 5')]);
+  expect(await play(player, FLUSH)).toEqual([WRITES]);
   expect(isShowing(player, planCue(FLUSH).plan, false)).toBe(true);
   player.play();
   while (player.playing) player['tick'](100);
@@ -103,14 +104,14 @@ test('a cue waits for a figure’s worker, and gives way to a later cue', async 
   const preload = () => new Promise<void>((resolve) => waiting.push(resolve));
   const player = new Player({ ...memtable, preload });
   const [early, late] = [
-    play(player, { ...FLUSH, steps: 1, outcome: 'freezes' }),
+    play(player, { ...FLUSH, steps: 1, outcome: FREEZES }),
     play(player, FLUSH),
   ];
   waiting[1]!();
   expect(await late).toHaveLength(1);
   waiting[0]!();
   expect(await early).toEqual([]);
-  expect(captionText(player.caption)).toContain('A flush writes 5');
+  expect(captionText(player.caption)).toBe(WRITES);
 });
 
 test('a stage is not marked while another cue plays a different action of its kind', async () => {
@@ -130,7 +131,7 @@ test('a followed cue shows its last step at once, and the reader’s run stays o
   const { plan } = planCue(FLUSH);
   player.showCue(plan, false);
   expect([player.playing, player.isFollowing, player.hasRunAside]).toEqual([false, true, false]);
-  expect(captionText(player.caption)).toContain('A flush writes 5');
+  expect(captionText(player.caption)).toBe(WRITES);
   player.leaveCue();
   expect(player.isPrompting).toBe(true);
 

@@ -83,7 +83,11 @@ test('a stopped run accepts no more actions, and the buttons explain why', () =>
 test('an action without events still gets a sentence', () => {
   const player = new Player({ ...ledger, narrate: () => [] });
   player.act({ do: 'quiet' });
-  expect(player.stepsAhead()).toMatchObject([{ caption: ['That action changes nothing here.'] }]);
+  expect(player.sentencesAhead()).toMatchInlineSnapshot(`
+    [
+      "That action changes nothing here.",
+    ]
+  `);
 });
 
 test('an action during another is queued after it, and is refused if it is invalid by then', () => {

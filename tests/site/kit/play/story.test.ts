@@ -144,7 +144,10 @@ test('Step stops at the premise of a prediction until it is answered', () => {
   let isOpen = true;
   const cue = { history: scriptOf(narrated), steps: [], cursor: 8, isPremise: () => isOpen };
   player.showCue(cue, false);
-  expect([press('forward')[0], player.cursor]).toEqual([expect.stringMatching(/prediction/), 8]);
+  expect(press('forward')[0]).toMatchInlineSnapshot(
+    `"The next step would answer the prediction in the text. Make your choice first."`,
+  );
+  expect(player.cursor).toBe(8);
   isOpen = false;
   expect(press('forward')).toEqual(['begin 4']);
 });

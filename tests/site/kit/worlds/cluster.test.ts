@@ -96,9 +96,10 @@ describe('a cluster in a figure', () => {
       opening: ['Servers.'],
     });
     checkRewind(telling);
-    const words = eventCaptions(telling);
-    expect(words.some((sentence) => sentence.includes('a conflict with the leader’s log'))).toBe(
-      true,
+    const { entries } = run(telling, scriptOf(telling));
+    const truncation = entries.findIndex(({ event }) => event.type === 'raft.truncate');
+    expect(eventCaptions(telling)[truncation]).toMatchInlineSnapshot(
+      `"C discards 1 entry after index 1 because of a conflict with the leader’s log."`,
     );
   });
 });

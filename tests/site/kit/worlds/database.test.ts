@@ -68,12 +68,17 @@ describe('the database as a scenario', () => {
     expect(isDown(state, FIRST_STORAGE)).toBe(true);
   });
 
-  test.each([
-    [[1, 2], 'nothing can commit'],
-    [[FIRST_STORAGE], 'Other servers have replicas'],
-  ])('the crash of %j is described by its consequence', (nodes, words) => {
-    const state = after(...nodes.map((node) => ({ do: 'crash', node }) as const));
-    expect(crashCaption(nodes.at(-1) as number, state).join('')).toContain(words);
+  test('a crash is described by its consequence', () => {
+    const captionAfter = (...nodes: number[]) => {
+      const state = after(...nodes.map((node) => ({ do: 'crash', node }) as const));
+      return crashCaption(nodes.at(-1) as number, state).join('');
+    };
+    expect(captionAfter(1, 2)).toMatchInlineSnapshot(
+      `"B crashes. The coordinators have lost their majority, so nothing can commit until enough of them restart."`,
+    );
+    expect(captionAfter(FIRST_STORAGE)).toMatchInlineSnapshot(
+      `"S1 crashes. Other servers have replicas of its data, so clients can read from them."`,
+    );
   });
 
   test('a moved range ends on the new server', () => {

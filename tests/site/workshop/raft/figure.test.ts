@@ -91,7 +91,7 @@ test('a restart keeps only the saved state, and the last step is the verdict', (
   });
   expect(steps.findLastIndex(({ leads }) => leads)).toBe(4);
   expect(servers[0]).toMatchObject({ saved: '{"term":2,"vote":1}', term: undefined });
-  expect(steps[2]?.caption).toBe('S1 sends ping to S2. A note.');
+  expect(steps[2]?.caption).toMatchInlineSnapshot(`"S1 sends ping to S2. A note."`);
   expect(steps.at(-1)?.caption).toBe('It fails.');
   expect(focusOf(REPLAY, steps.length)).toBe(REPLAY.divergence);
 });
@@ -100,12 +100,14 @@ test('the replay is summarized by its remarks and key events, and ends on the ve
   const player = new Player(scenarioOf(REPLAY));
   player.seek(0);
   const sentences = player.stepsAhead().map(({ caption }) => captionText(caption));
-  expect(sentences).toEqual([
-    'S1 becomes the leader of term 1.',
-    'A note.',
-    'S1 crashes. Its variables and timers are lost.',
-    'It fails.',
-  ]);
+  expect(sentences).toMatchInlineSnapshot(`
+    [
+      "S1 becomes the leader of term 1.",
+      "A note.",
+      "S1 crashes. Its variables and timers are lost.",
+      "It fails.",
+    ]
+  `);
 });
 
 test('a deleted entry stays visible until the log changes again, whatever fields are known', () => {

@@ -20,6 +20,8 @@ async function runOf(code: string, servers = 3, toMs = 1_000): Promise<LiveRun> 
 
 const wait = (run: LiveRun, ms: number): void => run.advanceTo(run.nowMs + ms);
 const leadersOf = ({ view }: LiveRun) => view.servers.filter(({ isLeader }) => isLeader);
+/** Returns the caption without its servers and numbers, which vary between the cases of a test. */
+const captionOf = ({ view }: LiveRun) => narrate(view).replace(/S?\d+((, | and )S\d+)*/g, '_');
 
 describe('a live run', () => {
   test.each([3, 5])('serves calls on %i servers while a majority is up', async (servers) => {
@@ -28,7 +30,9 @@ describe('a live run', () => {
       const { leader, callCount } = run.view;
       run.act({ do: 'kill' });
       expect(run.marks.at(-1)?.name).toContain(`${leader} killed`);
-      expect(narrate(run.view)).toContain('Without a leader, calls wait');
+      expect(captionOf(run)).toMatchInlineSnapshot(
+        `"Without a leader, calls wait until a server’s timer (the bar) expires and that server wins an election."`,
+      );
       wait(run, 1_500);
       expect(run.view.leader).toBeDefined();
       expect(run.view.callCount).toBeGreaterThan(callCount + 3);
@@ -38,7 +42,9 @@ describe('a live run', () => {
     const { callCount } = run.view;
     wait(run, 1_000);
     expect(run.view.callCount).toBe(callCount);
-    expect(narrate(run.view)).toContain('no majority');
+    expect(captionOf(run)).toMatchInlineSnapshot(
+      `"_ are off, so there is no majority and nothing may commit. Select a server to start it again."`,
+    );
     run.act({ do: 'repair' });
     wait(run, 1_500);
     expect(run.view.callCount).toBeGreaterThan(callCount);
@@ -51,7 +57,9 @@ describe('a live run', () => {
       const run = await runOf(raftSolutionOf(step));
       const old = run.view.leader as number;
       run.act({ do: 'isolate', node: old });
-      expect(narrate(run.view)).toContain('can’t reach a majority');
+      expect(captionOf(run)).toMatchInlineSnapshot(
+        `"_ leads term _ but can’t reach a majority, so it must not commit anything new. The other servers should elect a new leader."`,
+      );
       wait(run, 1_000);
       expect(run.view.leader).not.toBe(old);
       // Solution 8 saves no term, so the view can't tell whether the old leader has stepped down.

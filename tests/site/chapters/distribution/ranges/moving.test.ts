@@ -36,9 +36,14 @@ test('a split transfers no data, and a move transfers the moved half', { tags: '
   // eel, fly, gnu, hen and jay
   expect(moveBytes).toBeGreaterThan(5 * VALUE.length);
   expect(moveBytes).toBeLessThan(7 * VALUE.length);
-  expect(eventCaptions(moving, SPLIT_AND_MOVE)).toContain(
-    'The range is split before eel, which takes one log entry and copies 0 bytes.',
-  );
+  expect(
+    eventCaptions(moving, SPLIT_AND_MOVE).filter((caption) => caption.includes('eel')),
+  ).toMatchInlineSnapshot(`
+    [
+      "The range is split before eel, which takes one log entry and copies 0 bytes.",
+      "The range of eel moves from S1 to S2, which copies 5,224 bytes.",
+    ]
+  `);
 });
 
 describe('the load that servers report', () => {

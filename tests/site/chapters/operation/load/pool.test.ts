@@ -17,10 +17,14 @@ test.each([
 });
 
 test('the leak is narrated from its first connection to the timeout', () => {
-  expect(sentencesAfter(pool, (player) => player.actInstead([runPool('leak')]))).toEqual([
-    expect.stringContaining('releases the connection'),
-    expect.stringContaining('lost 1 of 4'),
-    expect.stringContaining('lost 4 of 4'),
-    expect.stringContaining('times out'),
-  ]);
+  expect(
+    sentencesAfter(pool, (player) => player.actInstead([runPool('leak')])),
+  ).toMatchInlineSnapshot(`
+    [
+      "A request borrows a connection, runs its query, and releases the connection.",
+      "A request throws before it releases its connection. The pool has now lost 1 of 4.",
+      "A request throws before it releases its connection. The pool has now lost 4 of 4.",
+      "The requests that threw never released their connections, so the next request times out waiting for a connection.",
+    ]
+  `);
 });

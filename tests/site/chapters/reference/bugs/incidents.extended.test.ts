@@ -22,12 +22,8 @@ const labels = ({ servers }: Frame) => servers.map(({ label }) => label);
 const results = ({ requests }: Frame) => requests.map(({ result }) => result);
 const verdicts = ({ requests }: Frame) => requests.map(({ verdict }) => verdict);
 
-/** The first step whose caption contains `words`. */
-function stepOf({ steps }: Incident, words: string) {
-  const step = steps.find(({ caption }) => caption.includes(words));
-  if (step === undefined) throw new Error(`no caption contains "${words}"`);
-  return step;
-}
+/** Steps count from 1. */
+const stepOf = ({ steps }: Incident, number: number) => steps[number - 1]!;
 
 describe('a wiped coordinator', () => {
   const incident = wipedCoordinator();
@@ -36,21 +32,21 @@ describe('a wiped coordinator', () => {
   test('rewinds', () => checkRewind(incidentScenario(incident)));
 
   test('leaves the committed write on A alone', () => {
-    const { broken, fixed } = stepOf(incident, 'Only A has the write');
+    const { broken, fixed } = stepOf(incident, 5);
     expect(results(broken)).toEqual(['committed']);
     expect(labels(broken)).toEqual(['k = new', 'empty', 'k = old']);
     expect(fixed).toEqual(broken);
   });
 
   test('elects C without the fix, and is rejected with it', () => {
-    const { broken, fixed } = stepOf(incident, 'C becomes the leader');
+    const { broken, fixed } = stepOf(incident, 6);
     expect(statuses(broken)).toEqual(['down', 'follower', 'leader']);
     expect(statuses(fixed)[1]).toBe('rejected');
     expect(statuses(fixed)).not.toContain('leader');
   });
 
   test('erases the write from every log without the fix, and the replicas disagree', () => {
-    const { broken } = stepOf(incident, 'overwrites A’s log');
+    const { broken } = stepOf(incident, 8);
     expect(labels(broken)).toEqual(['k = old', 'k = old', 'k = old']);
     const [, first, repeated] = results(last.broken);
     expect(first).toBe('“old”');
@@ -72,15 +68,15 @@ describe('one server down', () => {
   test('rewinds', () => checkRewind(incidentScenario(incident)));
 
   test('the tail keeps a write only while C is down', () => {
-    expect(stepOf(incident, 'the tail is empty').broken.tail?.bytes).toBe(0);
-    const { broken, fixed } = stepOf(incident, 'stays in the tail');
+    expect(stepOf(incident, 1).broken.tail?.bytes).toBe(0);
+    const { broken, fixed } = stepOf(incident, 3);
     expect(broken.tail?.bytes).toBeGreaterThan(0);
     expect(fixed.tail).toEqual(broken.tail);
     expect(statuses(fixed)[2]).toBe('down');
   });
 
   test('the fixed leader evicts C at half of the limit, and every write commits', () => {
-    const { broken, fixed } = stepOf(incident, 'evicts C');
+    const { broken, fixed } = stepOf(incident, 4);
     expect(broken.tail!.bytes).toBeGreaterThan(broken.tail!.bytesMax / 2);
     expect(statuses(fixed)[2]).toBe('evicted');
     expect(fixed.tail?.bytes).toBe(0);
@@ -108,7 +104,7 @@ describe('reads with a dead replica', () => {
   test('rewinds', () => checkRewind(incidentScenario(incident)));
 
   test('use all three replicas while all are up', () => {
-    expect(readsOf(stepOf(incident, 'spreads its reads').fixed)).not.toContain(0);
+    expect(readsOf(stepOf(incident, 2).fixed)).not.toContain(0);
   });
 
   test('wait for a timeout each time they choose C without the fix', () => {

@@ -48,12 +48,14 @@ async function edited(engine: CodeEngine, scenario = ledger) {
 
 test('a failure plays from its actions to the broken rule, and continues to the harm', async () => {
   const { player } = await edited(engineOf(generous, FAILURE));
-  expect(player.sentencesAhead().slice(0, 4)).toEqual([
-    'The next action is “write 3”.',
-    'One number too many.',
-    'The next action is “write 1”.',
-    'The total is wrong.',
-  ]);
+  expect(player.sentencesAhead().slice(0, 4)).toMatchInlineSnapshot(`
+    [
+      "The next action is “write 3”.",
+      "One number too many.",
+      "The next action is “write 1”.",
+      "The total is wrong.",
+    ]
+  `);
   expect(player.marks.filter(({ kind }) => kind === 'error').map(({ cursor }) => cursor)).toEqual([
     5, 9,
   ]);
