@@ -1,8 +1,14 @@
 // The experiments that the five central figures offer beside their suggested press.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { election } from '../../../src/chapters/distribution/election/scenario.ts';
+import { logBytes } from '../../../src/chapters/durability/log-bytes/scenario.ts';
+import { memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
+import { skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import { captionOf, press, startFigure, tabTo, toTheEnd } from '../../support/browser/figure.ts';
 import { useTheme, violations } from '../../support/browser/pages.ts';
+import { captionFor } from '../../support/captions.ts';
 
 const button = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
 const type = (figure: Locator, key: string) => figure.getByLabel('Key', { exact: true }).fill(key);
@@ -14,10 +20,10 @@ async function open(page: Page, path: string, id: string): Promise<Locator> {
   return startFigure(page, id);
 }
 
-async function stepUntil(figure: Locator, words: string): Promise<void> {
+async function stepUntil(figure: Locator, caption: string): Promise<void> {
   await expect(async () => {
     await button(figure, 'Step forward').click();
-    await expect(captionOf(figure)).toContainText(words, { timeout: 300 });
+    await expect(captionOf(figure)).toHaveText(caption, { timeout: 300 });
   }).toPass({ intervals: [0], timeout: 20_000 });
 }
 
@@ -32,7 +38,8 @@ test('durability/log-bytes: the power can fail before the sync', { tag: '@phone'
 }) => {
   const figure = await open(page, 'durability/log-bytes/', 'log-bytes');
   await type(figure, 'abcdefghijklmnop');
-  await stepUntil(figure, 'volatile');
+  const typed = { key: 'abcdefghijklmnop', value: '12' };
+  await stepUntil(figure, captionFor(logBytes, { play: [{ do: 'append', ...typed }], step: 3 }));
   const key = figure.locator('.close-up [data-part="key"] b');
   await expect(key).toHaveText('abcdefghijklmnop');
   expect(
@@ -41,10 +48,16 @@ test('durability/log-bytes: the power can fail before the sync', { tag: '@phone'
     ),
   ).toBe(true);
   await play(figure, 'Cut the power', hasTouch);
-  await expect(captionOf(figure)).toContainText('discards the torn record, and keeps 5');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'tear', ...typed }] }),
+  );
   await play(figure, 'Remove the tail', hasTouch);
   await play(figure, 'Append', hasTouch);
-  await expect(captionOf(figure)).toContainText('all 6 writes');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(logBytes, {
+      play: [{ do: 'tear', ...typed }, { do: 'mend' }, { do: 'append', ...typed }],
+    }),
+  );
 });
 
 test('tree/skip-list: a dozen keys stay in view, and the list can be emptied', {
@@ -60,7 +73,7 @@ test('tree/skip-list: a dozen keys stay in view, and the list can be emptied', {
   }
   await type(figure, 'zkey10');
   await play(figure, 'Find', hasTouch);
-  await expect(captionOf(figure)).toContainText('zkey10 is found');
+  await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'search', key: 'zkey10' }]);
   expect(await heightOf(figure)).toBe(heightPx);
   expect(await violations(page, { include: '[data-figure="skip-list"]' })).toEqual([]);
   await play(figure, 'Empty list', hasTouch);
@@ -72,11 +85,15 @@ test('tree/memtable: the log restores the reader’s key after a cut in a flush'
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const figure = await open(page, 'tree/memtable/', 'memtable');
-  await stepUntil(figure, 'appends eel = 4');
+  await stepUntil(figure, captionFor(memtable, { play: [{ do: 'flush' }], step: 3 }));
   await expect(figure.locator('.shelves')).toHaveAccessibleName(/Table 4: crab 5, eel 4\.$/);
   await play(figure, 'Cut the power', hasTouch);
   await play(figure, 'Restart', hasTouch);
-  await expect(captionOf(figure)).toContainText('replays 6 writes');
+  await expectCaptionAfter(captionOf(figure), memtable, [
+    { do: 'flush' },
+    { do: 'cut' },
+    { do: 'restart', survive: 'nothing' },
+  ]);
   for (const key of ['Zoe', 'abcdefghij', 'b', 'c', 'd']) {
     await type(figure, key);
     await play(figure, 'Put', hasTouch);
@@ -101,7 +118,11 @@ test('distribution/election: any server can be crashed, isolated and restarted',
   await act(1, 'Crash A');
   await act(2, 'Isolate B');
   await act(4, 'Crash D');
-  await expect(captionOf(figure)).toContainText('at most 2 of the 5 votes');
+  await expectCaptionAfter(captionOf(figure), election, [
+    { do: 'crash', node: 1 },
+    { do: 'partition' },
+    { do: 'crash', node: 4 },
+  ]);
   await act(1, 'Restart A');
   await expect(figure.locator('.server[data-role="leader"]')).toHaveCount(1);
 });

@@ -3,11 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PROGRESS_KEY } from '../../../src/kit/exercise/progress-key.ts';
+import { captionText } from '../../../src/kit/play/caption.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
 import { MOVES, type Move } from '../../../src/labs/challenges/moves.ts';
+import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { INCIDENTS } from '../../../src/labs/live/incidents/incidents.ts';
 import { press, startFigure, tabTo, toTheEnd } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { rescueOf } from './challenge-run.ts';
 
 /** Returns the label of the button that makes a move. */
 function labelOf(move: Move): string {
@@ -75,7 +78,9 @@ test('a win is saved, and its link replays it without counting as a win', {
   const result = await win(page, 'fsync', hasTouch);
   const headline = 'I lost $30 by turning off fsync, in four moves.';
   await expect(result).toContainText(headline);
-  await expect(result.locator('.figure-caption')).toContainText('finds Ann’s $30 on its disk');
+  const fsync = challengeOf('fsync');
+  const rescue = rescueOf(replayOf(fsync, fsync.solution.moves).scenario);
+  await expect(result.locator('.figure-caption')).toHaveText(captionText(rescue));
   await expect(page.getByText('You have won this challenge.')).toBeVisible();
   expect(await overflowPx(page)).toBe(0);
   const link = await linkOf(result);

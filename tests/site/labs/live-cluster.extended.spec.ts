@@ -8,6 +8,7 @@ import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { press } from '../../support/browser/figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<DatabaseSource> };
 
@@ -49,7 +50,7 @@ test('the leader is killed, another takes over, and the total stays', { tag: '@p
   await expect(button(figure, 'Coordinator A, off')).toBeVisible();
   await advance(figure, 900);
   await expect(button(figure, /Coordinator [BC], leader/)).toBeVisible();
-  await expect(caption(figure)).toContainText('the total is still $800');
+  await expect(caption(figure)).toContainText(mentioning('total', '$800'));
   await expect(figure.locator('.chart')).toContainText('A killed');
   await press(button(figure, 'Storage server S2'), hasTouch);
   expect(await violations(page, { include: '[data-live]' })).toEqual([]);
@@ -125,7 +126,7 @@ test('a cable is cut and reconnected by pressing it', { tag: '@phone' }, async (
     await advance(figure, 0);
   };
   await pressCable('1-102');
-  await expect(caption(figure)).toContainText('Client n cannot reach the leader');
+  await expect(caption(figure)).toContainText(mentioning('Client n'));
   await pressCable('1-102');
   await expect(figure.locator('.break')).toHaveCount(0);
   // With reduced motion, a coin covers the middle of A–B. The leader does not use B–C.

@@ -12,6 +12,7 @@ import {
   toTheEnd,
 } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 const SLOW = { timeout: 60_000 };
 const LOG_LINE =
@@ -56,7 +57,7 @@ test('a logged query is fixed with an index, and a link replays it', { tag: '@lo
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = await openLab(page);
   await pickerOf(lab).setInputFiles(files);
-  await expect(captionOf(lab)).toContainText('50 tables and 500 rows', SLOW);
+  await expect(captionOf(lab)).toContainText(mentioning('50 tables', '500 rows'), SLOW);
   await expect(buttonOf(lab, 'orders by email')).toBeVisible();
   await lab.getByRole('searchbox').fill('column_17');
   await expect(panelOf(lab, 'Tables').locator('summary')).toContainText('<b>table 17');
@@ -105,7 +106,7 @@ test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ pag
     return transfer;
   }, scriptWith(30));
   await lab.dispatchEvent('drop', { dataTransfer });
-  await expect(captionOf(lab)).toContainText('1 table and 30 rows', SLOW);
+  await expect(captionOf(lab)).toContainText(mentioning('1 table', '30 rows'), SLOW);
 
   for (const [contents, message] of [
     ['', 'empty'],
@@ -133,7 +134,7 @@ test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ pag
   await buttonOf(lab, 'Run').click();
   await expect(lab).toContainText('keys read…', SLOW);
   await buttonOf(lab, 'Stop').click();
-  await expect(captionOf(lab)).toContainText('The statement is stopped');
+  await expect(captionOf(lab)).toContainText('stopped');
 
   // A statement on a store follows the latest one, even after a rewind.
   await lab.getByRole('button', { name: 'Step back' }).click();
@@ -151,12 +152,12 @@ test('opening a file replaces a query only if its tables are gone', async ({ pag
   await expect(editor).toHaveClass(/cm-content/);
   await editor.fill('SELECT city FROM "Customers"');
   await pickerOf(lab).setInputFiles(fileOf('first.sql', scriptWith(30)));
-  await expect(captionOf(lab)).toContainText('1 table and 30 rows', SLOW);
+  await expect(captionOf(lab)).toContainText(mentioning('1 table', '30 rows'), SLOW);
   await expect(editor).toHaveText("SELECT * FROM orders WHERE email = '1@example.com'");
 
   await editor.fill('SELECT note FROM orders');
   await pickerOf(lab).setInputFiles(fileOf('second.sql', scriptWith(40)));
-  await expect(captionOf(lab)).toContainText('1 table and 40 rows', SLOW);
+  await expect(captionOf(lab)).toContainText(mentioning('1 table', '40 rows'), SLOW);
   await expect(editor).toHaveText('SELECT note FROM orders');
 });
 

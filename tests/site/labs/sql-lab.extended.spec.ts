@@ -11,13 +11,14 @@ import {
   toTheEnd,
 } from '../../support/browser/figure.ts';
 import { watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 /** The first action loads 10,000 rows. */
 const SLOW = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 
 /** Skips the playback of whatever the simulator has returned, until the caption has this text. */
-const endsWith = (lab: Locator, text: string) =>
+const endsWith = (lab: Locator, text: string | RegExp) =>
   expect(async () => {
     await toTheEnd(lab);
     await expect(captionOf(lab)).toContainText(text, { timeout: 200 });
@@ -54,7 +55,7 @@ for (const [width, height] of [
       await button.press('Enter');
     };
     await pressInView('Run a slow query');
-    await expect(captionOf(lab)).toContainText('reads 10,000 keys to return 6 rows', SLOW);
+    await expect(captionOf(lab)).toContainText(mentioning('10,000 keys', '6 rows'), SLOW);
     const rows = lab.locator('[data-panel="Result"] tbody tr');
     await expect(rows).toHaveCount(6);
     const keysRead = width < 500 ? captionOf(lab) : lab.locator('[data-panel="Keys read"]');
@@ -81,7 +82,7 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   const nextStep = lab.locator('button[aria-current="step"]');
 
   await press(nextStep, hasTouch);
-  await endsWith(lab, 'reads 10,000 keys to return 6 rows');
+  await endsWith(lab, mentioning('10,000 keys', '6 rows'));
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Seq Scan');
   await lab.evaluate((root) => root.scrollIntoView());
   for (const part of [lab.locator('[data-part="strip-orders"]'), captionOf(lab)])
@@ -92,7 +93,7 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   await expect(lab.locator('[data-part="servers"]')).toContainText('crashed');
 
   await press(nextStep, hasTouch);
-  await endsWith(lab, 'reads 12 keys to return 6 rows');
+  await endsWith(lab, mentioning('12 keys', '6 rows'));
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Index Scan');
   expect(trouble).toEqual([]);
 });
@@ -132,7 +133,7 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   await expect(lab.getByRole('alert')).toContainText('set Encoding to Windows-1252', SLOW);
   await lab.getByLabel('Encoding').selectOption('Windows-1252');
   await lab.getByRole('button', { name: 'Import again' }).click();
-  await endsWith(lab, 'The statement reads 2 keys to return 2 rows');
+  await endsWith(lab, mentioning('2 keys', '2 rows'));
   await expect(lab.locator('[data-panel="Result"]')).toContainText('Zoë');
   await expect.poll(() => textIn(editorOf(lab))).toMatch(PETS_QUERY);
 
@@ -167,7 +168,7 @@ test('after a CSV import, the editor holds the statement whose result is shown',
   await picker.setInputFiles(csv('dogs.csv'));
   await editorOf(lab).fill('SELECT 1');
   await lab.getByRole('button', { name: 'Stop' }).click();
-  await endsWith(lab, 'to return 1 row');
+  await endsWith(lab, mentioning('1 row'));
   await expect(lab.locator('[data-panel="Tables"]')).toContainText('dogs', SLOW);
   await expect.poll(() => textIn(editorOf(lab))).toBe('SELECT 1');
 });

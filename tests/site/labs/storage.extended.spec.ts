@@ -1,6 +1,8 @@
 // Tests the storage lab in a browser: a key's whole life, the layout, reloads, links and the console.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   moment,
@@ -11,6 +13,7 @@ import {
   toTheEnd,
 } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { captionFor, promptOf } from '../../support/captions.ts';
 
 async function open(page: Page): Promise<Locator> {
   await page.goto('lab/storage/');
@@ -46,7 +49,15 @@ test('a name is stored, found in a table, deleted, compacted away and lost', {
   await lab.getByRole('switch').click();
   await act(lab, 'Put');
   await act(lab, 'Cut the power');
-  await expect(captionOf(lab)).toContainText('lost 李雷 = red, acknowledged');
+  await expectCaptionAfter(captionOf(lab), storageLab, [
+    { do: 'flush' },
+    { do: 'delete', key: '李雷' },
+    { do: 'compact' },
+    { do: 'sync', isOn: false },
+    { do: 'put', key: '李雷', value: 'red' },
+    { do: 'cut' },
+    { do: 'restart' },
+  ]);
   expect(trouble).toEqual([]);
 });
 
@@ -74,7 +85,19 @@ test('the suggested presses erase a name from every file', { tag: '@phone' }, as
   await page.keyboard.press('Escape');
   await act(lab, 'Cut the power and restart', 'Compact again');
   await expect(search).toHaveText('No file contains the key Maria.');
-  await expect(captionOf(lab)).toContainText('No file contains the key Maria');
+  await expect(captionOf(lab)).toHaveText(
+    captionFor(storageLab, {
+      play: [
+        { do: 'put', key: 'Maria', value: 'red' },
+        { do: 'flush' },
+        { do: 'delete', key: 'Maria' },
+        { do: 'compact' },
+        { do: 'cut' },
+        { do: 'restart' },
+        { do: 'compact' },
+      ],
+    }),
+  );
 
   await keyField(lab).fill('hive');
   await press(files, hasTouch);
@@ -143,7 +166,7 @@ test('a reload keeps the run, also after a share, and the inspector has its file
   await share(await open(page));
   await button(lab, 'Start over').click();
   await page.reload();
-  await expect(captionOf(await startFigure(page, 'storage'))).toContainText('such as your name');
+  await expect(captionOf(await startFigure(page, 'storage'))).toHaveText(promptOf(storageLab));
 });
 
 test('the console performs actions, and Code shows the engine’s calls', async ({ page }) => {
@@ -176,7 +199,12 @@ test('the greeting’s calls write to the drawing, and each action is listed onc
   await page.evaluate(calls.slice(1).join());
   await expect(entries(lab, 'log', 'crab')).toHaveCount(1);
   await page.evaluate('void f.act("Flush to a table")');
-  await expect(captionOf(lab)).toContainText(/flush|frozen|freezes/i);
+  await expect(captionOf(lab)).toHaveText(
+    captionFor(storageLab, {
+      play: [{ do: 'put', key: 'crab', value: 'orange' }, { do: 'flush' }],
+      step: 1,
+    }),
+  );
 });
 
 test('a key that is selected after a refusal can be put', async ({ page }) => {

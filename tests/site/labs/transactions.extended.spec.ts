@@ -1,6 +1,8 @@
 // Tests the transaction lab in a browser: the reader's own keys, the layout, links and the console.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   openShare,
@@ -9,6 +11,7 @@ import {
   toTheEnd,
 } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { captionFor } from '../../support/captions.ts';
 
 async function open(page: Page, fragment = ''): Promise<Locator> {
   await page.goto(`lab/transactions/${fragment}`);
@@ -34,7 +37,11 @@ test('a conflict on the reader’s key is a lost update at read committed', {
   const lab = await open(page);
   const { height } = (await lab.boundingBox())!;
   await perform(lab, 'Ann Get <b>李, Bob Get, Ann Put, Bob Put, Ann Commit, Bob Commit');
-  await expect(captionOf(lab)).toContainText(/Bob aborts.*<b>李/);
+  await expectCaptionAfter(captionOf(lab), transactionLab, [
+    { do: 'put', client: 'Bob', key: '<b>李', value: '101' },
+    { do: 'commit', client: 'Ann' },
+    { do: 'commit', client: 'Bob' },
+  ]);
   expect(await violations(page)).toEqual([]);
   await lab.getByRole('radio', { name: 'Read committed' }).check();
   await expect(lab.locator('.band')).toHaveCount(0);
@@ -89,7 +96,10 @@ test('the suggested button steps through a crash, and the run survives a reload'
   for (let count = 0; count < 3; count++) await lab.locator('[data-primary]').click();
   await expect(lab.locator('[data-primary]')).toHaveText('Next step of the commit');
   await page.reload();
-  await expect(captionOf(await startFigure(page, 'transactions'))).toContainText('effect once');
+  await expectCaptionAfter(captionOf(await startFigure(page, 'transactions')), transactionLab, [
+    { do: 'add', client: 'Ann', key: 'savings', value: '30' },
+    { do: 'commit', client: 'Ann', crashesLeader: true },
+  ]);
 });
 
 test('a change of level after a rewind keeps the later operations', async ({ page }) => {
@@ -97,18 +107,41 @@ test('a change of level after a rewind keeps the later operations', async ({ pag
   await perform(lab, 'Ann Get, Ann Put, Bob Get');
   await lab.getByRole('button', { name: 'Step back' }).click();
   await lab.getByRole('radio', { name: 'Snapshot' }).check();
-  await expect(captionOf(lab)).toContainText('Ann’s put');
+  await expect(captionOf(lab)).toHaveText(
+    captionFor(transactionLab, {
+      given: [
+        { do: 'start', isolation: 'snapshot' },
+        { do: 'get', client: 'Ann', key: 'likes' },
+        { do: 'put', client: 'Ann', key: 'likes', value: '101' },
+        { do: 'get', client: 'Bob', key: 'likes' },
+      ],
+      at: 3,
+    }),
+  );
   await toTheEnd(lab);
-  await expect(captionOf(lab)).toContainText('Bob finds');
+  await expectCaptionAfter(captionOf(lab), transactionLab, [
+    { do: 'get', client: 'Ann', key: 'likes' },
+    { do: 'put', client: 'Ann', key: 'likes', value: '101' },
+    { do: 'get', client: 'Bob', key: 'likes' },
+  ]);
 });
 
 test('the original level restores the operations after a differing commit', async ({ page }) => {
   const lab = await open(page);
   await perform(lab, 'Ann Get, Ann Put, Bob Put, Bob Commit, Ann Commit, Bob Get other');
   await lab.getByRole('radio', { name: 'Read committed' }).check();
-  await expect(captionOf(lab)).toContainText('lost update');
+  await expectCaptionAfter(captionOf(lab), transactionLab, [
+    { do: 'put', client: 'Bob', key: 'likes', value: '101' },
+    { do: 'commit', client: 'Bob' },
+    { do: 'commit', client: 'Ann' },
+  ]);
   await lab.getByRole('radio', { name: 'Serializable' }).check();
-  await expect(captionOf(lab)).toContainText('no key other');
+  await expectCaptionAfter(captionOf(lab), transactionLab, [
+    { do: 'put', client: 'Bob', key: 'likes', value: '101' },
+    { do: 'commit', client: 'Bob' },
+    { do: 'commit', client: 'Ann' },
+    { do: 'get', client: 'Bob', key: 'other' },
+  ]);
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'Key' })).toHaveValue('other');
 });

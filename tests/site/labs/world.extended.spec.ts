@@ -9,6 +9,7 @@ import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
 import { crash, request } from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
+import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   moment,
@@ -18,8 +19,10 @@ import {
   toTheEnd,
 } from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 const PAGE = 'lab/world/';
+const five = clusterOfSize(5);
 const ELSEWHERE = 'contribute/look/';
 
 /** Chooses a world and a seed, once the scripts of the page are there. */
@@ -142,7 +145,7 @@ test('a reader commits a key, loses a write and is refused a vote, with the serv
   await use('Put');
   await choose(1, 'Restart');
   await choose(1, 'Time out');
-  await expect(captionOf(figure)).toHaveText(/pre-vote rejects A/);
+  await expectCaptionAfter(captionOf(figure), five, [{ do: 'timeout', node: 1 }]);
   await use('Retry in basic Raft');
   await expect(figure.getByRole('switch', { name: 'Basic Raft' })).toBeChecked();
   await expect(figure.getByText('no: A’s log is behind')).toHaveCount(4);
@@ -154,12 +157,12 @@ test('a message is inspected and dropped with the keyboard', async ({ page }) =>
   await page.goto(PAGE);
   const figure = await startFigure(page, 'world-5');
   await figure.getByRole('button', { name: 'Next message' }).press('Enter');
-  await expect(captionOf(figure)).toHaveText(/from . to ./);
+  await expect(captionOf(figure)).toHaveText(mentioning('A', 'E'));
   await figure.locator('[data-machine="2"]').press('ArrowLeft');
   await page.keyboard.press('Enter');
   await expect(figure.locator('.menu dt').first()).toHaveText('term');
   await page.keyboard.press('d');
-  await expect(captionOf(figure)).toHaveText(/dropped on purpose/);
+  await expectCaptionAfter(captionOf(figure), five, [{ do: 'drop' }]);
   await expect(figure.locator('.cross')).toHaveCount(1);
 });
 
@@ -173,7 +176,7 @@ test('the suggested button stops the clock, so that its lesson waits for the rea
   expect(await isRunning()).toBe(true);
   await figure.locator('[data-primary]').click();
   expect(await isRunning()).toBe(false);
-  await expect(captionOf(figure)).toHaveText(/sends crab/);
+  await expectCaptionAfter(captionOf(figure), five, [{ do: 'put', key: 'crab' }], 1);
 });
 
 /** Opens the lab at the end of these actions. */

@@ -2,6 +2,7 @@
 // commit and the replicated log.
 
 import { expect, test } from '@playwright/test';
+import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import {
   predict,
   press,
@@ -12,6 +13,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/commit/';
 
@@ -30,11 +32,19 @@ test('the transfer survives the leader, and waits for a majority', { tag: '@phon
   await expect(figure.locator('[data-cargo]')).toHaveText(['Ann $70 Bob $130']);
   await act(/^Crash the leader/);
   await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
-  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(crashTransfer, { given: [{ do: 'interrupt' }] }),
+  );
   await act(/^Coordinator B/);
-  await expect(figure.locator('.figure-caption')).toContainText('no majority');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(crashTransfer, { given: [{ do: 'interrupt' }, { do: 'crash', node: 2 }] }),
+  );
   await act(/^Coordinator A/);
-  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(crashTransfer, {
+      given: [{ do: 'interrupt' }, { do: 'crash', node: 2 }, { do: 'restart', node: 1 }],
+    }),
+  );
   await (await sharesItsMoment(figure, browser)).page().context().close();
   expect(trouble).toEqual([]);
 });

@@ -4,6 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   type Hooked,
@@ -30,7 +31,7 @@ test('one press crashes the leader, and a new term elects another', { tag: '@pho
   await toTheEnd(figure);
   await expect(figure.locator('.server[data-node="4"]')).toContainText('down');
   await expect(figure.locator('.tally')).toContainText('Term 2');
-  await expect(captionOf(figure)).toContainText('no further election');
+  await expectCaptionAfter(captionOf(figure), election, [{ do: 'crash', node: 4 }]);
 });
 
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({

@@ -12,6 +12,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/linearizability/';
 
@@ -39,7 +40,7 @@ test('an edit reverses the verdict, and a link reproduces it', {
   await root.getByRole('slider').focus();
   await page.keyboard.press('Shift+ArrowRight');
   await expect(stamp(root)).toHaveText('not linearizable');
-  await expect(root.locator('.figure-caption')).toContainText('c read x = 1');
+  await expect(root.locator('.figure-caption')).toContainText(mentioning('c', 'x = 1'));
 
   const earlier = root.getByRole('button', { name: 'start earlier' });
   await press(earlier, hasTouch);

@@ -2,6 +2,8 @@
 // the sweep, and both exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   predict,
@@ -15,6 +17,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/messages/';
 
@@ -39,7 +42,11 @@ test('a pause and a crash look the same to the other servers', { tag: '@phone' }
   await press(root.getByRole('button', { name: 'Crash C' }), hasTouch);
   await toTheEnd(root);
   await expect(suspicious).toHaveCount(2);
-  await expect(root.locator('.figure-caption')).toContainText('really has crashed');
+  await expectCaptionAfter(root.locator('.figure-caption'), messages, [
+    { do: 'pause', node: 3 },
+    { do: 'resume', node: 3 },
+    { do: 'crash', node: 3 },
+  ]);
 });
 
 test('a paused server is suspected, and a link reproduces the run', {
@@ -61,9 +68,9 @@ test('the initial caption describes the scene, and a step replaces it', async ({
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   const caption = captionOf(root);
-  await expect(caption).toContainText('only through its heartbeats');
+  await expect(caption).toHaveText(promptOf(messages));
   await root.getByRole('button', { name: 'Step forward' }).click();
-  await expect(caption).toContainText('C is paused');
+  await expectCaptionAfter(caption, messages, [{ do: 'pause', node: 3 }], 1);
 });
 
 test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => {

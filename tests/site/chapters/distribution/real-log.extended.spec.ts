@@ -1,6 +1,8 @@
 // Tests the page on the real log: a held vote, the comparison of two clusters, and the exercise.
 
 import { expect, test } from '@playwright/test';
+import { realLog } from '../../../../src/chapters/distribution/real-log/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   predict,
   press,
@@ -24,7 +26,9 @@ test('a vote survives a crash only after the sync', { tag: '@phone' }, async ({
   await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('[data-part="disk"]')).toContainText('no vote');
-  await expect(root.locator('.figure-caption')).toContainText('never sent');
+  await expectCaptionAfter(root.locator('.figure-caption'), realLog, [
+    { do: 'crash', node: 2, survive: 'nothing' },
+  ]);
   await press(root.getByRole('button', { name: 'Back to the vote' }), hasTouch);
   await press(root.getByRole('button', { name: 'Let the sync finish' }), hasTouch);
   await toTheEnd(root);

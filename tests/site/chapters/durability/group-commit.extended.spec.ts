@@ -1,6 +1,8 @@
 // Tests the group commit page: its controls, the prediction and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { groupCommit } from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   predict,
   press,
@@ -32,7 +34,10 @@ test('without group commit, every write needs its own sync', { tag: '@phone' }, 
   await expect(groups.getByText('time →')).toHaveText(String(scale));
   await press(groups.getByRole('radio', { name: '100' }), hasTouch);
   await toTheEnd(groups);
-  await expect(groups.locator('.figure-caption')).toContainText('100 writes needed 100 syncs');
+  await expectCaptionAfter(groups.locator('.figure-caption'), groupCommit, [
+    { do: 'rules', syncTicks: 20, groupMax: 1, waitTicks: 0, logBytes: 1_048_576 },
+    { do: 'serve', clients: 100, everyTicks: 2, even: false },
+  ]);
 });
 
 test('the controls discard a delay that a cue has set', async ({ page }) => {

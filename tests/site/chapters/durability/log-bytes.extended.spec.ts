@@ -2,6 +2,7 @@
 // share links and the exercises.
 
 import { expect, test } from '@playwright/test';
+import { logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import {
   captionOf,
   predict,
@@ -12,6 +13,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'durability/log-bytes/';
 
@@ -48,7 +50,9 @@ test('a flipped bit fails the checksum of the selected record', { tag: '@phone' 
   await press(button('Flip a bit'), hasTouch);
   await toTheEnd(log);
   await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
-  await expect(log.locator('.figure-caption')).toContainText('record 2 was durable');
+  await expect(log.locator('.figure-caption')).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'set', offset: 136, value: 54 }] }),
+  );
   await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
   await expect(log.locator('.evidence')).toHaveText('209 bytes durable, per record 5');
 
@@ -70,14 +74,26 @@ test('flipping a bit with the pointer changes the verdict at once, and every byt
 
   await log.getByLabel('Go to').selectOption('record 5');
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
-  await expect(captionOf(log)).toContainText('torn tail');
+  await expect(captionOf(log)).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'set', offset: 209, value: 64 }] }),
+  );
 
   await press(log.getByRole('button', { name: 'Restore all bytes' }), hasTouch);
-  await expect(captionOf(log)).toContainText('all 5 writes');
+  await expect(captionOf(log)).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'set', offset: 209, value: 64 }, { do: 'mend' }] }),
+  );
 
   await log.getByLabel('Go to').selectOption('record 2');
   await press(log.getByRole('button', { name: /^Flip bit 7/ }), hasTouch);
-  await expect(captionOf(log)).toContainText('refuses to open');
+  await expect(captionOf(log)).toHaveText(
+    captionFor(logBytes, {
+      play: [
+        { do: 'set', offset: 209, value: 64 },
+        { do: 'mend' },
+        { do: 'set', offset: 102, value: 157 },
+      ],
+    }),
+  );
   await press(log.getByRole('tab', { name: 'Modes' }), hasTouch);
   await expect(log.locator('[data-part="absolute"]')).toContainText('refuses to open');
   await expect(log.locator('[data-part="point-in-time"]')).toContainText('1 of 5 writes');
@@ -93,7 +109,9 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await log.getByRole('listbox', { name: 'Bytes of the log' }).focus();
   await page.keyboard.type('ff');
   await expect(log.getByRole('group', { name: 'Byte 244' })).toBeVisible();
-  await expect(log.locator('.figure-caption')).toContainText('opens with 4 of 5 writes');
+  await expect(log.locator('.figure-caption')).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'set', offset: 243, value: 255 }] }),
+  );
 
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
@@ -257,12 +275,16 @@ test('a caption never describes another record than the selected one', async ({ 
   const record = (number: number) => log.getByRole('button', { name: `Record ${number}` });
   const step = log.getByRole('button', { name: 'Step forward' });
   await step.click();
-  await expect(captionOf(log)).toContainText('The store encodes');
+  await expect(captionOf(log)).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'append', key: 'cod', value: '12' }], step: 1 }),
+  );
   await record(4).click();
   await expect(record(4)).toHaveAttribute('aria-pressed', 'true');
-  await expect(captionOf(log)).toContainText('Record 4 is selected.');
+  await expect(captionOf(log)).toContainText(mentioning(4, 'selected'));
   await expect(log.locator('[data-focus]')).toHaveCount(0);
   await step.click();
-  await expect(captionOf(log)).toContainText('(CRC) of the payload');
+  await expect(captionOf(log)).toHaveText(
+    captionFor(logBytes, { play: [{ do: 'append', key: 'cod', value: '12' }], step: 2 }),
+  );
   await expect(record(6)).toHaveAttribute('aria-pressed', 'true');
 });

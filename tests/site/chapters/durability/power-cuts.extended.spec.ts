@@ -2,6 +2,7 @@
 // nothing on an honest disk, and the console example.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { disk as diskScenario } from '../../../../src/kit/worlds/disk/scenario.ts';
 import {
   moment,
   press,
@@ -11,6 +12,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const FILES = 'durability/files-sync-crash/';
 const WRITES = 'durability/acknowledged-writes/';
@@ -66,8 +68,8 @@ test('durability/files-sync-crash: the figure answers the prediction', async ({ 
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('p.verdict')).toHaveAttribute('data-verdict', 'right');
   await toTheEnd(figure(page, 'disk'));
-  await expect(figure(page, 'disk').locator('.figure-caption')).toContainText(
-    'never reached the disk',
+  await expect(figure(page, 'disk').locator('.figure-caption')).toHaveText(
+    captionFor(diskScenario, { play: [{ do: 'cut' }, { do: 'restart', luck: 'gap' }] }),
   );
   await page.reload();
   await prediction.scrollIntoViewIfNeeded();
@@ -82,7 +84,9 @@ test('durability/files-sync-crash: one press cuts the power and restarts', {
   const disk = figure(page, 'disk');
   await expect(disk.getByRole('button', { name: 'Restart' })).toHaveCount(0);
   await pressAll(page, disk, ['Cut the power']);
-  await expect(disk.locator('.figure-caption')).toContainText('904 bytes');
+  await expect(disk.locator('.figure-caption')).toHaveText(
+    captionFor(diskScenario, { play: [{ do: 'cut' }, { do: 'restart', luck: 'any' }] }),
+  );
 });
 
 test('durability/acknowledged-writes: one power cut loses an acknowledged order and an unacknowledged one', {

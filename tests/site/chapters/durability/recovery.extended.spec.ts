@@ -2,6 +2,9 @@
 // share links and the exercise.
 
 import { expect, test } from '@playwright/test';
+import { flushCrash } from '../../../../src/chapters/durability/recovery/flush-scenario.ts';
+import { recoverySteps } from '../../../../src/chapters/durability/recovery/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   moment,
   openElsewhere,
@@ -16,6 +19,7 @@ import {
   stateOf,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'durability/recovery/';
 
@@ -86,7 +90,7 @@ test('an interrupted recovery gives the same result when retried', {
   const steps = await startFigure(page, 'recovery-steps');
   await press(steps.getByRole('button', { name: 'Restart' }), hasTouch);
   await toTheEnd(steps);
-  await expect(steps.locator('.figure-caption')).toContainText('The store opens with the first 4');
+  await expect(steps.locator('.figure-caption')).toHaveText(captionFor(recoverySteps));
   await expect(steps.getByLabel('Writes in memory').locator('b')).toHaveText(['3', '4']);
   await seek(steps, (await moment(steps)).length - 10);
   await press(steps.getByRole('button', { name: 'Cut the power' }), hasTouch);
@@ -110,8 +114,10 @@ test('the prediction shows the recovery that ignores the old log', async ({ page
   const prediction = await startPrediction(page, 'recovery/edit-then-cut');
   const verdict = await predict(prediction, 'It ignores the log.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(page.locator('[data-figure="flush-crash"] .figure-caption')).toContainText(
-    'ignores the leftover log 2',
+  await expectCaptionAfter(
+    page.locator('[data-figure="flush-crash"] .figure-caption'),
+    flushCrash,
+    [{ do: 'flush' }, { do: 'cut' }, { do: 'restart' }],
   );
 });
 

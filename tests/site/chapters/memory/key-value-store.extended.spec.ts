@@ -2,6 +2,8 @@
 // prediction, the console and the four exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { hashTable } from '../../../../src/chapters/memory/key-value-store/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   predict,
   press,
@@ -13,6 +15,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor, mentioning, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'memory/key-value-store/';
 
@@ -42,7 +45,7 @@ test('typed keys can be put, found and deleted until the program restarts', {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await figure.getByRole('tab', { name: 'Console' }).click();
-  await expect(figure.locator('.figure-caption')).toContainText('The table holds 5 keys');
+  await expect(figure.locator('.figure-caption')).toHaveText(promptOf(hashTable));
   const call = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
     await toTheEnd(figure);
@@ -57,7 +60,16 @@ test('typed keys can be put, found and deleted until the program restarts', {
   await expect(lastCall(figure)).toContainText(/delete\("zoe"\)\s*true/);
   await figure.getByRole('tab', { name: 'Lookup' }).click();
   await call('Restart the program');
-  await expect(figure.locator('.figure-caption')).toContainText('were volatile and are now lost');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(hashTable, {
+      play: [
+        { do: 'put', key: 'zoe', value: '99' },
+        { do: 'get', key: 'zoe' },
+        { do: 'delete', key: 'zoe' },
+        { do: 'cut' },
+      ],
+    }),
+  );
   await figure.getByRole('tab', { name: 'Console' }).click();
   await call('Get');
   await expect(lastCall(figure)).toContainText(/get\("zoe"\)\s*undefined/);
@@ -71,11 +83,26 @@ test('the table grows when it is full, and a restart during the resize also empt
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await press(page.getByRole('button', { name: 'Double the buckets' }), hasTouch);
-  await expect(figure.locator('.figure-caption')).toContainText('grows from 4 buckets to 8');
+  await expectCaptionAfter(
+    figure.locator('.figure-caption'),
+    hashTable,
+    [
+      { do: 'put', key: 'bob', value: '20' },
+      { do: 'put', key: 'cy', value: '30' },
+      { do: 'put', key: 'dee', value: '40' },
+      { do: 'put', key: 'eve', value: '50' },
+    ],
+    2,
+  );
   await figure.press('Shift+ArrowRight');
-  await expect(figure.locator('.figure-caption')).toContainText(/(stays in|moves from) bucket/);
+  await expect(figure.locator('.figure-caption')).toContainText(mentioning('ann', 2, 6));
   await press(figure.getByRole('button', { name: 'Restart the program' }), hasTouch);
-  await expect(figure.locator('.figure-caption')).toContainText('The program restarts');
+  await expectCaptionAfter(figure.locator('.figure-caption'), hashTable, [
+    { do: 'put', key: 'cy', value: '30' },
+    { do: 'put', key: 'dee', value: '40' },
+    { do: 'put', key: 'eve', value: '50' },
+    { do: 'cut' },
+  ]);
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
 });
 

@@ -2,6 +2,7 @@
 // prediction and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { order } from '../../../../src/chapters/memory/order/scenario.ts';
 import {
   predict,
   press,
@@ -13,6 +14,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'memory/order/';
 
@@ -46,7 +48,7 @@ test('a cue replaces the range that the reader typed', {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
   await figure.getByRole('tab', { name: 'Console' }).click();
-  await expect(figure.locator('.figure-caption')).toContainText('from d up to but not including h');
+  await expect(figure.locator('.figure-caption')).toHaveText(promptOf(order));
   await figure.getByLabel('from').fill('e');
   await figure.getByLabel('up to').fill('g');
   await press(figure.getByRole('button', { name: 'Scan', exact: true }), hasTouch);

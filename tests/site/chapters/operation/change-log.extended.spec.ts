@@ -1,6 +1,7 @@
 // Tests the main interactions of the chapters on backups and change streams.
 
 import { expect, test } from '@playwright/test';
+import { badDelete } from '../../../../src/chapters/operation/backups/scenario.ts';
 import {
   captionOf,
   press,
@@ -8,6 +9,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 test('operation/backups: the marker follows the pointer and the keyboard, and the rows return', {
   tag: '@phone',
@@ -18,10 +20,14 @@ test('operation/backups: the marker follows the pointer and the keyboard, and th
   await toTheEnd(figure);
   const marker = figure.getByRole('slider', { name: 'Restore up to' });
   await marker.press('End');
-  await expect(captionOf(figure)).toContainText('too far');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(badDelete, { play: [{ do: 'mistake' }, { do: 'restore', until: 6 }] }),
+  );
   // The middle of the archive is the last commit before the mistake.
   await press(marker, hasTouch);
-  await expect(captionOf(figure)).toContainText('last good moment');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(badDelete, { play: [{ do: 'mistake' }, { do: 'restore', until: 3 }] }),
+  );
   await press(figure.getByRole('button', { name: 'Copy the rows back' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.getByText('8 orders', { exact: true })).toHaveCount(3);

@@ -2,7 +2,14 @@
 // which no Node test covers. Also tests that a real clock makes two runs diverge.
 
 import { expect, test } from '@playwright/test';
-import { startExercise, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
+import { twins } from '../../../../src/chapters/operation/simulation/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
+import {
+  captionOf,
+  startExercise,
+  startFigure,
+  toTheEnd,
+} from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'operation/simulation/';
@@ -28,7 +35,7 @@ test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   const figure = await startFigure(page, 'twins');
   await figure.getByRole('button', { name: 'Let C use Date.now()' }).click();
   await toTheEnd(figure);
-  await expect(figure).toContainText('The seed no longer determines the outcome');
+  await expectCaptionAfter(captionOf(figure), twins, [{ do: 'run', number: 1 }]);
   const leaders = await figure.getByText(/^\s*. is the leader\s*$/).allTextContents();
   expect(new Set(leaders).size).toBeGreaterThan(1);
   await expect(figure).toContainText('different hash');

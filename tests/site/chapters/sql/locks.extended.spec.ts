@@ -1,6 +1,7 @@
 // Tests the chapter on locks: causing and resolving a deadlock, and the exercise.
 
 import { expect, test } from '@playwright/test';
+import { deadlock } from '../../../../src/chapters/sql/locks/scenario.ts';
 import {
   predict,
   press,
@@ -10,6 +11,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'sql/locks/';
 
@@ -22,15 +24,38 @@ test('two transfers deadlock, and aborting the victim lets the other continue', 
   const caption = root.locator('.figure-caption');
   await press(root.getByRole('button', { name: 'Update Ann' }), hasTouch);
   await toTheEnd(root);
-  await expect(caption).toContainText('Deadlock');
+  await expect(caption).toHaveText(
+    captionFor(deadlock, { play: [{ do: 'step', transaction: 1 }] }),
+  );
   await expect(root.locator('[data-cycle="true"]')).toHaveCount(4);
   await press(root.getByRole('button', { name: 'Abort the victim' }), hasTouch);
-  await expect(caption).toContainText('T1 gets Bob’s row');
+  await expect(caption).toHaveText(
+    captionFor(deadlock, {
+      play: [
+        { do: 'step', transaction: 1 },
+        { do: 'step', transaction: 1 },
+      ],
+    }),
+  );
   await root.getByRole('radio', { name: 'Ann first' }).click();
   await expect(root.getByRole('button', { name: 'Update Ann' })).toHaveCount(2);
   const prediction = await startPrediction(page, 'locks/same-order');
   await expect(await predict(prediction, 'T2 waits until', hasTouch)).toContainText('Correct');
-  await expect(caption).toContainText('T2 gets Ann’s row');
+  await expect(caption).toHaveText(
+    captionFor(deadlock, {
+      given: [
+        { do: 'begin', order: 'same' },
+        { do: 'step', transaction: 0 },
+        { do: 'step', transaction: 1 },
+        { do: 'step', transaction: 0 },
+        { do: 'step', transaction: 1 },
+        { do: 'step', transaction: 0 },
+        { do: 'step', transaction: 1 },
+        { do: 'step', transaction: 1 },
+      ],
+      at: 5,
+    }),
+  );
   expect(trouble).toEqual([]);
 });
 

@@ -2,6 +2,9 @@
 
 import { expect, test } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/sql/joins/budget.ts';
+import { indexBuild } from '../../../../src/chapters/sql/migrations/build-scenario.ts';
+import { ownOrders } from '../../../../src/chapters/transactions/serializable/sql/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   predict,
@@ -13,6 +16,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 test('sql/joins: the loop takes a round trip for each order, and the join takes one', async ({
   page,
@@ -51,7 +55,11 @@ test('transactions/serializable: an index lets both transactions commit', async 
   }
   const prediction = await startPrediction(page, 'conflicts/concurrent-insert');
   await expect(await predict(prediction, 'Only if', false)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('Ann aborts');
+  await expect(captionOf(root)).toHaveText(
+    captionFor(ownOrders, {
+      given: [{ do: 'race', columns: ['customer_id'], bob: 'inserts for Ann' }],
+    }),
+  );
 
   const exercise = await startExercise(page, 'conflicts/both-commit');
   const choose = async (group: string, name: string) => {
@@ -72,19 +80,29 @@ test('sql/migrations: a backfill survives an update and a power cut', { tag: '@p
   const trouble = watchForTrouble(page);
   await page.goto('sql/migrations/');
   const root = await startFigure(page, 'index-build');
-  for (const [name, caption] of [
-    ['Update order 5', 'one correct entry: $96'],
-    ['Continue building', 'reads orders 6 to 8'],
-    ['Cut the power', 'the position survive'],
-    ['Resume', 'continues at the saved position'],
+  for (const [name, action] of [
+    ['Update order 5', { do: 'race', id: 5 }],
+    ['Continue building', { do: 'step' }],
+    ['Cut the power', { do: 'crash' }],
+    ['Resume', { do: 'step' }],
   ] as const) {
     await press(root.getByRole('button', { name }), hasTouch);
     await toTheEnd(root);
-    await expect(root.locator('.figure-caption')).toContainText(caption);
+    await expectCaptionAfter(captionOf(root), indexBuild, [action]);
   }
   const prediction = await startPrediction(page, 'migrations/slow-writer');
   await expect(await predict(prediction, 'It aborts', hasTouch)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('slow writer aborts');
+  await expect(captionOf(root)).toHaveText(
+    captionFor(indexBuild, {
+      given: [
+        { do: 'start', id: 2 },
+        { do: 'step' },
+        { do: 'step' },
+        { do: 'step' },
+        { do: 'finish' },
+      ],
+    }),
+  );
   if (hasTouch) await root.getByRole('button', { name: 'Close' }).tap();
 
   const exercise = await startExercise(page, 'migrations/rename-column');

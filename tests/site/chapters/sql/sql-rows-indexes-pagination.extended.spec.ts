@@ -2,7 +2,10 @@
 // the planner.
 
 import { expect, type Page, test } from '@playwright/test';
+import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
+import { pagination } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import { START } from '../../../../src/chapters/sql/rows/check.ts';
+import { rows } from '../../../../src/chapters/sql/rows/scenario.ts';
 import {
   captionOf,
   predict,
@@ -14,6 +17,7 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 /** Checks that the starting text is wrong, and that `answer` solves the exercise. */
 async function solve(page: Page, id: string, answer: string): Promise<void> {
@@ -44,7 +48,9 @@ test('sql/rows: a power cut loses a row together with its index entries', {
   }
   const prediction = await startPrediction(page, 'rows/torn-insert');
   await expect(await predict(prediction, 'Neither the row', hasTouch)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('discards the torn record');
+  await expect(captionOf(root)).toHaveText(
+    captionFor(rows, { play: [{ do: 'interrupt' }, { do: 'restart' }] }),
+  );
   if (hasTouch) await root.getByRole('button', { name: 'Close' }).tap();
   await solve(page, 'rows/choose-a-key', START.replace('KEY (id)', 'KEY (customer_id, id)'));
   expect(trouble).toEqual([]);
@@ -74,10 +80,14 @@ test('sql/indexes: an index is used only if its first column is in the filter', 
     await toTheEnd(root);
     await expect(root.locator('.tally')).toContainText(tally);
   }
-  await expect(captionOf(root)).toContainText('The index is ignored');
+  await expect(captionOf(root)).toHaveText(
+    captionFor(indexes, { given: [{ do: 'query', where: 'day', index: 'status, day' }] }),
+  );
   const prediction = await startPrediction(page, 'indexes/column-order');
   await expect(await predict(prediction, '(status, day), because', false)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('other column order');
+  await expect(captionOf(root)).toHaveText(
+    captionFor(indexes, { given: [{ do: 'query', where: 'both', index: 'day, status' }] }),
+  );
   await solve(
     page,
     'indexes/two-indexes',
@@ -105,7 +115,7 @@ test('sql/pagination: OFFSET reads more keys for each page, and a cursor does no
   await expect(cursor.getByText('read 3', { exact: true })).toBeVisible();
   const prediction = await startPrediction(page, 'pagination/new-order');
   await expect(await predict(prediction, 'Order 11,', false)).toContainText('Correct');
-  await expect(captionOf(root)).toContainText('never returned order 12');
+  await expect(captionOf(root)).toHaveText(captionFor(pagination, { play: [{ do: 'delete' }] }));
   await solve(
     page,
     'pagination/next-page',

@@ -1,8 +1,10 @@
 // Tests the chapter on VACUUM: the recorded figure, the exercise, and PostgreSQL in the browser.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { heapPage } from '../../../../src/chapters/sql/vacuum/scenario.ts';
 import { press, startExercise, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
 import { start, violations, watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'sql/vacuum/';
 const LOADING = { timeout: 120_000 };
@@ -32,7 +34,10 @@ test('an old transaction makes the table grow', { tag: '@phone' }, async ({ page
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
   }
-  await expect(figure.locator('.figure-caption')).toContainText('has to keep 1,000');
+  const given = (['update', 'begin', 'update-many', 'vacuum'] as const).map((name) => ({
+    do: name,
+  }));
+  await expect(figure.locator('.figure-caption')).toHaveText(captionFor(heapPage, { given }));
   await expect(figure).toContainText('126 pages');
   expect(trouble).toEqual([]);
 });

@@ -2,6 +2,7 @@
 // and its proofs, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { isolation } from '../../../../src/chapters/transactions/isolation/scenario.ts';
 import {
   predict,
   sharesItsMoment,
@@ -12,6 +13,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'transactions/isolation/';
 
@@ -34,7 +36,11 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
   await page.mouse.move(x + 8, y - height / 2, { steps: 4 });
   await expect(rule(root)).toContainText('broken');
   await page.mouse.up();
-  await expect(root.locator('.figure-caption')).toContainText('write skew');
+  await expect(root.locator('.figure-caption')).toHaveText(
+    captionFor(isolation, {
+      given: [{ do: 'run', story: 'Write skew', isolation: 'snapshot', order: 'aababb' }],
+    }),
+  );
 
   const there = await sharesItsMoment(root, browser);
   await expect(rule(there)).toContainText('broken');

@@ -1,6 +1,7 @@
 // Tests the validation page: placing other commits in the range that was read, and the exercise.
 
 import { expect, test } from '@playwright/test';
+import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
 import {
   predict,
   press,
@@ -12,6 +13,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'transactions/serializable/';
 
@@ -22,21 +24,27 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   await page.goto(PAGE);
   const root = await startFigure(page, 'validation');
   const caption = root.locator('.figure-caption');
-  await expect(caption).toContainText('Press “Commit”');
+  await expect(caption).toHaveText(promptOf(validation));
   await press(root.getByRole('button', { name: 'Commit', exact: true }), hasTouch);
   await toTheEnd(root);
   await expect(root.getByText('Ann: aborted')).toBeVisible();
-  await expect(caption).toContainText('is aborted');
+  await expect(caption).toHaveText(captionFor(validation));
   const eleven = root.getByRole('button', { name: 'at 11:00' });
   await press(eleven, hasTouch);
   await toTheEnd(root);
   await expect(eleven).toHaveAccessibleName('+ Book for Bob at 11:00');
-  await expect(caption).toContainText('committed');
+  await expect(caption).toHaveText(
+    captionFor(validation, { given: [{ do: 'run', read: 'scan 9:00 to 12:00', others: [15] }] }),
+  );
   await root.getByLabel('Ann reads').selectOption('scan the whole day');
   await toTheEnd(root);
-  await expect(caption).toContainText('aborted, because Bob booked 15:00');
+  await expect(caption).toHaveText(
+    captionFor(validation, { given: [{ do: 'run', read: 'scan the whole day', others: [15] }] }),
+  );
   const there = await sharesItsMoment(root, browser);
-  await expect(there.locator('.figure-caption')).toContainText('15:00');
+  await expect(there.locator('.figure-caption')).toHaveText(
+    captionFor(validation, { given: [{ do: 'run', read: 'scan the whole day', others: [15] }] }),
+  );
   await there.page().context().close();
   expect(trouble).toEqual([]);
 });
@@ -46,8 +54,8 @@ test('the prediction is answered by the engine, and shown', async ({ page, hasTo
   const prediction = await startPrediction(page, 'serializable/a-key-that-was-not-there');
   const verdict = await predict(prediction, 'No: any new booking', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(page.locator('[data-figure="validation"] .figure-caption')).toContainText(
-    'is aborted',
+  await expect(page.locator('[data-figure="validation"] .figure-caption')).toHaveText(
+    captionFor(validation, { given: [{ do: 'run', read: 'scan the whole day', others: [15] }] }),
   );
 });
 

@@ -3,6 +3,8 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/tree/b-tree/choose.ts';
+import { both } from '../../../../src/chapters/tree/b-tree/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   openElsewhere,
   press,
@@ -12,6 +14,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/b-tree/';
 
@@ -42,7 +45,10 @@ test('a larger scale plays a batch that costs the B-tree far more', async ({ pag
   const figure = await startFigure(page, 'both-trees');
   await figure.getByRole('radio', { name: '1,000 in 4 KiB pages' }).check();
   await toTheEnd(figure);
-  await expect(figure.locator('.figure-caption')).toContainText(/written [5-9]\d times/);
+  await expectCaptionAfter(figure.locator('.figure-caption'), both, [
+    { do: 'load', kind: 'inserts', operations: 1000, batch: 8, reads: 0 },
+    { do: 'load', kind: 'inserts', operations: 8, batch: 8, reads: 0 },
+  ]);
 });
 
 test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
@@ -62,7 +68,11 @@ test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
   await figure.getByRole('button', { name: 'Add 8 random keys' }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
-  await expect(figure.locator('.figure-caption')).toContainText('For this batch');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(both, {
+      play: [{ do: 'load', kind: 'inserts', operations: 8, batch: 8, reads: 0 }],
+    }),
+  );
   await page.keyboard.press('ArrowLeft');
   await expect(figure.locator('.figure-caption')).not.toContainText('For this batch');
 });
@@ -92,7 +102,14 @@ test('the prediction is answered by measurement in a figure that has not been st
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   const figure = page.locator('[data-figure="both-trees"]');
   await expect(figure).toHaveAttribute('data-state', 'ready');
-  await expect(figure.locator('.figure-caption')).toContainText('B-tree has written 4.7 times');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(both, {
+      given: [
+        { do: 'open', memtableBytes: 4096, pageBytes: 512, memoryBytes: 16_384 },
+        { do: 'load', kind: 'inserts', operations: 320, batch: 8, reads: 0 },
+      ],
+    }),
+  );
 });
 
 test('the exercise rejects one structure for every job and accepts the right choices', {

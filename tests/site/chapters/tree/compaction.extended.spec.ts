@@ -2,6 +2,10 @@
 // compaction.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { merge as mergeScenario } from '../../../../src/chapters/tree/compaction/merge-scenario.ts';
+import { beatThePicker } from '../../../../src/chapters/tree/compaction/picker-scenario.ts';
+import { compaction } from '../../../../src/chapters/tree/compaction/trees-scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   predict,
@@ -11,6 +15,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/compaction/';
 
@@ -37,7 +42,7 @@ test('the suggested presses read a key, merge the tables, and add new ones', {
   await pressSuggested('Compact');
   await expect(merge.locator('.entry')).toHaveCount(6);
   await expect(merge.locator('.miss')).toHaveCount(0);
-  await expect(captionOf(merge)).toContainText('now checks 1 table instead of 6');
+  await expect(captionOf(merge)).toHaveText(captionFor(mergeScenario));
   await pressSuggested('Write more');
   await expect(merge.locator('[data-part~="table"]')).toHaveCount(6);
 });
@@ -76,7 +81,10 @@ test('the inputs survive a power cut during a compaction', { tag: '@phone' }, as
   expect(boxes).toEqual(expect.arrayContaining(numbers));
   await press(trees.getByRole('button', { name: 'Power on' }), hasTouch);
   await toTheEnd(trees);
-  await expect(trees.locator('.figure-caption')).toContainText('Nothing is lost');
+  await expectCaptionAfter(trees.locator('.figure-caption'), compaction, [
+    { do: 'cut' },
+    { do: 'restart', survive: 'nothing' },
+  ]);
   expect(await inputs.count()).toBe(0);
 });
 
@@ -115,7 +123,16 @@ test('the exercise is solved by picking tables', { tag: '@phone' }, async ({ pag
   await compact([8]);
   await next();
   await compact([10]);
-  await expect(task.locator('.figure-caption')).toContainText('overlaps the inputs');
+  await expect(task.locator('.figure-caption')).toHaveText(
+    captionFor(beatThePicker, {
+      play: [
+        { do: 'compact', tables: [4], level: 1 },
+        { do: 'compact', tables: [8], level: 1 },
+        { do: 'next' },
+        { do: 'compact', tables: [10], level: 1 },
+      ],
+    }),
+  );
   await next();
   await compact([12]);
   await next();
@@ -143,5 +160,7 @@ test('tables are picked by the keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   await toTheEnd(task);
   await expect(box(task, 4)).toHaveAccessibleName(/^table 4: level 1,/);
-  await expect(task.locator('.figure-caption')).toContainText('without being rewritten');
+  await expect(task.locator('.figure-caption')).toHaveText(
+    captionFor(beatThePicker, { play: [{ do: 'compact', tables: [4], level: 1 }] }),
+  );
 });

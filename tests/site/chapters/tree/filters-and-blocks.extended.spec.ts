@@ -2,6 +2,8 @@
 // page's section on block compression.
 
 import { expect, test } from '@playwright/test';
+import { bloom } from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
+import { compression } from '../../../../src/chapters/tree/table/compression-scenario.ts';
 import {
   captionOf,
   predict,
@@ -12,6 +14,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/bloom-and-compression/';
 const BLOCKS = 'tree/table/';
@@ -24,13 +27,22 @@ test('tree/bloom-and-compression: any key can be queried, and a present key gets
   const filter = await startFigure(page, 'bloom');
   await press(filter.getByRole('button', { name: 'Query a stored key' }), hasTouch);
   await toTheEnd(filter);
-  await expect(captionOf(filter)).toContainText('finds the key');
+  await expect(captionOf(filter)).toHaveText(
+    captionFor(bloom, { play: [{ do: 'ask', key: 'order 1' }] }),
+  );
   await filter.getByRole('tab', { name: 'Your keys' }).click();
   await filter.getByLabel('Any key').fill('order 3');
   await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
   await toTheEnd(filter);
   await expect(filter.locator('.request')).toHaveText('query order 3 → maybe');
-  await expect(captionOf(filter)).toContainText('finds the key');
+  await expect(captionOf(filter)).toHaveText(
+    captionFor(bloom, {
+      play: [
+        { do: 'ask', key: 'order 1' },
+        { do: 'ask', key: 'order 3' },
+      ],
+    }),
+  );
   await filter.getByLabel('Any key').fill('no such crab');
   await page.keyboard.press('Enter');
   await expect(filter.locator('.request')).toContainText('no such crab');
@@ -71,7 +83,14 @@ test('tree/bloom-and-compression: a sweep is measured in a worker, and a point o
   const scrolledPx = await page.evaluate(() => scrollY);
   await press(place, hasTouch);
   const filter = page.locator('[data-figure="bloom"]:is([data-beside], [data-sheet])');
-  await expect(captionOf(filter)).toContainText('let 202 through');
+  await expect(captionOf(filter)).toHaveText(
+    captionFor(bloom, {
+      given: [
+        { do: 'build', keys: 1024, bitsPerKey: 8 },
+        { do: 'ask-many', there: false, count: 10_000 },
+      ],
+    }),
+  );
   if (hasTouch) await filter.getByRole('button', { name: 'Close' }).tap();
   await expect(place).toBeInViewport();
   expect(await page.evaluate(() => scrollY)).toBe(scrolledPx);
@@ -99,7 +118,9 @@ test('tree/table: blocks of random bytes are stored as they are; text shrinks', 
     await toTheEnd(tables);
   }
   await expect(tables.locator('[data-part~="raw"]')).toHaveCount(3);
-  await expect(captionOf(tables)).toContainText('decompresses only one block');
+  await expect(captionOf(tables)).toHaveText(
+    captionFor(compression, { play: [{ do: 'compress' }, { do: 'get', key: 'order 0010' }] }),
+  );
 });
 
 test('tree/bloom-and-compression: the exercise is solved at ten bits', async ({ page }) => {

@@ -1,7 +1,11 @@
 // Tests the manifest page: crashes, share links, damage and repair, and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { damage } from '../../../../src/chapters/tree/manifest/damage-scenario.ts';
+import { betweenSteps } from '../../../../src/chapters/tree/manifest/scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
+  captionOf,
   openElsewhere,
   predict,
   press,
@@ -63,10 +67,10 @@ test('after a table is deleted, open fails, verify names it, and repair recovers
   await press(button(figure, 'table 4'), hasTouch);
   await press(button(figure, 'Delete'), hasTouch);
   await seek(figure);
-  for (const result of ['fails to open', '1 problem in table 4', 'of 57 keys', '1 is missing']) {
+  for (const action of ['read', 'verify', 'repair', 'read']) {
     await press(figure.locator('[data-primary]'), hasTouch);
     await seek(figure);
-    await expect(figure.locator('.figure-caption')).toContainText(result);
+    await expectCaptionAfter(captionOf(figure), damage, [{ do: action }]);
   }
 });
 
@@ -77,20 +81,20 @@ test('the exercise can be solved with Step and Back', { tag: '@phone' }, async (
   const figure = await open(page, 'between-two-steps');
   const exercise = page.locator('[data-exercise="manifest/leave-three"]');
   const verdict = exercise.locator('.verdict');
-  const cutAfter = async (step: string, caption: string) => {
-    await press(figure.getByRole('button', { name: step }), hasTouch);
-    await expect(figure.locator('.figure-caption')).toContainText(caption);
-    for (const name of ['Cut the power', 'Restart']) {
-      await press(button(figure, name), hasTouch);
+  const cutAfter = async (name: string, step: number) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await expectCaptionAfter(captionOf(figure), betweenSteps, [{ do: 'compact' }], step);
+    for (const action of ['Cut the power', 'Restart']) {
+      await press(button(figure, action), hasTouch);
       await seek(figure);
     }
   };
-  await cutAfter('Step forward', 'no superblock references yet');
+  await cutAfter('Step forward', 2);
   await expect(verdict).toContainText('Missing: a table that was removed from the table list');
   await expect(figure.getByLabel('Manifest files')).toContainText(/manifest 10\s*garbage/);
   await press(button(figure, 'Compact'), hasTouch);
   await seek(figure);
-  await cutAfter('Step back', 'now references manifest');
+  await cutAfter('Step back', 3);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });

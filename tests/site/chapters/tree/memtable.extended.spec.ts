@@ -4,6 +4,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { shareLink } from '../../../../engine/index.ts';
 import { askedFor, SOUGHT } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
+import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import {
   captionOf,
   openElsewhere,
@@ -12,6 +13,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { start, watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/memtable/';
 
@@ -41,7 +43,11 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
   await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
   await expect(arrow).toHaveCount(0);
-  await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(memtable, {
+      play: [{ do: 'flush' }, { do: 'delete', key: 'eel' }, { do: 'get', key: 'eel' }],
+    }),
+  );
 });
 
 test('a link that ends in a power cut offers a restart', async ({ page }) => {
@@ -59,11 +65,13 @@ test('the figure works by keyboard alone', async ({ page }) => {
   const figure = await open(page);
   await figure.getByRole('slider').focus();
   await page.keyboard.press('Home');
-  await expect(figure.locator('.figure-caption')).toContainText('The store is empty');
+  await expect(figure.locator('.figure-caption')).toHaveText(captionFor(memtable, { at: 0 }));
   await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('eel does not exist');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(memtable, { given: [{ do: 'get', key: 'eel' }] }),
+  );
 });
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
@@ -85,7 +93,11 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('.figure-caption')).toContainText('The tombstone stays');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(memtable, {
+      play: [{ do: 'flush' }, { do: 'delete', key: 'eel' }, { do: 'put', key: 'eel' }],
+    }),
+  );
 });
 
 test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone' }, async ({

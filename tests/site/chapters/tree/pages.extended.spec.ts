@@ -1,7 +1,9 @@
 // The key field of the B-tree figures.
 
 import { expect, test } from '@playwright/test';
+import { pageTree } from '../../../../src/chapters/tree/pages/scenario.ts';
 import { captionOf, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 test('a word in the key field is rejected with the range of the keys', async ({ page }) => {
   await page.goto('tree/pages/');
@@ -17,7 +19,9 @@ test('a word in the key field is rejected with the range of the keys', async ({ 
   await field.pressSequentially('42');
   await field.press('Enter');
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('Key 42 is there');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(pageTree, { play: [{ do: 'find', key: 42 }] }),
+  );
 });
 
 for (const id of ['page-tree', 'fill-leaves'])

@@ -2,7 +2,10 @@
 // scan, the sweep and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { blockCache } from '../../../../src/chapters/tree/block-cache/scenario.ts';
 import { QUESTIONS, readsOf } from '../../../../src/chapters/tree/read-path/count-scenario.ts';
+import { mergeScan } from '../../../../src/chapters/tree/read-path/scan-scenario.ts';
+import { readPath } from '../../../../src/chapters/tree/read-path/scenario.ts';
 import {
   openElsewhere,
   press,
@@ -11,6 +14,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { start } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/read-path/';
 const CACHE = 'tree/block-cache/';
@@ -60,7 +64,9 @@ test('tree/read-path: the merge runs at an earlier snapshot, and is reversed by 
   await figure.getByLabel(/^As of/).focus();
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
   await expect(crab).toHaveText('6');
-  await expect(figure.locator('.figure-caption')).toContainText('returned 7 keys');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(mergeScan, { given: [{ do: 'scan', snapshot: 16, backward: false }] }),
+  );
   for (const name of ['Next entry', 'Next entry']) {
     await figure.getByRole('button', { name }).focus();
     await page.keyboard.press('Enter');
@@ -81,7 +87,17 @@ test('tree/block-cache: the prediction is answered by the engine, and shown in t
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('.figure-caption')).toContainText('S3-FIFO kept 4');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(blockCache, {
+      given: [
+        { do: 'open', cacheBlocks: 5, bitsPerKey: 10 },
+        { do: 'get-hot' },
+        { do: 'get-hot' },
+        { do: 'get-hot' },
+        { do: 'scan' },
+      ],
+    }),
+  );
 });
 
 test('tree/read-path: a shared read is the same in a fresh browser', async ({ page, browser }) => {
@@ -91,8 +107,13 @@ test('tree/read-path: a shared read is the same in a fresh browser', async ({ pa
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=read-path\./);
   const other = await openElsewhere(browser, page.url());
-  await expect(other.locator('[data-figure="read-path"] .figure-caption')).toContainText(
-    'No run has the key',
+  await expect(other.locator('[data-figure="read-path"] .figure-caption')).toHaveText(
+    captionFor(readPath, {
+      play: [
+        { do: 'get', key: 'order 044' },
+        { do: 'get', key: 'order 083' },
+      ],
+    }),
   );
   await other.context().close();
 });
@@ -110,7 +131,14 @@ test('tree/block-cache: a sweep is measured in a worker, and a point opens its r
   const place = plot.locator('a[data-place="1"]').first();
   await place.focus();
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-beside] .figure-caption')).toContainText('LRU needed 170');
+  await expect(page.locator('[data-beside] .figure-caption')).toHaveText(
+    captionFor(blockCache, {
+      given: [
+        { do: 'open', cacheBlocks: 4, bitsPerKey: 10 },
+        { do: 'gets', count: 300, asking: 'hot', scanEvery: 25 },
+      ],
+    }),
+  );
   await expect(place).toBeFocused();
 });
 

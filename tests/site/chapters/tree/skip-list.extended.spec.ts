@@ -2,6 +2,9 @@
 // and broken two-thread variants.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
+import { threads } from '../../../../src/chapters/tree/skip-list/threads-scenario.ts';
+import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   openElsewhere,
@@ -11,6 +14,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'tree/skip-list/';
 
@@ -42,14 +46,23 @@ test('coin flips change the search path, and a letter is searched for and insert
   await press(coins, hasTouch);
   await expect(list.getByRole('button', { name: 'p: height 2, one higher' })).toBeVisible();
   await expect(list.getByRole('button', { name: 'Zoë: height' })).toBeVisible();
-  await expect(captionOf(list)).toContainText('p is found');
+  await expectCaptionAfter(captionOf(list), skipList, [
+    { do: 'insert', key: '<b>Zoë' },
+    { do: 'insert', key: 'm' },
+    { do: 'search', key: 'p' },
+  ]);
   await press(list.getByRole('button', { name: 'Flip all coins' }), hasTouch);
   await expect(list.getByRole('button', { name: 'one higher' })).toHaveCount(14);
   const first = list.getByRole('button', { name: 'b: height' });
   expect((await first.boundingBox())?.width).toBeGreaterThan(40);
   await list.getByRole('combobox', { name: 'Search for' }).selectOption('a');
   await toTheEnd(list);
-  await expect(captionOf(list)).toContainText('a is shown to be missing');
+  await expectCaptionAfter(captionOf(list), skipList, [
+    { do: 'insert', key: '<b>Zoë' },
+    { do: 'insert', key: 'm' },
+    { do: 'search', key: 'p' },
+    { do: 'search', key: 'a' },
+  ]);
   await list.getByRole('tab', { name: 'Bytes' }).click();
   await list.getByRole('combobox', { name: 'Node' }).selectOption('b');
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
@@ -113,28 +126,38 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   await press(page.getByRole('button', { name: 'Both threads report success' }), hasTouch);
   await expect(two.locator('.harm')).toHaveText('Key d is lost.');
   await press(two.getByRole('radio', { name: 'Compare-and-swap' }), hasTouch);
-  await expect(captionOf(two)).toContainText('finds every key');
+  await expect(captionOf(two)).toHaveText(captionFor(threads));
   await press(two.locator('.figure-actions').getByRole('button', { name: 'Start over' }), hasTouch);
   const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });
   for (const thread of ['A', 'B', 'B', 'A']) await press(turn(thread), hasTouch);
   await expect(two.locator('.threads section')).toContainText(['link from a', 'link from a']);
 });
 
-const DERIVATION = [/follows 8 links/, /follows 4 links/, /follows 3 links/];
+/** The results of one search in a list without towers, with two levels, and with all of them. */
+function derivation(): string[] {
+  const search = { do: 'search', key: 'p' } as const;
+  const within = (heights: number[]) =>
+    captionFor(skipList, { given: [{ do: 'build', heights }, search] });
+  return [
+    within(Array(12).fill(1)),
+    within([1, 2, 1, 2, 1, 1, 2, 1, 2, 1, 2, 1]),
+    captionFor(skipList, { play: [search] }),
+  ];
+}
 
 test('each turn of the wheel shows the next list of the derivation', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 790 });
   await page.goto(PAGE);
   const list = page.locator('[data-beside]');
-  await expect(captionOf(list)).toContainText('Insert m');
-  for (const caption of DERIVATION) {
+  await expect(captionOf(list)).toHaveText(promptOf(skipList));
+  for (const caption of derivation()) {
     await page.mouse.wheel(0, 120);
-    await expect(captionOf(list)).toContainText(caption);
+    await expect(captionOf(list)).toHaveText(caption);
   }
 });
 
 test('a phone has a still of each list of the derivation', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto(PAGE);
-  await expect(page.locator('.still .figure-caption')).toContainText(DERIVATION);
+  await expect(page.locator('.still .figure-caption')).toContainText(derivation());
 });

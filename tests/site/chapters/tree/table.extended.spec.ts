@@ -3,6 +3,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { puzzle } from '../../../../src/chapters/tree/table/decode.ts';
+import { tableLookup } from '../../../../src/chapters/tree/table/scenario.ts';
 import {
   captionOf,
   openElsewhere,
@@ -11,6 +12,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/table/';
 
@@ -39,7 +41,15 @@ test('selecting a key colors its block, and a missing key colors none', { tag: '
   await press(figure.getByRole('radio', { name: '100,000' }), hasTouch);
   await toTheEnd(figure);
   await expect(read).toHaveCount(1);
-  await expect(captionOf(figure)).toContainText('1 of 245 blocks');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(tableLookup, {
+      play: [
+        { do: 'get', key: 'shrimp:tiger' },
+        { do: 'get', key: 'eel:garden' },
+        { do: 'get', key: 'crab:060000', entries: 100_000 },
+      ],
+    }),
+  );
 });
 
 test('keys are looked up by button and by typing; a block is read, or nothing', {
@@ -49,17 +59,32 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
   const figure = await open(page);
   await press(figure.getByRole('button', { name: 'Get lobster:spiny' }), hasTouch);
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('lobster:spiny is 6.');
+  await expect(captionOf(figure)).toHaveText(captionFor(tableLookup));
   await expect(figure.getByRole('option')).toContainText('block 2');
   await expect(figure.locator('.byte[data-event]').first()).toBeVisible();
   await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('read nothing from disk');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(tableLookup, {
+      play: [
+        { do: 'get', key: 'lobster:spiny' },
+        { do: 'get', key: 'eel:garden' },
+      ],
+    }),
+  );
   await expect(figure.getByRole('option')).toContainText('filter');
   await figure.getByRole('textbox').fill('ray:manta');
   await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toContainText('ray:manta is 1.');
+  await expect(captionOf(figure)).toHaveText(
+    captionFor(tableLookup, {
+      play: [
+        { do: 'get', key: 'lobster:spiny' },
+        { do: 'get', key: 'eel:garden' },
+        { do: 'get', key: 'ray:manta' },
+      ],
+    }),
+  );
   expect(trouble).toEqual([]);
 });
 
@@ -83,8 +108,8 @@ test('a shared lookup is the same in a fresh browser', async ({ page, browser })
   await figure.getByRole('button', { name: 'Share a link' }).click();
   await expect(page).toHaveURL(/#f=table-lookup\./);
   const other = await openElsewhere(browser, page.url());
-  await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toContainText(
-    'shrimp:tiger is 90',
+  await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toHaveText(
+    captionFor(tableLookup, { play: [{ do: 'get', key: 'shrimp:tiger' }] }),
   );
   await other.context().close();
 });
@@ -96,7 +121,9 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('.figure-caption')).toContainText('1 of 245 blocks');
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(tableLookup, { play: [{ do: 'get', key: 'crab:060000', entries: 100_000 }] }),
+  );
 });
 
 test('the exercise points out a wrong field and accepts the right ones', { tag: '@phone' }, async ({

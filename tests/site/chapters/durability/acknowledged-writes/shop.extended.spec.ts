@@ -2,6 +2,8 @@
 // to every figure are in pages-in-depth.long.spec.ts.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { shop } from '../../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
+import { expectCaptionAfter } from '../../../../support/browser/captions.ts';
 import {
   captionOf as caption,
   type Hooked,
@@ -9,6 +11,7 @@ import {
   toTheEnd,
 } from '../../../../support/browser/figure.ts';
 import { start } from '../../../../support/browser/pages.ts';
+import { captionFor, promptOf } from '../../../../support/captions.ts';
 
 /** The figure, still, at its poster: three orders confirmed, the fourth in the log. */
 async function openShop(page: Page, path = 'durability/acknowledged-writes/'): Promise<Locator> {
@@ -22,7 +25,7 @@ async function openShop(page: Page, path = 'durability/acknowledged-writes/'): P
 
 test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page, isMobile }) => {
   const figure = await openShop(page);
-  await expect(caption(figure)).toContainText('writing a fourth');
+  await expect(caption(figure)).toHaveText(promptOf(shop));
   await expect(figure.locator('[data-medium="memory"] [data-part="record-4"]')).toBeVisible();
   await expect(figure.locator('[data-medium="disk"] [data-part^="record-"]')).toHaveCount(3);
   const press = async (name: string) => {
@@ -31,16 +34,12 @@ test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page
     await toTheEnd(figure);
   };
   await press('Cut the power');
-  await expect(caption(figure)).toHaveText(
-    'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',
-  );
+  await expectCaptionAfter(caption(figure), shop, [{ do: 'cut' }]);
   await expect(figure.getByRole('region', { name: 'Machine, without power' })).toContainText(
     'erased by the power cut',
   );
   await press('Turn it on again');
-  await expect(caption(figure)).toHaveText(
-    '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
-  );
+  await expectCaptionAfter(caption(figure), shop, [{ do: 'cut' }, { do: 'restart' }]);
   await expect(figure.locator('.entries').getByRole('listitem')).toHaveCount(3);
 });
 
@@ -54,17 +53,18 @@ test('with the keyboard alone: forward to the sync, cut, on again, and back to t
   const cut = figure.getByRole('button', { name: 'Cut the power' });
   await cut.focus();
   await page.keyboard.press('Enter');
-  await expect(caption(figure)).toContainText('Memory is erased');
+  await expectCaptionAfter(caption(figure), shop, [{ do: 'cut' }]);
   const on = figure.getByRole('button', { name: 'Turn it on again' });
   await on.focus();
   await page.keyboard.press('Enter');
   const ahead = await figure.evaluate((root) =>
     (root as unknown as Hooked).ferrisFigure.sentencesAhead(),
   );
-  expect(ahead).toContain('Order 4 was never confirmed, but its record survived.');
+  const play = [{ do: 'cut', after: 5 }, { do: 'restart' }] as const;
+  expect(ahead).toContain(captionFor(shop, { play, step: -2 }));
   await scrubber.focus();
   await page.keyboard.press('Home');
-  await expect(caption(figure)).toContainText('Customers are about to send it orders');
+  await expect(caption(figure)).toHaveText(captionFor(shop, { at: 0 }));
 });
 
 test('a link to a crash shows the same crash, even at its former address on the home page', async ({
@@ -73,14 +73,14 @@ test('a link to a crash shows the same crash, even at its former address on the 
 }) => {
   const figure = await openShop(page);
   await figure.getByRole('button', { name: 'Cut the power' }).click();
-  await expect(caption(figure)).toContainText('Memory is erased');
+  await expectCaptionAfter(caption(figure), shop, [{ do: 'cut' }]);
   await figure.getByRole('button', { name: 'Share' }).click();
   await expect.poll(() => page.evaluate(() => location.hash)).toContain('#f=crash.');
   const { state } = await moment(figure);
 
   const context = await browser.newContext();
   const other = await openShop(await context.newPage(), new URL(page.url()).hash);
-  await expect(caption(other)).toContainText('Memory is erased');
+  await expectCaptionAfter(caption(other), shop, [{ do: 'cut' }]);
   expect((await moment(other)).state).toBe(state);
   await context.close();
 });
