@@ -21,13 +21,6 @@ function expectNoRepetition(steps: readonly Shown[]): void {
   soft(captions(repeated), 'steps that show nothing new').toEqual([]);
 }
 
-/** Returns the first elements of `wanted` that `list` has in the same order. */
-function foundInOrder(wanted: readonly string[], list: readonly string[]): string[] {
-  const found: string[] = [];
-  for (const one of list) if (one === wanted[found.length]) found.push(one);
-  return found;
-}
-
 async function checkStory(figure: Locator, id: string): Promise<void> {
   const prompt = await shownBy(figure);
   const story = await walk(figure, 'forward');
@@ -35,10 +28,8 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
   soft(story.length, 'steps').toBeGreaterThan(0);
   soft(story.at(-1)?.isAtEnd, 'the story ends').toBe(true);
   expectNoRepetition([prompt, ...story]);
-  soft(
-    story.filter(({ isAtEnd, isStepFilled }) => isAtEnd === isStepFilled),
-    'Step is filled partway through an action',
-  ).toEqual([]);
+  if ((await figure.getByRole('slider', { name: 'Step', exact: true }).count()) > 0)
+    soft(captions(story.filter(({ label }) => !label)), 'steps off the slider').toEqual([]);
   await soft(figure.locator('[data-control="reset"]')).toBeInViewport();
   if ((await figure.locator('.figure-side :is(button, input, select):enabled').count()) === 0)
     await soft(
@@ -48,11 +39,10 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
 
   const back = await walk(figure, 'back', 'prompt');
   const retraced = captions([prompt, ...story.slice(0, -1)]).reverse();
-  soft(foundInOrder(retraced, captions(back)), 'Back retraces the story').toEqual(retraced);
+  soft(captions(back), 'Back undoes each Step').toEqual(retraced);
   soft(back.at(-1)?.state, 'the state at the prompt').toBe(prompt.state);
   const again = captions(await walk(figure, 'forward'));
-  if (id !== READS_THE_CLOCK)
-    soft(foundInOrder(captions(story), again), 'the second telling').toEqual(captions(story));
+  if (id !== READS_THE_CLOCK) soft(again, 'the second telling').toEqual(captions(story));
 
   const earlier = await walk(figure, 'back');
   if (process.env['SHOW_STORIES']) console.log(`  start: ${earlier.at(-1)?.caption}`);

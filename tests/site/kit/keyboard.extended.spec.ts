@@ -39,7 +39,7 @@ for (const { path, id, tabsToTheRing } of FIGURES)
     });
 
     await test.step('steps and plays', async () => {
-      await tabTo(figure.getByRole('slider', { name: 'Event' }));
+      await tabTo(figure.locator('[data-control="scrubber"]'));
       await keyboard.press('Home');
       const start = await cursorOf(figure);
       await keyboard.press('Shift+ArrowRight');
@@ -74,7 +74,7 @@ for (const { path, id, tabsToTheRing } of FIGURES)
     await test.step('goes back to the first branch', async () => {
       const branches = figure.getByRole('group', { name: 'Branches' });
       await expect(branches).toBeHidden();
-      await tabTo(figure.getByRole('slider', { name: 'Event' }));
+      await tabTo(figure.locator('[data-control="scrubber"]'));
       await keyboard.press('End');
       await downTo(figure.locator('[data-control="more"]'));
       await keyboard.press('Enter');

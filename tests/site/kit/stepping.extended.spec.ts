@@ -6,6 +6,7 @@ import { dualWrite } from '../../../src/chapters/operation/change-streams/scenar
 import { DELETE, FLUSH, memtable, put } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
+import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
@@ -78,12 +79,87 @@ for (const [path, id] of [
 
 test('the slider stops at steps, unless Shift is down or More is open', async ({ page }) => {
   const figure = await open(page, 'distribution/election/', 'election');
-  expect(await dragAcross(figure)).toBeLessThan(16);
+  expect(await dragAcross(figure), 'a drag from the prompt makes the press').toBeLessThan(16);
+  await expect(control(figure, 'reset')).toBeVisible();
+  await expect(control(figure, 'play')).toHaveText('Replay');
   await page.keyboard.down('Shift');
   expect(await dragAcross(figure)).toBeGreaterThan(35);
   await page.keyboard.up('Shift');
   await openTools(figure);
   expect(await dragAcross(figure)).toBeGreaterThan(35);
+});
+
+test('the scale holds still during a drag, and then shows the action that it reached', async ({
+  page,
+}) => {
+  const figure = await open(page, 'tree/memtable/', 'memtable');
+  await figure.locator('[data-primary]').click();
+  await toTheEnd(figure);
+  const names = figure.locator('.scrubber-name');
+  await expect(names).toHaveCount(3);
+  const { x, y, width } = (await control(figure, 'scrubber').boundingBox())!;
+  await page.mouse.move(x + width - 6, y + 14);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 10, y + 14, { steps: 8 });
+  await expect(names).toHaveCount(3);
+  await page.mouse.up();
+  await expect(names).toHaveCount(1);
+});
+
+test('one press on the slider returns to the first step', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'tree/skip-list/', 'skip-list');
+  await press(figure.locator('[data-primary]'), hasTouch);
+  await toTheEnd(figure);
+  const { x, y, width } = (await figure.locator('.scrubber-segment').first().boundingBox())!;
+  if (hasTouch) await page.touchscreen.tap(x + width / 2, y);
+  else await figure.locator('.scrubber-name').first().click();
+  await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'insert' }], 1);
+  await expect(figure.locator('.scrubber-name')).toHaveCount(hasTouch ? 0 : 4);
+  await expect(control(figure, 'share')).toBeVisible({ visible: !hasTouch });
+  expect((await figure.locator('.transport').boundingBox())!.height).toBe(45);
+});
+
+test('a repeat is brief, and the suggested button waits for its end', async ({ page }) => {
+  const figure = await open(page, 'tree/memtable/', 'memtable');
+  await walk(figure, 'forward');
+  await control(figure, 'reset').click();
+  const seen = await figure.evaluate(async (root) => {
+    const textOf = (selector: string) => root.querySelector(selector)!.textContent.trim();
+    const seen = new Set<string>();
+    root.querySelector<HTMLElement>('[data-primary]')!.click();
+    await Promise.resolve();
+    while ((root as Hooked).ferrisFigure.playing) {
+      seen.add(`${textOf('[data-primary]')}: ${textOf('.figure-caption')}`);
+      await new Promise(requestAnimationFrame);
+    }
+    return [...seen];
+  });
+  const label = memtable.label(FLUSH);
+  expect(seen).toEqual([`${label}: ${label}…`]);
+  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [FLUSH] }));
+});
+
+test('the speed lasts across figures and pages', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  const figure = await open(page, 'tree/skip-list/', 'skip-list');
+  const other = await startFigure(page, 'threads');
+  await control(other, 'speed').click();
+  await expect(control(figure, 'speed')).toContainText('2×');
+  await expect(control(await open(page, 'lab/storage/', 'storage'), 'speed')).toContainText('2×');
+});
+
+test('after another press, Step makes none, until the reader types', async ({ page }) => {
+  const figure = await open(page, 'lab/storage/', 'storage');
+  await figure.getByRole('button', { name: 'Get', exact: true }).click();
+  await toTheEnd(figure);
+  await expect(control(figure, 'forward')).toHaveAttribute('aria-disabled', 'true');
+  await figure.getByLabel('Key', { exact: true }).fill('zoe');
+  await control(figure, 'forward').click();
+  await expectCaptionAfter(captionOf(figure), storageLab, [{ do: 'put', key: 'zoe' }], 1);
+  await expect(control(figure, 'play')).toHaveText('Play');
 });
 
 test('the slider stops anywhere if the reader chooses the moment of a crash', async ({ page }) => {

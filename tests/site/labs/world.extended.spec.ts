@@ -171,7 +171,8 @@ test('the suggested button stops the clock, so that its lesson waits for the rea
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'world-5');
-  const isRunning = () => figure.evaluate((root) => Reflect.get(root, 'ferrisFigure').isRunning);
+  const isRunning = () =>
+    figure.evaluate((root) => Reflect.get(root, 'ferrisFigure').clock.isRunning);
   await figure.getByRole('button', { name: 'Resume' }).click();
   expect(await isRunning()).toBe(true);
   await figure.locator('[data-primary]').click();
@@ -216,14 +217,6 @@ test('the fields of a message leave the logs visible', { tag: '@phone' }, async 
   const map = (await figure.locator('.log-map').boundingBox())!;
   expect(menu.x >= map.x + map.width || menu.y >= map.y + map.height).toBe(true);
   await figure.getByRole('button', { name: 'Drop' }).click();
-});
-
-test('the marks of the steps do not touch the tabs', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 790 });
-  const figure = await openAfter(page, puts(1));
-  const tabs = (await figure.getByRole('tablist').boundingBox())!;
-  const steps = (await figure.locator('.figure-steps').boundingBox())!;
-  expect(steps.y).toBeGreaterThan(tabs.y + tabs.height + 2);
 });
 
 for (const [width, height, servers] of [

@@ -92,7 +92,7 @@ async function drawsEveryMoment(figure: Locator, trouble: readonly string[]): Pr
 async function isLedByKeys(figure: Locator, tabsMax: number): Promise<void> {
   const { keyboard } = figure.page();
   const cursor = async () => (await moment(figure)).cursor;
-  const scrubber = figure.getByRole('slider', { name: 'Event' });
+  const scrubber = figure.locator('[data-control="scrubber"]');
   await figure.focus();
   await tabTo(scrubber, tabsMax);
   await keyboard.press('Home');

@@ -22,7 +22,7 @@ test('in forced colors hatching, solid fills and the selected tab are drawn', as
   if (hatched > 0)
     expect(await styleOf(page, '.action[data-kind="fault"]', 'background-image')).not.toBe('none');
   const line = await figure
-    .locator('.scrubber')
+    .locator('.scrubber-line')
     .evaluate((element) => getComputedStyle(element, '::before').backgroundImage);
   expect(line).toContain('gradient');
 });

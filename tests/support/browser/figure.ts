@@ -109,10 +109,17 @@ export async function stateOf(of: Locator): Promise<string> {
   return `${cursor} ${state}`;
 }
 
+/** Presses Share, which a phone has under More. */
+export async function pressShare(of: Locator): Promise<void> {
+  if (await of.locator('[data-control="share"]').isHidden())
+    if (await of.locator('.figure-tools').isHidden()) await openTools(of);
+  await of.getByRole('button', { name: 'Share a link' }).click();
+}
+
 /** Has a figure share its moment; gives back the link, which is in the address bar then, too. */
 export async function openShare(of: Locator): Promise<string> {
   const id = await of.getAttribute('data-figure');
-  await of.getByRole('button', { name: 'Share a link' }).click();
+  await pressShare(of);
   await expect(of.page()).toHaveURL(new RegExp(`#f=${id}\\.`));
   return of.page().url();
 }

@@ -11,7 +11,8 @@ export interface Shown {
   readonly isAtPrompt: boolean;
   readonly isAtEnd: boolean;
   readonly isScript: boolean;
-  readonly isStepFilled: boolean;
+  /** The slider's name or number of the step. */
+  readonly label: string | undefined;
 }
 
 /** A story of more steps has probably entered a cycle. */
@@ -42,7 +43,7 @@ async function pressAndLook(
     isAtPrompt: player.isAtPrompt,
     isAtEnd: player.isAtEnd,
     isScript: JSON.stringify(player.run.history.actions) === JSON.stringify(player.scenario.script),
-    isStepFilled: root.hasAttribute('data-awaits-step'),
+    label: root.querySelector('.scrubber-label, .scrubber-name[aria-current]')?.textContent,
   });
   const button = root.querySelector<HTMLElement>(`[data-control="${control}"]`);
   if (!button) return [look()];
