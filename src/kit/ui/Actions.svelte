@@ -19,17 +19,19 @@ interface Props {
   buttons?: readonly Button[] | undefined;
   /** Set for a row that suggests no press, because another control leads. */
   isSecondary?: boolean;
+  /** Set if the suggested button may change even while a press plays. */
+  isUnsteady?: boolean;
   /** Further controls, which follow the buttons. */
   children?: Snippet | undefined;
 }
-let { player, buttons, isSecondary = false, children }: Props = $props();
+let { player, buttons, isSecondary = false, isUnsteady = false, children }: Props = $props();
 
 const offered: readonly Button[] = $derived(buttons ?? player.buttons);
 const reasonOf = ({ action, unavailable }: Button) =>
   unavailable ?? (typeof action === 'function' ? undefined : player.ended);
 const available = $derived(isSecondary ? [] : offered.filter((one) => reasonOf(one) === undefined));
 const suggestion = new Steady(
-  () => player.isPlayingPress,
+  () => player.isPlayingPress && !player.isCued && !isUnsteady,
   () => {
     const button = available.find(({ isSuggested }) => isSuggested) ?? available[0];
     return button && { button, place: offered.indexOf(button) };

@@ -123,6 +123,8 @@ let onresume: (() => void) | undefined = $state.raw();
 /** The reader's tab, to which the figure returns after the cues. */
 let ownTab = 'stage';
 let areToolsOpen = $state(false);
+/** Set if a setting or the tab has changed since the last press, so the buttons must follow. */
+let isUnsteady = $state(false);
 let isCodeOpen = $state(false);
 /** Counts the requests for the editor from elsewhere on the page (see page.ts). */
 let editRequests = $state(0);
@@ -200,6 +202,8 @@ const current = $derived.by(() => {
   if (countsEvents && played.length < 2) return undefined;
   return { step, label: name ?? `${nth + 1} of ${played.length}` };
 });
+/** It searches the page, so it is checked once for each step. */
+const isPremise = $derived(shownStep !== undefined && player.premise !== undefined);
 const transport: TransportParts = $derived({
   back: {
     control: 'back',
@@ -232,7 +236,7 @@ const transport: TransportParts = $derived({
     scale,
     hasLabels: true,
     current,
-    hidesLaterNames: player.premise !== undefined,
+    hidesLaterNames: isPremise,
   },
   afterScrubber: offersReset
     ? { control: 'reset', text: 'Start over', icon: 'restart', onclick: startOver }
@@ -283,7 +287,7 @@ function resumeFollowing(): void {
 onMount(() => {
   Object.assign(root, { ferrisView: view, ferrisStory: story });
   root.addEventListener('click', notePress, true);
-  if (!isExercise) root.addEventListener('input', noteInput);
+  root.addEventListener('input', noteInput);
   root.addEventListener('keydown', closeTools);
   root.addEventListener('pointerup', explainDisabled);
   const address = followAddress(root, id, player);
@@ -303,6 +307,7 @@ function notePress({ target }: MouseEvent): void {
   const control = (target as Element).closest<HTMLElement>(CONTROLS);
   if (!control || control.closest('.figure-controls')) return;
   story.notePress(control === suggestedButton(root));
+  isUnsteady = control.role === 'tab';
   const text = control.matches('.action') ? control.textContent.trim() : undefined;
   player.pressLabel = control.dataset['label'] ?? text;
   setTimeout(() => (player.pressLabel = undefined)); // a form is submitted after the click
@@ -310,7 +315,9 @@ function notePress({ target }: MouseEvent): void {
 
 function noteInput({ target }: Event): void {
   const field = target as HTMLInputElement;
-  if (field.type !== 'text' || !field.closest('.figure-view, .figure-side')) return;
+  if (field.closest('.figure-controls')) return;
+  isUnsteady = true;
+  if (isExercise || field.type !== 'text' || !field.closest('.figure-view, .figure-side')) return;
   const submission = () => submitButton(root, field);
   story.noteInput(field.value !== '' && submission() ? submission : undefined);
 }
@@ -351,6 +358,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
   if (step === undefined || event.shiftKey) return;
   event.preventDefault();
+  isUnsteady = true;
   const now = allTabs.findIndex((one) => one.id === tab);
   tab = allTabs.at((now + step) % allTabs.length)?.id ?? 'stage';
   await tick();
@@ -433,7 +441,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   <div class="figure-side">
     <Caption {player} />
     {#if buttons.length > 0 || controls}
-      <Actions {player} {buttons} children={controls && settings} />
+      <Actions {player} {buttons} {isUnsteady} children={controls && settings} />
     {/if}
   </div>
   {#if isCodeOpen}

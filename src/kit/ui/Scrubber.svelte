@@ -52,7 +52,7 @@ let held: Scale | undefined = $state.raw();
 let grabbedX = 0;
 let gesture: Gesture = 'nudge';
 
-const scale = $derived(held && held.run === latest.run ? held : latest);
+const scale = $derived(held && !held.isStale ? held : latest);
 const { min, max, value, segments } = $derived(scale);
 const fractionOf = (at: number): number => (at - min) / Math.max(max - min, 1);
 const marks = $derived(

@@ -27,8 +27,8 @@ export interface Segment {
 }
 
 export interface Scale {
-  /** A scale is valid for as long as the player has this run. */
-  readonly run?: object;
+  /** True once the player shows another run than the one that the scale describes. */
+  readonly isStale: boolean;
   readonly min: number;
   readonly max: number;
   /** The value of the player's position. */
@@ -50,6 +50,7 @@ const NAME_GAP = 2;
 
 export function eventScale(player: Playback): Scale {
   return {
+    isStale: false,
     get min() {
       return player.start;
     },
@@ -73,11 +74,11 @@ export function actionOnSlider(player: AnyPlayer): number | undefined {
 }
 
 export class StepScale implements Scale {
-  readonly run: object;
   readonly min = 0;
   readonly max = VALUES;
   readonly segments: readonly Segment[];
   readonly #player: AnyPlayer;
+  readonly #run: object;
   /** Also has a segment for the earlier actions, and one for the later ones. */
   readonly #all: readonly Segment[];
   readonly #stepper: Pick<Playback, 'forward' | 'back'>;
@@ -89,7 +90,7 @@ export class StepScale implements Scale {
     const begin = action === undefined ? openedAt : (run.spans[action]?.first ?? 0);
     const [first, end] = [Math.max(begin, start), steps.at(-1)?.end ?? length];
     const [from, to] = [first > start ? SIDE : 0, end < length ? 1 - SIDE : 1];
-    this.run = run;
+    this.#run = run;
     this.#player = player;
     this.#stepper = stepper;
     this.segments = divide({ from, to, first, end, steps });
@@ -98,6 +99,10 @@ export class StepScale implements Scale {
       ...this.segments,
       { from: to, to: 1, first: end, end: length, steps: [] },
     ].filter((segment) => segment.from < segment.to);
+  }
+
+  get isStale(): boolean {
+    return this.#player.run !== this.#run;
   }
 
   get value(): number {

@@ -5,7 +5,13 @@ import { expect, type Page, test } from '@playwright/test';
 import { logBytes } from '../../../src/chapters/durability/log-bytes/scenario.ts';
 import { DELETE, FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { faultsOfCues, PAGES_WITH_CUES } from '../../support/browser/cues.ts';
-import { captionOf, moment, startFigure, toTheEnd } from '../../support/browser/figure.ts';
+import {
+  captionOf,
+  moment,
+  pressShare,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
 import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
 import { captionFor } from '../../support/captions.ts';
 
@@ -103,7 +109,7 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const [words, sheet] = [cue(page, 'checks them'), page.getByRole('dialog')];
     await words.click();
     await toTheEnd(sheet);
-    await sheet.getByRole('button', { name: 'Share a link' }).click();
+    await pressShare(sheet);
     await sheet.getByRole('button', { name: 'Full screen' }).click();
     await sheet.getByRole('button', { name: 'Exit full screen' }).click();
     expect(await sheet.evaluate((one) => one.matches(':popover-open'))).toBe(true);

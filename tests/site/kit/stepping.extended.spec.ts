@@ -117,7 +117,7 @@ test('one press on the slider returns to the first step', { tag: '@phone' }, asy
   if (hasTouch) await page.touchscreen.tap(x + width / 2, y);
   else await figure.locator('.scrubber-name').first().click();
   await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'insert' }], 1);
-  await expect(figure.locator('.scrubber-name')).toHaveCount(hasTouch ? 0 : 4);
+  await expect(figure.locator('.scrubber-name')).toHaveCount(hasTouch ? 0 : 5);
   await expect(control(figure, 'share')).toBeVisible({ visible: !hasTouch });
   expect((await figure.locator('.transport').boundingBox())!.height).toBe(45);
 });

@@ -28,6 +28,10 @@ async function perform(lab: Locator, script: string): Promise<void> {
     await lab.getByRole('button', { name, exact: true }).click();
   }
   await toTheEnd(lab);
+  // The bars and the bands glide to their places.
+  await lab.evaluate((root) =>
+    Promise.allSettled(root.getAnimations({ subtree: true }).map(({ finished }) => finished)),
+  );
 }
 
 test('a conflict on the reader’s key is a lost update at read committed', {

@@ -2,7 +2,7 @@
 // method, so the tests replay the events of each browser.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { startExercise } from '../../support/browser/figure.ts';
+import { pressShare, startExercise } from '../../support/browser/figure.ts';
 import { start } from '../../support/browser/pages.ts';
 
 const BROWSERS = {
@@ -46,7 +46,7 @@ for (const [browser, marks] of Object.entries(BROWSERS)) {
     const figure = page.locator('[data-figure]').first();
     await start(figure);
     await figure.getByRole('tab', { name: 'Console' }).click();
-    await figure.getByRole('button', { name: 'Share a link' }).click();
+    await pressShare(figure);
     await figure.getByRole('button', { name: 'Full screen', exact: true }).click();
     const exit = figure.getByRole('button', { name: 'Exit full screen' });
     await expect(exit).toBeVisible();

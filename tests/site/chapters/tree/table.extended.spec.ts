@@ -8,6 +8,7 @@ import {
   captionOf,
   openElsewhere,
   press,
+  pressShare,
   startFigure,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
@@ -105,7 +106,7 @@ test('a shared lookup is the same in a fresh browser', async ({ page, browser })
   await figure.getByRole('textbox').fill('shrimp:tiger');
   await figure.getByRole('textbox').press('Enter');
   await toTheEnd(figure);
-  await figure.getByRole('button', { name: 'Share a link' }).click();
+  await pressShare(figure);
   await expect(page).toHaveURL(/#f=table-lookup\./);
   const other = await openElsewhere(browser, page.url());
   await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toHaveText(
