@@ -21,7 +21,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
-import { base } from '../src/site/address.mjs';
+import { base } from './build/address.mjs';
 import { testLaunchOptions } from './chromium.mjs';
 import { openPage } from './figure-pages.mjs';
 

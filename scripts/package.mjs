@@ -11,7 +11,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { target } from '../src/build/target.mjs';
+import { target } from './build/target.mjs';
 import { hasDependencies } from './install/inventory.mjs';
 import { ensureBuildPackages } from './install/packages.mjs';
 import { deferTools } from './toolchain.mjs';

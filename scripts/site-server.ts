@@ -10,7 +10,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { base, outDir } from '../src/site/address.mjs';
+import { base, outDir } from './build/address.mjs';
 
 const TYPES: Record<string, string> = {
   '.css': 'text/css',

@@ -10,8 +10,8 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { outDir, site } from '../src/site/address.mjs';
 import { usageError } from './arguments.mjs';
+import { outDir, site } from './build/address.mjs';
 import { heapOptions, limitNativeHeaps } from './memory.ts';
 import { fail, runNode } from './processes.mjs';
 

@@ -28,9 +28,9 @@ import { join, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
+import { base, outDir } from '../../scripts/build/address.mjs';
 import { launchOptions } from '../../scripts/chromium.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
-import { base, outDir } from '../../src/site/address.mjs';
 import { anchorOf, stops } from '../../src/site/tour/stops.ts';
 
 const LIVE_PAGE = 'lab/database/';

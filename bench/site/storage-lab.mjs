@@ -5,9 +5,9 @@
 // all from the same position.
 
 import { chromium } from 'playwright';
+import { base, outDir } from '../../scripts/build/address.mjs';
 import { launchOptions } from '../../scripts/chromium.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
-import { base, outDir } from '../../src/site/address.mjs';
 
 /** Runs in the page. */
 async function measure(figure) {

@@ -7,8 +7,8 @@
 
 import { spawn } from 'node:child_process';
 import { chromium } from 'playwright';
+import { base } from '../../scripts/build/address.mjs';
 import { testLaunchOptions } from '../../scripts/chromium.mjs';
-import { base } from '../../src/site/address.mjs';
 
 const PORT = 4340;
 const HOME = `http://localhost:${PORT}${base}`;

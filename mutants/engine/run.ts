@@ -49,7 +49,7 @@ export function hunt(
   threads: number,
   signal?: AbortSignal,
 ): Promise<Caught> {
-  const parts = ['engine', 'scripts', 'src/site/address.mjs', 'package.json'];
+  const parts = ['engine', 'scripts', 'package.json'];
   return inCopy(mutant, parts, (copy) => sweep(copy, mutant, seeds, threads, signal));
 }
 

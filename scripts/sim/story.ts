@@ -14,7 +14,7 @@ import { DATABASE, REACTIVE_DATABASE, type SwarmRun, swarmRun } from '../../engi
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
-import { base, site } from '../../src/site/address.mjs';
+import { base, site } from '../build/address.mjs';
 
 /** The input of `--replay`: a scenario, a seed, and optionally actions that replace the seed's. */
 export interface StoredRun {

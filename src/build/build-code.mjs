@@ -8,6 +8,7 @@ import { build } from 'rolldown';
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
 import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
 import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
+import { checks, target, treeshake } from '../../scripts/build/target.mjs';
 import { loaderOf } from '../kit/code/connect.ts';
 import { instrument } from '../kit/code/instrument.ts';
 import { declarationsIn, findDeclaration, textOf } from '../kit/code/symbols.ts';
@@ -16,7 +17,6 @@ import { breakpoints, tableFor } from './breakpoint-tables.mjs';
 import { completionsOf } from './completions.ts';
 import { engineWithout } from './engine-without.mjs';
 import { trialFiles } from './instrumented-files.mjs';
-import { checks, target, treeshake } from './target.mjs';
 import { checkFiles } from './type-checker.ts';
 
 const SESSION = 'src/kit/code/session.ts';

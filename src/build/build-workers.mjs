@@ -5,8 +5,8 @@
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'vite';
+import { checks, target, treeshake } from '../../scripts/build/target.mjs';
 import { engineWithout } from './engine-without.mjs';
-import { checks, target, treeshake } from './target.mjs';
 
 /**
  * Makes each worker import all of its chunks directly. The browser would otherwise discover them

@@ -11,7 +11,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { base, outDir, repositoryUrl, site } from '../site/address.mjs';
+import { base, outDir, repositoryUrl, site } from '../../scripts/build/address.mjs';
 
 const ATTRIBUTE = /\s(href|src|srcset|poster)=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;
 const ID = /\sid=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;

@@ -10,8 +10,8 @@
 
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
 import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
+import { checks } from '../../scripts/build/target.mjs';
 import { bundleEdited } from '../kit/edited.ts';
-import { checks } from './target.mjs';
 
 const PACKAGES = /^[\w@-]+(\/|$)/;
 /** The entry module for each import prefix. */

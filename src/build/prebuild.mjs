@@ -12,9 +12,9 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cachedBuild, ROOT, readInputs } from './cached-build.ts';
+import { cachedBuild, ROOT, readInputs } from '../../scripts/build/cached-build.ts';
 
-const COMMON_INPUTS = ['engine', 'src/build', 'package.json', 'tsconfig.json'];
+const COMMON_INPUTS = ['engine', 'scripts/build', 'src/build', 'package.json', 'tsconfig.json'];
 const FIGURE_INPUTS = ['mutants/engine', 'src/chapters', 'src/kit'];
 
 /**

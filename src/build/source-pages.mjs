@@ -2,7 +2,7 @@
 // former page.
 
 import { fileURLToPath } from 'node:url';
-import { base, repositoryUrl } from '../site/address.mjs';
+import { base, repositoryUrl } from '../../scripts/build/address.mjs';
 import locations from '../site/source/locations.json' with { type: 'json' };
 import { writeRedirects } from './source-redirects.ts';
 

@@ -4,10 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { outDir } from '../../scripts/build/address.mjs';
 import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import { scriptOf } from '../../src/kit/play/history.ts';
 import { encodeLink } from '../../src/kit/play/link.ts';
-import { outDir } from '../../src/site/address.mjs';
 import { scenarios } from '../support/browser/scenarios.ts';
 import PUBLISHED from './published-figures.json' with { type: 'json' };
 

@@ -4,7 +4,7 @@
 import { existsSync, globSync } from 'node:fs';
 import { test } from 'vitest';
 import { expectNone } from './expect-none.ts';
-import { importsOf, sources } from './sources.ts';
+import { importsOf, paths, sources } from './sources.ts';
 
 /** The directory within which a file may import anything: a chapter, a lab, the workshops or the kit. */
 const UNIT = /^src\/(kit|workshop|site|labs\/[^/]+|chapters\/[^/]+\/[^/]+)\//;
@@ -44,14 +44,50 @@ test('the player, the worlds and the projections do not import D3', () => {
   expectNone(problems, 'Compute positions in the drawing.');
 });
 
-test('the site imports only recorded data from bench/, and nothing from scripts/', () => {
+test('the site imports only recorded data from bench/, and only scripts/build/ from scripts/', () => {
   const problems = sources('src/**/*.{ts,mjs,svelte,astro}', 'content/docs/**/*.mdx').flatMap(
     (source) =>
       importsOf(source)
-        .filter(({ target = '' }) => /^(bench|scripts)\//.test(target) && !target.endsWith('.json'))
+        .filter(({ target = '' }) => /^(bench|scripts(?!\/build))\//.test(target))
+        .filter(({ target }) => !target!.endsWith('.json'))
         .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`),
   );
   expectNone(problems, 'Move the module to src/, or pass it to the site in astro.config.mjs.');
+});
+
+/** The database, the scripts that build and simulate it, and its tests. */
+const DATABASE = [
+  '{engine,cli,package,mutants/engine}/**/*.{ts,cts}',
+  'scripts/{build/*,dump.ts,package.mjs,sim.ts,sqllogictest.ts}',
+  'tests/{engine,cli,package}/**/*.{ts,mjs}',
+];
+/** These tests check the database together with a figure, the site's console or a benchmark. */
+const TESTS_OF_BOTH = [
+  'tests/cli/csv-files.test.ts',
+  'tests/engine/api/aging.test.ts',
+  'tests/engine/api/console-guesses.test.ts',
+  'tests/engine/api/console-typing.test.ts',
+  'tests/engine/api/console.test.ts',
+  'tests/engine/api/database-console.test.ts',
+  'tests/engine/lsm/table/block-cache.test.ts',
+];
+
+test('import rule: the database and its tests import nothing from the book, even indirectly', () => {
+  const reached = new Set(paths(...DATABASE).filter((path) => !TESTS_OF_BOTH.includes(path)));
+  const modules = sources(
+    '{engine,cli,package,bench,examples,mutants,scripts,tests}/**/*.{ts,cts,mjs}',
+  );
+  const byPath = new Map(modules.map((source) => [source.path, source]));
+  const problems: string[] = [];
+  for (const path of reached) {
+    const source = byPath.get(path);
+    for (const { line, specifier, target } of source ? importsOf(source) : []) {
+      if (!target) continue;
+      if (/^(src|content)\//.test(target)) problems.push(`${path}:${line} imports ${specifier}`);
+      else reached.add(target);
+    }
+  }
+  expectNone(problems, 'Move the shared code to scripts/build/, or the test to tests/site/.');
 });
 
 test('each directory of tests is named after its subject', () => {

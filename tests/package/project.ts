@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cachedBuild, ROOT, readInputs } from '../../src/build/cached-build.ts';
+import { cachedBuild, ROOT, readInputs } from '../../scripts/build/cached-build.ts';
 
 export { ROOT };
 
@@ -11,7 +11,7 @@ export { ROOT };
 const SOURCES = [
   ...['cli', 'engine', 'package'],
   ...['scripts/install', 'scripts/package.mjs', 'scripts/processes.mjs', 'scripts/toolchain.mjs'],
-  'src/build/target.mjs',
+  'scripts/build/target.mjs',
   ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
 

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cachedBuild, ROOT, readInputs } from '../../src/build/cached-build.ts';
+import { cachedBuild, ROOT, readInputs } from '../../scripts/build/cached-build.ts';
 
 /**
  * The name of each entry point's bundle. All bundles are in one directory, so a module that another

@@ -102,6 +102,14 @@ test.each([
   expect(stepsOf(path).map(({ tests }) => tests?.run.own)).toEqual([[file]]);
 });
 
+test.each(['', '--tier=long'])('the tests of the database build no site: %s', (tier) => {
+  const steps = stepsOf(`engine cli package ${tier}`);
+  expect(steps.filter(({ command }) => !command.startsWith('vitest'))).toEqual([]);
+  const directories = filesOf(`engine cli package ${tier}`).map((path) => path.split('/')[1]);
+  expect(directories).toEqual(expect.arrayContaining(['engine', 'cli']));
+  expect(directories.filter((name) => !/^(engine|cli|package)$/.test(name!))).toEqual([]);
+});
+
 test('a chapter runs in the long tier, on a new build', () => {
   const names = stepsOf('tree/compaction').map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(['node long', 'node long shared', 'build', 'e2e']));

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { outDir } from '../../../src/site/address.mjs';
+import { outDir } from '../../../scripts/build/address.mjs';
 import { builtPages } from '../../support/browser/pages.ts';
 
 const LIMIT_FONTS_BYTES = 80_000;

@@ -1,8 +1,8 @@
 // Tests a copy of the site that is hosted at a location that it was not built for.
 
 import { expect, test } from '@playwright/test';
+import { base, outDir } from '../../../scripts/build/address.mjs';
 import { SiteServer } from '../../../scripts/site-server.ts';
-import { base, outDir } from '../../../src/site/address.mjs';
 
 test('the home page explains what to do when served from the wrong base path', async ({ page }) => {
   const site = new SiteServer(outDir, '/');

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { outDir } from '../../../src/site/address.mjs';
+import { outDir } from '../../../scripts/build/address.mjs';
 import { PATHS } from '../../../src/site/learning-paths.ts';
 
 test('the sidebar expands only the section of the current page', { tag: '@phone' }, async ({

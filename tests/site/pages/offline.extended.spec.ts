@@ -13,9 +13,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
+import { base, outDir } from '../../../scripts/build/address.mjs';
 import { SiteServer } from '../../../scripts/site-server.ts';
 import { writeServiceWorker } from '../../../src/build/offline/integration.mjs';
-import { base, outDir } from '../../../src/site/address.mjs';
 import { moment, startFigure } from '../../support/browser/figure.ts';
 import { builtPages, watchForTrouble } from '../../support/browser/pages.ts';
 

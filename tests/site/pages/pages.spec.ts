@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { base, outDir, site } from '../../../src/site/address.mjs';
+import { base, outDir, site } from '../../../scripts/build/address.mjs';
 import { readFixture, releasesWith } from '../../compatibility/fixtures.ts';
 import { pageUrls } from '../../compatibility/write-urls.ts';
 import { PAGES_WITH_CUES } from '../../support/browser/cues.ts';

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { outDir } from '../../../src/site/address.mjs';
+import { outDir } from '../../../scripts/build/address.mjs';
 import { PageFinder } from '../../../src/site/search/find.ts';
 
 interface IndexedPage {

@@ -1,7 +1,7 @@
 // The search dialog: its ranking, the sections in its results, the keyboard, and failed downloads.
 
 import { expect, type Page, test } from '@playwright/test';
-import { base } from '../../../src/site/address.mjs';
+import { base } from '../../../scripts/build/address.mjs';
 import { keywordsOf, terms } from '../../../src/site/glossary/terms.ts';
 
 async function search(page: Page, query: string) {

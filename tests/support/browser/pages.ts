@@ -5,8 +5,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page, type Request } from '@playwright/test';
+import { base, outDir } from '../../../scripts/build/address.mjs';
 import type { FigureElement } from '../../../src/kit/ui/figure-view.ts';
-import { base, outDir } from '../../../src/site/address.mjs';
 
 export interface BuiltPage {
   /** Address relative to the base path: '' for the home page, 'tutorials/files/' for another. */

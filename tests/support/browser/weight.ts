@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { base, outDir } from '../../../src/site/address.mjs';
+import { base, outDir } from '../../../scripts/build/address.mjs';
 import { builtFile } from './pages.ts';
 
 export const LIMIT_PLAIN_BYTES = 40_000;

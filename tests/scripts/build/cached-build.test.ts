@@ -6,7 +6,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { cachedBuild, readInputs } from '../../../src/build/cached-build.ts';
+import { cachedBuild, readInputs } from '../../../scripts/build/cached-build.ts';
 import { prebuilt } from '../../../src/build/prebuild.mjs';
 import { scratch } from '../../cli/ferrisdb.ts';
 
@@ -71,7 +71,7 @@ test('a cached part repeats the warnings of its build', { tags: 'extended' }, ()
 
 test('concurrent processes get the same complete build', { tags: 'extended' }, async () => {
   const program = `
-    const { cachedBuild } = await import(${JSON.stringify(new URL('../../../src/build/cached-build.ts', import.meta.url))});
+    const { cachedBuild } = await import(${JSON.stringify(new URL('../../../scripts/build/cached-build.ts', import.meta.url))});
     const target = cachedBuild('${randomUUID()}', [], (_, output) => {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
       fs.writeFileSync(output + '/builder', String(process.pid));
