@@ -4,7 +4,8 @@
 // those of the lines that each earlier solution adds. A mutant stops at its first failing case.
 // Exits with code 1 unless the survivors are exactly those in survivors.txt.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { parseArguments, usageError } from '../../scripts/arguments.mjs';
 import type { Case } from '../../src/kit/runner/harness.ts';
 import { programOf } from '../../src/kit/runner/program-in-node.ts';
@@ -13,7 +14,7 @@ import { type Mutant, mutantsOf } from './mutate.ts';
 import { readSurvivors } from './survivors.ts';
 
 const SOLUTIONS = new URL('../../src/workshop/solutions/', import.meta.url);
-const sources = readdirSync(SOLUTIONS)
+const sources = globSync('*.ts', { cwd: fileURLToPath(SOLUTIONS) })
   .sort()
   .map((name) => readFileSync(new URL(name, SOLUTIONS), 'utf8'));
 

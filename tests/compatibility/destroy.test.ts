@@ -7,11 +7,14 @@ import { expect, test } from 'vitest';
 import { unescapeName } from '../../engine/env/name-escape.ts';
 import { ownFiles } from '../../engine/env/node/own-files.ts';
 import { scratch } from '../cli/ferrisdb.ts';
+import { isSystemFile } from '../support/system-files.ts';
 import { fixturePath, releasesWith } from './fixtures.ts';
 
 test.each(releasesWith('database'))('the files of %s are recognized', (release) => {
   const cwd = fixturePath(release, '');
-  const paths = globSync(['{database,b-tree}/*', '*servers/*/*'], { cwd });
+  const paths = globSync(['{database,b-tree}/*', '*servers/*/*'], { cwd }).filter(
+    (path) => !isSystemFile(path),
+  );
   const directory = scratch();
   for (const zip of globSync('*.zip', { cwd })) {
     const filter = ({ name }: { name: string }) => {

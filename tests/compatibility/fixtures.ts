@@ -1,9 +1,15 @@
 // Locates the files in tests/fixtures/released, which has one directory for each release.
 
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { isSystemFile } from '../support/system-files.ts';
 
 const RELEASED = join(import.meta.dirname, '../fixtures/released');
+
+/** Lists a directory of fixtures. */
+export function fixtureNames(directory: string): string[] {
+  return readdirSync(directory).filter((name) => !isSystemFile(name));
+}
 
 /** Returns the releases that have this file. @throws if there is none */
 export function releasesWith(name: string): string[] {

@@ -3,6 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { hex, idbFiles, open, opfsFiles, useDeflate } from '../../engine/index.ts';
+import { isSystemFile } from '../support/system-files.ts';
 import { ownMerge } from './own-merge.ts';
 
 const URLS = import.meta.glob<string>('../fixtures/released/*/{database,pool,*.json}{,/*}', {
@@ -20,7 +21,7 @@ const responseOf = (path: string) => fetch(URLS[`../fixtures/released/${path}`] 
 async function filesIn(folder: string): Promise<[name: string, bytes: Uint8Array<ArrayBuffer>][]> {
   const prefix = `../fixtures/released/${folder}/`;
   const names = Object.keys(URLS).flatMap((path) =>
-    path.startsWith(prefix) ? [path.slice(prefix.length)] : [],
+    path.startsWith(prefix) && !isSystemFile(path) ? [path.slice(prefix.length)] : [],
   );
   return Promise.all(
     names.map(async (name) => {

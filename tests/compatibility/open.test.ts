@@ -1,7 +1,7 @@
 // Everything that a released version has stored opens, and is all there. The files were written by
 // that version itself: write.ts.
 
-import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -33,6 +33,7 @@ import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progres
 import type { Harness } from '../../src/kit/runner/harness.ts';
 import { byCode } from '../site/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
+import { fixtureNames } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 
@@ -62,7 +63,7 @@ async function contentsOf(files: FilesSource, nowMs: number): Promise<Entries> {
   return entries.map(([key, value]) => [hex(key), hex(value)]);
 }
 
-describe.each(readdirSync(RELEASED))('version %s', (version) => {
+describe.each(fixtureNames(RELEASED))('version %s', (version) => {
   const path = (name: string) => join(RELEASED, version, name);
   const read = (name: string) => readFileSync(path(name));
   const readJson = (name: string) => JSON.parse(read(name).toString());
@@ -106,7 +107,7 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
   });
 
   test('the pool of files that a browser keeps', async () => {
-    const entries = new Map(readdirSync(path('pool')).map((name) => [name, read(`pool/${name}`)]));
+    const entries = new Map(fixtureNames(path('pool')).map((name) => [name, read(`pool/${name}`)]));
     const pool = new OpfsPool(poolDirectory(entries));
     const files = new OpfsFiles(pool, await pool.open());
     const volume = { kind: 'memory' as const, name: 'pool', files, upkeepDue: false };
@@ -184,7 +185,7 @@ const HARNESSES: Record<string, string> = {
 function onDisk(directory: string, program: Program): Program {
   return (environment) => {
     const { files } = environment;
-    for (const name of readdirSync(directory))
+    for (const name of fixtureNames(directory))
       addFile(files, name, readFileSync(join(directory, name)));
     return program(environment);
   };

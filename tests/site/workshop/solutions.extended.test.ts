@@ -1,12 +1,12 @@
 // Tests that each solution passes its own step and fails the next, which adds a new requirement.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { harnessOf, STEPS } from '../../../src/workshop/checks/harness.ts';
 import { reportOf } from '../chapters/answers/table.ts';
 
 const FOLDER = 'src/workshop/solutions';
-const solutions = readdirSync(FOLDER).sort();
+const solutions = globSync('*.ts', { cwd: FOLDER }).sort();
 
 test('each step has a solution', () => {
   const numbers = solutions.map((name) => Number.parseInt(name, 10));
