@@ -18,10 +18,14 @@ interface Candidate {
   state: 'copied' | 'present' | 'skipped';
 }
 
+/** On Node 22, node:sqlite binds an empty blob as NULL unless the blob has memory behind it. */
+const bindable = (value: SQLInputValue): SQLInputValue =>
+  value instanceof Uint8Array && value.length === 0 ? new Uint8Array(1).subarray(1) : value;
+
 function select(db: DatabaseSync, sql: string, values: SQLInputValue[] = []): SQLInputValue[][] {
   const statement = db.prepare(sql);
   statement.setReadBigInts(true);
-  return statement.all(...values).map(Object.values);
+  return statement.all(...values).map((row) => Object.values(row).map(bindable));
 }
 
 const selectAll = ({ columns, quoted }: GeneratedTable): string =>

@@ -16,8 +16,12 @@ export interface GeneratedTable {
 
 const NAMES = ['plain', 'select', 'two words', 'a"b', "it's; --", 'Größe'];
 const ODD_COLUMNS = ['rowid', 'oid', '_rowid_', 'column1', 'order by', 'false'];
+/** On Node 22, node:sqlite truncates the text that it returns at NUL, so code 1 replaces it. */
+const CONTROL = new DatabaseSync(':memory:').prepare('SELECT char(0) c').get()!['c'] ? 0 : 1;
 const VALUES = `NULL 1 1.0 '1' x'31' 'a' 'A' 'a'||char(32) '' x'' 'NULL' 0.1+0.2 5e-324 -9e999
-  9007199254740993 9007199254740992 -9223372036854775808 char(0,13,10,39,119070)`.split(/\s+/);
+  9007199254740993 9007199254740992 -9223372036854775808 char(${CONTROL},13,10,39,119070)`.split(
+  /\s+/,
+);
 const TYPES = ['', '', 'NUMERIC', 'COLLATE NOCASE', 'COLLATE RTRIM', 'DEFAULT 7', 'DATETIME'];
 const CONFLICTS = ['', 'ON CONFLICT REPLACE', 'ON CONFLICT IGNORE'];
 const ACTIONS = ['', 'ON DELETE CASCADE', 'ON DELETE SET NULL', 'DEFERRABLE INITIALLY DEFERRED'];
