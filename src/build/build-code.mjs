@@ -17,6 +17,7 @@ import { breakpoints, tableFor } from './breakpoint-tables.mjs';
 import { completionsOf } from './completions.ts';
 import { engineWithout } from './engine-without.mjs';
 import { trialFiles } from './instrumented-files.mjs';
+import { packagesIn } from './notices.mjs';
 import { checkFiles } from './type-checker.ts';
 
 const SESSION = 'src/kit/code/session.ts';
@@ -69,6 +70,7 @@ const { output } = await build({
 
 const chunks = new Map(output.map((chunk) => [chunk.fileName, chunk]));
 for (const { fileName, code } of output) write(fileName, code);
+write('code.packages', packagesIn(output));
 
 // The IDs of scenarios and the contents of trials are known only after evaluating them.
 const codes = output.map(({ fileName, code }) => [fileName, code]);

@@ -7,6 +7,7 @@ import { basename } from 'node:path';
 import { build } from 'vite';
 import { checks, target, treeshake } from '../../scripts/build/target.mjs';
 import { engineWithout } from './engine-without.mjs';
+import { listPackages } from './notices.mjs';
 
 /**
  * Makes each worker import all of its chunks directly. The browser would otherwise discover them
@@ -28,7 +29,7 @@ await build({
   publicDir: false,
   logLevel: 'warn',
   base: './',
-  plugins: [engineWithout(), hoistImports],
+  plugins: [engineWithout(), hoistImports, listPackages('workers')],
   worker: { format: 'es', rolldownOptions: { checks } },
   build: {
     target,

@@ -4,6 +4,7 @@
 //
 // 1. Only a build subsets the fonts. Other characters that a reader types use the system font.
 // 2. After the build, the generated pages are checked, and a missing character fails the build.
+// 3. A subset is a modified font under the Open Font License, so it must not have a reserved name.
 
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -15,6 +16,8 @@ const SOURCES = '{content,src,engine}/**/*.{md,mdx,ts,mjs,svelte,astro,css,json}
 const FOLDER = 'node_modules/.cache/fonts';
 /** JetBrains Mono has ligatures such as `=>`, which the site disables. */
 const WITHOUT_LIGATURES = /jetbrains/;
+/** The entry of a font's `name` table that has the URL of its license. */
+const LICENSE_URL_ID = 14;
 
 /** The non-ASCII characters that these fonts contain. All others use the system font anyway. */
 const IN_FONTS = /[\u00a1-\u00ac\u00ae-\u00ff\u2013-\u2044\u20ac\u2122\u2191\u2193\u2212]/;
@@ -58,6 +61,16 @@ export function cutFonts() {
   };
 }
 
+/**
+ * Renames Source Sans to Ferris Sans in an uncompressed font, because Adobe reserves "Source". The
+ * names are in UTF-16BE and have the same length, so no offset changes.
+ * @param {Buffer} font
+ */
+function renamed(font) {
+  const source = /\0S\0o\0u\0r\0c\0e(?=(\0 )?\0S\0a\0n\0s)/g;
+  return Buffer.from(font.toString('latin1').replace(source, '\0F\0e\0r\0r\0i\0s'), 'latin1');
+}
+
 async function cut(root, text) {
   mkdirSync(join(root, FOLDER), { recursive: true });
   const paths = readFileSync(join(root, CSS), 'utf8').matchAll(/url\('(.+?\.woff2)'\)/g);
@@ -65,7 +78,9 @@ async function cut(root, text) {
     [...paths].map(async ([, path]) => {
       const font = readFileSync(join(root, 'node_modules', path));
       const noLayoutClosure = WITHOUT_LIGATURES.test(path);
-      const small = await subsetFont(font, text, { targetFormat: 'woff2', noLayoutClosure });
+      const options = { noLayoutClosure, preserveNameIds: [LICENSE_URL_ID] };
+      const plain = await subsetFont(font, text, { ...options, targetFormat: 'sfnt' });
+      const small = await subsetFont(renamed(plain), text, { ...options, targetFormat: 'woff2' });
       const replacement = join(root, FOLDER, basename(path));
       writeFileSync(replacement, small);
       // Use a regular expression, because a string would not match `...woff2?url`.

@@ -3,6 +3,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+// @ts-expect-error The package has no type declarations.
+import subsetFont from 'subset-font';
 import { outDir } from '../../../scripts/build/address.mjs';
 import { builtPages } from '../../support/browser/pages.ts';
 
@@ -16,6 +18,17 @@ const assetsOf = (ending: string) => readdirSync(assets).filter((name) => name.e
 test(`all fonts together weigh at most ${LIMIT_FONTS_BYTES / 1000} kB`, () => {
   const sizes = assetsOf('.woff2').map((name) => statSync(join(assets, name)).size);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(LIMIT_FONTS_BYTES);
+});
+
+test('every font has the URL of its license, and none has a reserved name', async () => {
+  expect(assetsOf('.woff2')).toHaveLength(4);
+  for (const name of assetsOf('.woff2')) {
+    const font = readFileSync(join(assets, name));
+    const tables = await subsetFont(font, 'a', { targetFormat: 'sfnt', preserveNameIds: [14] });
+    const text = tables.toString('latin1').replaceAll('\0', '');
+    expect(text, name).toContain('scripts.sil.org/OFL');
+    expect(text, name).not.toMatch(/Source ?Sans/);
+  }
 });
 
 /** The components and the files that a text names. */
