@@ -2,7 +2,12 @@
 //
 // The launcher of the npm scripts. Installs missing packages, then runs SCRIPT on the pinned Node.
 
-import { runNode } from './processes.mjs';
+import { fail, ROOT, runNode } from './processes.mjs';
 import { ensureToolchain } from './toolchain.mjs';
+
+// Vite takes these characters for the end of a path in a URL, and then fails or never responds.
+const [delimiter] = /[#?]/.exec(ROOT) ?? [];
+if (delimiter && /\b(site|test|vitest|record)\.(mjs|ts)$/.test(process.argv[2]))
+  fail(`Vite cannot run in ${ROOT}, because the path contains "${delimiter}". Move the project.`);
 
 await runNode(process.argv.slice(2), await ensureToolchain());

@@ -1,17 +1,16 @@
-// node scripts/site.mjs dev|library|build|preview [options for astro]
+// node scripts/site.mjs dev|library|build|preview [NAME=VALUE...] [options for astro]
 //
 //   dev      serves the site with live reload
 //   library  builds engine/ into public/: ferrisdb.js, its worker, and the types beside it
 //   build    builds the library, the API reference and the site, then checks every link
 //   preview  serves what `build` wrote
 //
-// Address and folders come from the environment: see address.mjs. COI=1 adds the headers that
-// SharedArrayBuffer needs (see astro.config.mjs).
+// NAME=VALUE sets an environment variable, in any shell; build/address.mjs lists them. COI=1 adds
+// the headers that SharedArrayBuffer needs (see astro.config.mjs).
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { usageError } from './arguments.mjs';
-import { outDir, site } from './build/address.mjs';
 import { heapOptions, limitNativeHeaps } from './memory.ts';
 import { fail, runNode } from './processes.mjs';
 
@@ -27,8 +26,17 @@ const PREBUILD = 'src/build/prebuild.mjs';
 /** @param {string[]} args */
 const run = (...args) => runNode([...heapOptions(128), ...args]);
 
-// `npm start -- -- --port 5000`, with a second separator, is also accepted.
-const [verb, ...options] = process.argv.slice(2).filter((argument) => argument !== '--');
+const [verb, ...words] = process.argv.slice(2);
+/** @type {string[]} */
+const options = [];
+for (const word of words) {
+  const [, name, value] = /^([A-Z_]+)=(.*)/.exec(word) ?? [];
+  if (name) process.env[name] = value;
+  // `npm start -- -- --port 5000`, with a second separator, is also accepted.
+  else if (word !== '--') options.push(word);
+}
+const { outDir, site } = await import('./build/address.mjs').catch(({ message }) => fail(message));
+
 if (options.includes('--help') && verb !== 'library') {
   await run(ASTRO, verb, '--help');
   process.exit(0);

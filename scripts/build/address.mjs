@@ -10,6 +10,11 @@
 const { env } = process;
 
 const trimmed = (env.BASE_PATH ?? '/ferrisdb').replace(/^\/+|\/+$/g, '');
+// Git Bash takes a value that starts with a slash for a file name, and prepends its own directory.
+if (/^[a-z]:[\\/]/i.test(trimmed))
+  throw new Error(
+    `BASE_PATH is "${trimmed}", which is a Windows path. Git Bash converts a value that starts with a slash, so omit the slash: use BASE_PATH=docs, or BASE_PATH="" for the root.`,
+  );
 
 export const site = env.SITE_URL || 'http://localhost:4321';
 export const base = trimmed === '' ? '/' : `/${trimmed}/`;

@@ -54,6 +54,13 @@ test('an absolute path is not imported', () => {
   );
 });
 
+test('a file URL is not put between single quotes', () => {
+  expectNone(
+    find(/'\$\{(pathToFileURL|compiledUrl|import\.meta|new URL)\b/g),
+    'Use double quotes, because a URL does not escape an apostrophe in the path of the clone.',
+  );
+});
+
 test('npm, npx and node are not started by name without a shell', () => {
   expectNone(
     find(/\b(spawn|execFile)(Sync)?\(\s*'(npm|npx|node)',(?![^;]*\bshell\b)/g),

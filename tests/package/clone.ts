@@ -8,9 +8,9 @@ import { environment, ROOT, run } from './project.ts';
 /** npm 10.8.2 comes with Node 20.19. */
 const NPM_VERSIONS = { 10: '10.8.2', 11: '11.19.1', 12: '12.2.3' };
 
-/** Copies the working tree, including uncommitted changes, to a path that contains a space. */
+/** Copies the working tree, including uncommitted changes, to a path with a space and an apostrophe. */
 export function freshClone(): string {
-  const clone = join(realpathSync.native(emptyFolder()), 'fresh clone');
+  const clone = join(realpathSync.native(emptyFolder()), "Ann's clone");
   const listed = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], ROOT);
   for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
     cpSync(join(ROOT, path), join(clone, path));

@@ -21,8 +21,8 @@ const FILES = {
 };
 const BROKEN_NODE = '#!/bin/sh\necho "libatomic.so.1: cannot open" >&2\nexit 127';
 
-function createProject() {
-  const root = join(scratch(), 'a clone');
+function createProject(name = 'a clone') {
+  const root = join(scratch(), name);
   cpSync('scripts', join(root, 'scripts'), { recursive: true });
   for (const [path, contents] of Object.entries(FILES)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -38,6 +38,29 @@ test('every npm script that needs the packages is one call of the launcher', () 
     ([, command]) => !/^node scripts\/run\.mjs [^&|;]+$/.test(command),
   );
   expect(others.map(([name]) => name)).toEqual(['setup', 'prepare']);
+});
+
+test('the launcher refuses to start Vite in a path with #, before it installs anything', () => {
+  const { status, stderr } = createProject('C#').node('scripts/run.mjs', 'scripts/site.mjs', 'dev');
+  expect(stderr).toMatch(/^Vite cannot run in .*"#"/);
+  expect(status).toBe(1);
+});
+
+describe('the settings of the site', { tags: 'extended' }, () => {
+  const preview = (settings: string[], env = {}) =>
+    spawnSync(process.execPath, ['scripts/site.mjs', 'preview', 'OUT_DIR=missing', ...settings], {
+      env: { ...process.env, ...env },
+      encoding: 'utf8',
+    }).stderr;
+
+  test('an argument overrides the environment', () => {
+    expect(preview([], { OUT_DIR: 'other' })).toContain('no built site in missing');
+  });
+
+  test.each(['C:/Program Files/Git/', 'c:\\Git\\docs'])('the base path %s is refused', (path) => {
+    expect(preview([`BASE_PATH=${path}`])).toMatch(/^BASE_PATH .* omit the slash/);
+    expect(preview([], { BASE_PATH: path })).toMatch(/^BASE_PATH .* omit the slash/);
+  });
 });
 
 describe.skipIf(process.platform === 'win32')('in a fresh clone', () => {

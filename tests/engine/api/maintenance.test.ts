@@ -218,7 +218,7 @@ test('a process exits in the middle of its maintenance', { tags: 'extended' }, (
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const program = `
-    import { nodeFiles, open } from '${pathToFileURL('package/node.ts')}';
+    import { nodeFiles, open } from "${pathToFileURL('package/node.ts')}";
     let nowMs = 0;
     const alive = setInterval(() => {}, 1000);
     const trace = ({ reason }) => reason === 'to reclaim space' && clearInterval(alive);

@@ -63,7 +63,7 @@ const command = (space: Workspace, line: string): Child =>
 /** Each transaction increments `count` and writes `item/COUNT`, and prints the count afterward. */
 function writer(space: Workspace, opening: string): Child {
   const program = `
-    import { connect, nodeFiles, open, writeArchive } from '${pathToFileURL(compiled('package/node.ts'))}';
+    import { connect, nodeFiles, open, writeArchive } from "${pathToFileURL(compiled('package/node.ts'))}";
     ${opening}
     for (;;) console.log(await db.transact(async (tx) => {
       const count = Number((await tx.get('count')) ?? 0) + 1;

@@ -81,7 +81,7 @@ for (const { name, language, code, output } of oneIn(20, programs))
     const cwd = scratch();
     let program = /(?<!sql\.)connect\(/.test(code) ? await withOwnCluster(code, cwd) : code;
     for (const [name, path] of Object.entries(ENTRY_POINTS))
-      program = program.replace(`from '${name}'`, `from '${pathToFileURL(path).href}'`);
+      program = program.replace(`from '${name}'`, `from "${pathToFileURL(path)}"`);
     const file = `sample.m${language}`;
     writeFileSync(join(cwd, file), program);
     const env = { ...process.env, FORCE_COLOR: '0', NO_COLOR: undefined };
