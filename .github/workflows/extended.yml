@@ -1,5 +1,6 @@
 # Runs every tier on Linux, with a job for each slice and one for MySQL (docs/testing.md). Publishing
 # the site does not depend on these jobs.
+# In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: extended
 
 on:
@@ -17,6 +18,7 @@ concurrency:
 
 jobs:
   test:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       max-parallel: 8 # leaves runners for the site workflow
@@ -44,6 +46,7 @@ jobs:
           if-no-files-found: ignore
 
   mysql:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

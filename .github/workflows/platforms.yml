@@ -1,5 +1,6 @@
 # Runs the tests on the systems that site.yml does not cover, and on the oldest supported Node.
 # Publishing the site does not depend on these jobs.
+# In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: platforms
 
 on:
@@ -17,6 +18,7 @@ concurrency:
 
 jobs:
   system:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:
@@ -54,6 +56,7 @@ jobs:
 
   # Unlike the runner, this image has neither a browser nor a browser's system libraries.
   container:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     container:
@@ -67,6 +70,7 @@ jobs:
 
   # This Node and its npm install the project and build the package, which then runs on it.
   oldest-node:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

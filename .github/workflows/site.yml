@@ -7,6 +7,11 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+    inputs:
+      skip_tests:
+        description: Publish without running the tests
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -21,8 +26,11 @@ env:
 
 jobs:
   test:
+    if: ${{ !inputs.skip_tests }}
     runs-on: ubuntu-24.04
     timeout-minutes: 40
+    env:
+      CHROME_BIN: "" # the runner sets it to its own Chrome, whose version changes
     steps:
       - uses: actions/checkout@v7
         with:
@@ -31,6 +39,9 @@ jobs:
         with:
           node-version: ${{ env.NODE_VERSION }}
           cache: npm
+      - run: npm run setup
+      - name: Install the Chromium that the Playwright package pins
+        run: npx --no-install playwright install chromium
       - run: npm test
       - run: npm run check
       - name: Check the recorded results and the released data
@@ -81,10 +92,14 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+          retention-days: 7 # "Re-run failed jobs" publishes this artifact
 
   # A separate job, so that no installed package runs with permission to publish.
   deploy:
     needs: [test, build]
+    if: >-
+      !cancelled() && needs.build.result == 'success'
+      && (needs.test.result == 'success' || inputs.skip_tests)
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -1,5 +1,6 @@
 # Runs every night: the swarm, the stress test and the property tests on new seeds, and all mutants.
 # A swarm failure prints its seed and a command that reproduces it, and its shrunk run is uploaded.
+# In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: swarm
 
 on:
@@ -20,6 +21,7 @@ env:
 
 jobs:
   sweep:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -40,6 +42,7 @@ jobs:
           if-no-files-found: ignore
 
   check:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:

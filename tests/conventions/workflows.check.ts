@@ -14,6 +14,15 @@ test('the extended workflow runs every slice', () => {
   expect(text).toContain(`slice: [${slices.join(', ')}]`);
 });
 
+test.each(['extended', 'platforms', 'swarm'])(
+  '%s runs only by hand in a private repository',
+  (name) => {
+    const [, jobs] = readFileSync(`.github/workflows/${name}.yml`, 'utf8').split('\njobs:');
+    const condition = /^ {4}if: .*visibility == 'public' \|\| .*'workflow_dispatch'$/gm;
+    expect(jobs!.match(condition)).toHaveLength(jobs!.match(/^ {4}runs-on:/gm)!.length);
+  },
+);
+
 test('the site is published only after the static checks and the recorded results', () => {
   const text = readFileSync('.github/workflows/site.yml', 'utf8');
   expect(text).toContain('run: npm run check');
