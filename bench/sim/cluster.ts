@@ -7,7 +7,7 @@ import { CLUSTER_CODEC } from '../../engine/teaching/raft-kv/codec.ts';
 import type { ReplicaView } from '../../engine/teaching/raft-kv/replica.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
-import { packing, type Traffic, trafficOf, type Watching } from './floor.ts';
+import { type Traffic, trafficOf, type Watching } from './floor.ts';
 import { secondsOf } from './timing.ts';
 
 const SECOND = 1_000_000;
@@ -28,12 +28,11 @@ export const LOADS = {
 } satisfies Record<string, Load>;
 
 /**
- * Ways to handle events: not creating them, dropping them, keeping their values, or keeping them.
+ * Ways to handle events: not creating them, dropping them, or keeping them.
  */
 const LISTENERS = {
   silent: () => ({}),
   told: () => ({ trace() {}, stamp() {} }),
-  packed: packing,
   recorded: recording,
 } satisfies Record<string, () => Listening>;
 

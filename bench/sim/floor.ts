@@ -11,7 +11,6 @@ import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import { FRAME_BYTES, WAL_FORMAT } from '../../engine/lsm/wal/format.ts';
 import { LogWriter } from '../../engine/lsm/wal/writer.ts';
 import { STRETCHED_NETWORK } from '../../engine/sim/cluster-world.ts';
-import type { Listening } from '../../engine/sim/kernel.ts';
 import { World, type WorldOptions } from '../../engine/sim/world.ts';
 import type { AnyMessage, MessageCodec } from '../../engine/wire/message-codec.ts';
 import { leastOf, secondsOf } from './timing.ts';
@@ -21,7 +20,6 @@ const LOG_NAME = /\.(rft|wal)$/;
 const ROUNDS = 25;
 /** One virtual second is too short to time. */
 const SECONDS_PER_ROUND = 20;
-const CHUNK_VALUES = 1 << 16;
 
 export type Watching = Pick<WorldOptions, 'trace' | 'stamp' | 'traceFiles' | 'onStep'>;
 
@@ -85,33 +83,6 @@ export function floorOf({ codec, steps, messages, records }: Traffic): Floor {
     steps: { count: steps, timesRealTime: 1 / stepping },
     messages: { count: messages.length, timesRealTime: 1 / (stepping + sending) },
     records: { count: records.length, timesRealTime: 1 / (stepping + sending + logging) },
-  };
-}
-
-/**
- * An alternative recorder that creates little garbage. It copies the values of events into long
- * arrays, without field names, and never reconstructs the events.
- */
-export function packing(): Listening {
-  const full: unknown[][] = [];
-  let chunk: unknown[] = [];
-  let used = 0;
-  const keep = (value: unknown) => {
-    if (used === chunk.length) {
-      full.push(chunk);
-      chunk = new Array(CHUNK_VALUES);
-      used = 0;
-    }
-    chunk[used++] = value;
-  };
-  return {
-    trace(event) {
-      for (const name in event) keep(event[name as keyof typeof event]);
-    },
-    stamp(node, timeTicks) {
-      keep(node);
-      keep(timeTicks);
-    },
   };
 }
 

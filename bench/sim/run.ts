@@ -40,7 +40,6 @@ function busySpeeds(rounds: number): Record<Listener, number> {
   const each = (speed: (listener: Listener) => number) => ({
     silent: speed('silent'),
     told: speed('told'),
-    packed: speed('packed'),
     recorded: speed('recorded'),
   });
   const round = () => each((listener) => measure('cluster', '100 writes a second', listener));

@@ -40,7 +40,6 @@ export function listenerTable({ busy }: SimSpeeds): Table {
   const rows = [
     ['created and discarded', more(busy.told)],
     ['stored as objects by the recorder', more(busy.recorded)],
-    ['stored as values in flat arrays', more(busy.packed)],
   ];
   return { head: ['events are', 'at 100 writes per second'], rows };
 }

@@ -6,7 +6,7 @@ import { databaseTraffic } from '../../bench/sim/database.ts';
 
 test('the requested writes complete, with or without a listener', { tags: 'extended' }, () => {
   const load = { ...LOADS['100 writes a second'], seconds: 3 };
-  for (const listener of ['silent', 'told', 'packed', 'recorded'] as const)
+  for (const listener of ['silent', 'told', 'recorded'] as const)
     expect(costOf(load, listener).writes).toBeGreaterThan(95);
 });
 

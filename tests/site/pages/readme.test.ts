@@ -28,7 +28,7 @@ test('the embedded figures match the recorded benchmark', () => {
 test('the README’s headlines are among the main results, and include a loss', () => {
   const headlines = readme.split('\n').filter((line) => line.includes('×'));
   const results = mainRows(recorded).map((row) =>
-    row.replace(/^\| (.+?) \| (\S+) \(.+?\) (`.+?`).*/, '- $1: $2 $3'),
+    row.replace(/^\| (.+?) \| (\S+ \(.+?\)) (`.+?`).*/, '- $1: $2 $3'),
   );
   expect(results).toEqual(expect.arrayContaining(headlines));
   expect(headlines.join()).toMatch(/ 0\.\d+×/);
