@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import * as current from '../../package/node.ts';
 import { scratch } from '../cli/ferrisdb.ts';
 import { checkOut, importFrom } from './checkout.ts';
-import { fixturePath } from './fixtures.ts';
+import { copyFixture } from './fixtures.ts';
 
 test.for(['917b23dc', 'f130a809', '076d6d44'])(
   '%s and this release refresh one copy',
@@ -31,7 +31,7 @@ test('076d6d44 and this release keep two destinations in rotation after a recove
   const earlier = await importFrom(checkOut('076d6d44', context), 'package/node.ts');
   const parent = scratch();
   const at = (name: string) => join(parent, name);
-  cpSync(fixturePath('076d6d44', 'checkpoints'), parent, { recursive: true });
+  copyFixture('076d6d44', 'checkpoints', parent);
   cpSync(at('newer'), at('recovered'), { recursive: true });
   for (const [turn, { open, nodeFiles }] of [current, earlier, current].entries()) {
     await using db = await open({ files: nodeFiles(at('recovered')) });

@@ -1,16 +1,15 @@
 // This version recognizes the checkpoints that a release has written by their identities.
 
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nodeFiles, open } from '../../package/node.ts';
 import { scratch } from '../cli/ferrisdb.ts';
-import { fixturePath, releasesWith } from './fixtures.ts';
+import { copyFixture, releasesWith } from './fixtures.ts';
 
 test.each(releasesWith('checkpoints'))('the checkpoints of %s', async (release) => {
   const parent = scratch();
   const at = (name: string) => nodeFiles(join(parent, name));
-  cpSync(fixturePath(release, 'checkpoints'), parent, { recursive: true });
+  copyFixture(release, 'checkpoints', parent);
   await using db = await open({ files: at('data') });
   expect(await db.checkpoint(at('older'))).toMatchObject({ keptTables: 1, copiedTables: 1 });
   expect(await db.checkpoint(at('newer'))).toMatchObject({ keptTables: 2, copiedTables: 0 });

@@ -1,6 +1,6 @@
 // Locates the files in tests/fixtures/released, which has one directory for each release.
 
-import { globSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isSystemFile } from '../support/system-files.ts';
 
@@ -9,6 +9,12 @@ const RELEASED = join(import.meta.dirname, '../fixtures/released');
 /** Lists a directory of fixtures. */
 export function fixtureNames(directory: string): string[] {
   return readdirSync(directory).filter((name) => !isSystemFile(name));
+}
+
+/** Copies a file or a directory of a release. */
+export function copyFixture(release: string, name: string, target: string): void {
+  const filter = (path: string) => !isSystemFile(path);
+  cpSync(fixturePath(release, name), target, { recursive: true, filter });
 }
 
 /** Returns the releases that have this file. @throws if there is none */

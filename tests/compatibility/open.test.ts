@@ -1,7 +1,7 @@
 // Everything that a released version has stored opens, and is all there. The files were written by
 // that version itself: write.ts.
 
-import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -33,7 +33,7 @@ import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progres
 import type { Harness } from '../../src/kit/runner/harness.ts';
 import { byCode } from '../site/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
-import { fixtureNames } from './fixtures.ts';
+import { copyFixture, fixtureNames } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 
@@ -71,7 +71,7 @@ describe.each(fixtureNames(RELEASED))('version %s', (version) => {
   /** A directory to write in. */
   const copyOf = (name: string) => {
     const copy = join(mkdtempSync(join(scratch, 'copy-')), name);
-    cpSync(path(name), copy, { recursive: true });
+    copyFixture(version, name, copy);
     return copy;
   };
   const contents: { writtenMs: number; now: Entries; afterAnHour: Entries } =
