@@ -49,6 +49,7 @@ function repeatCommand({ stage, tests }) {
   const isRotation = others === 'rotation' && tier === 'long';
   const words = ['npm test --', isRotation ? '--ci' : `--tier=${tier}`];
   if (tier === 'long' && slice) words.push(`--slice=${slice}`);
+  if (slice && process.env.TEST_SLICES) words.unshift(`TEST_SLICES=${process.env.TEST_SLICES}`);
   if (!tests) words.push(stage);
   return words.join(' ');
 }

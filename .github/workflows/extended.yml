@@ -26,6 +26,8 @@ jobs:
         slice: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    env:
+      TEST_SLICES: 13 # divides all tests among the jobs of the matrix
     steps:
       - uses: actions/checkout@v7
         with:

@@ -3,9 +3,10 @@
 import seconds from './long-seconds.json' with { type: 'json' };
 import { type Tier, tierOf } from './tiers.ts';
 
-export const SLICES = 13;
+/** The extended workflow sets a smaller number, because each of its jobs builds the site. */
+export const SLICES = Number(process.env['TEST_SLICES']) || 39;
 /** The number of slices whose extended tests a rotation runs, including its own. */
-const EXTENDED_SLICES = 3;
+const EXTENDED_SLICES = 4;
 
 /**
  * The extended tests under these paths never rotate: released data, recorded results, the conventions,

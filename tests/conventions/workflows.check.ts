@@ -2,7 +2,6 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SLICES } from '../../scripts/test/slices.ts';
 
 test.each(globSync('.github/workflows/*.yml'))('%s pins its runner images', (path) => {
   expect(readFileSync(path, 'utf8')).not.toMatch(/-latest\b/);
@@ -10,7 +9,8 @@ test.each(globSync('.github/workflows/*.yml'))('%s pins its runner images', (pat
 
 test('the extended workflow runs every slice', () => {
   const text = readFileSync('.github/workflows/extended.yml', 'utf8');
-  const slices = Array.from({ length: SLICES }, (_, index) => index + 1);
+  const length = Number(/TEST_SLICES: (\d+)/.exec(text)![1]);
+  const slices = Array.from({ length }, (_, index) => index + 1);
   expect(text).toContain(`slice: [${slices.join(', ')}]`);
 });
 

@@ -1,9 +1,17 @@
 // Installs the package as a user would, and checks it on every supported Node that is available.
 
-import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { codeBlocks } from '../support/code-blocks.ts';
 import { ROOT, run } from './project.ts';
 
 export const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
@@ -119,4 +127,10 @@ export function expectBundle(folder: string): void {
     console.log(missing, await sql.query('SELECT FROM').catch(bundled.isFerrisError));`;
   writeFileSync(join(folder, 'bundle.mjs'), job);
   expect(run(process.execPath, ['bundle.mjs'], folder)).toBe('[] true\n');
+}
+
+/** Returns the code blocks of a page, starting at the first that contains the text. */
+export function blocksFrom(page: string, text: string): string[] {
+  const blocks = codeBlocks(readFileSync(join(ROOT, page), 'utf8')).map(({ code }) => code);
+  return blocks.slice(blocks.findIndex((code) => code.includes(text)));
 }

@@ -14,7 +14,7 @@ import {
 const upTo = (length: number) => Array.from({ length }, (_, index) => index + 1);
 
 test('commits choose every slice', () => {
-  const chosen = upTo(200).map((number) => sliceOfCommit(hash('sha1', `${number}`)));
+  const chosen = upTo(1000).map((number) => sliceOfCommit(hash('sha1', `${number}`)));
   expect(new Set(chosen)).toEqual(new Set(upTo(SLICES)));
 });
 

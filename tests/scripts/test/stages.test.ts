@@ -74,7 +74,9 @@ test('the static checks and the conventions belong to `npm run check`, not to `n
   expect(stepsOf(check).filter(({ tests }) => tests?.needsChromium)).toEqual([]);
 });
 
-test('the rotations together run everything in the long tier once', async () => {
+test('the rotations together run everything in the long tier once', {
+  tags: 'extended',
+}, async () => {
   const isWhole = (path: string) => !DIVIDED.includes(path);
   const files = ROTATIONS.flatMap((line) => filesOf(line, /long/));
   expect(files.filter(isWhole).sort()).toEqual(UNIT_FILES.filter(isWhole));
@@ -127,7 +129,7 @@ test('released stages and flags still run tests', () => {
 test.each([
   '--tier=all',
   '--slice=0',
-  '--slice=14',
+  `--slice=${SLICES + 1}`,
   '--watch',
   'engine/none.ts',
   'tests/none',
