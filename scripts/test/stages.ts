@@ -41,6 +41,8 @@ const ROOT_BUILD: Step = {
   env: { BASE_PATH: '/', OUT_DIR: 'dist-root', REPOSITORY_URL: 'https://example.org/ferrisdb' },
 };
 
+const CUE_TESTS = 'tests/site/chapters/cues.long.test.ts';
+
 const isSpec = (path: string): boolean => path.endsWith('.spec.ts');
 const isRootSpec = (path: string): boolean => path.endsWith('.root.spec.ts');
 const slices = assignSlices(TEST_FILES.filter((path) => !isSpec(path) || isRootSpec(path)));
@@ -85,7 +87,13 @@ function specsOf(run: Run): string[] {
   return [...run.own, ...run.shared].filter((path) => isSpec(path) && limitOfFile(run, path));
 }
 
-const node: Stage = (run) => vitest('node', run);
+/** A chapter's cues have the first step, so that a wrong cue is reported within seconds. */
+const node: Stage = (run) => {
+  const cues = filter({ ...run, own: [] }, (path) => path === CUE_TESTS);
+  const shared = run.shared.filter((path) => path !== CUE_TESTS);
+  const first = vitest('node', cues).map((step) => ({ ...step, name: 'cues' }));
+  return [...first, ...vitest('node', { ...run, shared })];
+};
 const browser: Stage = (run) => vitest('browser', run);
 const unit: Stage = (run) => [...node(run), ...browser(run)];
 

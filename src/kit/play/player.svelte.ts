@@ -99,6 +99,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
   override get caption(): Caption {
     return this.#notice ?? super.caption;
   }
+  /** True if Play runs an endless clock, even at the prompt. */
+  get isEndless(): boolean {
+    return false;
+  }
   get isPreloading(): boolean {
     return this.#pending !== undefined || this.#queued !== undefined;
   }

@@ -12,9 +12,11 @@ import type { History } from './history.ts';
 import type { AnyAction } from './scenario.ts';
 import type { Step } from './steps.ts';
 
-/** The fields that select what an action applies to, as opposed to how it behaves. */
+/** The fields that select what an action applies to, or its random outcome, and not a setting. */
 const OPERANDS = new Set(
-  'key value start end from to node between via client height limit offset after events'.split(' '),
+  'key value start end from to node server between via client write number piece offset bit height scrolls luck after events'.split(
+    ' ',
+  ),
 );
 /** The share of a familiar sentence's words that may be new. */
 const NEW_WORDS_MAX = 1 / 4;

@@ -510,7 +510,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const step = finishesAction ? this.nextStep : this.#rewindTo(spans.length - 1);
     this.taken = Math.min((spans.at(-1)?.first ?? this.length) + 1, this.length);
     if (!step) return;
-    const caption = [`${label}…`];
+    const caption = [`Playing “${label}”…`];
     const action = history.actions.at(-1);
     const isShortened = this.shortensRepeats && !(action && this.scenario.keepsPace?.(action));
     if (isShortened && this.settings !== undefined)

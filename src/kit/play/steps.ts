@@ -198,3 +198,8 @@ export function narrateEvents<S, E extends AnyEvent>(passage: Passage<unknown, S
     .sort((a, b) => a.index - b.index);
   return [...others, last].map((entry) => passage.stepAt(entry, entry?.event.type));
 }
+
+/** Removes the names from shared narration, in a figure where they would answer a prediction. */
+export function unnamed(drafts: StepDrafts): StepDrafts {
+  return drafts.map((draft) => draft && { ...draft, name: undefined });
+}

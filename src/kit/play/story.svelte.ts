@@ -138,7 +138,8 @@ export class Story {
   }
   /** At the prompt, Play makes the suggested press. */
   toggle(): void {
-    const button = this.#player.isAtPrompt && this.awaitsPress && this.#suggestion();
+    const { isAtPrompt, isEndless } = this.#player;
+    const button = isAtPrompt && !isEndless && this.awaitsPress && this.#suggestion();
     if (button) button.click();
     else this.#player.toggle();
   }

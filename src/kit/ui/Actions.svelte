@@ -37,10 +37,13 @@ const suggestion = new Steady(
     return button && { button, place: offered.indexOf(button) };
   },
 );
-const suggested = $derived(suggestion.value?.button);
-const shown = $derived(
-  offered.map((one, place) => (suggested && place === suggestion.value?.place ? suggested : one)),
-);
+const place = $derived(suggestion.value?.place ?? -1);
+const labelOf = ({ action, label }: Button): string => label ?? player.scenario.label(action);
+/** A button that keeps its label stays current: "Crash the leader" must find the new leader. */
+const shown = $derived.by(() => {
+  const [held, latest] = [suggestion.value?.button, offered[place]];
+  return held && latest && labelOf(held) !== labelOf(latest) ? offered.with(place, held) : offered;
+});
 
 /** The reason that the figure accepts no further action. The frame explains a run that has ended. */
 const whyFull = $derived.by(() => {
@@ -62,15 +65,19 @@ function press({ action }: Button): void {
   else player.act(action);
 }
 
-// A button loses the focus when its own action disables it, so the suggested button takes over. The
-// buttons among the further controls depend on the player's run and state.
+// A button loses the focus when its own action disables it, so the suggested button takes over, at
+// the latest after playback. The buttons among the further controls depend on the run and the state.
 $effect(() => {
-  void [available, player.run, player.state];
-  const isUnfocused = [pressed, document.body].some((one) => one === document.activeElement);
-  if (!pressed?.disabled || !isUnfocused) return;
-  pressed = undefined;
+  void [available, place, player.run, player.state];
+  const { playing } = player;
+  const figure = row.closest<HTMLElement>('.figure');
+  const isUnfocused = [pressed, figure, document.body].includes(
+    document.activeElement as HTMLElement,
+  );
+  if (!pressed || !isUnfocused || (!pressed.disabled && document.activeElement === pressed)) return;
   const next = row.querySelector<HTMLElement>('[data-primary]:enabled');
-  (next ?? row.closest<HTMLElement>('.figure'))?.focus({ preventScroll: true });
+  if (next || !playing) pressed = undefined;
+  (next ?? figure)?.focus({ preventScroll: true });
 });
 </script>
 
@@ -82,14 +89,15 @@ $effect(() => {
   onclickcapture={notePress}
 >
   <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
-  {#each shown as button, place (place)}
-    {@const { action, kind, key, isManual, label = player.scenario.label(action) } = button}
+  {#each shown as button, nth (nth)}
+    {@const { action, kind, key, isManual } = button}
+    {@const label = labelOf(button)}
     <button
       class="action"
       type="button"
       data-kind={kind}
       data-label={label}
-      data-primary={button === suggested ? '' : undefined}
+      data-primary={nth === place ? '' : undefined}
       data-manual={isManual ? '' : undefined}
       disabled={reasonOf(button) !== undefined}
       title={reasonOf(button)}

@@ -70,7 +70,7 @@ interface Props {
   offersCode?: boolean;
   /** The number of suggested presses that Step makes before the story ends. An exercise has none. */
   storyPresses?: number | undefined;
-  /** Set to false for a lab or a game in which Step makes no suggested press. */
+  /** Set to false for a lab or a game with its own Start over. By default, it then has no presses. */
   hasStory?: boolean | undefined;
   /** Makes the slider stop at every event, as in an exercise, to choose the moment of a crash. */
   stopsAtEvents?: boolean | undefined;
@@ -92,8 +92,8 @@ let {
   isRecording = false,
   hasCode = !isRecording,
   offersCode = false,
-  storyPresses = 1,
   hasStory = !isRecording,
+  storyPresses = hasStory ? 1 : 0,
   stopsAtEvents = false,
 }: Props = $props();
 
@@ -101,7 +101,7 @@ const CONTROLS = 'button, [role="button"], [type="radio"]';
 
 const isExercise = hasContext('exercise');
 // svelte-ignore state_referenced_locally (a figure keeps its player and its story)
-const story = new Story(player, hasStory && !isExercise ? storyPresses : 0, () => {
+const story = new Story(player, isExercise ? 0 : storyPresses, () => {
   flushSync(); // the step that has just completed may change the buttons
   return suggestedButton(root);
 });
@@ -190,7 +190,7 @@ const offersReset = $derived(
   hasStory && !player.isFollowing && !player.hasRunAside && story.hasActed,
 );
 
-const countsEvents = $derived(stopsAtEvents || isExercise || areToolsOpen);
+const countsEvents = $derived(stopsAtEvents || isExercise);
 const action = $derived(beginsPress && isAtPrompt ? undefined : actionOnSlider(player));
 const scale = $derived(countsEvents ? eventScale(player) : new StepScale(player, story, action));
 const current = $derived.by(() => {
@@ -199,8 +199,9 @@ const current = $derived.by(() => {
   const played = player.stepsOf(step.action).filter(({ isDetail }) => !isDetail);
   const nth = played.findIndex(({ index }) => index >= step.index);
   const name = played.every(({ name }) => name) ? played[nth]?.name : undefined;
-  if (countsEvents && played.length < 2) return undefined;
-  return { step, label: name ?? `${nth + 1} of ${played.length}` };
+  if (played.length > 1) return { step, label: name ?? `${nth + 1} of ${played.length}` };
+  const sole = player.run.history.actions[step.action];
+  return countsEvents || !sole ? undefined : { step, label: name ?? player.scenario.label(sole) };
 });
 /** It searches the page, so it is checked once for each step. */
 const isPremise = $derived(shownStep !== undefined && player.premise !== undefined);
@@ -235,6 +236,7 @@ const transport: TransportParts = $derived({
       .join(': '),
     scale,
     hasLabels: true,
+    dragsByEvents: areToolsOpen,
     current,
     hidesLaterNames: isPremise,
   },

@@ -10,6 +10,8 @@ export interface ScrubberParts {
   readonly hasLabels?: boolean;
   /** The step that the slider marks, and its label if there is no room for all names. */
   readonly current?: { readonly step: Step; readonly label: string } | undefined;
+  /** Makes a drag stop at every event, as Shift does. */
+  readonly dragsByEvents?: boolean;
   /** Set if the names of later steps would answer a prediction. */
   readonly hidesLaterNames?: boolean;
 }
@@ -34,6 +36,7 @@ let {
   scale: latest,
   hasLabels = false,
   current,
+  dragsByEvents = false,
   hidesLaterNames = false,
 }: Props = $props();
 
@@ -98,7 +101,7 @@ function grab({ shiftKey, clientX }: PointerEvent): void {
 function follow({ shiftKey, clientX }: PointerEvent): void {
   if (!player.isScrubbing || (gesture === 'press' && Math.abs(clientX - grabbedX) < DRAG_PX))
     return;
-  gesture = shiftKey ? 'drag by events' : 'drag';
+  gesture = shiftKey || dragsByEvents ? 'drag by events' : 'drag';
 }
 
 function release(): void {
@@ -138,7 +141,8 @@ function release(): void {
         </button>
       {/each}
     {:else if current}
-      {@const at = marked ? (marked.from + marked.to) / 2 : fractionOf(value)}
+      {@const at =
+        segments.length === 1 ? 0.5 : marked ? (marked.from + marked.to) / 2 : fractionOf(value)}
       <span class="scrubber-label" aria-hidden="true" style:--at="{at * 100}%">
         <Prose text={current.label} />
       </span>

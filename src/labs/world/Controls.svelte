@@ -76,6 +76,7 @@ function onsubmit(event: SubmitEvent): void {
     type="button"
     data-label={label}
     data-primary={area === 'next' ? '' : undefined}
+    data-manual={suggested ? undefined : ''}
     style:grid-area={area}
     {onclick}
   >

@@ -89,6 +89,7 @@ onMount(openLink);
       question="Which faults can Raft survive?"
       openingLabel="Logs"
       hasStory={false}
+      storyPresses={1}
       stopsAtEvents={player.isIdling}
       openingButtons={() => []}
       tabs={['ring', 'space-time', 'clients']}

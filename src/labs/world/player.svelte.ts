@@ -25,6 +25,9 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   override get isPlayingPress(): boolean {
     return this.clock.isRunning ? this.cursor < this.#pressEnd : this.isMoving;
   }
+  override get isEndless(): boolean {
+    return true;
+  }
   override get isAtEnd(): boolean {
     return this.ended !== undefined;
   }

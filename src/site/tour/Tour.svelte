@@ -101,7 +101,8 @@ function advance(event: SubmitEvent): void {
     location.hash = anchorOf(index + 1);
     return;
   }
-  root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
+  if (!document.activeElement?.closest('.transport'))
+    root.querySelector<HTMLElement>('form .action')?.focus({ preventScroll: true });
   const actions = press.actionsOf(write);
   player.seek(starts[pressCount]!);
   for (const action of actions) player.act(action);
@@ -130,7 +131,7 @@ function advance(event: SubmitEvent): void {
       <a href="#{anchorOf(index + 1)}" aria-label="Next stop"><Icon name="next" size={20} /></a>
     </nav>
     {#key scene}
-      <Figure {player} question={title} actions="none" isRecording>
+      <Figure {player} question={title} actions="none" isRecording storyPresses={Infinity}>
         {#snippet stage()}<Drawing {player} {...drawingProps} />{/snippet}
         {#snippet controls()}
           <form class="ui-row" onsubmit={advance}>
@@ -145,6 +146,7 @@ function advance(event: SubmitEvent): void {
               data-label={label}
               onclick={ignoreDoubleClick}
               data-kind={press?.kind}
+              data-manual={press ? undefined : ''}
               data-primary={player.playing ? undefined : ''}
             >
               <Prose text={label} />

@@ -115,6 +115,7 @@ test.each(['', '--tier=long'])('the tests of the database build no site: %s', (t
 test('a chapter runs in the long tier, on a new build', () => {
   const names = stepsOf('tree/compaction').map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(['node long', 'node long shared', 'build', 'e2e']));
+  expect(names[0]).toBe('cues');
   expect(names).not.toContain('build under /');
 });
 

@@ -138,8 +138,41 @@ test('a repeat is brief, and the suggested button waits for its end', async ({ p
     return [...seen];
   });
   const label = memtable.label(FLUSH);
-  expect(seen).toEqual([`${label}: ${label}…`]);
+  expect(seen).toEqual([`${label}: Playing “${label}”…`]);
   await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [FLUSH] }));
+});
+
+test('during playback, the suggested button acts on the state that is shown', async ({ page }) => {
+  const figure = await open(page, 'distribution/election/', 'election');
+  const crash = figure.getByRole('button', { name: 'Crash the leader' });
+  await crash.click();
+  const crashed = await figure.evaluate(async (root) => {
+    const player = (root as Hooked).ferrisFigure;
+    while (player.step?.name !== 'Count') {
+      player['tick'](100);
+      await Promise.resolve();
+    }
+    await Promise.resolve();
+    root.querySelector<HTMLElement>('[data-primary]')!.click();
+    return player.run.history.actions.filter((one) => one.do === 'crash').map(({ node }) => node);
+  });
+  expect(new Set(crashed.slice(-2)).size).toBe(2);
+  await expect(crash).toHaveAttribute('data-primary');
+});
+
+test('tour/: Step makes a stop’s presses, and stays at the stop', async ({ page }) => {
+  await useTheme(page, 'light');
+  const figure = await open(page, 'tour/', 'tour');
+  const steps = await walk(figure, 'forward');
+  expect(steps.map(({ label }) => label)).toEqual(['Append', 'Reply', 'Power cut', 'Restart']);
+  await expect(page.locator('.tour')).toHaveAttribute('data-stop', '1');
+});
+
+test('lab/world/: Step begins the suggested put', async ({ page }) => {
+  const figure = await open(page, 'lab/world/', 'world-5');
+  await control(figure, 'forward').click();
+  await expect(figure.locator('.scrubber-name[aria-current]')).toHaveText('Send');
+  await expect(control(figure, 'play')).toHaveText('Play');
 });
 
 test('the speed lasts across figures and pages', async ({ page }) => {

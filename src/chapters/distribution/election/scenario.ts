@@ -1,5 +1,6 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
+import { unnamed } from '../../../kit/play/steps.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
@@ -48,7 +49,7 @@ export const equalTimeouts = clusterScenario({
   seed: 2,
   clients: 0,
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
-  narrate,
+  narrate: (passage) => unnamed(narrate(passage)),
   script: [{ do: 'run', ticks: ms(700) }],
   opening: 'All five servers time out after about 150 milliseconds. What happens then?',
   /** Opens before the first timeout, so that the figure does not answer the prediction. */

@@ -1,5 +1,6 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
+import { unnamed } from '../../../kit/play/steps.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
 import {
@@ -83,7 +84,7 @@ export const oldLog = clusterScenario({
   raft: CHOSEN_CANDIDATES,
   script: TWO_BEHIND,
   setupCount: TWO_BEHIND.length,
-  narrate: narrateLogMap,
+  narrate: (passage) => unnamed(narrateLogMap(passage)),
   buttons: ['run'],
   prompt: 'A has committed x = 1 with B and C, and then crashed. D and E never received the entry.',
 });

@@ -4,7 +4,7 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
+import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
 import { visible, word } from '../../../kit/worlds/lsm/words.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
@@ -293,7 +293,13 @@ function getSteps(passage: MemtablePassage): StepDrafts {
     .find(({ id }) => id === asked.find(({ ends }) => ends)?.place)
     ?.rows.find((row) => row.key === key);
   return [
-    ...misses.map((ask) => passage.stepAt(ask, partAt(ask), 'Check')),
+    ...misses.map((ask) =>
+      passage.stepAt(
+        ask,
+        partAt(ask),
+        ask.event.run === 'table' ? `Table ${ask.event.number}` : capitalize(ask.event.run),
+      ),
+    ),
     read && {
       name: 'Result',
       caption: resultText(passage, read.event.key),
