@@ -131,7 +131,7 @@ test('a repeat is brief, and the suggested button waits for its end', async ({ p
     const seen = new Set<string>();
     root.querySelector<HTMLElement>('[data-primary]')!.click();
     await Promise.resolve();
-    while ((root as Hooked).ferrisFigure.playing) {
+    while ((root as unknown as Hooked).ferrisFigure.playing) {
       seen.add(`${textOf('[data-primary]')}: ${textOf('.figure-caption')}`);
       await new Promise(requestAnimationFrame);
     }
@@ -147,7 +147,7 @@ test('during playback, the suggested button acts on the state that is shown', as
   const crash = figure.getByRole('button', { name: 'Crash the leader' });
   await crash.click();
   const crashed = await figure.evaluate(async (root) => {
-    const player = (root as Hooked).ferrisFigure;
+    const player = (root as unknown as Hooked).ferrisFigure;
     while (player.step?.name !== 'Count') {
       player['tick'](100);
       await Promise.resolve();
