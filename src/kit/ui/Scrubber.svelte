@@ -22,7 +22,7 @@ export interface ScrubberParts {
 import type { Playback } from '../play/playback.svelte.ts';
 import Prose from './Prose.svelte';
 import { drawnMarks } from './scrubber-marks.ts';
-import type { Gesture, Segment } from './slider-scale.ts';
+import { type Gesture, type Segment, segmentOf } from './slider-scale.ts';
 
 interface Props extends ScrubberParts {
   player: Playback;
@@ -65,7 +65,7 @@ const marks = $derived(
     .filter(({ kind, cursor }) => cursor <= max && (kind !== 'action' || !isInSegments(cursor))),
 );
 const nameOf = ({ steps }: Segment): string | undefined => steps.at(-1)?.name;
-const marked = $derived(segments.find(({ steps }) => current && steps.includes(current.step)));
+const marked = $derived(segmentOf(segments, current?.step));
 const showsNames = $derived(
   linePx >= NAMES_PX_MIN &&
     segments.length > 0 &&

@@ -10,7 +10,7 @@
 
 import type { Playback } from '../play/playback.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import type { Step } from '../play/steps.ts';
+import { isSameStep, type Step } from '../play/steps.ts';
 
 /** A `press` is a pointer that has not moved, and a `nudge` comes from assistive technology. */
 export type Gesture = 'press' | 'drag' | 'drag by events' | 'nudge';
@@ -27,7 +27,7 @@ export interface Segment {
 }
 
 export interface Scale {
-  /** True once the player shows another run than the one that the scale describes. */
+  /** True once the player has changed its run, or has entered the empty segment. */
   readonly isStale: boolean;
   readonly min: number;
   readonly max: number;
@@ -73,6 +73,10 @@ export function actionOnSlider(player: AnyPlayer): number | undefined {
   return (step && !isSetup ? step : player.nextStep)?.action;
 }
 
+export function segmentOf(segments: readonly Segment[], step?: Step): Segment | undefined {
+  return segments.find(({ steps }) => steps.some((one) => isSameStep(one, step)));
+}
+
 export class StepScale implements Scale {
   readonly min = 0;
   readonly max = VALUES;
@@ -102,17 +106,18 @@ export class StepScale implements Scale {
   }
 
   get isStale(): boolean {
-    return this.#player.run !== this.#run;
+    const { run, cursor, openedAt } = this.#player;
+    return run !== this.#run || (this.segments.length === 0 && cursor > openedAt);
   }
 
   get value(): number {
     const { currentStep: step, cursor, between, isMoving, playing } = this.#player;
-    const segment = this.segments.find(({ steps }) => step && steps.includes(step));
+    const segment = segmentOf(this.segments, step);
     if (!step || !segment) return cursor > this.#player.start ? this.valueAt(cursor) : 0;
     const isReached = cursor >= step.end || (isMoving && !playing);
     if (between && !step.isDetail) return valueIn(segment, between.progress);
     if (!isReached && !step.isDetail) return valueIn(segment, partAt(segment, cursor));
-    return valueIn(segment, (segment.steps.indexOf(step) + 1) / segment.steps.length);
+    return valueIn(segment, 1 - (segment.steps.at(-1)!.index - step.index) / segment.steps.length);
   }
 
   valueAt(cursor: number): number {

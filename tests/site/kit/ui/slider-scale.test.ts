@@ -85,6 +85,27 @@ test('the empty segment at the prompt begins the story', () => {
   expect(settle(player)).toBe('begin 2');
 });
 
+test('the empty segment gives way to the steps, even if the press only plays the script', () => {
+  const player = new Player(narrated);
+  const scale = new StepScale(player, new Story(player, 1, () => ({ click: () => player.play() })));
+  scale.move(600, 'drag');
+  expect([settle(player), scale.isStale]).toEqual(['begin 1', true]);
+});
+
+test('a step keeps its place after Back has returned to it from a later press', () => {
+  const player = new Player({
+    ...narrated,
+    narrate: ({ end }) => [{ caption: 'events', at: end }, { caption: 'result' }],
+  });
+  const story = new Story(player, 2, () => ({ click: () => player.act(write(2)) }));
+  for (const command of ['forward', 'forward', 'forward', 'back'] as const) {
+    story[command]();
+    settle(player);
+  }
+  const { value, segments, max } = scaleOf(player);
+  expect(value).toBe(segments[1]!.to * max);
+});
+
 test('a drag rests inside a continuous step', () => {
   const player = new Player(memtable);
   player.act(FLUSH);
