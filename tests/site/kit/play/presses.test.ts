@@ -100,8 +100,13 @@ test('an action during another is queued after it, and is refused if it is inval
 
 const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 
+/** This figure's two stores take over a second. */
+const SLOW = 'compaction';
+
 for (const { page, scenario } of oneIn(20, scenarios))
-  test(`${page}: ${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`, () => {
+  test(`${page}: ${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`, {
+    tags: scenario.id === SLOW ? 'extended' : [],
+  }, () => {
     checkSteps(scenario, new Player(scenario).run);
     const buttons = new Player(scenario).buttons.filter(({ unavailable }) => !unavailable);
     for (const { action } of buttons) {
