@@ -39,7 +39,7 @@ export interface Place<A extends AnyAction> {
   readonly cursor: number;
 }
 
-/** How a history came about. It stays the same while a clock lengthens the history. */
+/** The origin of a history. It stays the same while a clock lengthens the history. */
 export interface Lineage {
   /** The lineage that a press has extended or forked, and the cursor position of that press. */
   readonly parent?: Lineage;
