@@ -169,7 +169,6 @@ function placeOf({ column, shelf, newest }: Card): string {
         data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
         data-hidden={card.isHidden ? '' : undefined}
         style:--hue={hueOf(key)}
-        style:--turn={card.shelf >= MEMORY_SHELVES && now.flushingTo ? card.column : undefined}
         style:--width={widthOf(card.column, card.column + card.width)}
         style:transform={placeOf(card)}
       >
@@ -310,11 +309,6 @@ function placeOf({ column, shelf, newest }: Card): string {
   height: var(--card);
   font-size: clamp(var(--text-min), 3.7cqw, var(--text-ui));
   line-height: 1;
-}
-
-/* The entries of a flush reach the table one after another. */
-.shelves .card[data-moves] {
-  transition-delay: calc(var(--turn, 0) * var(--motion-step));
 }
 
 .dense .card {
