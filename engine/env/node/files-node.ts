@@ -189,9 +189,9 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
   readonly syncIsBarrier: boolean;
   readonly hasForeignFiles: boolean;
   readonly #lock: DirectoryLock | undefined;
-  readonly #check: DirectoryCheck | undefined;
   /** Opened at mount, so the directory can be synced even if descriptors run out. */
   readonly #descriptor: number | undefined;
+  #check: DirectoryCheck | undefined;
   #checkedMs = performance.now();
   #lastWritten: NodeFile | undefined;
 
@@ -261,6 +261,8 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
 
   override shut(): void {
     super.shut();
+    // A server's periodic check outlasts the driver that closes this mount.
+    this.#check = this.#lastWritten = undefined;
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
   }
 

@@ -1,7 +1,9 @@
 // A wiped, copied or foreign directory never takes part in a real cluster.
 
+import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { afterEach, expect, test, vi } from 'vitest';
+import { connect } from 'node:net';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles, repair } from '../../../engine/node.ts';
 import { refusalOf, Servers } from './servers.ts';
 
@@ -183,3 +185,21 @@ test.skipIf(process.platform === 'win32').each([[], ['coordinator'], ['storage']
     expect(await db.get('k')).toBe('v');
   },
 );
+
+test('a server stops cleanly although a client is slow to disconnect', async () => {
+  const servers = await Servers.create();
+  const [listen] = servers.ports;
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const server = await servers.start('a', { listen });
+  const client = connect({ host: '127.0.0.1', port: Number(listen), allowHalfOpen: true }).resume();
+  onTestFinished(() => void client.destroy());
+  await once(client, 'connect');
+  await (await servers.connect([listen!])).put('k', 'v');
+
+  const stopped = server.stop();
+  await once(client, 'end');
+  vi.advanceTimersByTime(1_000);
+  client.end();
+  await stopped;
+  expect(await server.ended).toBeUndefined();
+});

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { nodeFiles } from '../../../engine/env/node/files-node.ts';
+import { checkDirectory, nodeFiles } from '../../../engine/env/node/files-node.ts';
 
 const MODULE = pathToFileURL(
   join(import.meta.dirname, '../../../engine/env/node/files-node.ts'),
@@ -112,6 +112,16 @@ test('a deletion that a crash interrupted is finished by the next writable mount
   expect(readdirSync(directory)).toEqual(['=deleted.x']);
   await (await nodeFiles(directory).mount()).close();
   expect(readdirSync(directory)).toEqual([]);
+});
+
+test('a mount that has been closed is no longer checked', async () => {
+  const volume = await nodeFiles(directory).mount();
+  volume.files.create('000001.wal').append(new Uint8Array(1));
+  await volume.close();
+  checkDirectory(volume.files);
+  rmSync(directory, { recursive: true });
+  checkDirectory(volume.files);
+  expect(volume.files.failure).toBeUndefined();
 });
 
 test('names that the backend cannot create are not listed', async () => {
