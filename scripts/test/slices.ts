@@ -36,7 +36,7 @@ export const DIVIDED = [
   'tests/engine/sim/swarm/swarm.long.test.ts',
 ];
 
-/** How much a run covers. */
+/** The tiers and slices that a run covers. */
 export interface Coverage {
   readonly tier: Tier;
   /** Limits `tier` to one slice. */

@@ -30,7 +30,7 @@ export async function startWithEvents(figure: Locator): Promise<void> {
   }
 }
 
-/** What judges a figure that an exercise is done in. */
+/** Returns the verdict of an exercise that is done in a figure. */
 export const verdictOf = (page: Page, exercise: string) =>
   page.locator(`[data-exercise="${exercise}"] .verdict`);
 

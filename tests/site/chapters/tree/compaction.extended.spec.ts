@@ -19,7 +19,7 @@ import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/compaction/';
 
-/** What a tree has cost so far. */
+/** The cumulative costs of a tree. */
 async function cost(root: Locator, name: string, policy: string): Promise<number> {
   const text = await root
     .locator(`[data-policy="${policy}"] [data-part="${name}"] dd`)

@@ -1,4 +1,4 @@
-// What a press shows and for how long: repeats, unfinished steps, continuous steps and shared steps.
+// The captions and timing of a press: repeats, and unfinished, continuous and shared steps.
 
 import { describe, expect, test } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
