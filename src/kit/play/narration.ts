@@ -132,6 +132,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         from: draft.from && Math.min(draft.from.index, reached),
         end: reached,
         caption: captionOf(draft.caption),
+        phrase: draft.phrase,
         name: draft.name,
         recap: draft.recap,
         focus: [draft.focus ?? []].flat(),

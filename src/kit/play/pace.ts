@@ -1,5 +1,5 @@
 // Playback timing. A sentence stays long enough to read, and the events of its step are fitted to
-// that time, however many there are.
+// that time, however many there are. A step with a phrase takes two seconds, or as long as its motion.
 
 import { type Caption, captionText } from './caption.ts';
 import type { Step } from './steps.ts';
@@ -38,12 +38,13 @@ export interface Timing {
  * @param virtualMs their duration at the scenario's rate, if it plays in virtual time
  */
 export function timingOf(step: Step, events: number, virtualMs = 0): Timing {
-  const readMs = readingMs(step.caption);
+  const readMs = step.phrase ? READING_MS_MIN : readingMs(step.caption);
   const limitMs = step.describesMotion ? readMs - GLANCE_MS : LEAD_IN_MS_MAX;
   const flightMs = Math.max(virtualMs, step.describesMotion ? limitMs : FLIGHT_MS_MIN);
   const naturalMs = virtualMs > 0 ? flightMs : (events - 1) * EVENT_MS;
   const isInstant = events <= 0 && !step.isContinuous;
   const motionMs = isInstant ? 0 : (step.motionMs ?? Math.min(Math.max(naturalMs, 0), limitMs));
   const captionMs = step.describesMotion ? 0 : motionMs;
+  if (step.phrase) return { motionMs, captionMs, endMs: Math.max(readMs, motionMs) };
   return { motionMs, captionMs, endMs: Math.max(captionMs + readMs, motionMs + GLANCE_MS) };
 }

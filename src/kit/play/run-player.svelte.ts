@@ -5,7 +5,8 @@
 //
 // `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
 // state is derived, so a seek is one assignment. The caption is that of a step during playback and
-// at the end of a step. Anywhere else, it is that of the current event.
+// at the end of a step. Anywhere else, it is that of the current event. While playback runs, a step's
+// phrase covers its sentence.
 
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
@@ -112,8 +113,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     if (narrated === 'event' || this.#isPrompting || this.#cursor === 0) return undefined;
     return this.#narration.endingAt(this.#cursor);
   });
+  readonly #phrase = $derived.by(() => {
+    const step = this.playing ? this.#motion?.step : undefined;
+    return step?.phrase && !this.#brief?.steps.has(step) ? captionOf(step.phrase) : undefined;
+  });
   readonly #caption = $derived.by(
     () =>
+      this.#phrase ??
       this.#remark?.caption ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
       this.captionAt(this.#isBeforeActions ? 0 : this.#cursor),
@@ -335,7 +341,8 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** Completes the step in motion, and reports whether that has brought its sentence into view. */
   finishStep(): boolean {
     const moving = this.#motion?.step;
-    const isUnseen = this.playing && (moving !== this.#narrated || this.#remark !== undefined);
+    const isCovered = (this.#phrase ?? this.#remark) !== undefined;
+    const isUnseen = this.playing && (moving !== this.#narrated || isCovered);
     if (moving) this.showStep(moving);
     return moving !== undefined && isUnseen;
   }
@@ -645,7 +652,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     }
     if (progress < 1) return;
     const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
-    if (next && motion.elapsedMs < timing.endMs) return;
+    if ((next || this.#phrase) && motion.elapsedMs < timing.endMs) return;
     this.#noteShown(step);
     if (next) this.#playOn(next);
     else this.pause();

@@ -94,6 +94,8 @@ export class Passage<A, S, E extends AnyEvent> {
 /** A step as a scenario declares it. Positions are entries, which are included, or cursors. */
 export interface StepDraft {
   readonly caption: CaptionSource;
+  /** Three to seven words that replace the sentence during playback. They must be true throughout. */
+  readonly phrase?: CaptionSource | undefined;
   /** A word or two for the slider. It names a phase, and not an outcome. */
   readonly name?: string | undefined;
   /** The result on which a repeated press ends, if the last step's caption does not state it. */
@@ -130,7 +132,10 @@ export interface StepDraft {
 export type StepDrafts = readonly (StepDraft | false | undefined)[];
 
 export interface Step
-  extends Pick<StepDraft, 'name' | 'recap' | 'at' | 'code' | 'isContinuous' | 'isDetail'> {
+  extends Pick<
+    StepDraft,
+    'phrase' | 'name' | 'recap' | 'at' | 'code' | 'isContinuous' | 'isDetail'
+  > {
   /** Index of the action in the history, or -1 for the events that precede all actions. */
   readonly action: number;
   /** The step's position among the `count` steps of its action. */

@@ -118,6 +118,40 @@ describe('a repeat', () => {
   });
 });
 
+describe('a phrase', () => {
+  const phrased: AnyScenario = {
+    ...narrated,
+    narrate: ({ entries }) => [
+      { caption: 'The write begins.', phrase: 'Beginning', until: entries[1] },
+      { caption: 'The write ends.', phrase: 'Ending', isContinuous: true, motionMs: 3000 },
+    ],
+  };
+
+  test('covers its sentence for two seconds, or for its motion, until playback stops', () => {
+    const { ms, captions } = press(playerOf(phrased), write(3));
+    expect(captions).toEqual(['Beginning', 'Ending', 'The write ends.']);
+    expect(ms).toBe(5000);
+  });
+
+  test('gives way to the sentence on Pause and on Step', () => {
+    for (const stop of ['pause', 'forward'] as const) {
+      const player = playerOf(phrased);
+      player.act(write(3));
+      watch(player, 500);
+      player[stop]();
+      expect(settle(player)).toBe('The write begins.');
+      player.forward();
+      expect(watch(player).captions).toEqual(['The write ends.']);
+    }
+  });
+
+  test('is omitted from a repeat', () => {
+    const player = playerOf(phrased);
+    press(player, write(3));
+    expect(press(player, write(3)).captions).toEqual(['Playing “write 3”…', 'The write ends.']);
+  });
+});
+
 describe('a press at the prompt', () => {
   test('first narrates the script’s unfinished steps', () => {
     const player = playerOf(acknowledgedWrites);
