@@ -30,7 +30,7 @@ const BAD_RECORDS: Readonly<Record<WorldEventOf<'wal.replay.bad'>['reason'], str
 
 const LOG_VERDICTS: Readonly<Record<WorldEventOf<'wal.replay.end'>['verdict'], string>> = {
   whole: 'The log is intact.',
-  'torn tail': 'The rest was still being written at the crash, so it is ignored.',
+  'torn tail': 'Nothing shows that the rest was durable, so it is ignored.',
   corrupt: 'The log is corrupt, because bytes that were durable are invalid.',
   'ended by decree': 'The next log states that this one ends here.',
   dropped: 'The log is dropped, because an earlier log is incomplete.',

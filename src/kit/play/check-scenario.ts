@@ -14,6 +14,8 @@ import { endOfDraft, STEPS_MAX } from './steps.ts';
 
 /** The length that fits in the three lines that a phone reserves for a caption. */
 const SENTENCE_CHARACTERS_MAX = 140;
+/** The number of words that can be read at a glance. A key counts as one. */
+const PHRASE_WORDS_MAX = 7;
 const INCOMPLETE = /^\s*$|NaN|\[object|undefined/;
 
 /**
@@ -80,7 +82,10 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
     const ends = drafts.flatMap((draft) => endOfDraft(draft) ?? []);
     if (ends.some((end, index) => end < (ends[index - 1] ?? 0)))
       fail(scenario, `${where} has steps out of order: ${ends}`);
-    for (const { caption } of drafts) {
+    for (const { caption, phrase = '' } of drafts) {
+      const words = captionOf(phrase).map((part) => (typeof part === 'string' ? part : 'word'));
+      if (words.join('').split(' ').length > PHRASE_WORDS_MAX)
+        fail(scenario, `${where} has a long phrase: ${captionText(captionOf(phrase))}`);
       const text = captionText(captionOf(caption));
       if (text.length > SENTENCE_CHARACTERS_MAX)
         fail(scenario, `${where} has a step of ${text.length} characters: ${text}`);

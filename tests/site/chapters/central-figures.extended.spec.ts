@@ -40,13 +40,7 @@ test('durability/log-bytes: the power can fail before the sync', { tag: '@phone'
   await type(figure, 'abcdefghijklmnop');
   const typed = { key: 'abcdefghijklmnop', value: '12' };
   await stepUntil(figure, captionFor(logBytes, { play: [{ do: 'append', ...typed }], step: 3 }));
-  const key = figure.locator('.close-up [data-part="key"] b');
-  await expect(key).toHaveText('abcdefghijklmnop');
-  expect(
-    await key.evaluate(
-      (box) => box.scrollWidth <= box.clientWidth && box.scrollHeight <= box.clientHeight,
-    ),
-  ).toBe(true);
+  await expect(figure.locator('[data-part="forecast"]')).toContainText('may be lost');
   await play(figure, 'Cut the power', hasTouch);
   await expect(captionOf(figure)).toHaveText(
     captionFor(logBytes, { play: [{ do: 'tear', ...typed }] }),
@@ -58,6 +52,9 @@ test('durability/log-bytes: the power can fail before the sync', { tag: '@phone'
       play: [{ do: 'tear', ...typed }, { do: 'mend' }, { do: 'append', ...typed }],
     }),
   );
+  const key = figure.locator('[data-part="record-6"] .data').first();
+  await expect(key).toHaveText(typed.key);
+  await expect(key).toBeInViewport({ ratio: 1 });
 });
 
 test('tree/skip-list: a dozen keys stay in view, and the list can be emptied', {

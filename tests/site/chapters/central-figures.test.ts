@@ -10,7 +10,7 @@ import {
 } from '../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import { recoveryOf } from '../../../src/chapters/durability/log-bytes/projection.ts';
 import { APPEND, flipOf, logBytes } from '../../../src/chapters/durability/log-bytes/scenario.ts';
-import { DEFAULT_MODE } from '../../../src/chapters/durability/log-bytes/world.ts';
+import { DEFAULT_MODE, PLACES } from '../../../src/chapters/durability/log-bytes/world.ts';
 import {
   buttonsFor,
   FLUSH,
@@ -199,6 +199,14 @@ const FIGURES: Record<string, readonly [AnyScenario, presses: number, Choices]> 
         key: random.pick(OWN_KEYS),
         value: random.pick(OWN_KEYS),
       },
+      {
+        do: 'interrupt',
+        key: random.pick(OWN_KEYS),
+        value: '',
+        reached: random.pick(PLACES),
+        end: Math.min(state.log.bytes.length + random.below(60), 512),
+      },
+      { do: 'crash' },
       flipOf(state, random.below(7)),
       { do: 'mend' },
     ],

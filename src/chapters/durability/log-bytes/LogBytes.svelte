@@ -1,11 +1,12 @@
 <script lang="ts">
 // The log bytes figure, in which the reader appends to a log, damages it, and sees what recovery does.
-import { untrack } from 'svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import BytesStage from './BytesStage.svelte';
+import Forecast from './Forecast.svelte';
+import { AT, interruptionOf, placeAt, positionOf } from './journey.ts';
 import ModesStage from './ModesStage.svelte';
 import RecordsStage from './RecordsStage.svelte';
 import { withCopy } from './record-view.ts';
@@ -21,58 +22,74 @@ const player = new Player(logBytes);
 let key: string = $state(APPEND.key);
 let value: string = $state(APPEND.value);
 
-const log = $derived(withCopy((player.state.append ?? player.state).log));
-const changedAt = $derived(player.state.changedAt);
-/** Each cue starts a branch, which resets the selection. */
-const branch = $derived(player.branches.currentId);
+/** A continuous step is drawn from the state at its end. */
+const shown = $derived(player.between?.after ?? player.state);
+const position = $derived(shown.append ? positionOf(shown.append, player.between?.progress) : 0);
+const pending = $derived(
+  shown.latest === 'append' && position < AT.acknowledged ? shown.append : undefined,
+);
+const log = $derived(withCopy((pending ?? shown).log));
+const changedAt = $derived(shown.changedAt);
+/** The index of the action on display. */
+const action = $derived(
+  player.between?.step.action ??
+    player.run.spans.findLastIndex(({ first }) => first < player.cursor),
+);
 
-/** The index of the selected record. After a change, each event selects the record that it affects. */
-let chosen = $derived.by(() => {
-  void branch;
-  if (changedAt === undefined) return undefined;
-  void player.cursor;
-  return Math.max(
-    untrack(() => log.records).findLastIndex(({ offset }) => offset <= changedAt),
-    0,
-  );
+/** The index of the record that the reader has selected. Any movement, or a cue, resets it. */
+let chosen = $derived.by((): number | undefined => {
+  void [player.branches.currentId, player.cursor, position];
+  return undefined;
 });
-const selected = $derived(Math.min(chosen ?? DEFAULT_RECORD, log.records.length - 1));
-/** The script shows the records alone until one is selected. Any other run also shows fields. */
+const affected = $derived(
+  changedAt === undefined
+    ? Math.min(DEFAULT_RECORD, log.records.length - 1)
+    : Math.max(
+        log.records.findLastIndex(({ offset }) => offset <= changedAt),
+        0,
+      ),
+);
+const selected = $derived(chosen ?? affected);
+/** An edit, and a cue that stops before the end of the script, are about a record's fields. */
 const showsFields = $derived(
-  chosen !== undefined || player.run.history.actions.length !== SCRIPT.length,
+  chosen !== undefined ||
+    (shown.latest ? shown.latest === 'edit' : player.run.history.actions.length < SCRIPT.length),
 );
 const record = $derived(log.records[selected]);
 const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
 const offer = new Steady(
   () => player.playing,
   () => {
-    const { append, isTorn } = player.state;
-    const isDamaged = player.buttons[0]?.unavailable === undefined;
-    const suggestsFlip = !isDamaged && !append && log.records.length > WRITES.length;
-    return { isDamaged, isTorn, suggestsFlip };
+    const isDamaged = !pending && player.buttons[0]?.unavailable === undefined;
+    const suggestsFlip = !isDamaged && !pending && log.records.length > WRITES.length;
+    const offersFlip = showsFields || (changedAt !== undefined && !pending);
+    return { isDamaged, isTorn: shown.isTorn, suggestsFlip, offersFlip };
   },
 );
-const { isDamaged, isTorn, suggestsFlip } = $derived(offer.value);
+const { isDamaged, isTorn, suggestsFlip, offersFlip } = $derived(offer.value);
 
-/** The reader's append, until its sync. */
-const unsynced = $derived(
-  player.state.append?.stage !== 'synced' ? player.state.append : undefined,
-);
-
-/** The steps of a change describe its record, so the choice of another one interrupts them. */
+/** A second press closes a record. The steps of a change describe another one, and must stop. */
 function select(index: number): void {
-  const interrupts = index !== selected && changedAt !== undefined && !player.isAtEnd;
-  chosen = index;
+  const isClosing = showsFields && index === selected;
+  const interrupts = !isClosing && changedAt !== undefined && !player.isAtEnd;
+  chosen = isClosing ? undefined : index;
   if (!interrupts) return;
   player.pause();
   player.notify(`Record ${index + 1} is selected. Press Step or Play to continue.`);
 }
 
-/** Replaces the append with one that loses power. */
+let cachedCuts = 0;
+
+/** Replaces an unfinished append with one that loses power at the same place. */
 function cutPower(): void {
-  const [key = '', value] = unsynced?.log.records.at(-1)?.operation ?? [];
-  player.seek(player.run.spans.findLast(({ first }) => first < player.cursor)?.first ?? 0);
-  player.act({ do: 'tear', key, value: value ?? '' });
+  if (!pending) return void player.act({ do: 'crash' });
+  const reached = placeAt(position);
+  // Successive cuts leave a part, none and all of a cached record.
+  const shares = [0.1 + 0.8 * Math.random(), 0, 1];
+  const share = reached === 'cache' ? (shares[cachedCuts++ % shares.length] as number) : 0;
+  const interruption = interruptionOf(pending.record, reached, share);
+  player.seek(player.run.spans[action]?.first ?? 0);
+  player.act(interruption);
 }
 
 function onsubmit(event: SubmitEvent): void {
@@ -93,35 +110,53 @@ function onsubmit(event: SubmitEvent): void {
     { id: 'modes', label: 'Modes', body: modes },
   ]}
 >
-  {#snippet stage({ state })}
-    <RecordsStage {state} {selected} {showsFields} onselect={select} />
+  {#snippet stage()}
+    <RecordsStage
+      state={shown}
+      {position}
+      next={[key, value]}
+      {selected}
+      {showsFields}
+      isQuiet={player.isAtPrompt}
+      onselect={select}
+    >
+      {#snippet readout()}
+        {#if shown.append && !player.playing && !player.isEdited}
+          <Forecast history={player.run.history} {action} append={shown.append} {position} />
+        {/if}
+      {/snippet}
+    </RecordsStage>
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}
       <form class="ui-row" style:flex-grow="1" {onsubmit}>
         <fieldset class="ui-row" disabled={isDamaged}>
           <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
-          <TextField label="Value" maxlength={TEXT_LENGTH_MAX} bind:value />
+          <TextField label="Value" maxlength={TEXT_LENGTH_MAX} characters={4} bind:value />
         </fieldset>
         <button
           class="action"
-          style="min-width: 8.5rem; justify-content: center"
+          type="submit"
           data-primary={suggestsFlip ? undefined : ''}
           data-manual={isDamaged ? '' : undefined}
           data-label={isDamaged ? undefined : 'Append'}
         >
           {isTorn ? 'Remove the tail' : isDamaged ? 'Restore all bytes' : 'Append'}
         </button>
+        <button class="action" type="button" data-kind="fault" onclick={cutPower}>
+          Cut the power
+        </button>
         <button
           class="action"
           type="button"
           data-kind="fault"
           data-primary={suggestsFlip ? '' : undefined}
-          disabled={!isWhole && !unsynced}
-          title={isWhole || unsynced ? undefined : 'The file ends before the end of this record.'}
-          onclick={unsynced ? cutPower : () => player.act(flipOf({ log }, record?.write ?? -1))}
+          style:visibility={offersFlip ? undefined : 'hidden'}
+          disabled={!isWhole}
+          title={isWhole ? undefined : 'The file ends before the end of this record.'}
+          onclick={() => player.act(flipOf({ log }, record?.write ?? -1))}
         >
-          {unsynced ? 'Cut the power' : 'Flip a bit'}
+          Flip a bit
         </button>
       </form>
     {/if}
@@ -132,10 +167,29 @@ function onsubmit(event: SubmitEvent): void {
 {#snippet modes()}<ModesStage {player} />{/snippet}
 
 <style>
-/* Where the buttons share a row's width, a change of this label must not resize the other. */
-@container figure (width < 40rem) {
+/* The label changes, and must not move the other buttons. */
+[type='submit'] {
+  justify-content: center;
+  min-width: 8.25rem;
+  padding-inline: 0;
+}
+
+/* The fields and their button share the first row, and the faults share the second. */
+@container figure (width < 30rem) {
+  form [type='submit'] {
+    min-width: 4.5rem;
+  }
+
+  fieldset:disabled {
+    display: none;
+  }
+
+  fieldset:disabled + [type='submit'] {
+    min-width: 100%;
+  }
+
   [data-kind='fault'] {
-    min-width: 8.25rem;
+    min-width: 45%;
   }
 }
 </style>

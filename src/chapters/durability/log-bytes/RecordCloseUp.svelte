@@ -1,6 +1,6 @@
 <script lang="ts">
 // One record, enlarged: its bytes by field, and the checksum test.
-import type { AppendStage, LogState, WrittenRecord } from './projection.ts';
+import type { LogState, WrittenRecord } from './projection.ts';
 import {
   checksumsOf,
   checksumText,
@@ -16,12 +16,10 @@ interface Props {
   fields: readonly FieldView[];
   /** The record's one-based position in the log. */
   number: number;
-  /** Set while the record is being appended. */
-  stage: AppendStage | undefined;
   /** A hidden close-up reserves its height, and has no parts that a cue could outline. */
   isHidden: boolean;
 }
-let { log, record, fields, number, stage, isHidden }: Props = $props();
+let { log, record, fields, number, isHidden }: Props = $props();
 
 /** A longer key or value also takes the line of its bytes, so that all of it is legible. */
 const ONE_LINE_MAX = 5;
@@ -35,19 +33,18 @@ const hexOf = (bytes: FieldView['bytes']) =>
 </script>
 
 {#snippet field({ name, kind, text, bytes: own }: FieldView)}
-  {@const isBlank = stage === 'framed' && kind === 'checksum'}
   {@const isLong = (kind === 'key' || kind === 'value') && text.length > ONE_LINE_MAX}
   <div
     class="part"
     class:long={isLong}
     style:--characters={isLong ? Math.ceil(text.length / 2) : undefined}
-    data-field={isBlank ? undefined : kind}
+    data-field={kind}
     data-part={part(kind === 'checksum' ? kind : name)}
   >
     <span class="ui-small">{name}</span>
     <span class="box" class:changed={own.some(isChanged)} class:missing={own.some(isMissing)}>
-      <b class={isLong ? 'ui-break' : 'ui-ellipsis'}>{isBlank ? '?' : text}</b>
-      {#if !isLong}<span class="ui-ellipsis">{isBlank ? '' : hexOf(own)}</span>{/if}
+      <b class={isLong ? 'ui-break' : 'ui-ellipsis'}>{text}</b>
+      {#if !isLong}<span class="ui-ellipsis">{hexOf(own)}</span>{/if}
     </span>
   </div>
 {/snippet}
@@ -66,11 +63,7 @@ const hexOf = (bytes: FieldView['bytes']) =>
       {#each fields.slice(FRAME_NAMES.length) as one}{@render field(one)}{/each}
     </div>
   </div>
-  <p
-    class="test ui-spread {matches ? 'ui-good' : 'ui-bad'}"
-    style:visibility={stage === 'framed' ? 'hidden' : undefined}
-    data-part={part('checksums')}
-  >
+  <p class="test ui-spread {matches ? 'ui-good' : 'ui-bad'}" data-part={part('checksums')}>
     {#if checksums}
       <span>
         <span class="ui-note">stored checksum</span> <b>{checksumText(checksums.stored)}</b>
@@ -93,6 +86,7 @@ const hexOf = (bytes: FieldView['bytes']) =>
 <style>
 .close-up {
   gap: 2px;
+  align-content: space-evenly;
   padding: 2px var(--space-2);
   border: 1px solid var(--line-strong);
   transition: opacity var(--motion-step) var(--motion-ease);
@@ -175,5 +169,6 @@ b {
 .test {
   justify-content: space-evenly;
   align-items: end;
+  min-height: 2.75rem;
 }
 </style>

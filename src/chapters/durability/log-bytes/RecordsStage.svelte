@@ -1,9 +1,14 @@
 <script lang="ts">
-// The opening view of the log: its records in a row, the selected record's fields, and the result
-// of recovery in the default mode.
+// The opening view of the log: its records on disk, and above them either the path of an append or
+// the fields of the selected record. The last line states what a recovery finds.
+import type { Snippet } from 'svelte';
+import { followAction } from '../../../kit/draw/follow-action.ts';
 import Log from '../../../kit/draw/Log.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import AppendPath from './AppendPath.svelte';
+import { AT } from './journey.ts';
 import {
   entriesText,
   FATE_CONCEPTS,
@@ -22,24 +27,37 @@ import { DEFAULT_MODE, WRITES } from './world.ts';
 
 interface Props {
   state: LogBytesState;
+  /** The position of the reader's append (journey.ts), or 0 if there is none. */
+  position: number;
+  next: ClientOperation;
   /** The index of the selected record, which is marked only if its fields are shown. */
   selected: number;
   showsFields: boolean;
+  /** Set before the first press, when recovery has not been mentioned. */
+  isQuiet: boolean;
   onselect: (index: number) => void;
+  /** Replaces the result of recovery while an append is on display. */
+  readout: Snippet;
 }
-let { state: figure, selected, showsFields, onselect }: Props = $props();
+let {
+  state: figure,
+  position,
+  next,
+  selected,
+  showsFields,
+  isQuiet,
+  onselect,
+  readout,
+}: Props = $props();
 
-/** The look and location of a record that is being appended. */
-const STAGES = {
-  framed: { concept: undefined, status: 'The new record is in the store’s buffer' },
-  checksummed: { concept: undefined, status: 'The new record is in the store’s buffer' },
-  written: { concept: 'volatile', status: 'The new record is in the page cache' },
-  synced: { concept: 'durable', status: 'The new record is on disk' },
-} as const;
+/** The position from which the new record is drawn in the log, under the copy that is landing. */
+const LANDS_AT = AT.synced - 0.15;
 
 let tape: HTMLElement | undefined = $state();
+let [tapePx, rowPx] = $state([0, 0]);
 
-const log = $derived(withCopy((figure.append ?? figure).log));
+const append = $derived(figure.latest === 'append' ? figure.append : undefined);
+const log = $derived(withCopy((append ?? figure).log));
 const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
 const accepted = $derived(replayedDamage(recovery, log));
 const records = $derived(
@@ -48,19 +66,18 @@ const records = $derived(
     const fate = recovery.replayed.includes(record.offset)
       ? 'kept'
       : row && fateOf(recovery, log, row);
-    const stage = index === log.records.length - 1 ? figure.append?.stage : undefined;
+    const isAwaited = record === append?.record && position < LANDS_AT;
     const isTorn = fate === 'bad' && recovery.phase === 'opened';
     // The end of the file is visible before recovery has judged any record.
     const missingBytes = record.offset + record.size - log.bytes.length;
     const presumed = missingBytes <= 0 ? 'kept' : missingBytes < record.size ? 'bad' : 'lost';
     const look = FATE_CONCEPTS[isTorn ? 'lost' : (fate ?? presumed)] ?? 'durable';
+    const verdict = fate && (record.copyOf === undefined ? FATE_LABELS[fate] : 'invalid');
     return {
       ...record,
-      stage,
-      concept: stage ? STAGES[stage].concept : look,
-      label: isTorn
-        ? 'torn tail'
-        : fate && (record.copyOf === undefined ? FATE_LABELS[fate] : 'invalid'),
+      isAwaited,
+      concept: isAwaited ? undefined : look,
+      label: isTorn ? 'torn tail' : verdict,
       fields: fieldsOf(log, record),
       fate,
       isAccepted: accepted.includes(record),
@@ -71,153 +88,218 @@ const record = $derived(records[selected]);
 const kept = $derived(keptWrites(recovery, log));
 const writes = $derived(figure.log.records.length);
 const isWhole = $derived(recovery.phase === 'opened' && kept === writes);
-/** The index of the record whose durable length is drawn: a new record, or the cause of a refusal. */
+/** The index of the record whose durable length causes a refusal. */
 const witness = $derived.by(() => {
-  if (figure.append?.stage === 'written') return writes - 1;
   const [bad] = recovery.phase === 'refused' ? recovery.bad : [];
   return bad ? log.records.indexOf(witnessOf(figure.log, bad.offset)!) : -1;
 });
+const isCut = $derived(figure.latest === 'cut');
 const [outcome, outcomeClass] = $derived(
-  figure.append
-    ? [STAGES[figure.append.stage].status, '']
-    : {
-        waiting: ['The store has not read this log yet', ''],
-        opening: ['Recovery is reading the log', ''],
-        opened:
-          accepted.length > 0
-            ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
-            : [`The store opens with ${keptText(kept, writes)}`, isWhole ? 'ui-good' : 'ui-bad'],
-        refused: ['The store refuses to open', 'ui-bad'],
-      }[recovery.phase],
+  {
+    waiting: [isCut ? 'The power is off' : 'The store has not read this log yet', ''],
+    opening: ['Recovery is reading the log', ''],
+    opened:
+      accepted.length > 0
+        ? [`The store serves ${entriesText(recovery.entries)}`, 'ui-bad']
+        : [`The store opens with ${keptText(kept, writes)}`, isWhole ? 'ui-good' : 'ui-bad'],
+    refused: ['The store refuses to open', 'ui-bad'],
+  }[recovery.phase],
 );
 
-// Keeps the selected record in view without scrolling the page.
+let buttons: HTMLElement[] = $state([]);
 $effect(() => {
-  const button = tape?.children[selected] as HTMLElement | undefined;
-  if (tape && button) tape.scrollLeft = button.offsetLeft - tape.clientWidth / 2;
+  void [selected, showsFields, records.length, rowPx];
+  if (tape) followAction(tape, showsFields ? '[aria-pressed="true"]' : '.row > :last-child');
 });
 </script>
 
-<div class="ui-stack" class:overview={!showsFields}>
+<div class="stage">
+  {#if record}<RecordCloseUp
+      {log}
+      {record}
+      fields={record.fields}
+      isHidden={!showsFields}
+      number={selected + 1}
+    />{/if}
+  {#if !showsFields}
+    <AppendPath
+      append={figure.append}
+      {position}
+      {next}
+      power={isCut ? (recovery.phase === 'waiting' ? 'off' : 'restored') : undefined}
+      target={buttons[records.length - 1]?.querySelector<HTMLElement>('.shape') ?? undefined}
+    />
+  {/if}
   <Medium
     kind="disk"
-    name="File"
-    note="{figure.log.bytes.length} bytes{showsFields ? '' : '. Select a record.'}"
+    note={rowPx > tapePx
+      ? `Scroll sideways for all ${records.length} records.`
+      : 'Select a record to see its bytes.'}
   >
     <Log>
       <div
         class="tape"
         role="group"
         aria-label="Records"
-        style:--count={Math.max(records.length, WRITES.length + 1)}
         bind:this={tape}
+        bind:clientWidth={tapePx}
       >
-        {#each records as { offset, operation, copyOf, fields, fate, label, stage, concept, isAccepted }, index (offset)}
-          <button
-            class="ui-pressable"
-            type="button"
-            data-fate={fate}
-            data-part="record-{index + 1}"
-            aria-pressed={showsFields && index === selected}
-            tabindex={index === selected ? 0 : -1}
-            onclick={() => onselect(index)}
-            onfocus={() => onselect(index)}
-            onkeydown={(event) => rove(event, tape, 'row')}
-          >
-            <span class="shape ui-center" data-concept={concept}>
-              <span>
-                <span class="sr-only">Record </span><b>{(copyOf ?? index) + 1}.</b>
-                {copyOf !== undefined ? 'copy' : operation[1] === null ? 'delete' : 'put'}
+        <div class="row" class:unlabeled={isQuiet || append} bind:offsetWidth={rowPx}>
+          {#each records as { offset, operation, copyOf, fields, fate, label, isAwaited, concept, isAccepted }, index (offset)}
+            <button
+              class="ui-pressable"
+              type="button"
+              disabled={isAwaited}
+              aria-label={isAwaited ? 'The place of the new record' : undefined}
+              data-fate={fate}
+              data-part="record-{index + 1}"
+              aria-pressed={showsFields && index === selected}
+              tabindex={index === (records[selected]?.isAwaited ? 0 : selected) ? 0 : -1}
+              onclick={() => onselect(index)}
+              onfocus={({ currentTarget }) =>
+                showsFields &&
+                index !== selected &&
+                currentTarget.matches(':focus-visible') &&
+                onselect(index)}
+              onkeydown={(event) => rove(event, tape, 'row', 'button:enabled')}
+              bind:this={buttons[index]}
+            >
+              <span class="shape ui-center" data-concept={concept}>
+                <span>
+                  <span class="sr-only">Record </span><b>{(copyOf ?? index) + 1}.</b>
+                  {copyOf !== undefined ? 'copy' : operation[1] === null ? 'delete' : 'put'}
+                </span>
+                {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
+                  <b class="data" class:changed={bytes.some(isChanged)}>{text}</b>
+                {/each}
               </span>
-              {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
-                <b class="data ui-ellipsis" class:changed={bytes.some(isChanged)}>{text}</b>
-              {/each}
-            </span>
-            <span class:ui-bad={fate === 'bad' || isAccepted}>
-              {#if stage}{concept}{:else if index === witness}evidence{:else}{isAccepted
-                  ? 'replayed'
-                  : label}{/if}
-            </span>
-          </button>
-        {/each}
-        {#if !showsFields}<span class="next ui-center ui-note">
-            The next record goes here.
-          </span>{/if}
-        {#if witness > 0}
-          <b class="evidence ui-ellipsis" data-part="durable" style:grid-column="1 / {witness + 1}">
-            {records[witness]?.durableBytes} bytes durable, per record {witness + 1}
-          </b>
-        {/if}
+              <span class="fate" class:ui-bad={fate === 'bad' || isAccepted}>
+                {index === witness ? 'evidence' : isAccepted ? 'replayed' : label}
+              </span>
+            </button>
+          {/each}
+          {#if witness > 0}
+            <b
+              class="evidence ui-ellipsis"
+              data-part="durable"
+              style:grid-column="1 / {witness + 1}"
+            >
+              {records[witness]?.durableBytes} bytes durable, per record {witness + 1}
+            </b>
+          {/if}
+          {#if records.length <= WRITES.length && !append}<span class="next ui-center ui-note">
+              next
+            </span>{/if}
+        </div>
       </div>
     </Log>
   </Medium>
-  {#if record}<RecordCloseUp
-      {log}
-      {record}
-      fields={record.fields}
-      stage={record.stage}
-      isHidden={!showsFields}
-      number={selected + 1}
-    />{/if}
-  <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
+  <div class="last-line">
+    {#if append}{@render readout()}{:else if !isQuiet}
+      <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
+    {/if}
+  </div>
 </div>
 
 <style>
-.tape {
-  --tape-height: 5.5rem;
+.stage {
   display: grid;
-  grid-template: var(--tape-height) / repeat(var(--count), minmax(2.75rem, 1fr));
-  gap: 3px;
-  position: relative;
+  grid-template: minmax(calc(9rem + var(--stage-spare) / 2), auto) auto 1.5rem / minmax(0, 1fr);
+  gap: var(--space-2);
+
+  & > :global(:is(.close-up, .path)) {
+    grid-area: 1 / 1;
+  }
+}
+
+.tape {
   margin: -4px;
-  padding: 4px;
   overflow-x: auto;
+  scrollbar-width: thin;
+}
+
+/* The records share the width equally, but each is at least as wide as its text. */
+.row {
+  position: relative;
+  display: grid;
+  grid-auto-flow: column;
+  grid-auto-columns: minmax(max-content, 1fr);
+  grid-template-rows: calc(4.5rem + var(--stage-spare) / 4);
+  gap: 3px;
+  width: min-content;
+  min-width: 100%;
+  padding: 4px;
 }
 
 button {
   display: grid;
-  grid-template: 1fr 1.375rem / minmax(0, 1fr);
-  border-block-end: 4px solid transparent;
+  grid-template-rows: 1fr 1.125rem;
+  min-width: 2.5rem;
   font-size: var(--text-label);
+  line-height: 1.125rem;
+  white-space: nowrap;
 }
 
 .evidence {
   position: absolute;
   grid-row: 1 / 2;
-  inset: auto 0 4px;
-  height: 1.25rem;
+  inset: auto 0 0;
+  height: 1.125rem;
   background: var(--surface);
   border: 2px solid var(--c-durable);
   border-block-start: 0;
   font-size: var(--text-label);
-  line-height: 1.1rem;
+  line-height: 1rem;
   text-align: center;
   pointer-events: none;
 }
 
 [aria-pressed='true'] {
   background: var(--surface);
-  border-color: var(--ink);
+  box-shadow: 0 3px 0 var(--ink);
 }
 
 .shape {
-  grid-template-columns: minmax(0, 1fr);
-  transition: translate var(--motion-step) var(--motion-ease);
   justify-items: center;
-  overflow: hidden;
-  line-height: 1.2;
+  padding-inline: 1px;
+  line-height: 1.15;
 }
 
-/* A new record rises into the log when it is written. */
+/* The place of the next record. */
+.next,
 .shape:not([data-concept]) {
-  opacity: 0;
-  translate: 0 1.75rem;
+  background: none;
+  border: 1px dotted var(--line-strong);
+}
+
+.shape:not([data-concept]) > * {
+  visibility: hidden;
+}
+
+.next {
+  min-width: 2.5rem;
+  margin-block-end: 1.125rem;
+}
+
+.unlabeled {
+  .shape {
+    grid-row: span 2;
+    gap: 2px;
+  }
+
+  .fate {
+    display: none;
+  }
+
+  .next {
+    margin: 0;
+  }
 }
 
 .data {
-  max-width: 100%;
   font-family: var(--font-mono);
   font-size: 1.15em;
+  white-space: pre;
 }
 
 .shape[data-concept] .changed {
@@ -225,61 +307,21 @@ button {
   color: var(--on-solid);
 }
 
+.last-line {
+  align-self: center;
+  text-align: center;
+}
+
 .outcome {
   font-size: min(1.125rem, 5.1cqi);
   font-weight: 700;
-  text-align: center;
+  line-height: 1.3;
 }
 
 @container figure (width < 40rem) {
-  .tape {
-    --tape-height: 4.75rem;
-  }
-
   button,
   .evidence {
     font-size: var(--text-min);
-  }
-}
-
-/* The file extends over the hidden close-up, so the drawing has the same height in both views. */
-.overview {
-  --extension: 7.5rem;
-
-  & > :global(.medium:has(+ .close-up)) {
-    margin-block-end: calc(-1 * var(--extension));
-  }
-
-  .tape {
-    grid-template-rows: none;
-    height: calc(var(--tape-height) + var(--extension) + 8px);
-    padding-block: var(--space-6) var(--space-2);
-  }
-
-  .shape {
-    grid-template-rows: 1fr 2em 2em 1fr;
-    align-items: center;
-  }
-
-  .data {
-    font-size: 1.6em;
-  }
-}
-
-.next {
-  padding: 0 var(--space-2) var(--space-6);
-  text-align: center;
-}
-
-/* The close-up has two rows here, which leaves room for two rows of records. */
-@container figure (width < 38rem) {
-  .overview {
-    --extension: 11.75rem;
-
-    .tape {
-      grid-template: repeat(2, minmax(0, 1fr)) / repeat(3, minmax(0, 1fr));
-      padding: var(--space-2) var(--space-2) 4px 4px;
-    }
   }
 }
 </style>

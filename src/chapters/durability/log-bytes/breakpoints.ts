@@ -50,6 +50,7 @@ export default {
     line: 'at.payloadCrc',
     values: ['payload.length', checksum('crc32(…)', 'crc32(payload, 0, payload.length, seed)')],
   },
+  acknowledge: 'No more code runs. The call that wrote the record returns to the client.',
   'torn tail': { ...BAD_RECORD, line: '&& !corrupt', when: IS_DEFAULT_MODE, values: EVIDENCE },
   refusal: { ...BAD_RECORD, line: 'throw recoveryError', when: IS_DEFAULT_MODE, values: EVIDENCE },
   'log.change': 'No code runs. The bytes change on disk, and the store is not told.',

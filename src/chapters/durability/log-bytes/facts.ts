@@ -11,7 +11,7 @@ import {
 } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { WrittenRecord } from './projection.ts';
-import { flipOf, logBytes, SCRIPT } from './scenario.ts';
+import { APPEND, flipOf, logBytes, SCRIPT } from './scenario.ts';
 
 const log = resultOfRun(logBytes, SCRIPT).state.log;
 const first = log.records[0] as WrittenRecord;
@@ -49,6 +49,7 @@ export const FLIP_LENGTH = {
 } as const;
 export const COPY_SECOND = { do: 'copy', offset: second.offset, size: second.size } as const;
 export const TEAR_LAST = { do: 'truncate', size: last.offset + FRAME_BYTES + 4 } as const;
+export const CUT_IN_CACHE = { ...APPEND, do: 'tear' } as const;
 export const DROP_LAST = { do: 'truncate', size: last.offset } as const;
 
 /** Returns a cue that shows what one mode recovers after a bit of a record flips. */

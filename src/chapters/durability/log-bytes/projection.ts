@@ -54,11 +54,18 @@ export interface RecoveryState {
   readonly error: { readonly code: string; readonly message: string } | undefined;
 }
 
-export type AppendStage = 'framed' | 'checksummed' | 'written' | 'synced';
+export interface Append {
+  readonly stage: 'framed' | 'checksummed' | 'written' | 'synced' | 'acknowledged';
+  /** The log as it will be, which ends with `record`. */
+  readonly log: LogState;
+  readonly record: WrittenRecord;
+}
 
 export interface LogBytesState {
-  /** The append in progress. Its `log` already ends with the new record. */
-  readonly append?: { readonly stage: AppendStage; readonly log: LogState } | undefined;
+  /** The reader's latest append, until the log is edited. A power cut leaves it at its stage. */
+  readonly append?: Append | undefined;
+  /** The most recent of these actions. */
+  readonly latest?: 'append' | 'cut' | 'edit';
   readonly log: LogState;
   readonly recoveries: readonly RecoveryState[];
   /** The offset of the reader's most recent edit or append. */
@@ -92,7 +99,8 @@ export function projectLogBytes(
       const write = (state.log.records.at(-1)?.write ?? -1) + 1;
       const record = { write, operation, offset, size: bytes.length, durableBytes: offset };
       const log = withRecord(grown(state.log, bytes), record);
-      return { ...state, changedAt: offset, append: { stage: 'framed', log } };
+      const append = { stage: 'framed', log, record } as const;
+      return { ...state, changedAt: offset, append, latest: 'append' };
     }
     case 'log.checksum':
       return advanced(state, 'checksummed');
@@ -114,26 +122,35 @@ export function projectLogBytes(
         ...state,
         log: edited(state.log, event),
         changedAt: event.offset,
+        append: undefined,
+        latest: 'edit',
         recoveries: EMPTY_LOG.recoveries,
       };
-    case 'log.cut': {
-      const log = { ...state.log, bytes: state.log.bytes.slice(0, event.size) };
-      return { ...state, log, append: undefined, isTorn: true };
-    }
+    case 'log.cut':
+      return { ...afterCut(state, event.size), latest: 'cut', recoveries: EMPTY_LOG.recoveries };
     case 'log.discard': {
-      const bytes = state.log.written.slice(0, event.size);
-      const log = { ...state.log, bytes, written: bytes, records: state.log.records.slice(0, -1) };
+      const log = withoutLast(state.log, event.size);
       return { ...EMPTY_LOG, log, write: state.write, changedAt: Math.max(event.size - 1, 0) };
     }
+    // The store's call has returned by the time of the first event of a recovery.
     default: {
       const recoveries = state.recoveries.map((each) => projectRecovery(each, event));
-      return { ...state, recoveries, append: undefined };
+      return { ...advanced(state, 'acknowledged'), recoveries };
     }
   }
 }
 
-function advanced(state: LogBytesState, stage: AppendStage): LogBytesState {
-  return { ...state, append: state.append && { ...state.append, stage } };
+function advanced(state: LogBytesState, stage: Append['stage']): LogBytesState {
+  const { append, latest } = state;
+  return append && latest === 'append' ? { ...state, append: { ...append, stage } } : state;
+}
+
+function afterCut(state: LogBytesState, size: number): LogBytesState {
+  const { append, latest, log } = state;
+  if (!append || latest !== 'append' || size >= append.log.bytes.length) return state;
+  if (size > append.record.offset)
+    return { ...state, log: { ...log, bytes: log.bytes.slice(0, size) }, isTorn: true };
+  return { ...state, log: withoutLast({ ...append.log, number: log.number }, size) };
 }
 
 function projectRecovery(recovery: RecoveryState, event: LogEvent): RecoveryState {
@@ -170,6 +187,11 @@ function grown(log: LogState, more: Uint8Array): LogState {
 
 function withRecord(log: LogState, record: WrittenRecord): LogState {
   return { ...log, records: [...log.records, record] };
+}
+
+function withoutLast(log: LogState, size: number): LogState {
+  const bytes = log.written.slice(0, size);
+  return { ...log, bytes, written: bytes, records: log.records.slice(0, -1) };
 }
 
 function edited(log: LogState, { offset, bytes, size }: LogChange): LogState {

@@ -103,10 +103,7 @@ export function checksumsOf(
   { offset, size }: WrittenRecord,
 ): Checksums | undefined {
   if (bytes.length < offset + size) return undefined;
-  const position = new DataView(new ArrayBuffer(8));
-  position.setUint32(0, number, true);
-  position.setUint32(4, offset, true);
-  const seed = crc32(new Uint8Array(position.buffer), 0, 8);
+  const seed = seedOf(number, offset);
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset, size);
   const check = (storedAt: number, from: number, to: number) => ({
     stored: view.getUint32(storedAt, true),
@@ -115,6 +112,19 @@ export function checksumsOf(
   const { at } = RecordFrame;
   const frame = check(at.headerCrc, at.length, RecordFrame.size);
   return frame.stored === frame.computed ? check(at.payloadCrc, RecordFrame.size, size) : frame;
+}
+
+/** Returns the checksum of the first `count` bytes of a record's payload. */
+export function runningChecksum(log: LogState, { offset }: WrittenRecord, count: number): number {
+  const payloadAt = offset + RecordFrame.size;
+  return crc32(log.bytes, payloadAt, payloadAt + count, seedOf(log.number, offset)) >>> 0;
+}
+
+function seedOf(fileNumber: number, offset: number): number {
+  const position = new DataView(new ArrayBuffer(8));
+  position.setUint32(0, fileNumber, true);
+  position.setUint32(4, offset, true);
+  return crc32(new Uint8Array(position.buffer), 0, 8);
 }
 
 /** Returns the header, records and damaged ranges in order. A record is named by its write. */

@@ -1,7 +1,7 @@
 // The scenario of the log bytes figure: a log that the reader extends, damages and recovers.
 
 import { equalBytes, hex } from '../../../kit/engine.ts';
-import { anyText, integer } from '../../../kit/play/action-schema.ts';
+import { anyText, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -16,7 +16,14 @@ import {
   recoveryOf,
 } from './projection.ts';
 import { appendEvents, narrate } from './story.ts';
-import { type LogAction, type LogEvent, LogWorld, SHOWN_BYTES_MAX, WRITES } from './world.ts';
+import {
+  type LogAction,
+  type LogEvent,
+  LogWorld,
+  PLACES,
+  SHOWN_BYTES_MAX,
+  WRITES,
+} from './world.ts';
 
 /** All writes, followed by an initial recovery. */
 export const SCRIPT: readonly LogAction[] = [
@@ -42,6 +49,16 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
       label: ({ key, value }) => writeText([key, value]),
       fields: { key: isText, value: isText },
     },
+    interrupt: {
+      label: 'Cut the power',
+      fields: {
+        key: isText,
+        value: isText,
+        reached: oneOf(PLACES),
+        end: integer(0, SHOWN_BYTES_MAX),
+      },
+    },
+    crash: 'Cut the power',
     tear: { label: 'Cut the power', fields: { key: isText, value: isText } },
     recover: 'Open the store',
     set: {
@@ -62,7 +79,6 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
   prompt:
     'The log holds five writes. Press “Append” to follow a sixth to the disk, with any key and value that you like.',
   narrate,
-  keepsPace: (action) => action.do === 'append', // the reader can cut the power until its sync
   events: {
     ...appendEvents,
     'log.write': ({ write, sync }) =>
@@ -84,6 +100,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
       unavailable: equalBytes(log.bytes, log.written) ? 'The log is undamaged.' : undefined,
     },
     { action: APPEND },
+    { action: { do: 'crash' }, kind: 'fault' },
   ],
 });
 

@@ -1,7 +1,7 @@
 // The steps of the log bytes figure: the append or edit, what recovery finds, and what the store does.
 
 import { asciiOf } from '../../../kit/draw/hex-grid.ts';
-import { RecordFrame } from '../../../kit/engine.ts';
+import { type Recorded, RecordFrame } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
@@ -11,7 +11,6 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { plural } from '../../../kit/ui/format.ts';
 import { keptText, keptWrites, witnessOf, writeText } from './outcome.ts';
 import { type LogBytesState, type LogState, type RecoveryState, recoveryOf } from './projection.ts';
-import { fieldsOf } from './record-view.ts';
 import {
   DEFAULT_MODE,
   type LogAction,
@@ -28,6 +27,8 @@ const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
 
 /** Only the end of recovery is visible, so its events play quickly. */
 const RECOVERY_MS = 600;
+/** After a power cut, the drawing marks each record in turn. */
+const READING_MS = 2400;
 
 export function narrate(passage: LogPassage): StepDrafts {
   const { action, after } = passage;
@@ -45,66 +46,106 @@ export function narrate(passage: LogPassage): StepDrafts {
   const recovery = recoveryOf(after, DEFAULT_MODE);
   const verdict = recovery.phase === 'refused' ? 'refusal' : recovery.bad[0] && 'torn tail';
   const lastRecord = passage.all('wal.replay.record').at(-1);
+  const result = { name: 'Recover', focus: 'outcome', code: verdict ?? lastRecord ?? 'summary' };
+  const cut = passage.find('log.cut');
+  if (cut)
+    return [...cutSteps(passage, cut), { ...result, caption: cutResultOf(passage, recovery) }];
   return [
     changeStep(passage),
     damageStep(passage, recovery),
-    {
-      name: 'Recover',
-      caption:
-        action.do === 'tear' && recovery.phase === 'opened'
-          ? tornResultOf(recovery, after.log)
-          : resultOf(recovery, after.log),
-      focus: 'outcome',
-      motionMs: RECOVERY_MS,
-      code: verdict ?? lastRecord ?? 'summary',
-    },
+    { ...result, caption: resultOf(recovery, after.log), motionMs: RECOVERY_MS },
   ];
 }
 
 function appendSteps(passage: LogPassage): StepDrafts {
-  const written = passage.find('wal.append')!;
-  const { offset, size } = written.event;
   const { length } = passage.after.log.records;
-  return [
-    passage.stepAt('log.frame', ['length', 'payload'], 'Encode'),
-    passage.stepAt('log.checksum', 'checksum', 'Checksum'),
+  const steps: StepDraft[] = [
     {
-      at: written,
-      focus: `record-${length}`,
+      ...passage.stepAt('log.frame', 'store', 'Encode')!,
+      phrase: 'The store builds a record',
+      motionMs: 2600,
+    },
+    {
+      ...passage.stepAt('log.checksum', 'checksum', 'Checksum')!,
+      phrase: sentence`A ${CHECKSUM} covers its contents`,
+      motionMs: 2200,
+    },
+    {
+      at: passage.find('wal.append'),
+      focus: 'cache',
       name: 'Write',
-      caption: sentence`The store writes all ${size} bytes at offset ${offset}. They are ${VOLATILE}: a power cut could erase them from the page cache.`,
+      phrase: 'The record goes to the page cache',
+      caption: sentence`The store writes the record, but only to the operating system’s page cache. It is ${VOLATILE} there, so the client still waits.`,
+      motionMs: 2200,
     },
     {
       at: passage.find('wal.sync'),
       focus: `record-${length}`,
       name: 'Sync',
-      caption: sentence`The store syncs the log, which makes all ${offset + size} bytes ${DURABLE}. Only now does it acknowledge the write.`,
+      phrase: 'A sync copies it to the disk',
+      caption: sentence`The store syncs the log, and waits until the disk has the whole record. From then on, the record is ${DURABLE}.`,
+      motionMs: 2600,
     },
     {
-      focus: ['checksums', 'outcome'],
-      code: passage.all('wal.replay.record').at(-1),
-      motionMs: RECOVERY_MS,
-      name: 'Recover',
-      caption: sentence`After a crash, recovery verifies each ${CHECKSUM} and replays ${length > 1 ? `all ${length} writes` : 'the write'}. Now flip a bit, or cut the power during an append.`,
+      focus: 'client',
+      code: 'acknowledge',
+      name: 'Reply',
+      phrase: 'Only now is the client told',
+      caption:
+        'The store acknowledges the write last, so no crash can lose it. Drag the slider back and cut the power, or flip a bit.',
+      recap: `The store has acknowledged write ${length}, which is on disk.`,
+      motionMs: 2400,
+    },
+  ];
+  return steps.map((step) => ({ ...step, isContinuous: true }));
+}
+
+function cutSteps(passage: LogPassage, cut: Recorded<LogEvent>): StepDraft[] {
+  const { append, log } = passage.after;
+  const isOnDisk = passage.action.do !== 'crash' && log.bytes.length > (append?.record.offset ?? 0);
+  const focus = isOnDisk ? `record-${log.records.length}` : 'log';
+  return [
+    {
+      ...passage.stepAt(cut, focus, 'Power cut')!,
+      ...(passage.action.do === 'crash' && { caption: IDLE_CUT }),
+      from: cut,
+    },
+    {
+      name: 'Verify',
+      phrase: 'Recovery checks each record in turn',
+      caption: sentence`The store restarts, and recovery verifies the ${CHECKSUM} of each record in turn.`,
+      from: passage.all('log.open').at(-1),
+      until: passage.end - 1,
+      focus: 'log',
+      motionMs: READING_MS,
+      code: passage.find('wal.replay.bad') ?? passage.all('wal.replay.record').at(-1) ?? 'summary',
     },
   ];
 }
 
+const IDLE_CUT = 'The power fails and erases memory. The log on disk is unchanged.';
+
 export const appendEvents = {
   'log.frame': ({ operation, bytes }) =>
-    sentence`The store encodes ${code(writeText(operation))} in ${bytes.length - RecordFrame.size} bytes, and adds a ${RecordFrame.size}-byte frame that holds this ${LENGTH}.`,
-  'log.checksum'(_, { state }) {
-    const { log } = state.append!;
-    const { text } = fieldsOf(log, log.records.at(-1)!).find(({ name }) => name === 'payload CRC')!;
-    return sentence`The ${CHECKSUM} (CRC) of the payload is ${code(text)}. It goes into the frame, and a second checksum covers the frame itself.`;
-  },
+    sentence`The store encodes ${code(writeText(operation))} in ${bytes.length - RecordFrame.size} bytes. This ${LENGTH} goes in front, to show where the record ends.`,
+  'log.checksum': () =>
+    sentence`The store computes a 32-bit ${CHECKSUM} from those bytes. If any of them is later missing or damaged, it will no longer match.`,
   'log.reject': ({ reason }) =>
     reason === 'damaged'
       ? 'The figure appends only to an undamaged log. Restore all bytes first.'
       : fullCaption(`${SHOWN_BYTES_MAX} bytes`),
-  'log.cut'({ size }, { state }) {
-    const record = state.log.records.at(-1)!;
-    return `The power fails before the sync. The disk may keep all, part or none of the record: this time, ${size - record.offset} of its ${record.size} bytes.`;
+  'log.cut'({ size }, { state: { append } }) {
+    if (!append || append.stage === 'acknowledged') return IDLE_CUT;
+    if (append.stage === 'synced')
+      return 'The power fails after the sync, but before the reply. The disk has the whole record.';
+    if (append.stage !== 'written')
+      return 'The power fails while the record is only in the store’s buffer, so the disk has nothing of it.';
+    const kept = size - append.record.offset;
+    const whole = append.record.size;
+    const opening = 'The disk may keep all, part or none of a cached record: this time,';
+    if (kept <= 0 || kept === whole)
+      return `The power fails. ${opening} ${kept > 0 ? 'all' : 'none'} of it.`;
+    return `The power fails. ${opening} ${kept} of ${whole} bytes. (Real disks tear at sector edges.)`;
   },
   'log.discard': () =>
     'The torn record is removed. Its client got no acknowledgment, so it knows to send the write again.',
@@ -117,12 +158,6 @@ function recordAt({ records }: LogState, at: number): number {
 
 function changeStep(passage: LogPassage): StepDraft | undefined {
   const { action, before } = passage;
-  const cut = passage.find('log.cut');
-  if (cut)
-    return {
-      ...passage.stepAt(cut, `record-${before.log.records.length + 1}`, 'Power cut')!,
-      from: cut,
-    };
   const at = passage.all('log.change').at(-1);
   if (!at) return passage.stepAt('log.discard', 'log', 'Truncate');
   const log = before.log;
@@ -165,9 +200,14 @@ function damageStep(passage: LogPassage, { bad: [first] }: RecoveryState): StepD
   };
 }
 
-function tornResultOf(recovery: RecoveryState, log: LogState): string {
-  const kept = plural(keptWrites(recovery, log), 'earlier write');
-  return `Recovery discards the torn record, and keeps ${kept}. The store had not acknowledged this one, so no client was misled.`;
+/** States what became of the interrupted write, if there was one. */
+function cutResultOf({ action, before, after }: LogPassage, recovery: RecoveryState): string {
+  if (action.do === 'crash' || recovery.phase !== 'opened') return resultOf(recovery, after.log);
+  const kept = keptWrites(recovery, after.log);
+  if (kept > before.log.records.length)
+    return `Write ${kept} survives, although its client got no reply. A write that was not acknowledged may or may not have happened.`;
+  const fate = after.isTorn ? 'discards the torn record' : 'finds no trace of the new record';
+  return `Recovery ${fate}, and keeps ${plural(kept, 'earlier write')}. The store had not acknowledged this one, so no client was misled.`;
 }
 
 /** States whether the store opens, and why. */

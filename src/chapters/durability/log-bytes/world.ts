@@ -50,13 +50,30 @@ export const MODES: readonly RecoveryMode[] = [
 
 const SYNC: SyncMode = 'full';
 
+/** The places through which a record passes, in order. */
+export const PLACES = ['buffer', 'cache', 'disk'] as const;
+export type Place = (typeof PLACES)[number];
+
+/** An append that loses power once its record has `reached` a place. */
+export interface Interruption {
+  readonly do: 'interrupt';
+  readonly key: string;
+  readonly value: string;
+  readonly reached: Place;
+  /** The offset up to which the disk keeps a record that was in the page cache. */
+  readonly end: number;
+}
+
 export type LogAction =
   /** Performs one of `WRITES`. Ignored once the log has been recovered or edited. */
   | { readonly do: 'write'; readonly write: number }
   /** Logs the reader's put, unless the log is damaged or would exceed `SHOWN_BYTES_MAX`. */
   | { readonly do: 'append'; readonly key: string; readonly value: string }
-  /** Like `append`, but the power fails before the sync, and half of the payload survives. */
+  | Interruption
+  /** An interruption in the page cache that leaves half of the payload. Published links contain it. */
   | { readonly do: 'tear'; readonly key: string; readonly value: string }
+  /** Cuts the power between two appends. */
+  | { readonly do: 'crash' }
   /** Recovers from the log's current bytes. Every edit also triggers a recovery. */
   | { readonly do: 'recover' }
   | { readonly do: 'set'; readonly offset: number; readonly value: number }
@@ -73,7 +90,7 @@ export type LogFigureEvent =
   | { readonly type: 'log.frame'; readonly operation: ClientOperation; readonly bytes: Uint8Array }
   | { readonly type: 'log.checksum' }
   | { readonly type: 'log.reject'; readonly reason: 'damaged' | 'full' }
-  /** The power failed during an append, and the file kept `size` bytes. */
+  /** The power failed, and the file kept `size` bytes. */
   | { readonly type: 'log.cut'; readonly size: number }
   /** The figure returned to the `size` bytes that preceded the torn record. */
   | { readonly type: 'log.discard'; readonly size: number }
@@ -106,15 +123,18 @@ export class LogWorld {
   readonly #trace: (event: LogEvent) => void;
   readonly #store: Store;
   #isWriting = true;
+  #isMuted = false;
   #bytes = new Uint8Array(0);
   /** The reader's put, while the store logs it. */
   #appending: ClientOperation | undefined;
+  /** Set if the power fails before the store writes that put's record. */
+  #staysInBuffer = false;
   readonly #logged: ClientOperation[] = [];
   /** The files of the store that lost power, while its torn log is on display. */
   #torn: Files | undefined;
 
   constructor({ trace }: Context<LogEvent>) {
-    this.#trace = trace;
+    this.#trace = (event) => this.#isMuted || trace(event);
     const files = tracedFiles(this.#files, (event) => this.#onFileEvent(event));
     this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#onEvent(event) });
   }
@@ -125,12 +145,13 @@ export class LogWorld {
       return;
     }
     this.#stopWriting();
-    if (action.do === 'append' || action.do === 'tear') {
+    if ('key' in action) {
       const operation: ClientOperation = [action.key, action.value];
       if (!this.#accepts(operation)) return;
       if (action.do === 'append') this.#append(operation);
-      else this.#tear(operation);
-    } else if (action.do === 'mend' && this.#torn) this.#discard();
+      else this.#interrupt(operation, action.do === 'tear' ? undefined : action);
+    } else if (action.do === 'crash') this.#trace({ type: 'log.cut', size: this.#bytes.length });
+    else if (action.do === 'mend' && this.#torn) this.#discard();
     else this.#change(action);
     for (const mode of MODES) this.#recover(mode);
   }
@@ -163,19 +184,35 @@ export class LogWorld {
   }
 
   /** A second store with the same log loses power, so that the first can continue afterward. */
-  #tear(operation: ClientOperation): void {
+  #interrupt(operation: ClientOperation, moment: Interruption | undefined): void {
     const torn = new MemoryFiles();
     const files = tracedFiles(torn, (event) => this.#appending && this.#onFileEvent(event));
     const trace = (event: EngineEvent) => this.#appending && this.#onEvent(event);
     const store = Store.open({ ...OPTIONS, files, trace });
     for (const earlier of this.#logged) store.write(toBatch([earlier]), SYNC);
     const batch = toBatch([operation]);
+    const reached = moment?.reached ?? 'cache';
     this.#appending = operation;
-    store.write(batch, 'none');
+    this.#staysInBuffer = reached === 'buffer';
+    store.write(batch, reached === 'disk' ? SYNC : 'none');
     this.#appending = undefined;
-    this.#torn = torn;
-    this.#bytes = this.#written(torn).slice(0, -Math.ceil(batch.size / 2));
+    this.#staysInBuffer = false;
+    const written = this.#written(torn);
+    const cached = moment?.end ?? written.length - Math.ceil(batch.size / 2);
+    const end = { buffer: 0, cache: cached, disk: written.length }[reached];
+    if (end >= written.length) this.#adopt(operation);
+    else if (end > written.length - RecordFrame.size - batch.size) {
+      this.#torn = torn;
+      this.#bytes = written.slice(0, end);
+    }
     this.#trace({ type: 'log.cut', size: this.#bytes.length });
+  }
+
+  /** Gives the first store a record that has survived the second one's power cut. */
+  #adopt(operation: ClientOperation): void {
+    this.#isMuted = true;
+    this.#append(operation);
+    this.#isMuted = false;
   }
 
   #discard(): void {
@@ -190,6 +227,10 @@ export class LogWorld {
     if (this.#appending && event.offset > 0) {
       this.#trace({ type: 'log.frame', operation: this.#appending, bytes: event.bytes });
       this.#trace({ type: 'log.checksum' });
+      if (this.#staysInBuffer) {
+        this.#appending = undefined;
+        return;
+      }
     }
     this.#trace(event);
   }

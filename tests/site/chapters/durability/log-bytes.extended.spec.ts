@@ -47,6 +47,7 @@ test('a flipped bit fails the checksum of the selected record', { tag: '@phone' 
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
   const button = (name: string | RegExp) => log.getByRole('button', { name });
+  await press(button(/^Record 2/), hasTouch);
   await press(button('Flip a bit'), hasTouch);
   await toTheEnd(log);
   await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
@@ -231,8 +232,6 @@ for (const width of [1280, 390, 320])
     for (const [name, record] of [
       [/^Record 2/, 2],
       [/^Record 4/, 4],
-      ['Append', 6],
-      ['Flip a bit', 2],
     ] as const) {
       await page.goto(PAGE);
       const log = await startFigure(page, 'log-bytes');
@@ -243,14 +242,57 @@ for (const width of [1280, 390, 320])
       await log.getByRole('button', { name }).click();
       await expect(log.getByRole('group', { name: `Record ${record} in detail` })).toBeVisible();
       expect(await heightPx()).toBe(beforePx);
+      await log.getByRole('button', { name }).click();
+      await expect(log.locator('.close-up')).toBeHidden();
+      for (const label of ['Append', 'Cut the power']) {
+        await log.getByRole('button', { name: label, exact: true }).click();
+        expect(await heightPx()).toBe(beforePx);
+      }
     }
   });
 
-test('the margin shows a record’s fields only after the first section', async ({ page }) => {
+test('a drag through the append shows what a power cut leaves at each moment', {
+  tag: '@phone',
+}, async ({ page }) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const button = (name: string) => log.getByRole('button', { name, exact: true });
+  const forecast = log.locator('[data-part="forecast"]');
+  await expect(forecast).toHaveCount(0);
+  for (const [phase, expected, outcome] of [
+    ['Checksum', 'write 6 is lost', 'all 5 writes'],
+    ['Sync', 'write 6 may be lost', '5 of 6 writes'],
+    ['Sync', 'write 6 may be lost', 'all 5 writes'],
+    ['Sync', 'write 6 may be lost', 'all 6 writes'],
+    ['Reply', 'all 6 writes', 'all 6 writes'],
+  ] as const) {
+    await button('Append').click();
+    await toTheEnd(log);
+    await expect(forecast).toContainText('told OK');
+    const slider = log.getByRole('slider');
+    await slider.scrollIntoViewIfNeeded();
+    const track = (await slider.boundingBox())!;
+    const name = (await log.locator('.transport').getByText(phase, { exact: true }).boundingBox())!;
+    await page.mouse.move(track.x + track.width - 8, track.y + track.height / 3);
+    await page.mouse.down();
+    await page.mouse.move(name.x + name.width / 2, track.y + track.height / 3, { steps: 4 });
+    await page.mouse.up();
+    await expect(forecast).toContainText(expected);
+    await expect(forecast).toContainText('told nothing');
+    await button('Cut the power').click();
+    await toTheEnd(log);
+    await expect(log.locator('.outcome')).toHaveText(`The store opens with ${outcome}`);
+    await expect(log.locator('[data-part="client"]')).toContainText('no reply');
+    await button('Start over').click();
+  }
+});
+
+test('the margin shows a record’s fields only where the text is about damage', async ({ page }) => {
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
   for (const [name, visible] of [
-    ['Encode.', true],
+    ['the checksum no longer matches', true],
+    ['Encode.', false],
     ['record', false],
   ] as const) {
     const cue = page.getByRole('button', { name, exact: true });
@@ -286,5 +328,5 @@ test('a caption never describes another record than the selected one', async ({ 
   await expect(captionOf(log)).toHaveText(
     captionFor(logBytes, { play: [{ do: 'append', key: 'cod', value: '12' }], step: 2 }),
   );
-  await expect(record(6)).toHaveAttribute('aria-pressed', 'true');
+  await expect(log.locator('.close-up')).toBeHidden();
 });

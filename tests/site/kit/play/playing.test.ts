@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { APPEND, logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { DELETE, FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
@@ -107,10 +106,10 @@ describe('a repeat', () => {
     expect(captionText(player.caption)).toBe('begin 2');
   });
 
-  test('is as slow as before in an exercise, and for the log’s append', () => {
+  test('is as slow as before in an exercise, and for an action that keeps its pace', () => {
     for (const [player, action] of [
       [new Player(narrated), write(2)],
-      [playerOf(logBytes), APPEND],
+      [playerOf({ ...narrated, keepsPace: () => true }), write(2)],
     ] as const) {
       press(player, action);
       expect(press(player, action).omitted).toEqual([]);

@@ -1,0 +1,117 @@
+<script lang="ts">
+// A record on its way to the disk, reduced to four fields. The checksum is drawn as its 32 bits.
+import { range } from 'd3';
+import { RecordFrame } from '../../../kit/engine.ts';
+import { visible } from '../../../kit/worlds/lsm/words.ts';
+import type { Append } from './projection.ts';
+import { runningChecksum } from './record-view.ts';
+
+interface Props {
+  append: Append;
+  /** The opacity of the frame, or null to draw only the payload. */
+  framed?: number | null;
+  /** The part of the payload that the checksum covers so far, from 0 to 1. */
+  summed?: number;
+}
+let { append, framed = 1, summed = 1 }: Props = $props();
+
+/** A longer key and value get smaller text. */
+const SHORT_MAX = 10;
+
+const { log, record } = $derived(append);
+const length = $derived(record.size - RecordFrame.size);
+const count = $derived(Math.ceil(summed * length));
+const checksum = $derived(runningChecksum(log, record, count));
+</script>
+
+<div class="block" class:long={record.operation.join().length > SHORT_MAX}>
+  <div
+    class="frame"
+    data-part="frame"
+    style:opacity={framed}
+    style:display={framed === null ? 'none' : undefined}
+  >
+    <span data-field="length" data-part="length">length <b>{length}</b></span>
+    <span data-field="checksum" data-part="checksum">
+      checksum
+      <span class="bits" aria-hidden="true">
+        {#each range(32) as bit (bit)}<i class:set={count > 0 && (checksum >>> bit) & 1}></i>{/each}
+      </span>
+    </span>
+  </div>
+  <div class="payload" data-part="payload">
+    {#each ['key', 'value'] as name, nth (name)}
+      <span data-field={name}>
+        {name} <b class="ui-ellipsis">{visible(record.operation[nth] ?? '')}</b>
+      </span>
+    {/each}
+    {#if summed > 0 && summed < 1}<i class="sweep ui-extent" style:width="{summed * 100}%"></i>{/if}
+  </div>
+</div>
+
+<style>
+.block,
+.frame,
+.payload {
+  display: flex;
+  gap: 1px;
+  height: 100%;
+  min-width: 0;
+}
+
+.frame {
+  flex: none;
+}
+
+.payload {
+  position: relative;
+  flex: auto;
+}
+
+[data-field] {
+  display: grid;
+  flex: auto;
+  grid-template: 1.1rem 1fr / minmax(0, auto);
+  place-items: center;
+  min-width: 2.5rem;
+  padding: 1px 1.2cqi 2px;
+  background: var(--tint);
+  border: 1px dashed var(--tint-ink);
+  font-size: var(--text-min);
+  color: var(--tint-ink);
+}
+
+[data-field]:global([data-focus]) {
+  z-index: 1;
+}
+
+b {
+  max-width: 100%;
+  font: 700 clamp(var(--text-label), 3.2cqi, 1.25rem) / 1.2 var(--font-mono);
+}
+
+.long .payload b {
+  font-size: var(--text-min);
+}
+
+.bits {
+  gap: 1px;
+  display: grid;
+  grid-template: repeat(4, 1fr) / repeat(8, 1fr);
+  width: 100%;
+  height: 85%;
+}
+
+.bits i {
+  background: var(--tint-ink);
+
+  &:not(.set) {
+    opacity: 0.15;
+  }
+}
+
+.sweep {
+  background: color-mix(in srgb, var(--highlight) 35%, transparent);
+  border-inline-end: 3px solid var(--highlight);
+}
+</style>
