@@ -146,18 +146,19 @@ function onsubmit(event: SubmitEvent): void {
         <button class="action" type="button" data-kind="fault" onclick={cutPower}>
           Cut the power
         </button>
-        <button
-          class="action"
-          type="button"
-          data-kind="fault"
-          data-primary={suggestsFlip ? '' : undefined}
-          style:visibility={offersFlip ? undefined : 'hidden'}
-          disabled={!isWhole}
-          title={isWhole ? undefined : 'The file ends before the end of this record.'}
-          onclick={() => player.act(flipOf({ log }, record?.write ?? -1))}
-        >
-          Flip a bit
-        </button>
+        {#if offersFlip}
+          <button
+            class="action"
+            type="button"
+            data-kind="fault"
+            data-primary={suggestsFlip ? '' : undefined}
+            disabled={!isWhole}
+            title={isWhole ? undefined : 'The file ends before the end of this record.'}
+            onclick={() => player.act(flipOf({ log }, record?.write ?? -1))}
+          >
+            Flip a bit
+          </button>
+        {/if}
       </form>
     {/if}
   {/snippet}
@@ -190,6 +191,7 @@ function onsubmit(event: SubmitEvent): void {
 
   [data-kind='fault'] {
     min-width: 45%;
+    max-width: calc(50% - var(--space-1));
   }
 }
 </style>

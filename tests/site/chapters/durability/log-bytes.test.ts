@@ -124,11 +124,11 @@ describe('the reader’s append', () => {
   test('is narrated with the record’s own numbers', () => {
     expect(sentencesAfter(logBytes, (player) => player.act(APPEND))).toMatchInlineSnapshot(`
       [
-        "The store encodes put cod = 12 in 20 bytes, and adds a 16-byte frame that holds this length.",
-        "The checksum (CRC) of the payload is 4f6c4cea. It goes into the frame, and a second checksum covers the frame itself.",
-        "The store writes all 36 bytes at offset 245. They are volatile: a power cut could erase them from the page cache.",
-        "The store syncs the log, which makes all 281 bytes durable. Only now does it acknowledge the write.",
-        "After a crash, recovery verifies each checksum and replays all 6 writes. Now flip a bit, or cut the power during an append.",
+        "The store encodes put cod = 12 in 20 bytes. This length goes in front, to show where the record ends.",
+        "The store computes a 32-bit checksum from those bytes. If any of them is later missing or damaged, it will no longer match.",
+        "The store writes the record, but only to the operating system’s page cache. It is volatile there, so the client still waits.",
+        "The store syncs the log, and waits until the disk has the whole record. From then on, the record is durable.",
+        "The store acknowledges the write last, so no crash can lose it. Drag the slider back and cut the power, or flip a bit.",
       ]
     `);
   });
