@@ -92,7 +92,7 @@ function appendSteps(passage: LogPassage): StepDrafts {
       name: 'Reply',
       phrase: 'Only now is the client told',
       caption:
-        'The store acknowledges the write last, so no crash can lose it. Drag the slider back and cut the power, or flip a bit.',
+        'The store acknowledges the write only now that no crash can lose it. Drag the slider back and cut the power, or flip a bit.',
       recap: `The store has acknowledged write ${length}, which is on disk.`,
       motionMs: 2400,
     },

@@ -128,7 +128,7 @@ describe('the reader’s append', () => {
         "The store computes a 32-bit checksum from those bytes. If any of them is later missing or damaged, it will no longer match.",
         "The store writes the record, but only to the operating system’s page cache. It is volatile there, so the client still waits.",
         "The store syncs the log, and waits until the disk has the whole record. From then on, the record is durable.",
-        "The store acknowledges the write last, so no crash can lose it. Drag the slider back and cut the power, or flip a bit.",
+        "The store acknowledges the write only now that no crash can lose it. Drag the slider back and cut the power, or flip a bit.",
       ]
     `);
   });
