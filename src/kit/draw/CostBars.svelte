@@ -41,7 +41,7 @@ dl {
 
 dd {
   display: grid;
-  grid-template-columns: 3.25rem 1fr;
+  grid-template-columns: var(--count-width, 3.25rem) 1fr;
   gap: var(--space-2);
   text-align: end;
 }
