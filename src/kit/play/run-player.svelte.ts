@@ -620,6 +620,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const motion = new Motion(this.scenario, this.#run, step, from, most);
     motion.elapsedMs = resumed * motion.timing.motionMs;
     if (typeof this.#narrated !== 'object') this.#remark = { caption: held, isPassing: true };
+    else if (this.#phrase) this.#remark = { caption: held, step: this.#narrated, isPassing: true };
     this.#motion = motion;
     this.#followsDetail = false;
     this.#clockTicks = motion.nowTicks;
