@@ -1,78 +1,48 @@
 <script lang="ts">
-// The coin flips of an insert, with one slot for each level that the new node could join.
-import type { ListState } from './projection.ts';
-import { LEVELS } from './world.ts';
+// The coin flips of an insert. Each decides whether the new node joins one more level.
 
-let { fresh }: { fresh: ListState['fresh'] } = $props();
+/** `tossed` runs from 0, when the coin leaves the hand, to 1, when it has landed. */
+let { coins }: { coins: readonly { side: string; tossed: number }[] } = $props();
 
-function flipFor(level: number): 'heads' | 'tails' | undefined {
-  if (!fresh) return undefined;
-  if (level < fresh.levels) return 'heads';
-  return level === fresh.levels && fresh.isComplete ? 'tails' : undefined;
-}
+const HALF_TURNS = 3;
 </script>
 
-<div class="flips">
-  <p>
-    Coin flips for {#if fresh}<b class="key ui-mono ui-break" data-part={encodeURI(fresh.key)}>
-        {fresh.key}
-      </b>{:else}a new key{/if}
-  </p>
-  {#each { length: LEVELS - 1 }, index (index)}
-    {@const level = index + 1}
-    {@const flip = flipFor(level)}
-    <p class="slot">
-      <b class="coin ui-center" data-flip={flip} data-part={flip === 'tails' ? flip : undefined}>
-        {flip}
+<div class="tosses">
+  {#each coins as { side, tossed }, index (index)}
+    <p style:visibility={tossed > 0 ? undefined : 'hidden'}>
+      <b
+        class="ui-center"
+        data-part="flips"
+        data-flip={tossed === 1 ? side : undefined}
+        style:translate="0 {-3 * tossed * (1 - tossed)}rem"
+        style:scale="1 {Math.abs(Math.cos(HALF_TURNS * Math.PI * tossed))}"
+      >
+        {tossed === 1 ? side : ''}
       </b>
-      <span class="ui-note">level {level}{flip ? (flip === 'heads' ? ': yes' : ': no') : '?'}</span>
+      <span class="ui-note">level {index + 1}</span>
     </p>
   {/each}
 </div>
 
 <style>
-.flips {
+.tosses {
   display: grid;
-  grid-template-columns: minmax(0, 10rem) repeat(3, 4.6rem);
-  align-items: center;
-  justify-content: center;
-  margin-top: var(--space-4);
+  grid-template-columns: repeat(3, 2.75rem);
+  gap: 1.4cqi;
+  font-size: var(--text-min);
+  text-align: center;
 }
 
-.key {
-  margin-inline-start: var(--space-1);
-  padding: 0 var(--space-1);
-  font-size: var(--text-h3);
-}
-
-.slot {
-  display: grid;
-  gap: var(--space-1);
-  justify-items: center;
-}
-
-.coin {
-  width: 3.5rem;
-  height: 3.5rem;
-  border: var(--stroke) dotted var(--line-strong);
+b {
+  aspect-ratio: 1;
+  border: 3px double var(--ink);
   border-radius: 50%;
+  background: var(--band);
 }
 
-.coin[data-flip] {
-  border: 4px double var(--ink);
-  animation: toss calc(2 * var(--motion-step)) var(--motion-ease);
-}
-
-.coin[data-flip='heads'] {
+[data-flip='heads'] {
   color: var(--on-solid);
   background: var(--c-volatile) padding-box;
   border-color: var(--c-volatile);
-}
-
-@keyframes toss {
-  from {
-    opacity: 0;
-    translate: 0 -1.5rem;
-  }
 }
 </style>

@@ -4,19 +4,18 @@ import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import { randomHeight } from './coin.ts';
-import { type Tower, towersOf } from './projection.ts';
-import SearchStage from './SearchStage.svelte';
+import type { Column } from './layout.ts';
+import { flipsOf, towersOf } from './projection.ts';
 import { insertOf, SEARCH_KEY, type skipList } from './scenario.ts';
-import { KEYS, keyOfName, LEVELS } from './world.ts';
+import Towers from './Towers.svelte';
+import { KEYS, keyOfName, LETTERS, LEVELS } from './world.ts';
 
 let { player }: { player: PlayerOf<typeof skipList> } = $props();
-
-const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** The index of the coin button that is the tab stop. */
 let stop = $state(0);
 
-const towers = $derived(towersOf(player.state));
+const towers = $derived(towersOf(player.stateAfterBegun));
 const key = $derived(
   player.run.history.actions.findLast((action) => action.do === 'search')?.key ?? SEARCH_KEY,
 );
@@ -25,7 +24,7 @@ const key = $derived(
  * Rebuilds the list with other heights. It repeats the search and shows its cost at once, so that
  * the reader can try many heights in a row.
  */
-function rebuild(heightOf: (tower: Tower) => number): void {
+function rebuild(heightOf: (tower: Column) => number): void {
   const rebuilt = towers.map((tower) => ({ name: tower.name, height: heightOf(tower) }));
   const letters = rebuilt.filter(({ name }) => KEYS.includes(name));
   const built = letters.length === KEYS.length ? letters : [];
@@ -39,16 +38,13 @@ function rebuild(heightOf: (tower: Tower) => number): void {
 
 /** Raises a node by one level, wrapping around to height 1 after the maximum. */
 function raise(raised: string): void {
-  rebuild(({ name, height }) => (name === raised ? (height % LEVELS) + 1 : height || 1));
+  rebuild(({ name, height }) => (name === raised ? (height % LEVELS) + 1 : height));
 }
 </script>
 
-<SearchStage
-  --level-height="clamp(2.4rem, (var(--stage-room, 100rem) - 15rem) / 4, 3.25rem)"
-  now={{ ...player.state, ...(player.state.large && { large: undefined, found: undefined }) }}
->
-  {#snippet coins(name, index)}
-    {@const height = towers[index]?.height ?? 1}
+<Towers --row-height="clamp(2.25rem, (var(--stage-room, 100rem) - 14rem) / 4.5, 3rem)" {player}>
+  {#snippet foot(name, index)}
+    {@const height = towers.find((tower) => tower.name === name)?.height ?? 1}
     <button
       class="flips ui-pressable ui-mono"
       class:lower={index % 2 === 1}
@@ -60,12 +56,12 @@ function raise(raised: string): void {
       onkeydown={(event) => rove(event, event.currentTarget.closest('.feet') ?? undefined, 'row')}
     >
       <b class="ui-ellipsis">{name}</b>
-      {#each { length: Math.min(height, LEVELS - 1) }, coin (coin)}
-        <span class="coin" aria-hidden="true">{coin < height - 1 ? 'H' : 'T'}</span>
+      {#each flipsOf(height) as side, nth (nth)}
+        <span class="coin" aria-hidden="true">{side === 'heads' ? 'H' : 'T'}</span>
       {/each}
     </button>
   {/snippet}
-</SearchStage>
+</Towers>
 <p class="ui-spread" style:margin-top="var(--space-2)">
   <SelectField
     label="Search for"

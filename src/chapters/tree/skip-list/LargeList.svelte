@@ -53,7 +53,7 @@ const x = (key: number) => cssPercent(key, search.keys);
 ol {
   display: grid;
   grid-auto-rows: minmax(0, 1fr);
-  height: 13rem; /* the height of the small list */
+  height: clamp(11rem, 34cqi, 13rem); /* the height of the small list */
   margin-block: var(--space-1) var(--space-3);
 }
 

@@ -3,36 +3,26 @@
 //
 // A link that bypasses a tower is routed below it, and each such link gets its own depth so that
 // they never overlap. `roomy` makes the rows tall enough for that, and adds arrowheads.
+import { pairs, sum } from 'd3';
 import type { Snippet } from 'svelte';
-import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
+import type { HTMLAttributes } from 'svelte/elements';
+import { type Column, layoutOf, type Stroke, type Tag, widthOf } from './layout.ts';
+import type { Link } from './projection.ts';
+import { END, HEAD } from './world.ts';
 
-interface Column {
-  readonly name: string;
-  readonly height: number;
-  /** The number of levels on which a `fresh` node is linked. Default: all. */
-  readonly linked?: number | undefined;
-  /** `at` is the search target. `too-far` is a node that the search examined but did not enter. */
-  readonly status?: 'passed' | 'too-far' | 'at' | 'fresh' | 'unlinked' | 'lost' | undefined;
-}
-interface DrawnLink {
-  readonly level: number;
-  readonly from: string;
-  readonly to: string;
-  readonly status?: 'lit' | 'refused' | 'unlinked' | undefined;
-  /** A label, shown only if the link is long enough for it. */
-  readonly note?: string;
-}
-interface Props {
+interface Props extends HTMLAttributes<HTMLElement> {
   columns: readonly Column[];
-  links: readonly DrawnLink[];
+  links: readonly (Link & Pick<Stroke, 'status'>)[];
   levels: number;
   label: string;
   roomy?: boolean;
-  /** Content to render below each node. */
+  /** Lines and labels to draw over the links. */
+  strokes?: readonly Stroke[];
+  tags?: readonly Tag[];
+  /** The coin flips to show below each node. */
   foot?: Snippet<[name: string, index: number]> | undefined;
-  footLabel?: string;
-  /** The column that stays in view if the list is wider than the figure. */
-  followed?: string | undefined;
+  /** The fraction of the width that stays in view if the list is wider than the figure. */
+  followed?: number;
 }
 let {
   columns,
@@ -40,228 +30,250 @@ let {
   levels,
   label,
   roomy = false,
+  strokes = [],
+  tags = [],
   foot,
-  footLabel = '',
-  followed,
+  followed = 0,
+  ...attributes
 }: Props = $props();
 
-const NOTE_COLUMNS_MIN = 3;
 /** A list of this many columns of one letter fits on a phone. */
 const COLUMNS_MAX = 16;
 
-const rows = $derived(Array.from({ length: levels }, (_, i) => levels - 1 - i));
-const place = $derived(
-  new Map(['head', ...columns.map(({ name }) => name), 'end'].map((name, i) => [name, i])),
-);
-const at = (name: string) => place.get(name) ?? 0;
-/** The relative width of each column. A key of several characters gets room for all of them. */
-const widths = $derived([1, ...columns.map(({ name }) => (name.length + 1.5) / 2.5), 1]);
-const totalWidth = $derived(widths.reduce((sum, width) => sum + width, 0));
-const template = $derived(widths.map((width) => `minmax(0, ${width}fr)`).join(' '));
+let view = $state() as HTMLElement;
+let scrollLeft = $state(0);
+let viewWidth = $state(0);
+let listWidth = $state(0);
 
-/** Returns the CSS that spans a link from the middle of one column to the middle of another. */
-function lineOf({ level, from, to }: DrawnLink): string {
-  const first = at(from) + 1;
-  const last = at(to) + 1;
-  const total = widths.slice(first - 1, last).reduce((sum, width) => sum + width, 0);
-  const halves = [from, to].map((name) => `${(50 * widths[at(name)]!) / total}%`).join(' ');
-  return `grid-row:${levels - level};grid-column:${first}/${last + 1};margin-inline:${halves}`;
+const { names, total, x } = $derived(layoutOf(columns));
+const needed = $derived(2 + sum(columns, ({ name, opened = 1 }) => opened * widthOf(name)));
+const center = $derived(followed);
+/** The number of keys that are out of view, on the left and on the right. */
+const hidden = $derived([
+  sum(columns, ({ name }) => Number(x(name, 0.2) * listWidth < scrollLeft)),
+  sum(columns, ({ name }) => Number(x(name, 0.8) * listWidth > scrollLeft + viewWidth)),
+]);
+
+const left = (fraction: number) => `${100 * fraction}%`;
+const top = (level: number) => `${(100 * (levels - level - 0.5)) / levels}%`;
+
+const passes = ({ level, from, to }: Link) =>
+  columns
+    .slice(names.indexOf(from), names.indexOf(to) - 1)
+    .some(({ height, lowered }) => height > level && !lowered);
+
+function strokesOf(link: Props['links'][number], index: number): Stroke[] {
+  const { level, status } = link;
+  const rank = links.slice(0, index).filter((one) => one.level === level && passes(one)).length;
+  const [start, end] = [x(link.from), x(link.to)];
+  const below = passes(link)
+    ? [start, end].map((x) => ({ x, level: level - 0.45 - 0.08 * rank }))
+    : [];
+  const tip = roomy && link.to !== END ? 'arrow' : undefined;
+  return pairs([{ x: start, level }, ...below, { x: end, level }]).map(([from, to], nth) => ({
+    from,
+    to,
+    status,
+    tip: nth === below.length ? tip : undefined,
+  }));
 }
-
-const passes = ({ level, from, to }: DrawnLink) =>
-  columns.slice(at(from), at(to) - 1).some(({ height }) => height > level);
-
-/**
- * The depth of each link: 0 if it is direct, or else its rank among the level's bypassing links.
- */
-const depths = $derived(
-  links.map((link, i) =>
-    passes(link)
-      ? 1 + links.slice(0, i).filter((one) => one.level === link.level && passes(one)).length
-      : 0,
-  ),
-);
 </script>
 
 <div
-  class:scroller={totalWidth > COLUMNS_MAX}
-  {...totalWidth > COLUMNS_MAX && SCROLLER}
-  style:--total-width={totalWidth}
-  {@attach (scroller) => followAction(scroller, `[data-column="${at(followed ?? '')}"]`)}
+  class:scroller={needed > COLUMNS_MAX}
+  style:--needed={needed}
+  {...attributes}
+  bind:this={view}
+  bind:clientWidth={viewWidth}
+  onscroll={() => (scrollLeft = view.scrollLeft)}
+  {@attach (view) => view.scrollTo(center * view.scrollWidth - view.clientWidth / 2, 0)}
 >
   <div
     class="lists"
-    data-roomy={roomy ? '' : undefined}
+    style:--level-height={roomy ? '3.9rem' : undefined}
     data-part="list"
     role="img"
     aria-label={label}
-    style:--columns={template}
+    style:--levels={levels}
+    bind:clientWidth={listWidth}
   >
-    <span data-column="0" style="grid-area:1/1"></span>
-    {#each columns as { name, height }, index (name)}
-      {#if height > 1}<span
-          class="tower"
-          style="grid-row:{levels - height + 1}/span {height};grid-column:{index + 2}"
-        ></span>{/if}
+    <svg aria-hidden="true">
+      {#each [...links.flatMap(strokesOf), ...strokes] as { from, to, status, tip }, nth (nth)}
+        <g data-link={status}>
+          <line x1={left(from.x)} y1={top(from.level)} x2={left(to.x)} y2={top(to.level)} />
+          {#if tip}
+            <svg x={left(to.x)} y={top(to.level)} aria-hidden="true">
+              {#if tip === 'dot'}<circle r="5" />
+              {:else if from.x === to.x}<path d="M-5 24l5 -7l5 7z" />
+              {:else}<path d="M-28 -5l7 5l-7 5z" />{/if}
+            </svg>
+          {/if}
+        </g>
+      {/each}
+    </svg>
+    {#each { length: levels }, level (level)}
+      <div style:--x={left(x(HEAD))} style:--y={top(level)} style:--width={left(0.78 / total)}>
+        <span class="cell head shape ui-mono" data-part="head" title="level {level}">{level}</span>
+        <span class="end" style:--x={left(x(END))}></span>
+      </div>
     {/each}
-    {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
-      <span
-        class="link"
-        data-status={link.status}
-        data-arrow={roomy && link.to !== 'end' ? '' : undefined}
-        data-low={depths[i] ? '' : undefined}
-        style="{lineOf(link)};--depth:{depths[i]}"
+    {#each columns as { name, height, linked = height, status, lowered = 0 } (name)}
+      <div
+        style:--x={left(x(name))}
+        style:--width={left((widthOf(name) - 0.22) / total)}
+        style:--most={widthOf(name)}
       >
-        {at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}
-      </span>
-    {/each}
-    {#each rows as level (level)}
-      <span
-        class="cell head shape ui-mono"
-        data-part="head"
-        style="grid-row:{levels - level};grid-column:1"
-        title="level {level}"
-      >
-        {level}
-      </span>
-      {#each columns as { name, height, linked = height, status }, index (name)}
-        {#if height > level}
+        {#if height > 1}
+          <span
+            class="tower"
+            style:--y={top((height - 1) / 2 - lowered)}
+            style:height={left((height - 1) / levels)}
+          ></span>
+        {/if}
+        {#each { length: Math.ceil(height) }, level (level)}
           <span
             class="cell shape ui-mono"
-            data-column={index + 1}
-            style:width={name.length > 1 ? '90%' : undefined}
             data-part="{encodeURI(name)} {encodeURI(name)}:{level}"
             data-status={status === 'fresh' && level >= linked ? 'unlinked' : status}
             data-concept={status === 'lost' ? status : undefined}
-            style="grid-row:{levels - level};grid-column:{index + 2}"
+            style:--y={top(Math.min(level, height - 1) - lowered)}
           >
             <span class="ui-ellipsis" style:max-width="100%">{name}</span>
           </span>
-        {/if}
-      {/each}
-      <span class="nothing" style="grid-row:{levels - level};grid-column:{columns.length + 2}"
-      ></span>
+        {/each}
+      </div>
+    {/each}
+    {#each tags as { text, part, ...at } (part === 'note' ? at.level : part)}
+      <b
+        data-part={part}
+        style:--x={left(at.x)}
+        style:--y={top(at.level)}
+        style:--most={widthOf(text)}
+      >
+        {text}
+      </b>
     {/each}
   </div>
   {#if foot}
-    <div
-      class="feet"
-      data-part="coins"
-      style:--columns={template}
-      role="group"
-      aria-label={footLabel}
-    >
-      <span class="foot-label ui-note">{footLabel}</span>
+    <div class="feet" data-part="coins" role="group" aria-label="coin flips">
+      <span class="ui-note" style:width={left(1 / total)}>coin flips</span>
       {#each columns as { name }, index (name)}
-        <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
+        <span style:width={left(x(name, 1) - x(name, 0))}>{@render foot(name, index)}</span>
       {/each}
     </div>
   {/if}
 </div>
+{#each listWidth > viewWidth ? hidden : [] as count, side (side)}
+  {#if count > 0}
+    <button
+      class="more ui-pressable"
+      style:right={side ? 0 : undefined}
+      type="button"
+      onclick={() => view.scrollBy((side - 0.5) * viewWidth, 0)}
+    >
+      {side ? `${count} more →` : `← ${count} more`}
+    </button>
+  {/if}
+{/each}
 
 <style>
 .scroller {
   overflow: auto hidden;
+  scrollbar-width: none;
 
   & > * {
-    min-width: calc(var(--total-width) * clamp(1.45rem, 5cqi, 2.25rem));
+    min-width: calc(var(--needed) * clamp(1.45rem, 5cqi, 2.25rem));
   }
-
-  & .head {
-    position: sticky;
-    z-index: 2;
-    left: 0;
-  }
-}
-
-.lists,
-.feet {
-  display: grid;
-  grid-template-columns: var(--columns);
-}
-
-.lists {
-  grid-auto-rows: var(--level-height, 3.25rem);
-}
-
-.lists[data-roomy] {
-  grid-auto-rows: 3.9rem;
 }
 
 /* A column must be wide enough for its button. */
 @container figure (width >= 34rem) {
   .scroller:has(.feet) > * {
-    min-width: calc(var(--total-width) * 2.75rem);
+    min-width: calc(var(--needed) * 2.75rem);
   }
+}
+
+.more {
+  position: absolute;
+  top: var(--more-top);
+  height: 1.5rem;
+  font-size: var(--text-label);
+  color: var(--accent);
+}
+
+.lists {
+  --link: var(--line-strong);
+  position: relative;
+  isolation: isolate;
+  height: calc(var(--levels) * var(--level-height));
+  margin-block: var(--lanes, 0);
+}
+
+/* A sideways drag points at the keys, unless it scrolls them. */
+:not(.scroller) > .lists {
+  touch-action: pan-y pinch-zoom;
+}
+
+svg {
+  width: 100%;
+  height: 100%;
+  overflow: visible;
+  fill: var(--link);
+}
+
+line {
+  stroke: var(--link);
+}
+
+[data-link] {
+  --link: var(--c-current);
+  stroke-width: 4;
+}
+
+[data-link='probe'] {
+  stroke-dasharray: 0 7;
+  stroke-linecap: round;
+}
+
+[data-link='fresh'],
+[data-link='unlinked'] {
+  --link: var(--c-volatile);
+}
+
+[data-link='unlinked'] {
+  stroke-width: 2;
+  stroke-dasharray: 6 4;
+}
+
+[data-link='walk'] {
+  --link: var(--ink-soft);
+}
+
+.tower,
+.cell,
+.end,
+b {
+  position: absolute;
+  top: var(--y);
+  left: var(--x);
+  translate: -50% -50%;
+}
+
+.tower,
+.cell {
+  width: min(var(--width), var(--most, 1) * 2.6rem);
 }
 
 /* The band that joins the cells of one node. */
 .tower {
-  justify-self: center;
-  width: min(78%, 2.6rem);
-  margin-block: 1.5rem;
+  z-index: -1;
   background: var(--line);
 }
 
-.link {
-  position: relative;
-  height: 50%;
-  border: solid var(--line-strong);
-  border-width: 0 0 var(--stroke);
-  font-size: var(--text-label);
-  text-align: center;
-  color: var(--c-current);
-}
-
-.link[data-low] {
-  height: calc(0.1rem + var(--depth) * 0.32rem);
-  margin-top: calc(var(--level-height, 3.25rem) - 0.2rem);
-  border-width: 0 var(--stroke) var(--stroke);
-}
-
-/* An arrowhead touches the left edge of its node, or the bottom edge if the link is routed below. */
-.link[data-arrow]::after {
-  position: absolute;
-  inset: auto calc(1.3rem - 5px) -6px auto;
-  content: '';
-  border: 5px solid transparent;
-  border-left-width: 7px;
-  border-left-color: inherit;
-}
-
-.link[data-arrow][data-low]::after {
-  inset: -6px -5.5px auto auto;
-  border-left: 5px solid transparent;
-  border-bottom-width: 7px;
-  border-bottom-color: inherit;
-}
-
-.link[data-status='lit'] {
-  border-color: var(--c-current);
-  border-bottom-width: 3.5px;
-}
-
-.link[data-status='refused'] {
-  border-bottom: 3px dotted var(--c-current);
-}
-
-.link[data-status='unlinked'] {
-  border-color: var(--c-volatile);
-  border-style: dashed;
-  border-bottom-width: 2px;
-}
-
-.link[data-status='unlinked']:not([data-low]) {
-  border-width: 0 0 2px;
-}
-
 .cell {
-  z-index: 1;
   display: grid;
   place-items: center;
-  place-self: center;
-  width: min(78%, 2.6rem);
-  height: min(2.1rem, 100% - 0.4rem);
+  height: var(--cell-height, min(2.1rem, var(--level-height) - 0.4rem));
 }
 
 .head {
@@ -279,40 +291,48 @@ const depths = $derived(
   border: 2.5px dashed var(--c-current);
 }
 
-.cell[data-status='at'] {
-  font-weight: 700;
-  color: var(--on-solid);
-  background: var(--c-current);
-  border-color: var(--c-current);
-}
-
 .cell[data-status='fresh'] {
   font-weight: 700;
   background: var(--c-volatile-wash);
   border: 2.5px solid var(--c-volatile);
-  animation: rise calc(2 * var(--motion-step)) var(--motion-ease);
-}
-
-@keyframes rise {
-  from {
-    opacity: 0;
-    translate: 0 100%;
-  }
 }
 
 .cell[data-status='unlinked'] {
   border: 2px dashed var(--c-volatile);
 }
 
-.nothing {
-  place-self: center;
+.end {
   width: 3px;
   height: 1.4rem;
   background: var(--line-strong);
 }
 
+/* A tag stays inside the drawing, however long its text is. */
+b {
+  left: clamp(var(--most) * 0.7rem, var(--x), 100% - var(--most) * 0.7rem);
+  padding-inline: 0.4rem;
+  border-radius: 1rem;
+  font-size: var(--text-min);
+  line-height: 1.125rem;
+  white-space: nowrap;
+  color: var(--on-solid);
+  background: var(--ink-soft);
+}
+
+[data-part='key'] {
+  font: 700 var(--text-ui) / calc(0.42 * var(--level-height)) var(--font-mono);
+  background: var(--c-current);
+}
+
+[data-part='note'] {
+  padding: 0;
+  color: var(--c-current);
+  background: var(--surface);
+}
+
 .feet {
-  margin-top: var(--space-2);
+  display: flex;
+  margin-bottom: var(--space-2);
 }
 
 .feet > span {
@@ -320,11 +340,8 @@ const depths = $derived(
   justify-content: center;
 }
 
-/* On narrow screens the label does not fit in its column. */
-@container figure (width < 40rem) {
-  .foot-label {
-    writing-mode: vertical-lr;
-    line-height: 1;
-  }
+.feet > .ui-note {
+  align-items: center;
+  writing-mode: vertical-lr;
 }
 </style>

@@ -7,13 +7,11 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
-import CoinFlips from './CoinFlips.svelte';
 import { randomHeight } from './coin.ts';
 import LargeList from './LargeList.svelte';
-import SearchStage from './SearchStage.svelte';
 import { EMPTY, INSERT, insertOf, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
-import { KEYS, SCROLLING_NODES_MAX } from './world.ts';
+import { KEYS, keyOfName, SCROLLING_NODES_MAX } from './world.ts';
 
 const player = new Player(skipList);
 const firstAttempt = player.attempt;
@@ -22,8 +20,13 @@ const firstAttempt = player.attempt;
 let typed: string | undefined = $state();
 
 const now = $derived(player.stateAfterBegun);
-const key = $derived(typed ?? nextKey(now));
-const hasBegun = $derived(typed !== undefined || !(player.isAtPrompt || player.isFollowing));
+const inserting = $derived(player.playing ? now.fresh?.key : undefined);
+const key = $derived(typed ?? (inserting === undefined ? nextKey(now) : keyOfName(inserting)));
+const hasActed = new Steady(
+  () => player.playing,
+  () => !(player.isAtPrompt || player.isFollowing),
+);
+const hasBegun = $derived(typed !== undefined || hasActed.value);
 const large = new Steady(
   () => player.playing,
   () => player.buttons[1]!,
@@ -32,6 +35,7 @@ const large = new Steady(
 function insert(event: SubmitEvent): void {
   event.preventDefault();
   const { length } = now.nodes;
+  const key = typed ?? nextKey(now);
   // The text describes the first insert, so its coin always lands the same way.
   const isFirst = key === INSERT.key && length === KEYS.length && player.attempt === firstAttempt;
   if (length >= SCROLLING_NODES_MAX) player.notify(fullCaption(`${length} keys`));
@@ -53,7 +57,7 @@ function insert(event: SubmitEvent): void {
   question="How can coin flips speed up a search?"
   storyPresses={3}
   stageLabel="List"
-  stageHeight="22rem"
+  stageHeight="clamp(19.25rem, 60cqi, 22rem)"
   tabs={[
     { id: 'heights', label: 'Heights', body: heights },
     { id: 'bytes', label: 'Bytes', body: bytes },
@@ -63,11 +67,8 @@ function insert(event: SubmitEvent): void {
   {#snippet stage({ state })}
     {#if state.large}
       <LargeList now={state} search={state.large} />
-    {:else if state.target && !state.fresh}
-      <SearchStage now={state} />
     {:else}
-      <Towers now={state} />
-      <CoinFlips fresh={state.fresh} />
+      <Towers {player} />
     {/if}
   {/snippet}
   {#snippet controls(_, tab)}

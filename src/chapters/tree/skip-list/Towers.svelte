@@ -1,70 +1,148 @@
 <script lang="ts">
-// The skip list, with the path of the current search or the links of a new node.
-import type { Snippet } from 'svelte';
+// The skip list with the current search or insert, above its cost and that of a plain list. While
+// playback rests, the reader can point at a key or a gap to see its search instead.
+import { minIndex } from 'd3';
+import type { ComponentProps } from 'svelte';
+import CostBars from '../../../kit/draw/CostBars.svelte';
+import { SCROLLER } from '../../../kit/draw/follow-action.ts';
+import { type Caption, captionOf } from '../../../kit/play/caption.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import CoinFlips from './CoinFlips.svelte';
 import Lists from './Lists.svelte';
-import { type Link, type ListState, linksOf, towersOf } from './projection.ts';
+import { layoutOf } from './layout.ts';
+import { searchAt } from './pointing.ts';
+import { levelsOf, towersOf } from './projection.ts';
+import type { skipList } from './scenario.ts';
+import { sceneOf } from './scene.ts';
+import { costOf } from './story.ts';
 import { END, LEVELS } from './world.ts';
 
-interface Props {
-  now: ListState;
-  levels?: number;
-  /** The coin flips to show below each node. */
-  coins?: Snippet<[name: string, index: number]> | undefined;
-}
-let { now, levels = LEVELS, coins }: Props = $props();
+type Props = { player: PlayerOf<typeof skipList> } & Pick<ComponentProps<typeof Lists>, 'foot'>;
+let { player, foot }: Props = $props();
 
-const towers = $derived(towersOf(now));
-const passed = $derived(
-  new Set(now.steps.filter(({ order }) => order === 'before').map(({ to }) => to)),
-);
-const last = $derived(now.steps.at(-1));
-const lit = $derived(
-  new Map(now.steps.map(({ level, from, to, order }) => [`${level} ${from} ${to}`, order])),
+/** The reader's place (pointing.ts) and the caption that it covers, until the player moves. */
+let pointed: { place: number; isByKey: boolean; covered: Caption } | undefined = $derived(
+  void [player.state, player.currentStep, player.between, player.isMoving],
 );
 
-/** The links of a new node replace the path of the search that found its position. */
-const spliced = $derived(now.fresh?.levels ? now.fresh.key : undefined);
+/** A search omits the empty levels, unless the reader can raise a node into them. */
+const levels = $derived(
+  player.state.target && !player.state.fresh && !foot ? levelsOf(player.state) : LEVELS,
+);
+const played = $derived(sceneOf(player.state, levels, player.step, player.between));
+const now = $derived(pointed ? searchAt(player.state, pointed.place) : player.state);
+const { drawing, keys, count, plain } = $derived(pointed ? sceneOf(now, levels) : played);
+const path = $derived(now.steps.map(({ to }) => (to === END ? 'the end' : to)).join(', '));
 
-function statusOf(name: string): 'unlinked' | 'fresh' | 'at' | 'passed' | 'too-far' | undefined {
-  if (now.fresh?.key === name) return spliced ? 'fresh' : 'unlinked';
-  if (spliced) return undefined;
-  if (name === now.target && last?.to === name) return 'at';
-  if (passed.has(name)) return 'passed';
-  return last?.to === name ? 'too-far' : undefined;
+function point(place: number, isByKey: boolean): void {
+  if (player.isMoving || place === pointed?.place) return;
+  pointed = { place, isByKey, covered: pointed?.covered ?? player.caption };
+  player.remark(captionOf(costOf(now)), player.step);
 }
 
-function styleOf({ level, from, to }: Link): { status?: 'lit' | 'refused'; note?: string } {
-  if (spliced) return from === spliced || to === spliced ? { status: 'lit' } : {};
-  const order = lit.get(`${level} ${from} ${to}`);
-  if (order === undefined) return {};
-  if (order === 'before' || (order === 'at' && level === 0)) return { status: 'lit' };
-  if (order === 'at') return { status: 'refused', note: 'not smaller' };
-  return { status: 'refused', note: order === 'after' ? 'too far' : '' };
+function stopPointing(): void {
+  if (pointed) player.remark(pointed.covered, player.step);
+  pointed = undefined;
 }
 
-// A new node is drawn on level 0 before any link points to it.
-const columns = $derived(
-  towers.map(({ name, height }) => ({ name, height: height || 1, status: statusOf(name) })),
-);
-const links = $derived(linksOf(towers, levels).map((link) => ({ ...link, ...styleOf(link) })));
-/** The new node, or else the node that the search has reached. */
-const followed = $derived(
-  columns.find(({ name }) => name === now.fresh?.key)?.name ??
-    (last?.to === END ? last.from : last?.to),
-);
-const searched = $derived(
-  now.target === undefined
-    ? 'no search'
-    : `searching ${now.target}: ${now.steps.map(({ to }) => (to === END ? 'the end' : to)).join(', ')}`,
-);
+function pointAt({ target, clientX }: PointerEvent): void {
+  const box = (target as Element).closest('.lists')?.getBoundingClientRect();
+  const { names, x } = layoutOf(towersOf(player.state));
+  const places = names.flatMap((name) => [x(name), x(name, 1)]).slice(1, -2);
+  if (box)
+    point(
+      minIndex(places, (at) => Math.abs(box.left + at * box.width - clientX)),
+      false,
+    );
+  else stopPointing();
+}
+
+function pointByKey(event: KeyboardEvent): void {
+  const [from, last] = [pointed?.place ?? 0, 2 * now.nodes.length];
+  const place = { ArrowLeft: from - 1, ArrowRight: from + 1, Home: 0, End: last }[event.key];
+  if (place === undefined || event.target !== event.currentTarget) return;
+  event.preventDefault();
+  point(Math.min(Math.max(place, 0), last), true);
+}
 </script>
 
-<Lists
-  {columns}
-  {links}
-  {levels}
-  {followed}
-  label="Skip list of {now.nodes.length} nodes; {searched}"
-  foot={coins}
-  footLabel="coin flips"
-/>
+<svelte:document onpointerdown={({ pointerType }) => pointerType !== 'mouse' && stopPointing()} />
+
+<div class="towers" class:pointed style:--empty-levels={LEVELS - levels}>
+  <Lists
+    {...drawing}
+    {...SCROLLER}
+    {levels}
+    {foot}
+    followed={(pointed?.isByKey ? drawing : played.drawing).followed}
+    label="Skip list of {now.nodes.length} nodes; {now.target
+      ? `searching ${now.target}: ${path}`
+      : 'no search'}"
+    aria-label="Keys and gaps. Left and Right show the search for each."
+    onkeydown={pointByKey}
+    onpointermove={pointAt}
+    onpointerup={pointAt}
+    onpointerleave={({ pointerType }) => pointerType === 'mouse' && stopPointing()}
+    onpointercancel={stopPointing}
+    onblur={() => pointed?.isByKey && stopPointing()}
+  />
+  <div class="readout">
+    {#if now.target}
+      <div class="cost" data-part="cost" data-bare>
+        <CostBars
+          unit="Comparisons"
+          max={Math.max(keys, count)}
+          bars={[
+            ...(levels > 1 ? [{ name: 'Skip list', count, part: 'skip-list' }] : []),
+            { name: 'Plain list', count: levels > 1 ? plain : count, part: 'linked-list' },
+          ]}
+        />
+      </div>
+      {#if player.state.fresh && !foot}<CoinFlips coins={played.coins} />{/if}
+    {:else}
+      <p class="hint ui-note">Point at any key or gap to see its search.</p>
+    {/if}
+  </div>
+</div>
+
+<style>
+.towers {
+  position: relative;
+  --level-height: var(--row-height, clamp(2.85rem, 8.4cqi, 3.35rem + var(--stage-spare) / 20));
+  --cell-height: calc(0.58 * var(--level-height));
+  --lanes: 0.8rem 1.25rem;
+  --more-top: calc(4 * var(--level-height) + 0.6rem);
+  --count-width: 1.25rem;
+}
+
+/* Level 0 keeps its place as levels are added. A still needs no room for them. */
+.towers:not(:global(.still *)) {
+  padding-block-start: calc(var(--empty-levels) * var(--level-height));
+}
+
+.readout {
+  display: flex;
+  gap: var(--space-3);
+  align-items: center;
+  justify-content: center;
+  height: 4.25rem;
+}
+
+.cost {
+  flex: 1;
+}
+
+.cost :global([data-part='skip-list'] i) {
+  background: var(--c-current);
+}
+
+/* The step's highlights and coins belong to another search. */
+div.pointed :global([data-focus]) {
+  outline-color: transparent;
+}
+
+.pointed :global(.tosses),
+:global(.still) .hint {
+  visibility: hidden;
+}
+</style>

@@ -17,7 +17,6 @@ const node = (name: string, nodes = 'entries'): Watch =>
   );
 
 const COMPARE = { ...SEARCH, line: 'after === NO_NODE' };
-const ADVANCE = { ...SEARCH, line: 'before = after' };
 
 export default {
   'search.end': {
@@ -32,17 +31,17 @@ export default {
     when: `level === $event.level && (after === NO_NODE ? $event.order === 'end' : $event.to.replace(/^“(.*)”$/s, '$1') === new TextDecoder().decode(entries.key(after).slice()))`,
     values: ['level', plain('key'), node('after')],
   },
-  drop: {
-    ...COMPARE,
-    when: 'level === $event.level',
-    values: ['level', plain('key'), node('after')],
+  coins: {
+    path: LIST,
+    symbol: 'SharedSkipList.#drawHeight',
+    line: 'this.#heights !== undefined',
+    note: 'An insert draws its height before it changes any link. Here, the figure’s fair coin supplies it.',
+    values: [labeled('return (the height)', 'return')],
   },
-  walk: { ...COMPARE, values: ['level', plain('key'), node('after')] },
-  shortcut: { ...ADVANCE, when: 'level > 0', values: ['level', plain('key'), node('after')] },
   'list.link': {
     ...SPLICE,
     line: 'const found =',
-    note: 'The link from before now leads to the new node instead of after. The engine flipped all coins first.',
+    note: 'The link from before now leads to the new node instead of after.',
     when: 'this.#level === $event.level',
     values: ['this.#level', node('before', 'this.#nodes'), node('after', 'this.#nodes')],
   },
@@ -62,7 +61,8 @@ export default {
   },
   // In the large lists, a key equals its sequence number.
   jump: {
-    ...ADVANCE,
+    ...SEARCH,
+    line: 'before = after',
     when: 'before === entries.head',
     values: ['level', node('before'), labeled('after', 'entries.sequence(after)')],
   },

@@ -4,18 +4,18 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { Tower } from './projection.ts';
+import type { Column } from './layout.ts';
 import { skipList } from './scenario.ts';
 import { KEYS, LEVELS } from './world.ts';
 
 const HEIGHTS: readonly number[] = [2, 1, 3, 1, 2, 1, 1, 4, 1, 2, 1, 2];
 
 /** The initial list, and the node to insert. */
-export const TOWERS: readonly Tower[] = KEYS.map((name, i) => ({
+export const TOWERS: readonly Column[] = KEYS.map((name, i) => ({
   name,
   height: HEIGHTS[i] as number,
 }));
-export const NEW_NODE: Tower = { name: 'm', height: 3 };
+export const NEW_NODE: Column = { name: 'm', height: 3 };
 
 /** The answer for a level on which no link changes. */
 export const NOTHING = 'none';

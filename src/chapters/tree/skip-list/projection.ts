@@ -2,14 +2,16 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { LargeSearch } from './large.ts';
-import { compareNames, END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
-
-export interface Step {
-  readonly level: number;
-  readonly from: string;
-  readonly to: string;
-  readonly order: Order;
-}
+import type { Column } from './layout.ts';
+import {
+  type Comparison,
+  compareNames,
+  END,
+  HEAD,
+  LEVELS,
+  type ListEvent,
+  type ListNode,
+} from './world.ts';
 
 export interface ListState {
   /** The nodes in key order. */
@@ -17,12 +19,17 @@ export interface ListState {
   /** The search key. */
   readonly target: string | undefined;
   /** The links that the search has read. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly Comparison[];
   /** The result, once the search has ended. */
   readonly found: boolean | undefined;
-  /** The key being inserted, the number of levels on which it is linked, and whether that is all. */
+  /** The node being inserted, and the number of levels on which it is linked so far. */
   readonly fresh:
-    | { readonly key: string; readonly levels: number; readonly isComplete: boolean }
+    | {
+        readonly key: string;
+        readonly height: number;
+        readonly levels: number;
+        readonly isComplete: boolean;
+      }
     | undefined;
   /** A copy of the list's memory. */
   readonly memory: Uint8Array;
@@ -51,8 +58,9 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
       return { ...NO_LIST, nodes: event.nodes, memory: event.memory };
     case 'search.begin': {
       const { nodes, memory } = state;
-      const fresh = event.height ? { key: event.key, levels: 0, isComplete: false } : undefined;
-      return { ...NO_LIST, nodes, memory, target: event.key, fresh };
+      const { key, height } = event;
+      const fresh = height ? { key, height, levels: 0, isComplete: false } : undefined;
+      return { ...NO_LIST, nodes, memory, target: key, fresh };
     }
     case 'search.compare': {
       const { level, from, to, order } = event;
@@ -61,15 +69,10 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
     case 'search.end':
       return { ...state, found: event.found, fresh: event.found ? undefined : state.fresh };
     case 'list.link':
-      return { ...state, fresh: { key: event.key, levels: event.level + 1, isComplete: false } };
+      return { ...state, fresh: { ...state.fresh!, levels: event.level + 1 } };
     case 'list.grown': {
-      const { node, nodes, memory } = event;
-      return {
-        ...state,
-        nodes,
-        memory,
-        fresh: { key: node.key, levels: node.height, isComplete: true },
-      };
+      const { nodes, memory } = event;
+      return { ...state, nodes, memory, fresh: { ...state.fresh!, isComplete: true } };
     }
     case 'large.build':
       return { ...NO_LIST, nodes: state.nodes, memory: state.memory, large: event.search };
@@ -107,11 +110,11 @@ export function listComparisons({ nodes, target = '', large, fresh }: ListState)
   );
 }
 
-/** A node, as needed for drawing. */
-export interface Tower {
-  readonly name: string;
-  readonly height: number;
-}
+/** Returns the flips that give a node its height. The highest possible tower needs no tails. */
+export const flipsOf = (height: number): ('heads' | 'tails')[] =>
+  Array.from({ length: Math.min(height, LEVELS - 1) }, (_, nth) =>
+    nth < height - 1 ? 'heads' : 'tails',
+  );
 
 /** A link between two columns, which are identified by name. */
 export interface Link {
@@ -120,17 +123,11 @@ export interface Link {
   readonly to: string;
 }
 
-/** Returns the towers to draw, including the new node once the search has found its position. */
-export function towersOf({ nodes, fresh, found }: ListState): Tower[] {
-  const towers = nodes.map(({ key, height }) => ({ name: key, height }));
-  if (!fresh || fresh.isComplete || found === undefined) return towers;
-  return [...towers, { name: fresh.key, height: fresh.levels }].sort((a, b) =>
-    compareNames(a.name, b.name),
-  );
-}
+export const towersOf = ({ nodes }: ListState): Column[] =>
+  nodes.map(({ key, height }) => ({ name: key, height }));
 
 /** Returns the links that connect consecutive towers on each level. */
-export function linksOf(towers: readonly Tower[], levels: number): Link[] {
+export function linksOf(towers: readonly Column[], levels: number): Link[] {
   return Array.from({ length: levels }, (_, level) => {
     const names = towers.filter(({ height }) => height > level).map(({ name }) => name);
     const ends = [HEAD, ...names, END];

@@ -16,9 +16,9 @@ export const SEARCH_KEY = 'p';
 export const SEARCH: ListAction = { do: 'search', key: SEARCH_KEY };
 
 /** The keys that the Key field offers, in turn. */
-const NEW_KEYS = [...'meucsiwagqkoyzhrdnvblxfpjt'];
-/** Its coin lands heads twice. */
-export const INSERT = { do: 'insert', key: 'm', height: 3 } as const;
+const NEW_KEYS = [...'uqecsiwagmkoyzhrdnvblxfpjt'];
+/** Its search takes a shortcut and meets a link that overshoots. Its coin lands heads twice. */
+export const INSERT = { do: 'insert', key: 'u', height: 3 } as const;
 export const EMPTY: ListAction = { do: 'build', heights: [] };
 export const KEY_LENGTH_MAX = 12;
 

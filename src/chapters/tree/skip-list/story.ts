@@ -2,7 +2,7 @@
 
 import { hex, utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
@@ -11,10 +11,11 @@ import {
   type StepDraft,
   type StepDrafts,
 } from '../../../kit/play/steps.ts';
-import { grouped, listText, plural } from '../../../kit/ui/format.ts';
+import { capitalize, grouped, plural } from '../../../kit/ui/format.ts';
 import type { LargeSearch } from './large.ts';
 import {
   comparisons,
+  flipsOf,
   type ListState,
   levelsOf,
   linksFollowed,
@@ -23,118 +24,112 @@ import {
 import {
   END,
   HEAD,
-  LEVELS,
+  keyOfName,
   type ListAction,
   type ListEvent,
   NODES_MAX,
-  nameOfKey,
   SCROLLING_NODES_MAX,
 } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
-/** The number of long keys that fit in a caption. */
-const STOPS_MAX = 4;
 const SEARCH_MS = 3500;
 const WALK_MS = 4500;
+/** The time for one comparison, coin flip or link. */
+const BEAT_MS = 650;
+const BEATS_MAX = 8;
+const NO_SKIPS = 'A plain list cannot skip keys';
+/** The name of the step in which the coins are flipped. */
+export const COINS = 'Coins';
+
+/** Returns the fields of a step that moves for a number of beats. */
+const moving = (beats: number) => ({
+  isContinuous: true,
+  motionMs: Math.min(beats, BEATS_MAX) * BEAT_MS,
+});
 
 export function narrate(passage: ListPassage): StepDrafts {
   const { action, after } = passage;
   if (action.do === 'build') return [passage.stepAt('list.build', 'list')];
   if (after.large) return searchedLarge(passage, after.large);
-  const steps = action.do === 'insert' ? inserted(passage, action.key) : searched(passage);
-  return withComparisons(
-    passage,
-    steps.filter((step) => !!step),
-  );
+  const steps = action.do === 'insert' ? inserted(passage) : concluded(passage);
+  return withComparisons(passage, [searched(passage), ...steps.filter((step) => !!step)]);
 }
 
-/** Adds a detail for the start of the search, and for each comparison that has no step. */
+const partOf = (name: string, level: number) =>
+  name === HEAD ? name : `${encodeURI(name)}:${level}`;
+
+/** Adds a detail for the start of the search, and for each comparison. */
 function withComparisons(passage: ListPassage, steps: readonly StepDraft[]): StepDraft[] {
   const details = [
     {
       ...passage.stepAt('search.begin', 'head')!,
       code: { name: 'start', at: passage.find('search.end') },
     },
-    ...passage
-      .all('search.compare')
-      .filter((entry) => steps.every(({ at }) => at !== entry))
-      .map((entry) => {
-        const { from, to, level } = entry.event;
-        const name = to === END ? from : to;
-        return passage.stepAt(entry, name === HEAD ? name : `${encodeURI(name)}:${level}`)!;
-      }),
+    ...passage.all('search.compare').map((entry) => {
+      const { from, to, level } = entry.event;
+      return { ...passage.stepAt(entry, partOf(to === END ? from : to, level))!, ...moving(1) };
+    }),
   ].map((step) => ({ ...step, isDetail: true }));
   const endOf = (step: StepDraft) => endOfDraft(step) ?? passage.end;
   return [...details, ...steps].sort((a, b) => endOf(a) - endOf(b));
 }
 
-function searched(passage: ListPassage): StepDrafts {
-  const { target = '', found, nodes } = passage.after;
-  const shortcuts = passage.all('search.compare').filter(({ event }) => event.level > 0);
-  const [first] = shortcuts;
-  const stops = shortcuts.flatMap(({ event }) => (event.order === 'before' ? [event.to] : []));
-  const skipped = nodes.findIndex(({ key }) => key === stops.at(-1)) + 1 - stops.length;
-  const count = comparisons(passage.after);
-  const plain = listComparisons(passage.after);
-  const result = found ? 'is found in' : 'is shown to be missing in';
-  const cost = sentence`The search follows ${plural(linksFollowed(passage.after), 'link')}, and ${code(target)} ${result} ${plural(count, 'comparison')}.`;
-  if (nodes.length === 0)
-    return [
-      {
-        focus: 'list',
-        code: 'search.end',
-        caption: sentence`The list is empty, so ${code(target)} is missing.`,
-      },
-    ];
-  if (levelsOf(passage.after) === 1)
-    return [
-      {
-        until: passage.all('search.compare').at(-1),
-        focus: 'linked-list',
-        code: 'walk',
-        motionMs: SEARCH_MS,
-        name: 'Walk',
-        caption: 'A plain linked list has no shortcuts, so the search visits every key on the way.',
-      },
-      { focus: 'linked-list', code: 'search.end', name: 'Result', caption: cost },
-    ];
-  return [
-    first?.event.order === 'after' && {
-      at: first,
-      code: 'drop',
-      focus: `${encodeURI(first.event.to)}:${first.event.level}`,
-      name: 'Top level',
-      caption: sentence`The search starts on the top level. The link to ${code(first.event.to)} overshoots ${code(target)}, so the search drops a level.`,
-    },
-    {
-      at: shortcuts.at(-1),
-      code: stops.length > 0 ? 'shortcut' : 'drop',
-      focus: stops.length > 0 ? stops.map(encodeURI) : 'head',
-      name: 'Skip',
-      caption:
-        stops.length > 0
-          ? `The upper levels carry the search to ${listText(stops.slice(-STOPS_MAX))}, which skips ${plural(skipped, 'key')}.`
-          : sentence`No shortcut leads closer to ${code(target)}, so the search drops to the bottom level.`,
-    },
-    {
-      focus: ['skip-list', 'linked-list'],
-      code: 'search.end',
-      name: 'Result',
-      caption: sentence`${cost} A plain linked list needs ${plain}.`,
-    },
-  ];
+const firstByte = (key: string) => code(`0x${hex(utf8(key).subarray(0, 1))}`);
+
+function searched(passage: ListPassage): StepDraft {
+  const { target = '', steps } = passage.after;
+  const [key, name] = [keyOfName(target), code(target)];
+  const isByBytes = /^[^a-z]/.test(key);
+  const rule = isByBytes ? 'Keys sort by their bytes' : 'Move right until too far, then down';
+  return {
+    ...moving(steps.length + 2),
+    until: passage.all('search.compare').at(-1),
+    focus: 'key',
+    code: 'search.end',
+    name: 'Search',
+    phrase: levelsOf(passage.before) === 1 && !passage.after.fresh ? NO_SKIPS : rule,
+    caption: isByBytes
+      ? sentence`The search finds the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
+      : sentence`The search for ${name} moves right past smaller keys, and otherwise drops a level. Its position is after ${code(steps.at(-1)!.from)}.`,
+  };
+}
+
+/** Returns the step in which a plain list makes the same search. */
+const walked = (passage: ListPassage) => ({
+  ...moving(2.5),
+  until: passage.find('search.end'),
+  name: 'Plain list',
+  phrase: NO_SKIPS,
+});
+
+function concluded(passage: ListPassage): StepDrafts {
+  const caption = costOf(passage.after);
+  const result = { focus: 'cost', code: 'search.end', name: 'Result', caption };
+  return [levelsOf(passage.after) > 1 ? { ...result, ...walked(passage) } : result];
+}
+
+/** Describes the result of a search. */
+export function costOf(state: ListState): CaptionSource {
+  const name = code(state.target!);
+  if (state.nodes.length === 0) return sentence`The list is empty, so ${name} is missing.`;
+  const result = state.found ? 'is found in' : 'is shown to be missing in';
+  const cost = sentence`The search follows ${plural(linksFollowed(state), 'link')}, and ${name} ${result} ${plural(comparisons(state), 'comparison')}.`;
+  return levelsOf(state) > 1
+    ? sentence`${cost} A plain linked list needs ${listComparisons(state)}.`
+    : cost;
 }
 
 function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   return [
-    passage.stepAt('large.build', 'list', 'Build'),
+    { ...passage.stepAt('large.build', 'list', 'Build')!, phrase: 'Each level omits most keys' },
     {
       until: passage.all('large.level').at(-1),
       motionMs: SEARCH_MS,
       focus: 'skip-list',
       code: 'jump',
       name: 'Skip list',
+      phrase: 'Long jumps first, then shorter ones',
       caption: `The search for key ${grouped(large.target)} starts with long jumps, and takes shorter ones on each lower level.`,
     },
     {
@@ -143,6 +138,7 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
       focus: 'linked-list',
       code: 'linked list',
       name: 'Plain list',
+      phrase: NO_SKIPS,
       caption:
         'A plain linked list has no shortcuts, so the same search visits every key on the way.',
     },
@@ -150,18 +146,15 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   ];
 }
 
-const firstByte = (key: string) => code(`0x${hex(utf8(key).subarray(0, 1))}`);
-
-function inserted(passage: ListPassage, key: string): StepDrafts {
-  const name = code(nameOfKey(key));
-  const part = encodeURI(nameOfKey(key));
-  const grown = passage.find('list.grown');
-  if (!grown) {
-    const { found, nodes } = passage.after;
+function inserted(passage: ListPassage): StepDrafts {
+  const { target = '', found, nodes, fresh } = passage.after;
+  const name = code(target);
+  if (!fresh)
     return [
       {
         focus: 'list',
         code: found ? 'search.end' : 'full',
+        name: 'Result',
         caption: found
           ? sentence`${name} is not inserted, because it is already in the list.`
           : nodes.length < SCROLLING_NODES_MAX
@@ -169,25 +162,40 @@ function inserted(passage: ListPassage, key: string): StepDrafts {
             : fullCaption(`${nodes.length} keys`),
       },
     ];
-  }
   const links = passage.all('list.link');
+  const flips = flipsOf(fresh.height);
+  const plain = listComparisons(passage.after);
   return [
-    {
-      until: passage.find('search.end'),
-      motionMs: SEARCH_MS,
-      focus: part,
-      code: 'search.end',
-      name: 'Search',
-      caption: /^[^a-z]/.test(key)
-        ? sentence`The insert searches for the position of ${name}. Keys sort by bytes: this key starts with ${firstByte(key)}, and ${code('b')} is ${firstByte('b')}.`
-        : sentence`The insert searches for the position of ${name}: right past smaller keys, and down at a larger one. It belongs after ${code(links[0]?.event.from ?? HEAD)}.`,
+    plain > 0 && {
+      ...walked(passage),
+      focus: 'walker',
+      code: 'linked list',
+      caption: `A plain linked list has no shortcuts, so it compares every key on the way. It needs ${plural(plain, 'comparison')}, and the skip list needs ${comparisons(passage.after)}.`,
     },
-    // The highest possible tower ends without another flip, so Play shows its last link in the last step.
+    {
+      ...moving(flips.length + 1),
+      until: passage.find('search.end'),
+      focus: 'flips',
+      code: { name: 'coins', at: links[0] },
+      name: COINS,
+      phrase: 'Each heads adds a level',
+      caption: sentence`Every key joins level 0, and each heads adds a level, until tails or the top. ${capitalize(flips.join(', '))}: ${name} gets ${plural(fresh.height, 'level')}.`,
+    },
     ...links.map((link, level) => ({
-      ...passage.stepAt(link, `${part}:${level}`, `Level ${level}`)!,
-      isDetail: level === LEVELS - 1,
+      ...passage.stepAt(link, partOf(target, level))!,
+      ...moving(1),
+      isDetail: true,
     })),
-    passage.stepAt(grown, links.length < LEVELS ? 'tails' : `${part}:${LEVELS - 1}`, 'Result'),
+    {
+      ...moving(links.length + 0.5),
+      until: links.at(-1),
+      focus: links.map(({ event: { from, level } }) => partOf(from, level)),
+      code: links.at(-1),
+      name: 'Link',
+      phrase: sentence`One link per level swings to ${name}`,
+      caption: sentence`On each of its levels, from the bottom up, ${name} points to its successor before the old link changes, so the list is never broken.`,
+    },
+    { ...passage.stepAt('list.grown', 'cost', 'Result')!, ...moving(1) },
   ];
 }
 
@@ -204,11 +212,9 @@ export const events: Descriptions<ListEvent, ListState> = {
   'search.end': ({ key, found }, { state }) =>
     sentence`${code(key)} is ${found ? 'found' : 'not in the list'}. The search made ${plural(comparisons(state), 'comparison')}.`,
   'list.link': ({ level, from, key, to }) =>
-    level === 0
-      ? sentence`Every key joins level 0, so ${code(from)} now links to ${code(key)}, and ${code(key)} links to ${code(to)}.`
-      : sentence`The coin lands heads${level > 1 ? ' again' : ''}, so the tower grows: ${code(key)} is spliced into level ${level}, between ${code(from)} and ${code(to)}.`,
-  'list.grown': ({ node: { key, height } }) =>
-    sentence`${height < LEVELS ? 'Tails ends the tower' : 'The tower has reached the top level'}. ${code(key)} is inserted by changing ${plural(height, 'existing link')}, and no other key moves in memory.`,
+    sentence`Level ${level}: ${code(key)} points to ${code(to)}, and then the link from ${code(from)} swings to ${code(key)}.`,
+  'list.grown': ({ node: { key, height } }, { state }) =>
+    sentence`The key ${code(key)} is inserted by changing ${plural(height, 'existing link')}. Its search took ${plural(comparisons(state), 'comparison')}, and a plain list needs ${listComparisons(state)}.`,
   'large.build': ({ search }) =>
     `This list has ${grouped(search.keys)} keys. Its coin lands heads one time in four, so each level has about a quarter of the nodes below it.`,
   'large.walk': ({ compared: count }) =>

@@ -20,6 +20,7 @@ import { type LargeSearch, type LargeSize, searchLarge } from './large.ts';
 export const LEVELS = 4;
 /** Every other letter, so that a new key fits between any two. */
 export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
+export const LETTERS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
 /** The maximum number of nodes for an insert without `scrolls`. Published links depend on it. */
 export const NODES_MAX = 14;
 /** The maximum number of nodes in a drawing that scrolls. The longest keys still fit in memory. */
@@ -48,6 +49,14 @@ export type ListAction =
 /** The position of an examined node relative to the search key. */
 export type Order = 'before' | 'at' | 'after' | 'end';
 
+/** The search read the link of `from`, which points to `to`. */
+export interface Comparison {
+  readonly level: number;
+  readonly from: string;
+  readonly to: string;
+  readonly order: Order;
+}
+
 export interface ListNode {
   readonly key: string;
   readonly height: number;
@@ -64,14 +73,7 @@ export type ListEvent =
     }
   /** `height` is set if the search is the first part of an insert. */
   | { readonly type: 'search.begin'; readonly key: string; readonly height: number | undefined }
-  /** The search read the link of `from`, which points to `to`. */
-  | {
-      readonly type: 'search.compare';
-      readonly level: number;
-      readonly from: string;
-      readonly to: string;
-      readonly order: Order;
-    }
+  | ({ readonly type: 'search.compare' } & Comparison)
   | { readonly type: 'search.end'; readonly key: string; readonly found: boolean }
   /** The new node was linked between `from` and `to` on this level. */
   | {
@@ -110,6 +112,25 @@ export function compareNames(a: string, b: string): number {
 export function nameOf({ entries }: SharedSkipList, node: number): string {
   if (node === NO_NODE) return END;
   return node === entries.head ? HEAD : nameOfKey(text(entries.key(node)));
+}
+
+/** Runs the list's own search, and returns each link that it reads. */
+export function comparisonsOf(list: SharedSkipList, key: string): Comparison[] {
+  let from = HEAD;
+  return list.pathTo(utf8(key), SEQUENCE_MAX).flatMap(({ level, entries }) =>
+    entries.map((node) => {
+      const comparison = { level, from, to: nameOf(list, node), order: orderOf(list, node, key) };
+      if (comparison.order === 'before') from = comparison.to;
+      return comparison;
+    }),
+  );
+}
+
+function orderOf({ entries }: SharedSkipList, node: number, key: string): Order {
+  if (node === NO_NODE) return 'end';
+  const order = compareBytes(entries.key(node), utf8(key));
+  if (order === 0) return 'at';
+  return order < 0 ? 'before' : 'after';
 }
 
 export class ListWorld {
@@ -162,18 +183,9 @@ export class ListWorld {
   /** Traces each step of the list's search path, and reports whether the key was found. */
   #search(key: string, height?: number): boolean {
     this.#trace({ type: 'search.begin', key: nameOfKey(key), height });
-    let before: number = this.#list.entries.head;
-    let order: Order = 'end';
-    for (const { level, entries } of this.#list.pathTo(utf8(key), SEQUENCE_MAX)) {
-      for (const node of entries) {
-        order = this.#orderOf(node, key);
-        const from = this.#name(before);
-        const to = this.#name(node);
-        this.#trace({ type: 'search.compare', level, from, to, order });
-        if (order === 'before') before = node;
-      }
-    }
-    const found = order === 'at';
+    const path = comparisonsOf(this.#list, key);
+    for (const comparison of path) this.#trace({ type: 'search.compare', ...comparison });
+    const found = path.at(-1)?.order === 'at';
     this.#trace({ type: 'search.end', key: nameOfKey(key), found });
     return found;
   }
@@ -196,13 +208,6 @@ export class ListWorld {
   #before(address: number, level: number): string {
     const nodes = this.#list.levels()[level] ?? [];
     return this.#name(nodes[nodes.indexOf(address) - 1] ?? this.#list.entries.head);
-  }
-
-  #orderOf(node: number, key: string): Order {
-    if (node === NO_NODE) return 'end';
-    const order = compareBytes(this.#list.entries.key(node), utf8(key));
-    if (order === 0) return 'at';
-    return order < 0 ? 'before' : 'after';
   }
 
   #name(node: number): string {

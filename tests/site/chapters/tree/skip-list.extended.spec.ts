@@ -48,7 +48,7 @@ test('coin flips change the search path, and a letter is searched for and insert
   await expect(list.getByRole('button', { name: 'Zoë: height' })).toBeVisible();
   await expectCaptionAfter(captionOf(list), skipList, [
     { do: 'insert', key: '<b>Zoë' },
-    { do: 'insert', key: 'm' },
+    { do: 'insert', key: 'u' },
     { do: 'search', key: 'p' },
   ]);
   await press(list.getByRole('button', { name: 'Flip all coins' }), hasTouch);
@@ -59,7 +59,7 @@ test('coin flips change the search path, and a letter is searched for and insert
   await toTheEnd(list);
   await expectCaptionAfter(captionOf(list), skipList, [
     { do: 'insert', key: '<b>Zoë' },
-    { do: 'insert', key: 'm' },
+    { do: 'insert', key: 'u' },
     { do: 'search', key: 'p' },
     { do: 'search', key: 'a' },
   ]);
@@ -68,8 +68,71 @@ test('coin flips change the search path, and a letter is searched for and insert
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
   await page.getByText('Memory layout of a node').click();
   await press(page.getByRole('button', { name: 'a sequence of 32-bit words' }), hasTouch);
-  await expect(list.getByRole('combobox', { name: 'Node' })).toHaveValue('m');
+  await expect(list.getByRole('combobox', { name: 'Node' })).toHaveValue('u');
   expect(trouble).toEqual([]);
+});
+
+test('pointing shows a search at once, and leaves the run alone', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const list = await startFigure(page, 'skip-list');
+  const token = list.locator('[data-part="key"]');
+  const pointAt = (key: string) =>
+    list.locator(`[data-part~="${key}:0"]`)[hasTouch ? 'tap' : 'hover']();
+  await pointAt('p');
+  await expect(count(list)).toHaveText(['6', '8']);
+  await expect(captionOf(list)).toHaveText(
+    captionFor(skipList, { play: [{ do: 'search', key: 'p' }] }),
+  );
+  await captionOf(list)[hasTouch ? 'tap' : 'hover']();
+  await expect(token).toHaveCount(0);
+  await expect(captionOf(list)).toHaveText(promptOf(skipList));
+
+  await list.getByRole('group', { name: 'Keys and gaps' }).focus();
+  for (const key of 'bcd') {
+    await page.keyboard.press('ArrowRight');
+    await expect(token).toHaveText(key);
+  }
+  await page.keyboard.press('Tab');
+  await expect(captionOf(list)).toHaveText(promptOf(skipList));
+
+  await press(list.getByRole('button', { name: 'Insert' }), hasTouch);
+  await pointAt('d');
+  await expect(token).toHaveText('u');
+  await expect(list.getByLabel('Key', { exact: true })).toHaveValue('u');
+  await expect(list.getByRole('button', { name: 'Find' })).toBeHidden();
+  await toTheEnd(list);
+  await expect(count(list)).toHaveText(['4', '11']);
+});
+
+test('a long list counts the keys that are out of view', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const list = await startFigure(page, 'skip-list');
+  for (const key of ['Maximilianus', 'zooplankton']) {
+    await list.getByLabel('Key', { exact: true }).fill(key);
+    await page.keyboard.press('Enter');
+    await toTheEnd(list);
+  }
+  const keys = list.locator('.cell[data-part$=":0"]');
+  const [left, right] = [/^← \d+ more/, /^\d+ more →/].map((name) =>
+    list.getByRole('button', { name }),
+  );
+  await expect(keys.first()).not.toBeInViewport({ ratio: 1 });
+  await expect(right!).toBeHidden();
+  await expect(async () => {
+    await press(left!, hasTouch);
+    await expect(left!).toBeHidden({ timeout: 200 });
+  }).toPass();
+  await expect(keys.first()).toBeInViewport({ ratio: 1 });
+  await expect(right!).toBeVisible();
+  const boxes = await keys.evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
+  expect(boxes.filter((box, nth) => box.right > (boxes[nth + 1]?.left ?? Infinity))).toEqual([]);
 });
 
 test('a link shows the same moment in another browser', async ({ page, browser }) => {

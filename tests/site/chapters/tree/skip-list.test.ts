@@ -58,10 +58,10 @@ describe('the figure of a skip list', () => {
     }
     const searches = ['Search 1,000 keys', 'Search 100,000 keys'];
     expect(actions.slice(1).map(skipList.label)).toEqual([
-      'Insert m, height 3',
+      'Insert u, height 3',
       ...searches,
+      expect.stringMatching(/^Insert q/),
       expect.stringMatching(/^Insert e/),
-      expect.stringMatching(/^Insert u/),
     ]);
   });
 
