@@ -29,7 +29,7 @@ export const SUBJECTS: readonly Picture[] = [
     page: 'tree/skip-list',
     title: 'A skip-list insert',
     text: 'Coin flips keep sorted keys fast to search.',
-    step: 'heads again',
+    step: 'Level 1: u points',
   },
   {
     name: 'flush',
