@@ -11,17 +11,17 @@ import CoinFlips from './CoinFlips.svelte';
 import Lists from './Lists.svelte';
 import { layoutOf } from './layout.ts';
 import { searchAt } from './pointing.ts';
-import { levelsOf, towersOf } from './projection.ts';
+import { levelsOf } from './projection.ts';
 import type { skipList } from './scenario.ts';
 import { sceneOf } from './scene.ts';
 import { costOf } from './story.ts';
-import { END, LEVELS } from './world.ts';
+import { END, HEAD, LEVELS } from './world.ts';
 
 type Props = { player: PlayerOf<typeof skipList> } & Pick<ComponentProps<typeof Lists>, 'foot'>;
 let { player, foot }: Props = $props();
 
 /** The reader's place (pointing.ts) and the caption that it covers, until the player moves. */
-let pointed: { place: number; isByKey: boolean; covered: Caption } | undefined = $derived(
+let pointed = $derived<{ place: number; isByKey: boolean; covered: Caption } | undefined>(
   void [player.state, player.currentStep, player.between, player.isMoving],
 );
 
@@ -45,10 +45,14 @@ function stopPointing(): void {
   pointed = undefined;
 }
 
-function pointAt({ target, clientX }: PointerEvent): void {
-  const box = (target as Element).closest('.lists')?.getBoundingClientRect();
-  const { names, x } = layoutOf(towersOf(player.state));
-  const places = names.flatMap((name) => [x(name), x(name, 1)]).slice(1, -2);
+const listOf = (target: EventTarget | null) => (target as Element).closest('.lists');
+
+function pointAt({ type, target, clientX }: PointerEvent): void {
+  // A passing pointer must not answer a prediction.
+  if (type === 'pointermove' && player.premise && !pointed) return;
+  const box = listOf(target)?.getBoundingClientRect();
+  const { x } = layoutOf(drawing.columns);
+  const places = [x(HEAD, 1), ...now.nodes.flatMap(({ key }) => [x(key), x(key, 1)])];
   if (box)
     point(
       minIndex(places, (at) => Math.abs(box.left + at * box.width - clientX)),
@@ -66,12 +70,13 @@ function pointByKey(event: KeyboardEvent): void {
 }
 </script>
 
-<svelte:document onpointerdown={({ pointerType }) => pointerType !== 'mouse' && stopPointing()} />
+<svelte:document onpointerdown={({ target }) => listOf(target) || stopPointing()} />
 
 <div class="towers" class:pointed style:--empty-levels={LEVELS - levels}>
   <Lists
     {...drawing}
     {...SCROLLER}
+    tabindex={player.isAtPrompt ? undefined : 0}
     {levels}
     {foot}
     followed={(pointed?.isByKey ? drawing : played.drawing).followed}
@@ -142,7 +147,7 @@ div.pointed :global([data-focus]) {
 }
 
 .pointed :global(.tosses),
-:global(.still) .hint {
-  visibility: hidden;
+:global(.still) .readout:has(.hint) {
+  display: none;
 }
 </style>

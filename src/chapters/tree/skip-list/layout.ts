@@ -13,7 +13,7 @@ export interface Column {
   readonly status?: 'passed' | 'too-far' | 'fresh' | 'unlinked' | 'lost' | undefined;
   /** The share of its width that a new column has reached. Default: 1. */
   readonly opened?: number;
-  /** The number of rows by which a new tower stands below its place. Default: 0. */
+  /** The number of rows by which a new tower is drawn below its place. Default: 0. */
   readonly lowered?: number;
 }
 
@@ -30,7 +30,7 @@ export interface Stroke {
   readonly tip?: 'dot' | 'arrow' | undefined;
 }
 
-/** A label that stands in a lane between two levels. */
+/** A label in a lane between two levels. */
 export type Tag = Point & { readonly text: string; readonly part: 'key' | 'walker' | 'note' };
 
 /** The columns that a tower takes for each row that it is lowered, so that its links are visible. */

@@ -2,7 +2,7 @@
 // and broken two-thread variants.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
+import { INSERT, skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
 import { threads } from '../../../../src/chapters/tree/skip-list/threads-scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
@@ -90,14 +90,6 @@ test('pointing shows a search at once, and leaves the run alone', { tag: '@phone
   await expect(token).toHaveCount(0);
   await expect(captionOf(list)).toHaveText(promptOf(skipList));
 
-  await list.getByRole('group', { name: 'Keys and gaps' }).focus();
-  for (const key of 'bcd') {
-    await page.keyboard.press('ArrowRight');
-    await expect(token).toHaveText(key);
-  }
-  await page.keyboard.press('Tab');
-  await expect(captionOf(list)).toHaveText(promptOf(skipList));
-
   await press(list.getByRole('button', { name: 'Insert' }), hasTouch);
   await pointAt('d');
   await expect(token).toHaveText('u');
@@ -105,6 +97,26 @@ test('pointing shows a search at once, and leaves the run alone', { tag: '@phone
   await expect(list.getByRole('button', { name: 'Find' })).toBeHidden();
   await toTheEnd(list);
   await expect(count(list)).toHaveText(['4', '11']);
+
+  await list.getByRole('group', { name: 'Keys and gaps' }).focus();
+  for (const key of 'bcd') {
+    await page.keyboard.press('ArrowRight');
+    await expect(token).toHaveText(key);
+  }
+  await page.keyboard.press('Tab');
+  await expect(count(list)).toHaveText(['4', '11']);
+  await expect(captionOf(list)).toHaveText(captionFor(skipList, { play: [INSERT] }));
+});
+
+test('hovering does not answer the prediction', async ({ page }) => {
+  await page.goto(PAGE);
+  const list = await startFigure(page, 'skip-list');
+  await page.getByRole('button', { name: 'every node all four levels' }).click();
+  const top = list.locator('[data-part~="p:3"]');
+  await top.hover();
+  await expect(count(list)).toHaveCount(0);
+  await top.click();
+  await expect(count(list)).toHaveText(['11', '8']);
 });
 
 test('a long list counts the keys that are out of view', { tag: '@phone' }, async ({
