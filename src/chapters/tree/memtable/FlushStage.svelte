@@ -1,381 +1,310 @@
 <script lang="ts">
-// The drawing of the memtable figure. A flush moves entries down from memory to disk, and a
-// get descends its key's column until it meets an entry (see shelves.ts).
-import { cumsum } from 'd3';
-import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
-import Log from '../../../kit/draw/Log.svelte';
+// The drawing of the memtable figure. It places every part by layout.ts, and inside a step, between
+// its places before and after the step.
+import { easeCubicInOut, easeLinear, interpolateNumber, interpolateObject, scaleLinear } from 'd3';
 import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import { capitalize } from '../../../kit/ui/format.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
-import type { MemtableState, Probe } from './projection.ts';
-import {
-  type Card,
-  cardsOf,
-  columnsOf,
-  linksOf,
-  type Shelf,
-  shelvesOf,
-  skippedBy,
-} from './shelves.ts';
+import FlushLog from './FlushLog.svelte';
+import { BAR, type Box, HEIGHT, layoutOf, logGroupsOf } from './layout.ts';
+import { isHidden, type MemtableState } from './projection.ts';
+import { COPY_LEAD, EFFECT_AT, type Phase, type Scene } from './scene.ts';
+import { answerOf, linksOf, type Shelf, shelvesOf, tileId } from './shelves.ts';
+import { filesText, keyText, rowText } from './words.ts';
 
-interface Props {
-  now: MemtableState;
-  /** The total height of the shelves. */
-  heightRem?: number;
-  hasLogs?: boolean;
-  /** The part that stays in view if the shelves are wider than the figure. */
-  followed?: string | undefined;
-  /** The progress of the entries from the frozen memtable to the newest table, while they travel. */
-  copied?: number | undefined;
+let { scene, hasLogs = true }: { scene: Scene; hasLogs?: boolean } = $props();
+
+/** The part of a step in which the existing parts move to their new places. */
+const MOVES: Record<string, number[]> = { Copy: [0, COPY_LEAD], 'Delete log': [0.3, 0.55] };
+
+/** All but the narrowest drawings scale one layout, so they match the build's, which has no width. */
+let measured = $state(0);
+const width = $derived(Math.min(1.1 * measured || Infinity, hasLogs ? 334 : 300));
+const { state: now, copied, passed = Infinity, motion } = $derived(scene);
+const all = $derived(shelvesOf(now, copied));
+const shelves = $derived(all.filter(({ id }) => !now.isOff || id.startsWith('table')));
+const frozen = $derived(now.frozen && all[1]);
+const written = $derived(all.find(({ id }) => id === `table ${now.flushingTo}`));
+const logs = $derived(hasLogs ? logGroupsOf(now) : []);
+
+const place = (state: MemtableState) => layoutOf(state, shelvesOf(state, copied), width, hasLogs);
+const from = $derived(place(motion?.before ?? now));
+const to = $derived(place(motion?.after ?? now));
+const boxes = $derived(place(now));
+
+const ramp = (at: number, span: number[]) => scaleLinear(span, [0, 1]).clamp(true)(at);
+const phase = $derived(motion?.step.name as Phase | undefined);
+/** Returns the eased progress through a span of one phase, which is 1 in any other phase. */
+const during = (one: Phase | undefined, span: number[], ease = easeCubicInOut) =>
+  motion && phase === one ? ease(ramp(motion.progress, span)) : 1;
+const moved = $derived(during(phase, MOVES[phase ?? ''] ?? [0, 0.4]));
+const mix = (start: Box, end: Box, part: number): Box => interpolateObject(start, end)(part);
+
+function boxOf(id: string): Box {
+  const box = boxes.get(id) as Box;
+  return mix(from.get(id) ?? box, to.get(id) ?? box, moved);
 }
-let { now, heightRem = 16.2, hasLogs = true, followed, copied }: Props = $props();
 
-/** A short label for each result of checking a memtable or table. */
-const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
-  put: 'found',
-  expiring: 'found',
-  merge: 'an operand',
-  delete: 'a tombstone',
-  'range delete': 'range deleted',
-  nothing: 'no entry',
-};
+/** A shelf or a log fades in once it has room, and a shelf fades out before the others move. */
+function opacityOf(id: string): number {
+  if (!to.has(id)) return 1 - during('Delete log', [0, EFFECT_AT['Delete log']!]);
+  if (from.has(id)) return 1;
+  if (id.startsWith('table')) return moved;
+  return during('Freeze', id.startsWith('log') ? [0.65, 1] : [0.35, 0.7]);
+}
 
-/** The first two shelves are in memory. The shelves shrink to fit more than one table. */
-const MEMORY_SHELVES = 2;
-/** A lower shelf has room for only one line on a card. */
-const TWO_LINES_REM = 4;
-/** More columns than this fit on a phone only if each is as wide as its key needs. */
-const EQUAL_COLUMNS_MAX = 6;
-const EQUAL_KEY_MAX = 7;
+/** Returns the progress of the copy through one entry of the frozen memtable. */
+function turnOf({ sequence }: Row): number {
+  const nth = frozen?.rows.findIndex((row) => row.sequence === sequence) ?? 0;
+  return easeCubicInOut(ramp(passed, [nth, nth + 1]));
+}
 
-const shelves = $derived(shelvesOf(now));
-const isCrowded = $derived(heightRem / shelves.length < TWO_LINES_REM);
-const columns = $derived(columnsOf(now));
-const isDense = $derived(
-  columns.length > EQUAL_COLUMNS_MAX || columns.some(({ length }) => length > EQUAL_KEY_MAX),
+/** An entry travels to a table from the frozen memtable, and to the memtable from the log. */
+function travelOf(shelf: Shelf, row: Row): { box: Box; part: number } {
+  const box = boxOf(tileId(shelf, row));
+  if (shelf === written && frozen && !isFolded(frozen))
+    return { box: mix(boxOf(tileId(frozen, row)), box, turnOf(row)), part: turnOf(row) };
+  if (shelf !== all[0] || !motion?.step.focus.includes(partOf(row))) return { box, part: 1 };
+  const [log, part] = [boxOf(`log ${now.logs.at(-1)?.number}`), during(phase, [0.2, 1])];
+  return { box: mix({ ...log, x: log.x + 50, width: box.width }, box, part), part };
+}
+
+const rowsOf = (shelf: Shelf) => shelf.rows.filter((row) => shelf !== written || turnOf(row) > 0);
+const isFolded = (shelf: Shelf) => shelf.rows.some((row) => !boxes.has(tileId(shelf, row)));
+const partOf = ({ sequence }: Row) => `entry-${sequence}`;
+
+const isKept = ({ sequence }: Row) => written?.rows.some((row) => row.sequence === sequence);
+/** The frozen entries that the flush has passed without copying them. */
+const skipped = $derived(
+  (written?.rows[0] && frozen?.rows.filter((row) => !isKept(row) && turnOf(row) > 0)) ?? [],
 );
-/** The left edge of each column and the right edge of the last, in units of `--column`. */
-const edges = $derived([0, ...cumsum(columns, (key) => (isDense ? key.length + 4 : 1))]);
-/** The older logs are drawn as one, because each restart adds another. */
-const oldLogs = $derived(now.logs.slice(0, -1).filter(({ records }) => records.length > 0));
-const cards = $derived(cardsOf(now));
-const arrows = $derived(linksOf(cards));
 
-function noteOf({ id, note }: Shelf): string {
-  const { key, asked = [] } = now.lookup ?? {};
-  const answer = asked.find(({ place }) => place === id)?.answer;
-  if (answer) return `get ${key}: ${ANSWER_WORDS[answer]}`;
-  return skippedBy(now).includes(id) ? `skipped: ${key} is out of range` : note;
+function noteOf(shelf: Shelf): string {
+  const answer = answerOf(now, shelf);
+  if (answer) return answer;
+  if (isFolded(shelf)) return `holds ${shelf.rows.map(rowText).join(', ')}`;
+  if (shelf !== frozen || !skipped[0]) return shelf.note;
+  if (skipped[1]) return `frozen; ${skipped.length} entries stay behind`;
+  return `frozen; the ${skipped[0].value ? `old ${keyText(skipped[0])}` : 'tombstone'} stays behind`;
 }
 
-const rowText = ({ key, end, value }: Row) =>
-  `${key}${end ? ` up to ${end}` : ''} ${value ?? 'deleted'}`;
-const describe = ({ name, rows }: Shelf) => `${name}: ${rows.map(rowText).join(', ') || 'empty'}.`;
-const topOf = (shelf: number) =>
-  `calc(${shelf} * var(--pitch) + ${shelf < MEMORY_SHELVES ? '0px' : 'var(--between)'})`;
-/** Returns the total width of a range of columns, in units of `--column`. */
-const widthOf = (from: number, to: number) => (edges[to] ?? 0) - (edges[from] ?? 0);
-const at = (column: number, shelf: number) =>
-  `translate(calc(${widthOf(0, column)} * var(--column)), ${topOf(shelf)})`;
+const isSwitching = $derived(phase === 'Switch' && !now.tables[0]?.isInManifest);
+const listed = $derived([
+  ...now.tables.flatMap(({ number, isInManifest }) => (isInManifest ? `table ${number}` : [])),
+  ...now.logs.flatMap(({ number }) => (number < now.firstLog ? [] : `log ${number}`)),
+]);
+/** The manifest appears when the first flush edits it. */
+const hasManifest = $derived(hasLogs && (isSwitching || listed[0]?.startsWith('table')));
+const opacity = $derived(now.tables[1] ? 1 : during('Switch', [0, 0.2]));
 
-/** The entries of the newest table travel one after another, in key order. */
-function placeOf({ column, shelf, newest }: Card): string {
-  if (copied === undefined || shelf !== MEMORY_SHELVES) return at(column, shelf);
-  const { rows } = shelves[shelf] as Shelf;
-  const part = Math.min(Math.max(copied * rows.length - rows.indexOf(newest), 0), 1);
-  const top = `calc(${1 - part} * ${topOf(shelf - 1)} + ${part} * ${topOf(shelf)})`;
-  return `translate(calc(${widthOf(0, column)} * var(--column)), ${top})`;
+const middleOf = (id: string) =>
+  boxOf(id).y + (id.startsWith('table') ? BAR : boxOf(id).height) / 2;
+const swings = (id: string) => isSwitching && id === `log ${logs[0]?.[0]?.number}`;
+
+/** Returns the manifest's arrow to a live file. The switch moves the old log's to the table. */
+function arrowTo(id: string): string {
+  const [source, target, y] = [boxOf('manifest'), boxOf(id), middleOf('manifest')];
+  const head = `H${target.x - 1} m-5,-4 l5,4 l-5,4`;
+  if (target.x > source.x) return `M${source.x + source.width},${y} ${head}`;
+  const tip = interpolateNumber(middleOf(id), middleOf(swings(id) && written ? written.id : id));
+  return `M${source.x},${y} H${target.x * 0.35} V${tip(during(phase, [0.3, EFFECT_AT['Switch']!]))} ${head}`;
 }
+
+function linkOf(tombstone: Box, value: Box): string {
+  const [x, y] = [tombstone.x + tombstone.width * 0.8, tombstone.y + tombstone.height];
+  const [endX, middle] = [value.x + value.width * 0.8, (y + value.y) / 2];
+  return `M${x},${y} C${x},${middle} ${endX},${middle} ${endX},${value.y} m-3,-7 l3,7 l3,-7`;
+}
+
+const open = $derived(shelves.filter((shelf) => !isFolded(shelf)));
+/** During a get, a link would look like the get's path. */
+const hasLinks = $derived(hasLogs && !now.lookup && phase !== 'Delete');
+const links = $derived(hasLinks ? linksOf(open.filter((shelf) => shelf !== written)) : []);
+
+const styleOf = (box: Box) =>
+  `left: ${(100 * box.x) / width}%; width: ${(100 * box.width) / width}%; ` +
+  `top: ${(100 * box.y) / HEIGHT}%; height: ${(100 * box.height) / HEIGHT}%`;
+const describe = (shelf: Shelf) =>
+  `${capitalize(shelf.id)}: ${rowsOf(shelf).map(rowText).join(', ') || 'empty'}.`;
 </script>
 
-<!--
-  The line of an arrow passes behind the headings, and its head is drawn in front of them. During a
-  get, an arrow would look like the get's path, so none is drawn.
--->
-{#snippet links(piece: 'line' | 'head')}
-  {#each now.lookup ? [] : arrows as { column, from, to } (`${column} ${to}`)}
-    <span
-      class="link"
-      data-piece={piece}
-      style:--width={widthOf(column, column + 1)}
-      style:transform={at(column, from)}
-      style:height="calc({topOf(to)} - {topOf(from)} - var(--card))"
-    ></span>
-  {/each}
-{/snippet}
-
 <div
-  class:scroller={isDense}
-  {...isDense && SCROLLER}
-  {@attach (scroller) => followAction(scroller, `.card[data-part="${followed}"]`)}
+  class="shelves"
+  role="img"
+  aria-label={shelves.map(describe).join(' ')}
+  style:--bar="{(100 * BAR) / HEIGHT}cqh"
+  bind:clientWidth={measured}
 >
-  <div
-    class="shelves"
-    class:dense={isDense}
-    class:roomy={!isCrowded}
-    role="img"
-    aria-label={shelves.map(describe).join(' ')}
-    style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
-    style:--height="min({heightRem}rem, var(--stage-room, 100rem) - 4.25rem - var(--logs))"
-    style:--logs={hasLogs ? '3rem' : '0.25rem'}
-    style:--columns={widthOf(0, columns.length)}
-  >
-    <Medium kind="memory" isOff={now.isOff} />
-    <Medium kind="disk" />
-    {@render links('line')}
-    {#each shelves as shelf, index (shelf.id)}
-      {@const { id, name, concept } = shelf}
-      <div class="shelf" data-moves style:transform={at(0, index)}>
-        {#if concept && (!now.isOff || index >= MEMORY_SHELVES)}
-          <Table {name} note={noteOf(shelf)} {concept} part={id.replace(' ', '-')}>
-            <div class="room"></div>
-          </Table>
-        {:else if !now.isOff && arrows.length === 0}
-          <p class="ui-note">No frozen memtable.</p>
-        {/if}
-      </div>
-    {/each}
-    {#if shelves.length === MEMORY_SHELVES}
-      <p class="shelf ui-note" style:transform={at(0, MEMORY_SHELVES)}>No tables yet.</p>
-    {/if}
-    <div class="log">
-      {#if hasLogs && oldLogs[0]}
-        {@const count = oldLogs.flatMap(({ records }) => records).length}
-        <Log
-          name={oldLogs[1] ? `${oldLogs.length} older logs` : `Log ${oldLogs[0].number}`}
-          part="old-log"
-          records={[{ key: 'old', label: plural(count, 'write') }]}
-        />
-      {/if}
-      {#each hasLogs ? now.logs.slice(-1) : [] as { number, records } (number)}
-        <Log
-          name="Log {number}"
-          records={records.map((label, nth) => ({ key: `record-${number}-${nth}`, label }))}
-        />
-      {/each}
+  <div style={styleOf(boxOf('memory'))}><Medium kind="memory" isOff={now.isOff} /></div>
+  <div style={styleOf(boxOf('disk'))}><Medium kind="disk" /></div>
+  {#if boxes.has('no table')}
+    <p class="ui-center ui-note" style={styleOf(boxOf('no table'))}>No tables yet.</p>
+  {/if}
+  {#each shelves as shelf (shelf.id)}
+    {@const { id, concept, rows } = shelf}
+    {@const part = [id.replace(' ', '-'), ...(isFolded(shelf) ? rows.map(partOf) : [])].join(' ')}
+    {@const body = boxOf(id).height > BAR ? { cells: [] } : {}}
+    <div class:frozen={shelf === frozen} style={styleOf(boxOf(id))} style:opacity={opacityOf(id)}>
+      <Table name={capitalize(id)} note={noteOf(shelf)} {concept} {part} {...body} />
     </div>
-    {@render links('head')}
-    {#each cards as card (card.id)}
-      {@const { key, value, end, sequence } = card.newest}
+    {#if phase === 'Sync' && shelf === written && concept === 'volatile'}
+      {@const left = 1 - during(phase, [0, EFFECT_AT['Sync']!], easeLinear)}
+      <div style="{styleOf(boxOf(id))}; z-index: 1" style:clip-path="inset(0 {100 * left}% 0 0)">
+        <Table name={capitalize(id)} note={noteOf(shelf)} {...body} />
+      </div>
+    {/if}
+  {/each}
+  {#each logs as group, nth (group[0]?.number)}
+    {@const id = `log ${group[0]?.number}`}
+    <div style={styleOf(boxOf(id))} style:opacity={opacityOf(id)}>
+      <FlushLog
+        logs={group}
+        part={nth < logs.length - 1 ? 'old-log' : 'log'}
+        widthPx={boxOf(id).width}
+        deleted={now.logs.includes(group[0]!) ? 0 : during('Delete log', [0.5, 0.95], easeLinear)}
+      />
+    </div>
+  {/each}
+  <svg class="ui-overlay" viewBox="0 0 {width} {HEIGHT}" preserveAspectRatio="none">
+    {#each hasManifest ? listed.filter((id) => boxes.has(id)) : [] as id (id)}
+      <path data-concept="durable" d={arrowTo(id)} stroke-width={swings(id) ? 4 : 2} {opacity} />
+    {/each}
+    {#each links as link (link.to)}
+      <path class="link" d={linkOf(boxOf(link.from), boxOf(link.to))} stroke-width="2" />
+    {/each}
+  </svg>
+  {#if hasManifest}
+    <div style={styleOf(boxOf('manifest'))} style:opacity>
+      <p class="manifest shape ui-center" data-concept="durable" data-part="manifest">
+        <span><b>Manifest</b>, the list of live files</span>{filesText(listed)}
+      </p>
+    </div>
+  {/if}
+  {#each open as shelf (shelf.id)}
+    {#each rowsOf(shelf) as row (row.sequence)}
+      {@const { box, part } = travelOf(shelf, row)}
       <span
         class="card entry-card"
-        class:tombstone={value === null}
-        translate="no"
-        data-moves={copied === undefined ? '' : undefined}
-        data-part="entry-{sequence}"
-        data-concept={shelves[card.shelf]?.concept}
-        data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
-        data-hidden={card.isHidden ? '' : undefined}
-        style:--hue={hueOf(key)}
-        style:--width={widthOf(card.column, card.column + card.width)}
-        style:transform={placeOf(card)}
+        class:tombstone={row.value === null}
+        class:low={box.height < 29}
+        class:flying={part < 1}
+        class:skipped={shelf === frozen && skipped.includes(row)}
+        data-part={partOf(row)}
+        data-concept={shelf.concept}
+        data-hidden={isHidden(now, row) ? '' : undefined}
+        style={styleOf(box)}
+        style:--hue={hueOf(row.key)}
+        style:opacity={part > 0 ? opacityOf(shelf.id) : 0}
       >
-        {#if end}<span class="kind">range delete:</span>
-          {key} up to {end}{:else if value === null && isCrowded && !isDense}deleted{:else}
-          <b>{key}</b>
-          <span>
-            {value === null || card.older[0]?.value === null || isCrowded ? '' : '='}
-            {#if card.older[0]?.value === null}<s class="tombstone">
-                deleted
-              </s>{:else if card.older[0]}<s>{card.older[0].value}</s>,{/if}
-            {value ?? 'deleted'}
-          </span>
-        {/if}
+        <b>{keyText(row)}</b>
+        <span class:value={row.value !== null}>{row.value ?? 'deleted'}</span>
       </span>
     {/each}
-  </div>
+  {/each}
 </div>
 
 <style>
-.scroller {
-  margin: -4px;
-  padding: 4px;
-  overflow: auto hidden;
-}
-
-.scroller > .shelves {
-  min-width: calc(var(--columns) * 0.4rem + 24px);
-}
-
-/* The names stay in view while the keys scroll. */
-.scroller :global(:is(.medium > p, .table > p) > b) {
-  position: sticky;
-  left: 0;
-  z-index: 1;
-}
-
-.scroller .shelves :global([data-medium='disk'] > p) {
-  position: sticky;
-  left: 0;
-}
-
-.scroller :global(.table > p > b) {
-  background: inherit;
-}
-
-/* The frames are empty. The shelves and cards lie on top of them, so that they can move across. */
 .shelves {
-  --pitch: max(2.7rem, var(--height) / var(--shelves));
-  --heading: 1.75rem;
-  --between: calc(var(--heading) + 0.75rem);
-  /* The part of the pitch that the title bar and the gaps take. */
-  --bar: 2.3rem;
-  --card: max(1.1rem, var(--pitch) - var(--bar));
-  --column: calc((100cqw - 24px) / var(--columns));
-  container-type: inline-size;
+  container-type: size;
+  line-height: 1.15;
   position: relative;
-  display: grid;
-  grid-template-rows:
-    calc(var(--heading) + 2 * var(--pitch) + 0.25rem)
-    calc(var(--heading) + (var(--shelves) - 2) * var(--pitch) + var(--logs));
-  gap: 0.5rem;
-}
+  height: min(21.25rem + var(--stage-spare) / 2, var(--stage-room, 100rem) - 1.125rem);
 
-.shelves:not(.roomy) {
-  --bar: 1.75rem;
+  & > * {
+    position: absolute;
+  }
+
+  & :global(:is(.medium, .table, .manifest)) {
+    height: 100%;
+  }
 
   & :global(.table > p) {
-    line-height: 1;
+    display: flex;
+    gap: 0.3em;
+    height: var(--bar);
+    padding-block: 0;
+    line-height: calc(var(--bar) - 2px);
   }
 
-  & .card {
-    flex-wrap: nowrap;
-    align-items: center;
+  /* A link passes behind these words. */
+  & :global(:is(.table, [data-medium='disk']) > p > *) {
+    white-space: nowrap;
+    z-index: 1;
+    background: inherit;
+  }
+
+  & :global(.keys) {
+    height: calc(100% - var(--bar));
+    padding: 0;
   }
 }
 
-.shelf,
-.card,
-.link,
-.log {
-  position: absolute;
+.shelves :global(:is(.table > p > span, .ui-cell > *, .card > b)) {
+  white-space: nowrap;
+  max-width: 100%;
+  overflow: hidden;
+  text-overflow: ellipsis;
 }
 
-.shelf {
-  inset: var(--heading) 8px auto;
-  text-wrap: nowrap;
+.frozen :global(.table > p) {
+  background: color-mix(in srgb, var(--tone) 22%, var(--wash));
 }
 
-.shelf.ui-note,
-.shelf .ui-note {
-  line-height: var(--pitch);
+path {
+  fill: none;
+  stroke: var(--tone, var(--ink));
+  vector-effect: non-scaling-stroke;
+}
+
+.manifest {
+  border-radius: var(--radius);
+  font-size: var(--text-min);
   text-align: center;
 }
 
-.shelves :global([data-medium='disk'] > p) {
-  position: relative;
-  z-index: 1;
-  width: fit-content;
-  background: var(--surface);
-}
-
-.room {
-  height: calc(var(--pitch) - var(--bar));
-}
-
-.log {
-  inset: auto 8px 8px;
-  display: grid;
-  grid-auto-flow: column;
-  gap: 4px;
-  text-wrap: nowrap;
-}
-
-/* If the records do not fit, the oldest are clipped. */
-.log :global(ol) {
-  flex-wrap: nowrap;
-  justify-content: end;
-  overflow: hidden;
-}
-
-.log :global(li) {
-  flex: none;
-}
-
-.log :global(li:last-child) {
-  margin-inline-end: auto;
-}
-
 .card {
-  top: calc(var(--heading) + var(--pitch) - var(--card) - 0.55rem);
-  left: 14px;
   display: flex;
-  flex-wrap: wrap;
   gap: 0 0.3em;
-  place-content: center;
-  width: calc(var(--width) * var(--column) - 4px);
-  height: var(--card);
-  font-size: clamp(var(--text-min), 3.7cqw, var(--text-ui));
-  line-height: 1;
+  align-items: center;
+  justify-content: center;
+  font-size: var(--text-ui);
 }
 
-.dense .card {
-  font-size: var(--text-min);
+.value::before {
+  content: '=\a0';
 }
 
 .card[data-hidden] {
-  filter: grayscale(1);
+  --fill: var(--band);
+  --edge: var(--line-strong);
   text-decoration: line-through;
 }
 
-.card[data-kind='value'] s:not(.tombstone) {
-  margin-inline-start: 0.25em;
+.flying {
+  z-index: 2;
+  box-shadow: 0 3px 6px rgb(0 0 0 / 30%);
 }
 
-.card s.tombstone {
-  display: inline-block;
-  padding: 3px 3px 1px;
-  background: var(--ink-soft);
-  border-radius: 0.6rem 0.6rem 0 0;
-  color: var(--surface);
-  font-size: var(--text-min);
-  text-decoration: none;
-}
-
-.card[data-kind='range'] {
-  z-index: 1;
-  top: calc(var(--heading) + var(--pitch) - 1.3rem);
-  height: 1rem;
-  font-size: var(--text-min);
+.skipped {
+  background: none;
+  border: 1px dashed var(--ink-soft);
+  color: var(--ink-soft);
 }
 
 @container (width < 30rem) {
-  .kind {
-    display: none;
+  .card:not(.low) {
+    flex-direction: column;
+    font-size: var(--text-label);
   }
 
-  .roomy .card:not([data-kind='range']) {
-    flex-flow: column nowrap;
-    font-size: clamp(var(--text-min), var(--card) / 2.3, 3.7cqw);
-    align-items: center;
+  .low {
+    font-size: var(--text-min);
   }
-}
 
-@container (width < 52rem) {
-  /* The shape of a tombstone identifies it where the word does not fit. */
-  .dense .card[data-kind='tombstone'] span {
-    display: none;
+  .low .value::before {
+    content: none;
   }
-}
-
-.link {
-  top: calc(var(--heading) + var(--pitch) - 0.55rem);
-  left: calc(12px + var(--width) * var(--column) * 0.85);
-  width: 2px;
-}
-
-.link[data-piece='line'] {
-  background: var(--ink);
-}
-
-.link[data-piece='head']::after {
-  position: absolute;
-  bottom: -6px;
-  left: -5px;
-  content: '';
-  border: 6px solid transparent;
-  border-top: 8px solid var(--ink);
 }
 </style>

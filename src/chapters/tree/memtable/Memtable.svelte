@@ -16,8 +16,9 @@ import Prose from '../../../kit/ui/Prose.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import FlushStage from './FlushStage.svelte';
+import { copiesOf, recover } from './recoveries.ts';
 import { buttonsFor, DELETED_KEY, KEY_LENGTH_MAX, limitOf } from './scenario.ts';
-import { withFlushed } from './shelves.ts';
+import { sceneOf } from './scene.ts';
 import type { MemtableAction } from './world.ts';
 
 const VERBS: Partial<Record<MemtableAction['do'], string>> = {
@@ -55,27 +56,20 @@ const suggestion = new Steady(
 );
 const suggested = $derived(suggestion.value.button);
 const buttons = $derived(suggested ? offered.with(suggestion.value.place, suggested) : offered);
-/** The field and the power cut appear with the reader's first move, and then stay. */
+/** The field and the power cut appear once the reader's first move has stopped, and then stay. */
 let hasBegun = $state(false);
 $effect(() => {
-  if (!player.isAtPrompt && !player.isFollowing) hasBegun = true;
+  if (!player.isAtPrompt && !player.isFollowing && !player.playing) hasBegun = true;
 });
 
-/** A detail of a flush shows the table's entries up to the one that it highlights. */
-const shown = $derived.by(() => {
-  const { step, state } = player;
-  if (!step?.isDetail || step.end !== player.cursor) return state;
-  const { tables } = player.stateAt(player.run.spans[step.action]?.end ?? 0);
-  const rows = tables.find(({ number }) => number === state.flushingTo)?.rows ?? [];
-  const last = rows.findIndex(({ sequence }) => step.focus.includes(`entry-${sequence}`));
-  return withFlushed(state, rows.slice(0, last + 1));
-});
-
-/** While a flush copies its entries, the drawing has the finished table, and moves them into it. */
-const copying = $derived(player.between);
+const scene = $derived(sceneOf(player));
+const { cursor, state: drawn } = $derived(scene);
+const copies = $derived(copiesOf(player.run.history));
+const found = $derived(recover(copies[cursor]));
 
 /** The button disappears with the power, so a reader at the keyboard continues at Restart. */
 function cutPower({ detail }: MouseEvent): void {
+  player.seek(cursor);
   player.act({ do: 'cut' });
   player.seek(player.length);
   if (detail === 0)
@@ -92,18 +86,20 @@ function act(action: MemtableAction): void {
 
 <Figure
   {player}
-  question="Where do writes and deletes go?"
+  question="How does a memtable reach the disk?"
   storyPresses={3}
-  stageHeight="24rem"
+  stageHeight="22.5rem"
   actions="none"
 >
   {#snippet stage()}
     <div class="stage">
-      <FlushStage
-        now={copying?.after ?? shown}
-        copied={copying?.progress}
-        followed={player.step?.focus.at(-1)}
-      />
+      <FlushStage {scene} />
+      <p class="recovery ui-small">
+        <!-- Until a flush or a power cut, the data is plainly in the only file. -->
+        {#if drawn.isOff || drawn.logs.length + drawn.tables.length > 1}
+          A recovery now finds {found.keys} in <b>{found.files}</b>.
+        {/if}
+      </p>
       {#if hasBegun && !player.state.isOff}
         <button class="action cut" type="button" data-kind="fault" data-unlisted onclick={cutPower}>
           <Icon name="crash" size={16} />Cut the power
@@ -133,6 +129,7 @@ function act(action: MemtableAction): void {
         <button
           class="action"
           type={action.do === 'put' ? 'submit' : 'button'}
+          aria-label={hasBegun && action.do === 'flush' ? label : undefined}
           data-label={label}
           data-unlisted={verb ? '' : undefined}
           data-primary={button === suggested ? '' : undefined}
@@ -140,7 +137,13 @@ function act(action: MemtableAction): void {
           title={unavailable}
           onclick={() => act(action)}
         >
-          <Prose text={label} />
+          {#if hasBegun && action.do === 'flush'}
+            <span>
+              <Prose text="Flush" /><span class="rest"><Prose text=" to a table" /></span>
+            </span>
+          {:else}
+            <Prose text={label} />
+          {/if}
         </button>
       {/each}
     </form>
@@ -152,10 +155,21 @@ function act(action: MemtableAction): void {
   position: relative;
 }
 
-/* It sits on the frame of the memory that it erases. */
-.cut {
+.recovery {
+  height: 1.125rem;
+  padding-block-start: 0.4rem;
+  line-height: 1;
+  text-align: center;
+}
+
+/* It sits on the frame of the memory that it erases. Its invisible borders enlarge the target. */
+.action.cut {
   position: absolute;
-  inset: -0.5rem var(--space-2) auto auto;
+  inset: -0.85rem 2% auto auto;
+  background-clip: padding-box;
+  border: solid transparent;
+  border-width: 0.5rem 0;
+  box-shadow: inset 0 0 0 1px var(--ink);
   gap: var(--space-1);
   padding-inline-end: var(--space-2);
   font-size: var(--text-label);
@@ -168,7 +182,7 @@ form {
 }
 
 form > :first-child {
-  min-width: 7.75rem;
+  min-width: min(7.75rem, 18cqw);
   justify-content: center;
 }
 
@@ -181,6 +195,7 @@ form :global(label) {
     gap: var(--space-1);
   }
 
+  .rest,
   form :global(label > :first-child) {
     display: none;
   }

@@ -67,9 +67,9 @@ function show(): void {
     <Figure
       {player}
       question="Which sources does a get check, and in what order?"
-      stageHeight="25rem"
+      stageHeight="22.5rem"
     >
-      {#snippet stage()}<FlushStage now={player.state} heightRem={20} hasLogs={false} />{/snippet}
+      {#snippet stage()}<FlushStage scene={player} hasLogs={false} />{/snippet}
     </Figure>
     <form
       class="ui-stack not-content"

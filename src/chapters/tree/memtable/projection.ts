@@ -10,10 +10,11 @@ import { compareBytes, text, utf8 } from '../../../kit/engine.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { MemtableFigureEvent } from './world.ts';
 
+export type Write = Pick<Row, 'key' | 'value'>;
+
 export interface LogContents {
   readonly number: number;
-  /** A label for each record. */
-  readonly records: readonly string[];
+  readonly records: readonly Write[];
 }
 
 export interface MemtableContents {
@@ -49,13 +50,16 @@ export interface MemtableState {
   readonly memtable: MemtableContents;
   readonly frozen: MemtableContents | undefined;
   readonly logs: readonly LogContents[];
+  /** The logs that a flush has deleted since the last write. */
+  readonly deletedLogs: readonly LogContents[];
+  /** The number of the oldest log that the manifest keeps. */
+  readonly firstLog: number;
   /** Newest first. */
   readonly tables: readonly TableContents[];
   /** The number of the table that a flush is writing. */
   readonly flushingTo: number | undefined;
   readonly lookup: Lookup | undefined;
-  /** A label for each write of the client. */
-  readonly writes: readonly string[];
+  readonly writes: readonly Write[];
 }
 
 export const NO_STORE: MemtableState = {
@@ -63,6 +67,8 @@ export const NO_STORE: MemtableState = {
   memtable: { number: 1, rows: [] },
   frozen: undefined,
   logs: [],
+  deletedLogs: [],
+  firstLog: 0,
   tables: [],
   flushingTo: undefined,
   lookup: undefined,
@@ -84,9 +90,9 @@ function projectClient(state: MemtableState, event: MemtableFigureEvent): Memtab
   switch (event.type) {
     case 'client.write':
     case 'client.delete-range': {
-      const [key, value] = 'operations' in event ? (event.operations[0] ?? []) : ['range', null];
-      const writes = [...state.writes, `${value === null ? 'delete ' : ''}${key}`];
-      return { ...state, writes, lookup: undefined };
+      const [key, value] = 'operations' in event ? event.operations[0]! : ['range', null];
+      const writes = [...state.writes, { key, value }];
+      return { ...state, writes, deletedLogs: [], lookup: undefined };
     }
     case 'client.get':
       return { ...state, lookup: { key: event.key, asked: [], value: undefined } };
@@ -106,7 +112,7 @@ function projectMemory(state: MemtableState, event: MemtableFigureEvent): Memtab
   const { memtable, lookup, logs, writes } = state;
   switch (event.type) {
     case 'wal.create':
-      return { ...state, logs: [...logs, { number: event.log, records: [] }] };
+      return { ...state, logs: [...logs, { number: event.log, records: [] }], deletedLogs: [] };
     case 'wal.append':
       return changeLog(state, event.log, (records) => [...records, ...writes.slice(-1)]);
     case 'memtable.insert': {
@@ -142,27 +148,30 @@ function projectFlush(state: MemtableState, event: MemtableFigureEvent): Memtabl
     }
     case 'manifest.edit':
       return listed(
-        state,
+        { ...state, firstLog: state.logs.at(-1)?.number ?? 0 },
         ({ number, isInManifest }) => isInManifest || event.added.includes(number),
       );
     case 'store.flush.end':
       return { ...state, frozen: undefined, flushingTo: undefined };
-    case 'file.delete':
-      return withoutFile(state, event.file);
+    case 'file.delete': {
+      const rest = withoutFile(state, event.file);
+      const deleted = state.logs.filter((log) => !rest.logs.includes(log));
+      return { ...rest, deletedLogs: [...state.deletedLogs, ...deleted] };
+    }
     default:
       return state;
   }
 }
 
 function projectRecovery(state: MemtableState, event: MemtableFigureEvent): MemtableState {
-  const { tables, logs, writes } = state;
+  const { tables, logs, firstLog, writes } = state;
   switch (event.type) {
     case 'power.cut':
-      return { ...NO_STORE, tables, logs, writes };
+      return { ...NO_STORE, tables, logs, firstLog, writes };
     case 'power.file':
       return event.outcome === 'vanished' ? withoutFile(state, event.file) : state;
     case 'store.open.begin':
-      return { ...NO_STORE, tables, logs, writes, isOff: false };
+      return { ...NO_STORE, tables, logs, firstLog, writes, isOff: false };
     case 'manifest.load':
       return listed(state, ({ number }) => event.tables.includes(number));
     case 'wal.replay.end':
@@ -191,7 +200,7 @@ function inserted(state: MemtableState, row: Row): MemtableState {
 function changeLog(
   state: MemtableState,
   number: number,
-  change: (records: readonly string[]) => readonly string[],
+  change: (records: readonly Write[]) => readonly Write[],
 ): MemtableState {
   const logs = state.logs.map((log) =>
     log.number === number ? { number, records: change(log.records) } : log,
@@ -205,13 +214,9 @@ function withoutFile(state: MemtableState, file: string): MemtableState {
   return { ...state, logs: state.logs.filter(remains), tables: state.tables.filter(remains) };
 }
 
+/** Compares the bytes of the keys, as the engine does. */
 function byKey(a: Row, b: Row): number {
-  return compareKeys(a.key, b.key) || b.sequence - a.sequence;
-}
-
-/** Compares bytes, as the engine does. */
-export function compareKeys(a: string, b: string): number {
-  return compareBytes(utf8(a), utf8(b));
+  return compareBytes(utf8(a.key), utf8(b.key)) || b.sequence - a.sequence;
 }
 
 /** Returns the rows of both memtables and of all live tables. */
@@ -220,14 +225,12 @@ function allRows({ memtable, frozen: old, tables }: MemtableState): Row[] {
   return [...memtable.rows, ...(old?.rows ?? []), ...inTables];
 }
 
-/** Reports whether `row` is shadowed by a newer version of its key or by a newer range delete. */
+/** Reports whether `newer` is a later version of a row's key, or a later range delete over it. */
+export function hides(newer: Row, { key, sequence }: Row): boolean {
+  const covers = newer.end === undefined ? newer.key === key : newer.key <= key && key < newer.end;
+  return covers && newer.sequence > sequence;
+}
+
 export function isHidden(state: MemtableState, row: Row): boolean {
-  if (row.end !== undefined) return false;
-  return allRows(state).some(
-    (other) =>
-      other.sequence > row.sequence &&
-      (other.end === undefined
-        ? other.key === row.key
-        : other.key <= row.key && row.key < other.end),
-  );
+  return row.end === undefined && allRows(state).some((other) => hides(other, row));
 }

@@ -120,7 +120,8 @@ function exists(state: MemtableState, key: string): boolean {
 export function buttonsFor(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
   const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
   const unavailable = state.isOff ? 'The machine has no power.' : undefined;
-  const isGetDue = !state.lookup && state.writes.at(-1) === `delete ${key}`;
+  const last = state.writes.at(-1);
+  const isGetDue = !state.lookup && last?.key === key && last.value === null;
   return [
     state.isOff
       ? { action: { do: 'restart', survive: 'nothing' }, label: 'Restart' }

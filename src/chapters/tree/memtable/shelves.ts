@@ -1,84 +1,49 @@
-// Layout of the memtable figure's drawing. Each memtable or table is a shelf, newest on top,
-// and each key has a column, so a tombstone sits directly above the value that it hides.
-//
-//     memtable          .      [deleted]      .
-//     frozen memtable              |
-//     table 2       [crab 5]    [eel 2]   [lobster 3]
+// The memtables and tables of the memtable figure as shelves, in the order that a get checks them.
 
 import type { Row } from '../../../kit/worlds/store/tables.ts';
-import { compareKeys, isHidden, type MemtableState } from './projection.ts';
+import { hides, type MemtableContents, type MemtableState, type Probe } from './projection.ts';
 
-/** Keys that always have a column, so that the first writes do not resize the others. */
-const FIRST_KEYS: readonly string[] = ['crab', 'eel', 'lobster', 'ray', 'shrimp'];
+/** A short label for each result of checking a memtable or table. */
+const ANSWER_WORDS: Readonly<Record<Probe['answer'], string>> = {
+  put: 'found',
+  expiring: 'found',
+  merge: 'an operand',
+  delete: 'a tombstone',
+  'range delete': 'range deleted',
+  nothing: 'no entry',
+};
 
 export interface Shelf {
   /** `memtable 2` or `table 4`, as in a lookup's events. */
   readonly id: string;
-  readonly name: string;
   readonly note: string;
-  /** Undefined for the placeholder of a frozen memtable. */
-  readonly concept: 'volatile' | 'durable' | undefined;
+  readonly concept: 'volatile' | 'durable';
   readonly rows: readonly Row[];
 }
 
-/** The versions of one key on one shelf, or one range delete. */
-export interface Card {
-  /** Stays the same when the entry moves to another shelf. */
-  readonly id: string;
-  readonly shelf: number;
-  readonly column: number;
-  /** The number of columns, which exceeds 1 only for a range delete. */
-  readonly width: number;
-  readonly newest: Row;
-  readonly older: readonly Row[];
-  readonly isHidden: boolean;
-}
-
-/** A line from a tombstone down to a value that it hides. */
-export interface Link {
-  readonly column: number;
-  readonly from: number;
-  readonly to: number;
-}
-
-export function shelvesOf({ memtable, frozen, tables, flushingTo }: MemtableState): Shelf[] {
-  const isUnfinished =
-    flushingTo !== undefined && !tables.some(({ number }) => number === flushingTo);
-  const files = isUnfinished
-    ? [{ number: flushingTo, rows: [], isInManifest: false }, ...tables]
-    : tables;
+/** @param copied the entries of the table that is being written, which no event has reported yet */
+export function shelvesOf(state: MemtableState, copied: readonly Row[] = []): Shelf[] {
+  const { memtable, frozen, tables, flushingTo } = state;
+  const volatile = (kind: string, { number, rows }: MemtableContents, note: string): Shelf[] => [
+    { id: `${kind} ${number}`, note, concept: 'volatile', rows },
+  ];
+  const isWriting = flushingTo !== undefined && tables[0]?.number !== flushingTo;
   return [
-    {
-      id: `memtable ${memtable.number}`,
-      name: `Memtable ${memtable.number}`,
-      note: 'active',
-      concept: 'volatile',
-      rows: memtable.rows,
-    },
-    {
-      id: frozen ? `memtable ${frozen.number}` : 'no frozen memtable',
-      name: frozen ? `Frozen memtable ${frozen.number}` : 'Frozen memtable',
-      note: 'read-only',
-      concept: frozen && 'volatile',
-      rows: frozen?.rows ?? [],
-    },
-    ...files.map(
+    ...volatile('memtable', memtable, memtable.rows[0] ? 'active, in key order' : 'active, empty'),
+    ...(frozen ? volatile('memtable', frozen, 'frozen, read-only') : []),
+    ...(isWriting ? volatile('table', { number: flushingTo, rows: copied }, 'not synced yet') : []),
+    ...tables.map(
       ({ number, rows, isInManifest }): Shelf => ({
         id: `table ${number}`,
-        name: `Table ${number}`,
-        note: isInManifest ? 'in the manifest' : 'being written',
-        concept: isInManifest ? 'durable' : 'volatile',
+        note: isInManifest ? 'in use' : 'synced, not in use yet',
+        concept: 'durable',
         rows,
       }),
     ),
   ];
 }
 
-/** Returns the state with these entries in the table that a flush is about to finish. */
-export function withFlushed(state: MemtableState, rows: readonly Row[]): MemtableState {
-  const { flushingTo: number = 0, tables } = state;
-  return { ...state, tables: [{ number, rows, isInManifest: false }, ...tables] };
-}
+export const tileId = ({ id }: Shelf, { sequence }: Row): string => `${id}: ${sequence}`;
 
 /** Returns the IDs of the tables that a finished lookup passed without checking them. */
 export function skippedBy(state: MemtableState): string[] {
@@ -91,50 +56,22 @@ export function skippedBy(state: MemtableState): string[] {
   return passed.filter((id) => asked.every(({ place }) => place !== id));
 }
 
-/** Returns the key of each column. */
-export function columnsOf(state: MemtableState): string[] {
-  const stored = shelvesOf(state).flatMap(({ rows }) => rows.map(({ key }) => key));
-  const sought = state.lookup ? [state.lookup.key] : [];
-  return [...new Set([...FIRST_KEYS, ...stored, ...sought])].sort(compareKeys);
+/** Describes what the lookup has found on a shelf, if it has come that far. */
+export function answerOf(state: MemtableState, { id }: Shelf): string | undefined {
+  const { key, asked = [] } = state.lookup ?? {};
+  const answer = asked.find(({ place }) => place === id)?.answer;
+  if (answer) return `get ${key}: ${ANSWER_WORDS[answer]}`;
+  return skippedBy(state).includes(id) ? `skipped: ${key} is out of range` : undefined;
 }
 
-/** Returns the cards sorted by ID, because reordering elements would cancel their transitions. */
-export function cardsOf(state: MemtableState): Card[] {
-  const columns = columnsOf(state);
-  const cards: Card[] = [];
-  // During a flush, an entry is on two shelves. The lower copy takes the ID, so it moves down.
-  for (const [shelf, { rows }] of [...shelvesOf(state).entries()].reverse()) {
-    for (const newest of rows) {
-      const { key, end, sequence } = newest;
-      const versions = end ? [newest] : rows.filter((row) => row.key === key && !row.end);
-      if (versions[0] !== newest) continue;
-      const isCopied = cards.some((card) => card.newest.sequence === sequence);
-      cards.push({
-        id: isCopied ? `${sequence} on ${shelf}` : String(sequence),
-        shelf,
-        column: columns.indexOf(key),
-        width: end ? columns.filter((other) => key <= other && other < end).length : 1,
-        newest,
-        older: versions.slice(1),
-        isHidden: isHidden(state, newest),
-      });
-    }
-  }
-  return cards.sort((a, b) => (a.id < b.id ? -1 : 1));
-}
-
-/** Links each hidden value to the nearest tombstone or range delete above it. */
-export function linksOf(cards: readonly Card[]): Link[] {
-  return cards.flatMap(({ shelf, column, newest }) => {
-    const above = cards.filter(
-      (card) =>
-        card.shelf < shelf &&
-        card.newest.sequence > newest.sequence &&
-        card.column <= column &&
-        column < card.column + card.width,
-    );
-    const nearest = above.toSorted((a, b) => b.shelf - a.shelf)[0];
-    const isDeleted = newest.value !== null && nearest?.newest.value === null;
-    return isDeleted ? [{ column, from: nearest.shelf, to: shelf }] : [];
+/** Links the tile of each deleted value to the nearest tombstone or range delete above it. */
+export function linksOf(shelves: readonly Shelf[]): { from: string; to: string }[] {
+  const tiles = shelves.flatMap((shelf) => shelf.rows.map((row) => ({ shelf, row })));
+  return tiles.flatMap(({ shelf, row }, index) => {
+    const nearest = tiles
+      .slice(0, index)
+      .findLast((other) => other.shelf !== shelf && hides(other.row, row));
+    if (row.value === null || nearest?.row.value !== null) return [];
+    return [{ from: tileId(nearest.shelf, nearest.row), to: tileId(shelf, row) }];
   });
 }

@@ -10,7 +10,9 @@ import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
 import { isHidden, type MemtableState } from './projection.ts';
+import type { Phase } from './scene.ts';
 import { shelvesOf, skippedBy } from './shelves.ts';
+import { logsText } from './words.ts';
 import type { MemtableAction, MemtableFigureEvent, OwnEvent } from './world.ts';
 
 type MemtablePassage = Passage<MemtableAction, MemtableState, MemtableFigureEvent>;
@@ -32,7 +34,10 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
-const COPY_MS = 2400;
+const PUT_MS = 900;
+
+/** Returns the members of a step whose motion the drawing follows. */
+const moving = (name: Phase, motionMs: number) => ({ name, motionMs, isContinuous: true });
 
 export function narrate(passage: MemtablePassage): StepDrafts {
   const steps = stepsOf(passage).filter((step) => !!step);
@@ -65,8 +70,8 @@ function stepsOf(passage: MemtablePassage): StepDrafts {
       return [
         earlierFlushStep(passage),
         freezeStep(passage),
-        ...flushSteps(passage),
-        tombstoneStep(passage),
+        ...tableSteps(passage),
+        deleteLogStep(passage),
       ];
     case 'restart':
       return restartSteps(passage);
@@ -84,11 +89,11 @@ function stepsOf(passage: MemtablePassage): StepDrafts {
   }
 }
 
-function cutText({ frozen, logs }: MemtableState): string {
+function cutText({ frozen, logs, firstLog }: MemtableState): string {
   const when = frozen
     ? 'before the flush is complete, and erases both memtables'
     : 'and erases the memory';
-  const isLogged = logs.some(({ records }) => records.length > 0);
+  const isLogged = logs.some(({ number, records }) => number >= firstLog && records.length > 0);
   return `The power fails ${when}. ${isLogged ? 'The log on disk still has those writes' : 'The disk is unaffected'}, so restart to recover.`;
 }
 
@@ -141,38 +146,43 @@ function earlierFlushStep(passage: MemtablePassage): StepDraft | undefined {
   };
 }
 
+const entryText = ({ key, value }: Row): Caption =>
+  value === null ? sentence`the tombstone for ${word(key)}` : [code(`${visible(key)} = ${value}`)];
+
+const droppedText = (row: Row): Caption =>
+  row.value === null
+    ? sentence`${entryText(row)}, which no read needs`
+    : sentence`the old ${entryText(row)}, which no reader can see`;
+
 /**
- * Returns a detail for each entry of a table. No event reports a single entry, so these steps all
- * precede the table's completion, and the drawing adds the entries up to the highlighted one.
+ * Returns a detail for each entry of the frozen memtable. No event reports a single entry, so these
+ * steps share one position, and the drawing copies the entries up to the highlighted one.
  */
-function entrySteps(passage: MemtablePassage, table: number, rows: readonly Row[]): StepDraft[] {
+function entrySteps(passage: MemtablePassage, table: number, dropped: readonly Row[]): StepDraft[] {
   const at = passage.find('store.flush.begin', ({ event }) => event.table === table);
-  if (!at || rows.some(({ end }) => end)) return [];
-  return rows.map(({ key, value, sequence }, nth) => {
-    const entry =
-      value === null
-        ? sentence`the tombstone for ${word(key)}`
-        : [code(`${visible(key)} = ${value}`)];
-    return {
-      caption:
-        nth === 0
-          ? sentence`The frozen memtable is already sorted, so the flush reads it from the left. It writes ${entry} first.`
-          : sentence`The flush appends ${entry}, the ${nth < rows.length - 1 ? 'next' : 'last'} entry in key order, to table ${table}.`,
-      at,
-      isDetail: true,
-      motionMs: 0,
-      focus: `entry-${sequence}`,
-      code: 'entry',
-    };
-  });
+  const rows = (at && passage.stateAfter(at).frozen?.rows) ?? [];
+  if (rows.some(({ end }) => end)) return [];
+  return rows.map((row, nth) => ({
+    ...moving('Copy', 600),
+    caption: dropped.some(({ sequence }) => sequence === row.sequence)
+      ? sentence`The flush skips ${droppedText(row)}.`
+      : nth === 0
+        ? sentence`The frozen memtable is already sorted, so the flush reads it from the left. It writes ${entryText(row)} first.`
+        : sentence`The flush appends ${entryText(row)}, the ${nth < rows.length - 1 ? 'next' : 'last'} entry in key order, to table ${table}.`,
+    at,
+    isDetail: true,
+    focus: `entry-${row.sequence}`,
+    code: 'entry',
+  }));
 }
 
 function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   const at = passage.find('memtable.freeze');
   return (
     at && {
-      name: 'Freeze',
-      caption: 'The store freezes the memtable, and starts an empty one for new writes.',
+      ...moving('Freeze', 2000),
+      phrase: 'The memtable freezes; a new one starts.',
+      caption: 'The store freezes the memtable. New writes go to an empty memtable and a new log.',
       from: at,
       at,
       focus: `memtable-${at.event.memtable}`,
@@ -180,65 +190,77 @@ function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   );
 }
 
-/** Narrates the last flush of an action. */
-function flushSteps(passage: MemtablePassage): StepDrafts {
+/** Narrates the last table of an action, from its first entry until the manifest lists it. */
+function tableSteps(passage: MemtablePassage): StepDrafts {
   const written = passage.all('client.contents').at(-1);
   const frozenAt = passage.find('memtable.freeze')?.index ?? -1;
   if (!written || written.index < frozenAt) return [];
   const { table, rows } = written.event;
-  const frozen = passage.stateAfter(written).frozen?.rows ?? [];
-  const entries = frozen.length;
-  const dropped = entries - rows.length;
-  const old = frozen.find((row) => rows.every(({ sequence }) => sequence !== row.sequence));
-  const droppedText =
-    dropped !== 1 || !old
-      ? `${dropped} that no reader can see`
-      : old.value
-        ? sentence`the old ${code(`${visible(old.key)} = ${old.value}`)}, which no reader can see`
-        : sentence`the tombstone for ${word(old.key)}, which no read needs`;
-  const focus = `table-${table}`;
-  const isKeyDropped = dropped === 1 && rows.every(({ key }) => key !== old?.key);
-  const dropping = isKeyDropped ? 'tombstoneDropped' : 'versionDropped';
-  const copied = dropped === 1 ? dropping : 'entriesCopied';
+  const state = passage.stateAfter(written);
+  const frozen = state.frozen?.rows ?? [];
+  const dropped = frozen.filter((row) => rows.every(({ sequence }) => sequence !== row.sequence));
+  const only = dropped.length === 1 ? dropped[0] : undefined;
+  const isKeyKept = rows.some(({ key }) => key === only?.key);
+  const loop = !only ? 'entriesCopied' : isKeyKept ? 'versionDropped' : 'tombstoneDropped';
   // The copy loop omits range deletes, and may have finished in an earlier action's slice.
   const showsLoop = frozenAt >= 0 && rows.length > 0 && !frozen.some(({ end }) => end);
+  // An action has five steps at most, so after an earlier flush, the copy includes the sync.
+  const synced = earlierFlushStep(passage) ? undefined : passage.all('file.durable').at(-1);
+  const edit = passage.find('manifest.edit', ({ index }) => index > written.index);
   return [
-    ...entrySteps(passage, table, rows),
+    ...entrySteps(passage, table, dropped),
     {
-      name: 'Write',
+      ...moving('Copy', 1200 + 450 * Math.min(frozen.length, 6)),
+      phrase: 'Entries are copied in key order.',
       caption:
-        dropped > 0
-          ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText}.`
-          : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
-      at: written,
-      code: showsLoop ? copied : 'tableWritten',
-      // A flush in slices has already moved some of its entries.
-      ...(showsLoop ? { isContinuous: true, motionMs: COPY_MS } : { motionMs: 400 }),
-      focus,
+        dropped.length > 0
+          ? sentence`A flush writes ${rows.length} of the ${frozen.length} entries to a table in key order, and drops ${only ? droppedText(only) : `${dropped.length} that no reader can see`}.`
+          : `A flush writes ${plural(rows.length, 'entry', 'entries')} to a table in key order.`,
+      at: synced?.index ?? written,
+      code: { name: showsLoop ? loop : 'tableWritten', at: written },
+      focus: `table-${table}`,
     },
-    passage.find('file.delete', ({ index }) => index > written.index) && {
-      name: 'Switch',
-      caption: `Table ${table} is durable and the manifest lists it, so the store frees the frozen memtable and deletes its log.`,
-      motionMs: 0,
-      focus: [focus, 'log'],
-      code: { name: 'memtableDropped', at: passage.all('file.delete').at(-1) },
+    synced && {
+      ...moving('Sync', 2000),
+      phrase: `A sync makes table ${table} durable.`,
+      caption: `A sync makes table ${table} durable. The store doesn’t use the table yet, so a recovery would still replay the log.`,
+      at: written,
+      code: passage.all('table.finish').at(-1),
+      focus: `table-${table}`,
+    },
+    edit && {
+      ...moving('Switch', 2600),
+      phrase: `The manifest switches to table ${table}.`,
+      caption: `The manifest is the list of live files. One synced edit adds table ${table} to it and removes ${logsText(state.logs.slice(0, -1))}.`,
+      at: edit,
+      code: { name: 'store.flush.end', at: passage.all('store.flush.end').at(-1) },
+      focus: 'manifest',
     },
   ];
 }
 
-/** Points out a flushed tombstone whose key still has a value in an older table. */
-function tombstoneStep(passage: MemtablePassage): StepDraft | undefined {
-  const [table, ...older] = passage.after.tables;
+/** Ends a flush, and points out a flushed tombstone whose key has a value in an older table. */
+function deleteLogStep(passage: MemtablePassage): StepDraft | undefined {
+  const at = passage.all('file.delete').at(-1);
+  if (!at || at.index < (passage.find('memtable.freeze')?.index ?? 0)) return undefined;
+  const { tables, deletedLogs } = passage.after;
+  const number = passage.all('store.flush.end').at(-1)?.event.table;
+  const [table, ...older] = tables[0]?.number === number ? tables : [];
   const tombstone = table?.rows.find(({ value, end }) => value === null && !end);
   const old = older
     .flatMap(({ rows }) => rows)
     .find(({ key, value }) => value && key === tombstone?.key);
-  if (!tombstone || !old || !passage.find('store.flush.end')) return undefined;
+  const logs = logsText(deletedLogs);
   return {
-    name: 'Result',
-    caption: sentence`The disk now holds both the tombstone for ${word(old.key)} and the value that it hides.`,
-    focus: [`entry-${tombstone.sequence}`, `entry-${old.sequence}`],
-    code: 'summary',
+    ...moving('Delete log', 2000),
+    phrase: 'The old log is deleted last.',
+    caption: old
+      ? sentence`The store deletes ${logs}. The disk now holds both the tombstone for ${word(old.key)} and the value that it hides.`
+      : table
+        ? `The store frees the frozen memtable and deletes ${logs} last, so a recovery would have found the data at every moment.`
+        : `No read needs any of the frozen entries, so the store writes no table, and deletes ${logs}.`,
+    focus: old ? [`entry-${tombstone?.sequence}`, `entry-${old.sequence}`] : 'old-log',
+    code: at,
   };
 }
 
@@ -254,8 +276,8 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   if (value !== null)
     return [
       {
-        name: 'Put',
-        caption: sentence`${code(`${visible(key)} = ${value}`)} goes to the log, and then into the memtable.${kept}`,
+        ...moving('Put', PUT_MS),
+        caption: sentence`${entryText(row)} goes to the log, and then into the memtable.${kept}`,
         code: at,
         focus,
       },
@@ -268,7 +290,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   );
   return [
     {
-      name: 'Delete',
+      ...moving('Delete', PUT_MS),
       caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : visible(key))} to the log and the memtable.`,
       at,
       focus,

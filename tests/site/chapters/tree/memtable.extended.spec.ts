@@ -13,7 +13,7 @@ import {
   toTheEnd,
 } from '../../../support/browser/figure.ts';
 import { start, watchForTrouble } from '../../../support/browser/pages.ts';
-import { captionFor } from '../../../support/captions.ts';
+import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'tree/memtable/';
 
@@ -32,7 +32,7 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
-  const arrow = figure.locator('.link[data-piece="head"]');
+  const arrow = figure.locator('.link');
   for (const name of ['Flush to a table', 'Delete']) {
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
@@ -133,4 +133,58 @@ test('the keyboard keeps its place when a flush disables its own button', async 
   await button(figure, 'Flush to a table').press('Enter');
   await expect(button(figure, 'Flush to a table')).toBeDisabled();
   await expect(figure.locator('[data-primary]')).toBeFocused();
+});
+
+test('the controls hold still during the first flush, and the readout follows the slider', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  const readout = figure.locator('.recovery');
+  await expect(readout).toHaveText('');
+  await button(figure, 'Flush to a table').click();
+  await expect(readout).toHaveText(mentioning(5, 'log 2'));
+  await expect(figure.locator('.manifest')).toHaveCount(0);
+  await expect(button(figure, 'Delete eel')).toBeVisible();
+  await toTheEnd(figure);
+  await expect(readout).toHaveText(mentioning(5, 'table 4'));
+
+  // The engine has already edited the manifest, but the arrow is still on its way.
+  const { x, y, width } = (await figure.locator('.scrubber-segment').nth(3).boundingBox())!;
+  await page.mouse.move(x - width, y);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y, { steps: 6 });
+  await page.mouse.up();
+  await expect(figure.locator('.manifest')).toContainText('log 2');
+  await expect(readout).toHaveText(mentioning(5, 'log 2'));
+  await button(figure, 'Cut the power').click();
+  await button(figure, 'Restart').click();
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toHaveText(mentioning('ignores', 6));
+});
+
+test('the reader’s keys are legible in the field, on the shelves and in the old log', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  await press(button(figure, 'Flush to a table'), hasTouch);
+  await toTheEnd(figure);
+  const keys = ['apple', 'zebra', 'mango', 'fig', 'kiwi', 'plum', 'watermelon'];
+  for (const key of keys) {
+    await figure.getByRole('textbox', { name: 'Key' }).fill(key);
+    await press(button(figure, 'Put'), hasTouch);
+    await toTheEnd(figure);
+    const clipped = await figure
+      .locator('input[aria-label="Key"], .card, .card > b, .table > p > *, .log > p, .manifest')
+      .evaluateAll((all) =>
+        all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.outerHTML),
+      );
+    expect(clipped, key).toEqual([]);
+  }
+  await press(button(figure, 'Cut the power'), hasTouch);
+  await expect(figure.locator('[data-part="old-log"] b')).toHaveText([
+    'Log 3',
+    ...keys.slice(0, -1),
+  ]);
 });

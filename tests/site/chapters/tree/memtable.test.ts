@@ -19,7 +19,7 @@ import {
   FULL,
   memtable,
 } from '../../../../src/chapters/tree/memtable/scenario.ts';
-import { cardsOf, linksOf, skippedBy } from '../../../../src/chapters/tree/memtable/shelves.ts';
+import { linksOf, shelvesOf, skippedBy } from '../../../../src/chapters/tree/memtable/shelves.ts';
 import {
   KEYS,
   type MemtableAction,
@@ -59,7 +59,7 @@ describe('the memtable figure', () => {
   test('the first writes arrive out of key order, so that the memtable visibly sorts them', () => {
     const { logs, memtable: sorted } = stateAfter(FULL);
     const keys = sorted.rows.map(({ key }) => key);
-    expect([...new Set(logs[0]?.records)]).not.toEqual([...new Set(keys)]);
+    expect([...new Set(logs[0]?.records.map(({ key }) => key))]).not.toEqual([...new Set(keys)]);
   });
 
   test('a delete after the flush leaves the value in its table', () => {
@@ -76,19 +76,10 @@ describe('the memtable figure', () => {
   });
 
   test('a tombstone or range delete is linked to each value that it hides', () => {
-    const links = (actions: readonly MemtableAction[]) => linksOf(cardsOf(stateAfter(actions)));
-    expect(links(memtable.script)).toEqual([{ column: 1, from: 2, to: 3 }]);
+    const links = (actions: readonly MemtableAction[]) => linksOf(shelvesOf(stateAfter(actions)));
+    expect(links(memtable.script)).toEqual([{ from: 'table 6: 7', to: 'table 4: 4' }]);
     expect(links(RANGE_DELETED)).toHaveLength(2);
     expect(links([...memtable.script, { do: 'put', key: 'crab' }])).toHaveLength(1);
-  });
-
-  test('every card has its own ID, even during a flush', () => {
-    let state = memtable.initial;
-    for (const entry of resultOfRun(memtable, memtable.script).entries) {
-      state = memtable.project(state, entry);
-      const ids = cardsOf(state).map(({ id }) => id);
-      expect(new Set(ids).size).toBe(ids.length);
-    }
   });
 
   test('every event has a description', () => {

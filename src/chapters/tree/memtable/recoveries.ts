@@ -1,0 +1,40 @@
+// Finds out what a recovery would read after a power cut at any position of a run. The run is
+// repeated on a separate disk, whose durable files are copied after each event, and a store is
+// opened on a copy. None of this enters the figure's trace, whose events published links count.
+
+import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
+import { type History, run } from '../../../kit/play/history.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { memtable } from './scenario.ts';
+import { filesText } from './words.ts';
+import { type MemtableAction, MemtableWorld } from './world.ts';
+
+type DiskCopy = ReturnType<FaultyFiles['durableCopy']> | undefined;
+
+/** Returns the files that would survive a power cut, by cursor position. */
+export function copiesOf(history: History<MemtableAction>): DiskCopy[] {
+  const copies: DiskCopy[] = [undefined];
+  let world: MemtableWorld | undefined;
+  const create: typeof memtable.create = (context) => {
+    const trace: typeof context.trace = (event) => {
+      copies.push(world?.store.disk.durableCopy());
+      context.trace(event);
+    };
+    return (world = new MemtableWorld({ ...context, trace }));
+  };
+  run({ ...memtable, create }, history);
+  return copies;
+}
+
+/** Recovers a store from a copy, and describes its keys and the files that held them. */
+export function recover(copy: DiskCopy): { keys: string; files: string } {
+  const read: string[] = [];
+  const trace = (event: EngineEvent) => {
+    if (event.type === 'manifest.load') read.push(...event.tables.map((one) => `table ${one}`));
+    if (event.type === 'wal.replay.end' && event.records > 0) read.push(`log ${event.log}`);
+  };
+  const scan = Store.open({ files: new FaultyFiles({}, copy), seed: 1, trace }).scan();
+  let keys = 0;
+  while (scan.next()) keys++;
+  return { keys: plural(keys, 'key'), files: filesText(read) || 'its files' };
+}

@@ -1,0 +1,46 @@
+// The moment that the memtable figure draws: a state and, inside a step, the progress of its motion.
+
+import type { Between, RunPlayer } from '../../../kit/play/run-player.svelte.ts';
+import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { MemtableState } from './projection.ts';
+import type { MemtableAction, MemtableFigureEvent, MemtableWorld } from './world.ts';
+
+/** The names of the steps that move. */
+export type Phase = 'Put' | 'Delete' | 'Freeze' | 'Copy' | 'Sync' | 'Switch' | 'Delete log';
+
+/** The progress at which a step takes effect. Until then, the state before it is drawn. */
+export const EFFECT_AT: Record<string, number> = { Sync: 0.9, Switch: 0.8, 'Delete log': 0.4 };
+/** The share of the Copy step in which the table appears, before any entry moves. */
+export const COPY_LEAD = 0.08;
+
+export interface Scene {
+  readonly state: MemtableState;
+  /** The position that the state stands for, at which a power cut takes place. */
+  readonly cursor: number;
+  /** The entries that the table in progress will have. */
+  readonly copied?: readonly Row[] | undefined;
+  /** The number of frozen entries that the copy has passed, with a fraction for the one in flight. */
+  readonly passed?: number | undefined;
+  readonly motion?: Between<MemtableState> | undefined;
+}
+
+export function sceneOf(
+  player: RunPlayer<MemtableWorld, MemtableAction, MemtableState, MemtableFigureEvent>,
+): Scene {
+  const motion = player.between;
+  const { step = player.step, after = player.state, progress = 1 } = motion ?? {};
+  if (!step?.isContinuous) return { state: after, cursor: player.cursor };
+  const steps = player.stepsOf(step.action);
+  const isPending = progress < (EFFECT_AT[step.name ?? ''] ?? 0);
+  const cursor = isPending ? (steps[step.index - 1]?.end ?? 0) : player.cursor;
+  const state = isPending ? player.stateAt(cursor) : after;
+  const { tables } = player.stateAt(steps.at(-1)?.end ?? 0);
+  const copied = tables.find(({ number }) => number === state.flushingTo)?.rows;
+  if (step.name !== 'Copy') return { state, cursor, copied, motion };
+  const passed = step.isDetail
+    ? step.index - steps.findIndex(({ isDetail }) => isDetail) + progress
+    : ((state.frozen?.rows.length ?? 0) * (progress - COPY_LEAD)) / (1 - COPY_LEAD);
+  // A copy that includes the sync ends with a finished table.
+  const older = state.tables.filter(({ number }) => !motion || number !== state.flushingTo);
+  return { state: { ...state, tables: older }, cursor, copied, passed, motion };
+}
