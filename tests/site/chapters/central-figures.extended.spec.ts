@@ -82,7 +82,7 @@ test('tree/memtable: the log restores the reader’s key after a cut in a flush'
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const figure = await open(page, 'tree/memtable/', 'memtable');
-  await stepUntil(figure, captionFor(memtable, { play: [{ do: 'flush' }], step: 3 }));
+  await stepUntil(figure, captionFor(memtable, { play: [{ do: 'flush' }], step: 4 }));
   await expect(figure.locator('.shelves')).toHaveAccessibleName(/Table 4: crab 5, eel 4\.$/);
   await play(figure, 'Cut the power', hasTouch);
   await play(figure, 'Restart', hasTouch);

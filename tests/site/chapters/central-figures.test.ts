@@ -18,7 +18,7 @@ import {
   limitOf,
   memtable,
 } from '../../../src/chapters/tree/memtable/scenario.ts';
-import { columnsOf } from '../../../src/chapters/tree/memtable/shelves.ts';
+import { shelvesOf } from '../../../src/chapters/tree/memtable/shelves.ts';
 import {
   EMPTY,
   INSERT,
@@ -124,12 +124,13 @@ describe('tree/skip-list', () => {
 });
 
 describe('tree/memtable', () => {
-  test('the reader’s keys have columns in the engine’s order, and reach the table in it', () => {
+  test('the reader’s keys have tiles in the engine’s order, and reach the table in it', () => {
     const own = OWN_KEYS.slice(3, 7).map((key) => ({ do: 'put', key }));
     const player = after(memtable, [...own, FLUSH]);
     const keys = player.state.tables[0].rows.map(({ key }: { key: string }) => key);
     expect(keys).toEqual(['end', 'x y', 'ｚ', '𠀀']);
-    expect(columnsOf(player.state).filter((key) => keys.includes(key))).toEqual(keys);
+    const [shelf] = shelvesOf(after(memtable, own).state);
+    expect(shelf?.rows.map(({ key }) => key)).toEqual(keys);
     expect(lastCaptions(player).slice(1, 5)).toEqual(
       keys.map((key: string) => expect.stringContaining(`${key} = `)),
     );

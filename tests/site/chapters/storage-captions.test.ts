@@ -8,7 +8,6 @@ import { crashAnywhere } from '../../../src/chapters/durability/recovery/scenari
 import { order } from '../../../src/chapters/memory/order/scenario.ts';
 import { manifest } from '../../../src/chapters/tree/manifest/scenario.ts';
 import { switchedSuperblockOf, tablesOf } from '../../../src/chapters/tree/manifest/view.ts';
-import { memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { framesOf, stateUnder } from './frames.ts';
 import { eventCaptions } from './sentences.ts';
 
@@ -25,11 +24,6 @@ test('durability/group-commit: the disk is busy for as long as the sentence says
 
 test('durability/recovery: the power is back before recovery is said to restore writes', () => {
   expect(stateUnder(framesOf(crashAnywhere, crash), 3).store.files.power).not.toBe('off');
-});
-
-test('tree/memtable: a flush’s entries are drawn in the table when the sentence counts them', () => {
-  const frames = framesOf(memtable, (player) => player.act({ do: 'flush' }));
-  expect(stateUnder(frames, 2).tables[0]?.rows).toHaveLength(5);
 });
 
 test('tree/manifest: the manifest figure names only files that it draws', {

@@ -50,9 +50,9 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const own = await moment(figure);
     await cue(page, 'Freeze.').press('Space');
     await expect(page.locator('[data-current-stage]')).toContainText('Freeze.');
-    // The stage follows a detail for each of the table's five entries.
-    await figure.getByRole('button', { name: 'Step forward' }).click({ clickCount: 6, delay: 50 });
-    await expect(page.locator('[data-current-stage]')).toContainText('Flush.');
+    // The stage follows a detail for each of the memtable's six entries.
+    await figure.getByRole('button', { name: 'Step forward' }).click({ clickCount: 7, delay: 50 });
+    await expect(page.locator('[data-current-stage]')).toContainText('Copy.');
     await cue(page, 'Switch.').click();
     await figure.getByRole('button', { name: 'Return to your run' }).click();
     expect(await moment(figure)).toEqual(own);
@@ -83,11 +83,11 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     await page.goto('tree/memtable/');
     const sheet = page.getByRole('dialog');
     await cue(page, 'Freeze.').click();
-    await sheet.getByRole('button', { name: 'Next Flush.' }).click();
-    await sheet.getByRole('button', { name: 'Next Switch.' }).click();
-    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH] }));
-    await sheet.getByRole('button', { name: 'Previous Flush.' }).click();
-    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH], step: -2 }));
+    await sheet.getByRole('button', { name: 'Next Copy.' }).click();
+    await sheet.getByRole('button', { name: 'Next Sync.' }).click();
+    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH], step: -3 }));
+    await sheet.getByRole('button', { name: 'Previous Copy.' }).click();
+    await expect(captionOf(sheet)).toHaveText(captionFor(memtable, { play: [FLUSH], step: -4 }));
     await page.goBack();
     await expect(cue(page, 'Freeze.')).toBeFocused();
   });

@@ -103,9 +103,9 @@ test('scrolling back restores the picture, down to the opening, and nothing is a
   const caption = captionOf(beside(page));
   const opening = (await caption.textContent())!;
   for (const [words, play] of [
-    ['Switch.', [FLUSH]],
+    ['Delete the log.', [FLUSH]],
     ['checks them', [FLUSH, DELETE, FLUSH, { do: 'get', key: 'ray' }]],
-    ['Switch.', [FLUSH]],
+    ['Delete the log.', [FLUSH]],
   ] as const) {
     await read(cue(page, words));
     await expect(caption).toHaveText(captionFor(memtable, { play }));

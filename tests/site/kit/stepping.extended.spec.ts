@@ -96,12 +96,12 @@ test('the scale holds still during a drag, and then shows the action that it rea
   await figure.locator('[data-primary]').click();
   await toTheEnd(figure);
   const names = figure.locator('.scrubber-name');
-  await expect(names).toHaveCount(3);
+  await expect(names).toHaveCount(5);
   const { x, y, width } = (await control(figure, 'scrubber').boundingBox())!;
   await page.mouse.move(x + width - 6, y + 14);
   await page.mouse.down();
   await page.mouse.move(x + width / 10, y + 14, { steps: 8 });
-  await expect(names).toHaveCount(3);
+  await expect(names).toHaveCount(5);
   await page.mouse.up();
   await expect(names).toHaveCount(1);
 });

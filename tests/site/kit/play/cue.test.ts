@@ -14,8 +14,8 @@ import { checkCues } from '../../../support/page-cues.ts';
 
 const FLUSH: Cue = { of: memtable, play: { do: 'flush' }, steps: 2, outcome: '5' };
 const FREEZES = captionFor(memtable, { play: [{ do: 'flush' }], step: 1 });
-/** The details of the table's five entries precede this step. */
-const WRITES = captionFor(memtable, { play: [{ do: 'flush' }], step: 7 });
+/** The details of the memtable's six entries precede this step. */
+const WRITES = captionFor(memtable, { play: [{ do: 'flush' }], step: 8 });
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -38,7 +38,7 @@ test.each<[Partial<Cue>, RegExp | string]>([
   [{ outcome: WRITES.replace(/^.*?\w(?=\w)/, '') }, /promises/], // begins inside a word
   [{ outcome: [/./, () => false] }, /promises/],
   [{ outcome: [] }, /states no outcome/],
-  [{ steps: 4 }, `has no step 4\n  1. ${FREEZES}`],
+  [{ steps: 6 }, `has no step 6\n  1. ${FREEZES}`],
   [{ play: { do: 'fly' } }, /not a valid action/],
 ])('a cue with %o is rejected', (change, message) => {
   expect(() => planCue({ ...FLUSH, ...change })).toThrow(message);
@@ -60,7 +60,7 @@ test('the check of a page names each wrong cue', { tags: 'extended' }, async () 
 
 test('a cue plays only its steps, and Play then continues to the end', async () => {
   const player = new Player(memtable);
-  expect(await play(player, FLUSH)).toEqual([WRITES]);
+  expect(await play(player, FLUSH)).toEqual([expect.stringMatching(/copied/), WRITES]);
   expect(isShowing(player, planCue(FLUSH).plan, false)).toBe(true);
   player.play();
   while (player.playing) player['tick'](100);
@@ -108,7 +108,7 @@ test('a cue waits for a figure’s worker, and gives way to a later cue', async 
     play(player, FLUSH),
   ];
   waiting[1]!();
-  expect(await late).toHaveLength(1);
+  expect(await late).toHaveLength(2); // the step's phrase, and then its sentence
   waiting[0]!();
   expect(await early).toEqual([]);
   expect(captionText(player.caption)).toBe(WRITES);

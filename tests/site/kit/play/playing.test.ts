@@ -189,7 +189,7 @@ describe('a continuous step', () => {
     while (!((player.between?.progress ?? 0) > 0.4)) watch(player, 100);
     player.pause();
     const { progress, before, after } = player.between!;
-    expect([before.tables.length, after.tables.length]).toEqual([0, 1]);
+    expect([before.frozen?.number, after.frozen?.number]).toEqual([undefined, 1]);
     player.play();
     watch(player, 100);
     expect(player.between?.progress).toBeGreaterThan(progress);
@@ -213,8 +213,7 @@ describe('a continuous step', () => {
   test('does not move again after its details, or with reduced motion', () => {
     const player = playerOf(memtable);
     press(player, FLUSH);
-    const { action, index } = writing(player);
-    player.showStep(player.stepsOf(action)[index - 1]!);
+    player.showStep(player.stepsOf(player.step!.action).findLast(({ isDetail }) => isDetail)!);
     player.forward();
     while (player.isMoving) expect(watch(player, 100) && player.between).toBeUndefined();
     player.setReducedMotion(true);
