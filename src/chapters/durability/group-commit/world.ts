@@ -5,9 +5,7 @@
 //        ^                                         | sync
 //        └── acknowledged <── onDurable <── disk: one sync at a time, `syncTicks` each
 //
-// The queue, the store and its files are engine code. This file adds a clock, which completes the
-// disk's oldest sync `syncTicks` after that sync started. Nothing else takes time, because a write
-// to the page cache costs about a thousandth of a sync.
+// `TimedStore` has the queue, the store and the disk. This file adds the clients, and forms groups.
 //
 // 1. Writes are queued while the disk is busy. When it becomes idle, the queued writes form a group
 //    that shares one append and one sync (engine/api/local/store-driver.ts does the same in real
@@ -17,18 +15,9 @@
 //    engine has neither setting, so writes are held here until their group is due.
 // 3. Within one tick, a sync completes first, then clients arrive, and then a group is committed.
 
-import {
-  Batch,
-  type EngineEvent,
-  FaultyFiles,
-  Latencies,
-  Random,
-  Store,
-  tracedFiles,
-  utf8,
-  WriteQueue,
-} from '../../../kit/engine.ts';
+import { Batch, type EngineEvent, Random, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { NEVER, SYNC_TICKS, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
 
 /** Formats ticks, which are tenths of a millisecond: `2.4 ms`. */
 export function msText(ticks: number): string {
@@ -44,7 +33,12 @@ export interface Rules {
 }
 
 /** The default rules, with a log that is too large to rotate. */
-export const RULES: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 1 << 20 };
+export const RULES: Rules = {
+  syncTicks: SYNC_TICKS,
+  groupMax: 64,
+  waitTicks: 0,
+  logBytes: 1 << 20,
+};
 
 /** A stream of clients that each make one write. */
 export interface Load {
@@ -72,9 +66,6 @@ interface PendingWrite {
   readonly payload: Uint8Array;
 }
 
-/** The due time of an event that is not scheduled. */
-const NEVER = Number.POSITIVE_INFINITY;
-
 export class GroupWorld {
   readonly #context: Context<GroupEvent>;
   readonly #random: Random;
@@ -84,14 +75,10 @@ export class GroupWorld {
   };
   #isSetUp = false;
   #rules = RULES;
-  #disk: FaultyFiles | undefined;
-  #store: Store | undefined;
+  #store: TimedStore | undefined;
   #nowTicks = 0;
   #clients = 0;
   #held: PendingWrite[] = [];
-  readonly #writes = new WriteQueue(new Latencies());
-  /** The time at which the sync in progress completes. */
-  #syncDoneTicks = NEVER;
 
   constructor(context: Context<GroupEvent>) {
     this.#context = context;
@@ -111,20 +98,9 @@ export class GroupWorld {
     this.#isSetUp = false;
     this.#nowTicks = 0;
     this.#clients = 0;
-    this.#disk = new FaultyFiles({
-      random: this.#random.fork('disk'),
-      durability: 'manual',
-      trace,
-    });
-    const { logBytes } = rules;
-    const files = tracedFiles(this.#disk, trace);
-    const store = Store.open({ files, trace, seed, logBytes });
-    this.#store = store;
-    store.write(new Batch().put(utf8('shop'), utf8('open')), 'full');
-    while (this.#disk.syncsPending > 0) this.#disk.completeSync();
-    store.onDurable = () => this.#writes.durable(store.durableSequence, undefined);
+    const { syncTicks, groupMax, waitTicks, logBytes } = rules;
+    this.#store = new TimedStore(this.#random.fork('disk'), syncTicks, { trace, seed, logBytes });
     this.#isSetUp = true;
-    const { syncTicks, groupMax, waitTicks } = rules;
     trace({ type: 'client.rules', syncTicks, groupMax, waitTicks, logBytes });
   }
 
@@ -133,10 +109,14 @@ export class GroupWorld {
     const arrivals = this.#arrivalsOf(load);
     while (arrivals.length > 0 || this.#held.length > 0 || this.#syncDoneTicks !== NEVER) {
       this.#advanceTo(Math.min(this.#syncDoneTicks, arrivals[0] ?? NEVER, this.#groupDueTicks()));
-      if (this.#syncDoneTicks <= this.#nowTicks) this.#completeSync();
+      if (this.#syncDoneTicks <= this.#nowTicks) this.#store?.completeSync();
       while ((arrivals[0] ?? NEVER) <= this.#nowTicks) this.#arrive(arrivals.shift() as number);
       if (this.#groupDueTicks() <= this.#nowTicks) this.#commit();
     }
+  }
+
+  get #syncDoneTicks(): number {
+    return this.#store?.syncDoneTicks ?? NEVER;
   }
 
   #advanceTo(ticks: number): void {
@@ -175,36 +155,11 @@ export class GroupWorld {
   }
 
   #commit(): void {
-    for (const write of this.#held.splice(0, this.#rules.groupMax)) this.#submit(write);
-    const store = this.#store as Store;
-    const group = this.#writes.takeGroup();
-    const payloads = group.map(({ payload }) => payload);
-    this.#writes.applied(group, store.writeGroup(payloads, 'full'), store.durableSequence);
-    this.#beginSync();
-  }
-
-  #submit({ client, arrivedTicks, payload }: PendingWrite): void {
-    this.#writes.push({
-      payload,
-      sync: 'full',
-      openEnded: undefined,
-      waitsForTask: false,
-      resolve: () =>
+    const store = this.#store as TimedStore;
+    for (const { client, arrivedTicks, payload } of this.#held.splice(0, this.#rules.groupMax))
+      store.submit(payload, 'full', () =>
         this.#trace({ type: 'client.answer', client, waitedTicks: this.#nowTicks - arrivedTicks }),
-      reject(error) {
-        throw error;
-      },
-    });
-  }
-
-  /** Starts the oldest pending sync, if there is one. */
-  #beginSync(): void {
-    const isPending = (this.#disk as FaultyFiles).syncsPending > 0;
-    this.#syncDoneTicks = isPending ? this.#nowTicks + this.#rules.syncTicks : NEVER;
-  }
-
-  #completeSync(): void {
-    this.#disk?.completeSync(1);
-    this.#beginSync();
+      );
+    store.commit(this.#nowTicks);
   }
 }
