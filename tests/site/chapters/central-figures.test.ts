@@ -169,9 +169,9 @@ test('durability/acknowledged-writes: a later round reports only its own orders'
     ...writes('none'),
     ...crash,
   ]);
-  expect(lastCaptions(player).slice(1)).toMatchInlineSnapshot(`
+  expect(lastCaptions(player)).toMatchInlineSnapshot(`
     [
-      "Orders 7 to 12 reached the disk before the power cut, and survived.",
+      "Recovery copies the log back into memory. Orders 7 to 12 had reached the disk, and survived.",
       "Orders 13 to 18 were acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
     ]
   `);

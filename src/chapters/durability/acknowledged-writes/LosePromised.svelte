@@ -21,7 +21,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   solution={{
     actions: LIED_TO,
     message:
-      'Let the disk lie, write with sync full, and cut the power. The store behaves correctly, but the disk doesn’t.',
+      'Let the disk lie, write with sync full, cut the power, and turn it on again. The store behaves correctly, but the disk doesn’t.',
   }}
   {children}
 >

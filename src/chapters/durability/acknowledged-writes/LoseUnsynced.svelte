@@ -20,7 +20,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: UNSYNCED,
-    message: 'Write with sync none, and cut the power.',
+    message: 'Write with sync none, cut the power, and turn it on again.',
   }}
   {children}
 >

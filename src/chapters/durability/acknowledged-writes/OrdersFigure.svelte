@@ -2,7 +2,6 @@
 // The figure of the chapter and its exercises: orders travel from clients to the disk, and a power
 // cut shows which acknowledgments were premature.
 import type { SyncMode } from '../../../kit/engine.ts';
-import { cutAndRestart } from '../../../kit/play/crash.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
@@ -31,30 +30,44 @@ let sync = $derived(writes.at(-1)?.sync ?? firstSync);
 
 const isFull = $derived(clientWrites(player.stateAfterBegun.store).length >= WRITES_MAX);
 
+const isOff = $derived(player.state.store.phase === 'off');
+
 function write(): void {
   if (isFull) player.notify(fullCaption(`${WRITES_MAX} orders`));
-  else player.act({ do: 'write', sync });
+  else if (sync !== 'normal') player.act({ do: 'write', sync });
+  else {
+    cancelTimer();
+    player.act({ do: 'write', sync: 'normal', pauses: true });
+  }
+}
+
+/** Removes the pause after the write on display, unless its timer has already fired. */
+function cancelTimer(): void {
+  const { entries, cursor, run } = player;
+  const first = run.spans.at(-1)?.first ?? 0;
+  const pause = entries.slice(first).find(({ event }) => event.type === 'client.pause');
+  if (!pause || cursor <= first || cursor > pause.index + 1) return;
+  player.seek(pause.index);
+  player.amend(run.history.actions.with(-1, { do: 'write', sync: 'normal' }));
 }
 
 const buttons: Button<OrdersAction>[] = $derived([
-  {
-    action: () => cutAndRestart(player, { do: 'restart', survive: 'nothing' }),
-    label: 'Cut the power',
-    kind: 'fault',
-  },
+  isOff
+    ? { action: () => player.act({ do: 'restart', survive: 'nothing' }), label: 'Turn it on again' }
+    : { action: () => player.act({ do: 'cut' }), label: 'Cut the power', kind: 'fault' },
   {
     action: write,
     label: 'Write an order',
     unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
-    isSuggested: clientWrites(player.state.store).every(({ fate }) => fate),
+    isSuggested: !isOff && clientWrites(player.state.store).every(({ fate }) => fate),
   },
   ...player.buttons.filter(({ action }) => offersLie && action.do === 'lie'),
 ]);
 </script>
 
-<Figure {player} {id} {question} storyPresses={3} stageHeight="12rem" actions={() => buttons}>
+<Figure {player} {id} {question} storyPresses={5} stageHeight="12rem" actions={() => buttons}>
   {#snippet stage()}
-    <OrderRows state={player.state} isCompact={id !== acknowledgedWrites.id} />
+    <OrderRows {player} isCompact={id !== acknowledgedWrites.id} />
   {/snippet}
   {#snippet controls()}
     <RadioRow

@@ -43,6 +43,7 @@ export default {
   unstored: replay('A false sync leaves a “durable” order missing.'),
   refused: 'Recovery has thrown an error, so no store is running.',
   sent: 'No code is shown, because the order has not reached the log.',
+  'client.pause': 'No code runs until the timer fires. Another write would restart the timer.',
   'disk.habit': 'No code runs. The disk changes its behavior, and the store is not told.',
   'disk.plan': 'No code runs. The store learns of the fault at its next sync.',
 } satisfies Breakpoints;

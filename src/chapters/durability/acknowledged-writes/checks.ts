@@ -34,8 +34,8 @@ function hasLied({ history }: Submission): boolean {
 }
 
 function tooEarly(store: StoreState): Verdict | undefined {
-  if (store.phase !== 'off' && wasRestarted(store)) return undefined;
-  return undecided('Nothing is lost yet. Cut the power.');
+  if (store.phase === 'off') return undecided('Turn it on again to see which orders survive.');
+  return wasRestarted(store) ? undefined : undecided('Nothing is lost yet. Cut the power.');
 }
 
 /** Passes if an acknowledged write was lost although the disk never lied. */

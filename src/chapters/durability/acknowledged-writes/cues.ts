@@ -21,16 +21,17 @@ function cue(given: readonly OrdersAction[], ...play: OrdersAction[]) {
 }
 
 export const cues = {
-  cut: cue([...acknowledgedWrites.script, EARLY_CUT], ALL_LOST),
+  cut: cue(acknowledgedWrites.script, EARLY_CUT, ALL_LOST),
   none: cue([], NONE),
-  normal: cue([NORMAL], NORMAL),
+  normal: cue([], NORMAL),
+  normalTimer: cue([], { ...NORMAL, pauses: true }),
   normalSync: cue([NORMAL, NORMAL], NORMAL),
   full: cue([], FULL),
   allFull: cue([FULL, FULL, FULL, FULL, EARLY_CUT], ALL_LOST),
   unacknowledgedKept: cue([FULL, FULL, FULL, FULL, EARLY_CUT], ALL_KEPT),
   coveredByLaterSync: cue([NONE, NONE], FULL),
   lie: cue([], LIE, FULL),
-  lieThenCut: cue([LIE, FULL, CUT], ALL_LOST),
+  lieThenCut: cue([LIE, FULL], CUT, ALL_LOST),
   lieDetected: cue([LIE, FULL, FULL, FULL, FULL, CUT], GAP),
   failedSync: cue([], ...FAILED_SYNC),
   failedSyncKept: cue([...FAILED_SYNC, CUT], ALL_KEPT),

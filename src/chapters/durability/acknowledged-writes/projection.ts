@@ -28,7 +28,7 @@ export interface OrdersState {
 export const projectOrders: Projection<OrdersState, Recorded<OrdersEvent>> = (state, entry) => {
   const { event } = entry;
   if (event.type === 'disk.habit') return { ...state, lies: event.lies };
-  if (event.type === 'disk.plan') return state;
+  if (event.type === 'disk.plan' || event.type === 'client.pause') return state;
   const store = projectStore(state.store, entry as Recorded<StoreFigureEvent>);
   if (event.type === 'power.restored') return { ...state, store, unstored: [] };
   if (event.type === 'file.durable') {
@@ -84,6 +84,32 @@ export function recordOf(write: WriteState, { logs, files }: StoreState): Segmen
     .map(({ state }) => state);
   if (states.includes('lost') && states.includes('durable')) return 'torn';
   return RECORD_STATES.find((state) => states.includes(state)) ?? 'lost';
+}
+
+/** The copies of an order, and what its client and recovery know about it. */
+export interface OrderView {
+  readonly response: Acknowledgment;
+  readonly record: ReturnType<typeof recordOf> | 'unstored';
+  readonly isInMemory: boolean;
+  readonly isOnDisk: boolean;
+  /** Undefined unless the store is running. */
+  readonly verdict: OrderVerdict | undefined;
+}
+
+/** An order that has not been sent yet is nowhere, and its client is waiting. */
+export function viewOf(id: number, { store, unstored }: OrdersState): OrderView {
+  const write = store.writes[id];
+  const logged = write ? recordOf(write, store) : 'sent';
+  const isRunning = store.phase === 'running';
+  const isCached = isRunning && !write?.fate && logged !== 'sent';
+  const isInserted = store.memtable.some(({ key }) => key === write?.operations[0]?.[0]);
+  return {
+    response: write ? acknowledgmentOf(write) : 'waiting',
+    record: logged === 'durable' && unstored?.includes(id) ? 'unstored' : logged,
+    isInMemory: isCached || (isInserted && store.phase !== 'refused'),
+    isOnDisk: write?.fate !== 'lost' && (logged === 'durable' || logged === 'torn'),
+    verdict: write && isRunning ? verdictOf(write, store) : undefined,
+  };
 }
 
 /** Returns whether the store returned an error for a write without appending it. */

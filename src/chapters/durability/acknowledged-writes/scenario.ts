@@ -10,7 +10,7 @@ import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
 import { RESTART_LABELS, SURVIVALS } from '../../../kit/worlds/store/world.ts';
 import { clientWrites, type OrdersState, projectOrders } from './projection.ts';
 import { narrate } from './story.ts';
-import { type OrdersAction, type OrdersEvent, OrdersWorld } from './world.ts';
+import { IDLE_MS, type OrdersAction, type OrdersEvent, OrdersWorld } from './world.ts';
 
 /** More orders would fill the memtable, and the figure draws no flush. */
 export const WRITES_MAX = 40;
@@ -34,7 +34,7 @@ export const acknowledgedWrites = defineScenario<
   actions: {
     write: {
       label: ({ sync, isGroup }) => `Write${isGroup ? ' two orders together' : ''}, sync ${sync}`,
-      fields: { sync: oneOf(SYNCS), isGroup: optional(boolean) },
+      fields: { sync: oneOf(SYNCS), isGroup: optional(boolean), pauses: optional(boolean) },
     },
     lie: {
       label: ({ lies }) => (lies ? 'Let the disk lie' : 'Make the disk honest'),
@@ -50,6 +50,7 @@ export const acknowledgedWrites = defineScenario<
 
   create: (context) => new OrdersWorld(context),
   cutPower: (world) => world.cutPower(),
+  keepsPace: (action) => action.do === 'write' && action.pauses === true,
 
   initial: stateAfterSetup(),
   project: projectOrders,
@@ -64,6 +65,7 @@ export const acknowledgedWrites = defineScenario<
     ...CLIENT_EVENTS,
     'client.write': ({ write, sync }) =>
       sentence`A client writes order ${write} with sync ${code(sync)}.`,
+    'client.pause': () => `No client writes for ${IDLE_MS} ms.`,
     'disk.habit': ({ lies }) =>
       lies
         ? sentence`The disk now lies: it reports data as ${DURABLE} without writing it.`
@@ -96,6 +98,10 @@ function buttons({ store, lies }: OrdersState): ActionButton<OrdersAction>[] {
     })),
     { action: { do: 'lie', lies: !lies }, kind: 'fault', unavailable: off },
     { action: { do: 'cut' }, kind: 'fault', unavailable: off, isSuggested: written > 0 },
-    { action: { do: 'restart', survive: 'nothing' }, label: 'Restart', unavailable: running },
+    {
+      action: { do: 'restart', survive: 'nothing' },
+      label: 'Turn it on again',
+      unavailable: running,
+    },
   ];
 }

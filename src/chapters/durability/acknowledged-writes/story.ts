@@ -1,7 +1,7 @@
 // The steps of the acknowledged-writes figure.
 
 import type { Caption } from '../../../kit/play/caption.ts';
-import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText } from '../../../kit/ui/format.ts';
@@ -14,11 +14,13 @@ import {
   recordOf,
   writesWithVerdict,
 } from './projection.ts';
-import { type OrdersAction, type OrdersEvent, SYNC_EVERY_BYTES } from './world.ts';
+import { IDLE_MS, type OrdersAction, type OrdersEvent, SYNC_EVERY_BYTES } from './world.ts';
 
 type OrdersPassage = Passage<OrdersAction, OrdersState, OrdersEvent>;
 
 const LISTED_MAX = 4;
+/** A step in which something travels (OrderRow.svelte). */
+const TRAVEL = { isContinuous: true, motionMs: 2000 };
 
 /** Names a few orders, and abbreviates more. */
 export function namesOf(writes: readonly WriteState[]): string {
@@ -34,16 +36,28 @@ export function narrate(passage: OrdersPassage): StepDrafts {
   const { action, entries } = passage;
   if (action.do === 'write') return written(passage);
   if (action.do === 'restart') return restarted(passage);
-  if (action.do === 'cut')
-    return [
-      {
-        name: 'Power cut',
-        caption: 'The power fails. Restart to see which orders survive.',
-        focus: 'memory',
-        code: 'power.cut',
-      },
-    ];
+  if (action.do === 'cut') return [erased(passage.before.store)];
   return entries.map((entry) => passage.stepAt(entry, 'disk'));
+}
+
+/** Returns the orders that are only in the page cache. */
+function unsyncedIn(store: StoreState): WriteState[] {
+  return clientWrites(store).filter(
+    (write) => !write.fate && /volatile|asked/.test(recordOf(write, store)),
+  );
+}
+
+function erased(store: StoreState): StepDraft {
+  const unsynced = unsyncedIn(store);
+  return {
+    name: 'Power cut',
+    caption:
+      unsynced.length > 0
+        ? `The power cut erases the server’s memory. The store had not synced ${namesOf(unsynced)}. Turn it on again.`
+        : 'The power cut erases the server’s memory, but the disk had confirmed the whole log. Turn it on again.',
+    focus: 'memory',
+    code: 'power.cut',
+  };
 }
 
 function written(passage: OrdersPassage): StepDrafts {
@@ -54,37 +68,75 @@ function written(passage: OrdersPassage): StepDrafts {
       { caption: 'The store is not open, so it accepts no order.', focus: 'disk', code: 'sent' },
     ];
   const order = `order ${write.id}`;
-  const mode = { code: write.sync };
   const appended = passage.find('wal.append');
   const acknowledged = passage.find('store.write.acknowledge');
-  const covered = clientWrites(passage.before.store).filter(
-    (earlier) => recordOf(earlier, passage.before.store) === 'volatile',
-  );
-  const drafts: (StepDraft | false | undefined)[] = [
+  const pause = passage.find('client.pause');
+  const branch = write.sync === 'normal' ? 'limit' : lies && write.promised ? 'lied' : 'mode';
+  const synced = appended && syncStep(passage.slice(appended.index));
+  const drafts: StepDrafts = [
     appended
       ? {
           at: appended,
           name: 'Append',
+          phrase: `Order ${write.id} goes to memory first`,
           caption: sentence`The store appends ${order} to its log. The record is in memory, in the page cache, so it is ${VOLATILE}.`,
         }
       : {
           name: 'Send',
+          phrase: `A client sends ${order}`,
           caption: `A client sends ${order} to the store.`,
           at: passage.find('client.write'),
           code: 'sent',
         },
+    synced && !pause && { ...synced, code: branch },
     write.stage === 'refused' && {
+      at: passage.end,
       name: 'Reply',
+      phrase: 'The store returns an error',
       caption: `A sync has failed, so the store cannot know what is on disk. It returns an error for ${order}.`,
       code: appended ? 'syncFailed' : 'readOnly',
     },
     acknowledged && {
+      at: acknowledged,
       name: 'Reply',
-      caption: ['With sync ', mode, `, the store ${policyOf(write, lies, covered)}.`],
-      code: write.sync === 'normal' ? 'limit' : lies && write.promised ? 'lied' : 'mode',
+      phrase: write.promised ? 'Only then is the client told' : 'The client is told at once',
+      caption: sentence`With sync ${code(write.sync)}, the store ${policyOf(write, lies, unsyncedIn(passage.before.store))}.`,
+      code: branch,
     },
+    pause && {
+      at: pause,
+      name: 'Timer',
+      phrase: 'At risk until the timer fires',
+      caption: sentence`With sync ${code('normal')}, a timer starts a sync after ${IDLE_MS} ms without a write. Until then, a power cut may lose ${order}.`,
+    },
+    synced && pause && { ...synced, code: 'wal.sync' },
+    synced &&
+      pause && {
+        name: 'Result',
+        caption: sentence`The timer’s sync has made ${order} ${DURABLE}. Its client did not wait for the disk, but the order was at risk for ${IDLE_MS} ms.`,
+        code: 'summary',
+      },
   ];
-  return drafts.map((draft) => draft && { ...draft, focus: partsOf([write]) });
+  return drafts.map(
+    (draft) => draft && { focus: partsOf([write]), ...(draft.phrase ? TRAVEL : {}), ...draft },
+  );
+}
+
+/** Describes the first sync that completes in the passage, if any does. */
+function syncStep(passage: OrdersPassage): StepDraft | undefined {
+  const at = passage.find('file.durable');
+  if (!at) return undefined;
+  const { store, lies } = passage.stateBefore(at);
+  const writes = unsyncedIn(store);
+  return {
+    at,
+    name: 'Sync',
+    phrase: lies ? 'The sync reaches only the disk’s cache' : 'A sync copies the log to disk',
+    caption: lies
+      ? `The store syncs its log, but the disk only puts ${namesOf(writes)} in its own cache.`
+      : sentence`The store syncs its log, which copies ${namesOf(writes)} to the disk, where data is ${DURABLE}.`,
+    focus: partsOf(writes),
+  };
 }
 
 /** Explains when a write was acknowledged. */
@@ -99,29 +151,16 @@ function policyOf(
   if (sync === 'full')
     return `waits until order ${id} is on disk, and only then acknowledges it${also}`;
   if (promised)
-    return `now syncs, because order ${id} brings the unsynced data to ${SYNC_EVERY_BYTES} bytes or more`;
+    return `syncs first, because order ${id} brings the unsynced data to ${SYNC_EVERY_BYTES} bytes or more`;
   const later = sync === 'normal' ? 'and leaves the sync for later' : 'without a sync';
   return `acknowledges order ${id} at once, ${later}`;
 }
 
 function restarted(passage: OrdersPassage): StepDrafts {
   const { before, after } = passage;
-  const unsynced = clientWrites(before.store).filter(
-    (write) => !write.fate && /volatile|asked/.test(recordOf(write, before.store)),
-  );
-  const erased = {
-    name: 'Power cut',
-    caption:
-      unsynced.length > 0
-        ? `The power cut erases the server’s memory. The store had not synced ${namesOf(unsynced)}.`
-        : 'The power cut erases the server’s memory, but the disk had confirmed the whole log.',
-    focus: 'memory',
-    code: 'power.cut',
-  };
   const refusal = after.store.phase === 'refused' && after.store.refusal;
   if (refusal)
     return [
-      erased,
       {
         name: 'Recover',
         caption: sentence`Recovery finds that ${DURABLE} data is missing, so the store refuses to open with ${code(refusal.code)}.`,
@@ -131,7 +170,6 @@ function restarted(passage: OrdersPassage): StepDrafts {
     ];
   if (!passage.find('store.open.end'))
     return [
-      erased,
       {
         name: 'Recover',
         caption: 'The store begins to recover from its log.',
@@ -139,8 +177,30 @@ function restarted(passage: OrdersPassage): StepDrafts {
         code: 'interrupted',
       },
     ];
-  const [first, ...rest] = outcomes(before.store, after.store);
-  return [erased, first && { ...first, at: passage.end, motionMs: 600 }, ...rest];
+  return [replayed(passage), ...outcomes(before.store, after.store)];
+}
+
+function replayed({ before, after, end }: OrdersPassage): StepDraft {
+  const kept = writesWithVerdict(after.store, 'kept');
+  const acknowledged = kept.filter(
+    ({ id, stage }) => stage === 'acknowledged' && !before.store.writes[id]?.fate,
+  );
+  const step = { at: end, name: 'Recover', code: 'replayed', focus: 'disk' };
+  if (kept.length === 0)
+    return {
+      ...step,
+      phrase: 'Recovery finds no order on disk',
+      caption: 'The store restarts, but its log has no order to recover.',
+      motionMs: 0,
+    };
+  const copying = { ...step, ...TRAVEL, phrase: 'Recovery copies the log into memory' };
+  if (acknowledged.length === 0)
+    return { ...copying, caption: 'The store restarts, and copies its log back into memory.' };
+  return {
+    ...copying,
+    caption: `Recovery copies the log back into memory. ${capitalize(namesOf(acknowledged))} had reached the disk, and survived.`,
+    focus: partsOf(acknowledged),
+  };
 }
 
 /** Names the step about some orders without their fate: "Order 3" or "Orders 1–2". */
@@ -150,71 +210,54 @@ function nameOf(writes: readonly WriteState[]): string {
   return last - first + 1 === writes.length ? `Orders ${first}–${last}` : `${writes.length} orders`;
 }
 
-/** Returns a step for each outcome of a restart. The worst comes last, so that it stays. */
+/** Returns a step for each surprising outcome of a restart. The worst comes last, so that it stays. */
 function outcomes(before: StoreState, after: StoreState): StepDraft[] {
   const wasMissing = ({ id }: WriteState) => before.writes[id]?.fate === 'lost';
   const [kept = [], gone = [], lost = [], broken = []] = (
     ['kept', 'gone', 'lost', 'broken'] as const
   ).map((verdict) => writesWithVerdict(after, verdict).filter((write) => !wasMissing(write)));
-  const step = (writes: readonly WriteState[], code: string, ...rest: Caption) =>
+  const step = (writes: readonly WriteState[], code: string, phrase: string, rest: Caption) =>
     writes.length > 0
       ? [
           {
             name: nameOf(writes),
-            caption: [capitalize(namesOf(writes)), ...rest],
+            phrase: `${nameOf(writes)}: ${phrase}`,
+            caption: [
+              capitalize(namesOf(writes)),
+              writes.length === 1 ? ' was ' : ' were ',
+              ...rest,
+            ],
             focus: partsOf(writes),
             code,
+            ...(writes !== unknown && TRAVEL),
           },
         ]
       : [];
-  const were = (writes: readonly WriteState[]) => (writes.length === 1 ? 'was' : 'were');
-  const modes = listText([...new Set(lost.map(({ sync }) => sync))]);
-  const acknowledged = kept.filter(
-    ({ id, stage }) => stage === 'acknowledged' && !before.writes[id]?.fate,
-  );
+  const modes = code(listText([...new Set(lost.map(({ sync }) => sync))]));
   const unknown = kept.filter(
     ({ id, stage }) => stage !== 'acknowledged' && !before.writes[id]?.fate,
   );
   const rejected = gone.filter((write) => isRejected(write, after));
   const dropped = gone.filter((write) => !rejected.includes(write));
-  const steps = [
-    ...step(acknowledged, 'replayed', ' reached the disk before the power cut, and survived.'),
-    ...step(rejected, 'replayed', ` ${were(rejected)} rejected, and never reached the log.`),
-    ...step(
-      dropped,
-      'replayed',
-      ` ${were(dropped)} lost, but never acknowledged, so no client was misled.`,
-    ),
-    ...step(
-      unknown,
-      'unacknowledged',
-      ` survived, although the store never acknowledged ${unknown.length === 1 ? 'it' : 'them'}.`,
-    ),
+  return [
+    ...step(rejected, 'replayed', 'rejected earlier', ['rejected, and never reached the log.']),
+    ...step(dropped, 'replayed', 'missing, but never acknowledged', [
+      'lost, but never acknowledged, so no promise was broken. An unacknowledged order can also survive.',
+    ]),
+    ...step(unknown, 'unacknowledged', 'recovered, but never acknowledged', [
+      'never acknowledged, but had reached the disk, and survived.',
+    ]),
     ...step(
       lost,
       'unsynced',
-      ` ${were(lost)} acknowledged and then `,
-      { concept: 'lost' },
-      ': with sync ',
-      { code: modes },
-      ', the store acknowledges a write without waiting for the disk.',
+      'acknowledged, but missing',
+      sentence`acknowledged and then ${LOST}: with sync ${modes}, the store acknowledges a write without waiting for the disk.`,
     ),
     ...step(
       broken,
       'unstored',
-      ` ${were(broken)} acknowledged as `,
-      DURABLE,
-      ' and then lost, because the disk lied about its syncs.',
+      'synced, but missing',
+      sentence`acknowledged as ${DURABLE} and then lost, because the disk lied about its syncs.`,
     ),
   ];
-  return steps.length > 0
-    ? steps
-    : [
-        {
-          name: 'Recover',
-          caption: 'The store reopens, and has no new order to recover.',
-          focus: 'disk',
-          code: 'replayed',
-        },
-      ];
 }

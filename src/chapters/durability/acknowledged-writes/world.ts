@@ -20,13 +20,21 @@ import {
 
 /** The limit on unsynced bytes with sync 'normal'. The engine's default is 1 MiB. */
 export const SYNC_EVERY_BYTES = 512;
+/** A database syncs the writes with sync 'normal' after this long without another. */
+export const IDLE_MS = 100;
 /** Large enough for all of the figure's writes. Every restart allocates a new memtable. */
 const MEMTABLE_BYTES = 16 << 10;
 const VALUE = 'one crab, boiled. '.repeat(10);
 
 export type OrdersAction =
-  /** With `isGroup`, two orders share one append. */
-  | { readonly do: 'write'; readonly sync: SyncMode; readonly isGroup?: boolean }
+  | {
+      readonly do: 'write';
+      readonly sync: SyncMode;
+      /** Two orders share one append. */
+      readonly isGroup?: boolean;
+      /** No order follows for IDLE_MS. */
+      readonly pauses?: boolean;
+    }
   /** Sets whether the disk acknowledges syncs without writing the data. */
   | { readonly do: 'lie'; readonly lies: boolean }
   | { readonly do: 'fail-sync' }
@@ -35,6 +43,8 @@ export type OrdersAction =
 
 export type OrdersEvent =
   | StoreFigureEvent
+  /** The clients stop writing while a write with sync 'normal' is not durable. */
+  | { readonly type: 'client.pause' }
   /** The disk starts or stops lying. */
   | { readonly type: 'disk.habit'; readonly lies: boolean }
   /** The next sync will fail with an error. */
@@ -64,6 +74,7 @@ export class OrdersWorld {
       case 'write': {
         const ids = action.isGroup ? [world.writes, world.writes + 1] : [world.writes];
         applyStoreAction(world, { ...action, operations: ids.map((id) => [`order-${id}`, VALUE]) });
+        if (action.pauses && action.sync === 'normal') this.#syncWhenIdle();
         break;
       }
       case 'lie':
@@ -81,6 +92,14 @@ export class OrdersWorld {
 
   cutPower(): void {
     cutPower(this.#world);
+  }
+
+  /** Stands in for the timer in engine/api/local/deferred-sync.ts, which needs a real clock. */
+  #syncWhenIdle(): void {
+    const { store } = this.#world;
+    if (!store?.isWritable || store.durableSequence === store.lastSequence) return;
+    this.#trace({ type: 'client.pause' });
+    applyStoreAction(this.#world, { do: 'sync' });
   }
 }
 

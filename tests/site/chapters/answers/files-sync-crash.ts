@@ -30,7 +30,7 @@ export const losesUnsynced = answers<readonly OrdersAction[]>({
     ],
   },
   wrong: {
-    'not opened again': [[none, cut], 'Nothing is lost yet. Cut the power.'],
+    'not opened again': [[none, cut], 'Turn it on again to see which orders survive.'],
     'all got through': [[none, cut, kept], 'Every acknowledged order survived: 1.'],
     'it was synced': [[full, cut, lost], 'Every acknowledged order survived: 1.'],
     'no client was told': [[none, { do: 'cut', after: 2 }, lost], 'No order had been acknowledged'],

@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { shop } from '../../../../src/chapters/durability/acknowledged-writes/shop/scenario.ts';
 import { crash, rerun } from '../../../../src/chapters/durability/recovery/commands.ts';
 import { crashAnywhere } from '../../../../src/chapters/durability/recovery/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
@@ -17,25 +16,6 @@ beforeAll(() => {
 
 const sentences = (player: AnyPlayer) =>
   player.stepsAhead().map(({ caption }) => captionText(caption));
-
-test('durability/acknowledged-writes: the shop loses only an unconfirmed order', () => {
-  const player = new Player(shop);
-  player.act({ do: 'cut' });
-  expect(sentences(player)).toMatchInlineSnapshot(`
-    [
-      "Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.",
-    ]
-  `);
-  player.act({ do: 'restart' });
-  expect(sentences(player)).toMatchInlineSnapshot(`
-    [
-      "The power is back, but memory is empty. The store has only its log.",
-      "Recovery reads the log and copies each complete record back into memory.",
-      "Only part of order 4 reached the disk. It was never confirmed, so its customer knows to try again.",
-      "3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.",
-    ]
-  `);
-});
 
 test('durability/files-sync-crash: a file keeps its synced bytes, and some others by chance', () => {
   const player = new Player(disk);
@@ -52,12 +32,17 @@ test('durability/files-sync-crash: a file keeps its synced bytes, and some other
 
 test('durability/acknowledged-writes: the sync mode explains why an acknowledged order is lost', () => {
   const player = new Player(acknowledgedWrites);
-  cutAndRestart(player, { do: 'restart', survive: 'nothing' });
+  player.act({ do: 'cut' });
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
-      "The power cut erases the server’s memory. The store had not synced orders 3 and 4.",
-      "Orders 1 and 2 reached the disk before the power cut, and survived.",
-      "Order 4 was lost, but never acknowledged, so no client was misled.",
+      "The power cut erases the server’s memory. The store had not synced orders 3 and 4. Turn it on again.",
+    ]
+  `);
+  player.act({ do: 'restart', survive: 'nothing' });
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "Recovery copies the log back into memory. Orders 1 and 2 had reached the disk, and survived.",
+      "Order 4 was lost, but never acknowledged, so no promise was broken. An unacknowledged order can also survive.",
       "Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
     ]
   `);

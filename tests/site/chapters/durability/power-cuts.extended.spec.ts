@@ -17,6 +17,8 @@ import { captionFor } from '../../../support/captions.ts';
 const FILES = 'durability/files-sync-crash/';
 const WRITES = 'durability/acknowledged-writes/';
 
+const CRASH = ['Cut the power', 'Turn it on again'];
+
 const figure = (page: Page, id: string) => page.locator(`[data-figure="${id}"]`);
 const exercise = (page: Page, name: string) =>
   page.locator(`[data-exercise="files-sync-crash/${name}"]`);
@@ -95,7 +97,7 @@ test('durability/acknowledged-writes: one power cut loses an acknowledged order 
   await open(page, WRITES, 'promise');
   const promises = figure(page, 'promise');
   const orders = promises.getByRole('list', { name: 'Orders' }).getByRole('listitem');
-  await pressAll(page, promises, ['Cut the power']);
+  await pressAll(page, promises, CRASH);
   await expect(orders).toContainText([
     'Recovered',
     'Recovered',
@@ -103,7 +105,7 @@ test('durability/acknowledged-writes: one power cut loses an acknowledged order 
     'Lost, never acknowledged',
   ]);
   await promises.getByRole('radio', { name: 'full' }).check();
-  await pressAll(page, promises, ['Write an order', 'Cut the power']);
+  await pressAll(page, promises, ['Write an order', ...CRASH]);
   await expect(orders.last()).toContainText('Recovered');
 });
 
@@ -116,11 +118,11 @@ test('durability/acknowledged-writes: the figure works with the keyboard alone',
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
   await promises.getByRole('radio', { name: 'full' }).press('Space');
-  for (const name of ['Write an order', 'Cut the power']) {
+  for (const name of ['Write an order', ...CRASH]) {
     await promises.getByRole('button', { name, exact: true }).press('Enter');
     await page.keyboard.press('End');
   }
-  await expect(promises.locator('.outcome').last()).toHaveText('Guarantee broken');
+  await expect(promises.locator('.outcome').last()).toContainText('Guarantee broken');
   await promises.getByRole('slider').press('Shift+ArrowLeft');
   await promises.getByRole('slider').press('ArrowLeft');
   const { cursor, length } = await moment(promises);
@@ -133,7 +135,7 @@ test('durability/acknowledged-writes: a shared moment is the same in a fresh bro
   baseURL,
 }) => {
   const promises = await openOrders(page);
-  await pressAll(page, promises, ['Write an order', 'Cut the power']);
+  await pressAll(page, promises, ['Write an order', ...CRASH]);
   await share(promises);
   const context = await browser.newContext({ ...(baseURL && { baseURL }) });
   const fresh = await context.newPage();
@@ -148,7 +150,7 @@ test('durability/acknowledged-writes: a link to durability/files-sync-crash from
   page,
 }) => {
   const promises = await openOrders(page);
-  await pressAll(page, promises, ['Write an order', 'Cut the power']);
+  await pressAll(page, promises, ['Write an order', ...CRASH]);
   const { hash } = new URL(await share(promises));
   const { cursor } = await moment(promises);
   await page.goto(FILES + hash);
@@ -162,10 +164,10 @@ test('durability/acknowledged-writes: an acknowledged write is lost, and the eng
 }, async ({ page }) => {
   await open(page, WRITES, 'lose-unsynced', 'lose-promised');
   const tasks = [
-    ['lose-unsynced', ['Write, sync full', 'Cut the power'], 'wrong'],
-    ['lose-unsynced', ['Write, sync none', 'Cut the power'], 'right'],
+    ['lose-unsynced', ['Write, sync full', ...CRASH], 'wrong'],
+    ['lose-unsynced', ['Write, sync none', ...CRASH], 'right'],
     ['lose-promised', ['Let the disk lie', 'Write, sync full'], 'open'],
-    ['lose-promised', ['Cut the power'], 'right'],
+    ['lose-promised', CRASH, 'right'],
   ] as const;
   for (const [name, buttons, expected] of tasks) {
     await pressAll(page, figure(page, name), buttons);

@@ -5,6 +5,11 @@ import { cues } from '../../../../src/chapters/durability/acknowledged-writes/cu
 export default () => [
   ...Object.values(cues).map(({ given, play }) => [...given, ...play]),
   ...Array.from({ length: 9 }, (_, nth) => [
+    { do: 'write', sync: 'normal', pauses: true },
+    { do: 'cut', after: nth + 1 },
+    { do: 'restart', survive: 'nothing' },
+  ]),
+  ...Array.from({ length: 9 }, (_, nth) => [
     { do: 'write', sync: 'full' },
     { do: 'cut', after: nth + 1 },
     { do: 'restart', survive: 'nothing' },

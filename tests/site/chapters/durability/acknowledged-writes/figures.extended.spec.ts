@@ -1,0 +1,116 @@
+// Tests the chapter's two figures by mouse, touch and keyboard.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  type Hooked,
+  press,
+  sharesItsMoment,
+  startFigure,
+  toTheEnd,
+} from '../../../../support/browser/figure.ts';
+import { watchForTrouble } from '../../../../support/browser/pages.ts';
+
+const PAGE = 'durability/acknowledged-writes/';
+
+const button = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
+
+async function open(page: Page, id: string): Promise<Locator> {
+  await page.goto(PAGE);
+  return startFigure(page, id);
+}
+
+/** Pauses halfway through a step of the last action. */
+const restInside = (figure: Locator, name: string) =>
+  figure.evaluate((root, name) => {
+    const player = (root as Hooked).ferrisFigure;
+    const steps = player.stepsOf(player.run.spans.length - 1);
+    player.restInside(steps.find((step) => step.name === name)!, 0.5);
+  }, name);
+
+test('the plug cuts the power, and each verdict appears with its step', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await open(page, 'promise');
+  await press(figure.locator('.plug .body'), hasTouch);
+  await expect(figure.locator('[data-medium="memory"]')).toContainText('erased by the power cut');
+  const verdicts = figure.locator('.outcome b');
+  for (const shown of [
+    [],
+    ['Lost, never acknowledged'],
+    ['Acknowledged, but lost', 'Lost, never acknowledged'],
+  ]) {
+    await press(button(figure, 'Step forward'), hasTouch);
+    await expect(figure.getByText('Recovered', { exact: true })).toHaveCount(2);
+    await expect(verdicts).toHaveText(shown);
+  }
+  await expect(figure.locator('[data-part="order-3"] .shape')).toHaveCount(0);
+});
+
+test('a recovered order travels from the disk to memory', async ({ page }) => {
+  const figure = await open(page, 'promise');
+  for (const name of ['Cut the power', 'Turn it on again']) await button(figure, name).click();
+  const copy = figure.locator('[data-part="order-2"] [data-concept="copy"]');
+  await restInside(figure, 'Recover');
+  const halfway = (await copy.boundingBox())!;
+  await toTheEnd(figure);
+  expect((await copy.boundingBox())!.x).toBeLessThan(halfway.x - halfway.width / 2);
+});
+
+test('writes with sync normal restart the timer, until they reach the size limit', async ({
+  page,
+}) => {
+  const figure = await open(page, 'lose-unsynced');
+  await figure.getByRole('radio', { name: 'normal' }).check();
+  for (const step of ['Reply', 'Timer', undefined]) {
+    await button(figure, 'Write an order').click();
+    await (step ? restInside(figure, step) : toTheEnd(figure));
+  }
+  await expect(captionOf(figure)).toContainText('order 3 brings the unsynced data to 512 bytes');
+});
+
+test('the reader cuts the power while the race runs', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  const figure = await open(page, 'sync-race');
+  const losses = figure.locator('[data-part="losses"]');
+  await expect(losses).toHaveCount(0);
+  await press(button(figure, 'Start the race'), hasTouch);
+  await expect(losses.first()).toHaveText(/[1-9]\d* at risk/);
+  await press(button(figure, 'Cut the power'), hasTouch);
+  await expect(losses).toHaveText([/[1-9]\d* lost/, /\d+ lost/, '0 lost']);
+  await press(button(figure, 'Start the race'), hasTouch);
+  await expect(losses.last()).toHaveText('0 at risk');
+  expect(trouble).toEqual([]);
+});
+
+test('a cut after a drag loses the orders at risk, and can be shared', async ({
+  page,
+  browser,
+}) => {
+  const figure = await open(page, 'sync-race');
+  await button(figure, 'Start the race').press('Enter');
+  await toTheEnd(figure);
+  const { x, y, width, height } = (await figure.getByRole('slider').boundingBox())!;
+  await page.mouse.move(x + width - 8, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
+  await page.mouse.up();
+  const counts = figure.locator('[data-part="losses"] b');
+  const atRisk = await counts.allTextContents();
+  expect(Number(atRisk[0])).toBeLessThan(30);
+  await button(figure, 'Cut the power').press('Enter');
+  await expect(captionOf(figure)).toContainText(`loses ${atRisk[0]} of ${atRisk[0]}`);
+  await expect(counts).toHaveText(atRisk);
+  await sharesItsMoment(figure, browser);
+});
+
+test('a link to the figure crash leads from the home page to the race', async ({ page }) => {
+  await page.goto('#f=crash.WzFd', { waitUntil: 'commit' });
+  await expect(page.locator('[data-replaces="crash"]')).toBeInViewport();
+  await expect(page.locator('[data-figure="sync-race"]')).toBeInViewport();
+});

@@ -1,0 +1,94 @@
+// Tests what the opening figure plays and draws for a power cut, a restart and each kind of write.
+
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { DeferredSync } from '../../../../../engine/api/local/deferred-sync.ts';
+import { viewOf } from '../../../../../src/chapters/durability/acknowledged-writes/projection.ts';
+import { acknowledgedWrites } from '../../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import {
+  IDLE_MS,
+  type OrdersAction,
+} from '../../../../../src/chapters/durability/acknowledged-writes/world.ts';
+import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { Player } from '../../../../../src/kit/play/player.svelte.ts';
+import { useFrames, watch } from '../../../kit/play/played.ts';
+
+useFrames();
+
+const CUT = { do: 'cut' } as const;
+const RESTART = { do: 'restart', survive: 'nothing' } as const;
+const NORMAL = { do: 'write', sync: 'normal', pauses: true } as const;
+
+function emptyPlayer() {
+  const player = new Player({ ...acknowledgedWrites, script: [] });
+  return Object.assign(player, { shortensRepeats: true });
+}
+
+test('the power cut is instant, and the recovery takes six seconds', () => {
+  const player = new Player(acknowledgedWrites);
+  player.act(CUT);
+  expect(watch(player).ms).toBeLessThan(250);
+  expect(player.state.store.phase).toBe('off');
+  player.act(RESTART);
+  const { ms, captions } = watch(player);
+  expect(Math.round(ms / 1000)).toBe(6);
+  expect(captions).toEqual([
+    'Recovery copies the log into memory',
+    'Order 4: missing, but never acknowledged',
+    'Order 3: acknowledged, but missing',
+    expect.stringContaining('Order 3 was acknowledged and then lost'),
+  ]);
+});
+
+test('a recovered order is in memory and on disk, and a lost one is in neither', () => {
+  const { state } = resultOfRun(acknowledgedWrites, [
+    { do: 'write', sync: 'full' },
+    { do: 'write', sync: 'none' },
+    CUT,
+    RESTART,
+  ]);
+  expect(viewOf(1, state)).toMatchObject({ isInMemory: true, isOnDisk: true, verdict: 'kept' });
+  expect(viewOf(2, state)).toMatchObject({ isInMemory: false, isOnDisk: false, verdict: 'lost' });
+});
+
+test.for<[OrdersAction, string[]]>([
+  [{ do: 'write', sync: 'none' }, ['Append', 'Reply']],
+  [NORMAL, ['Append', 'Reply', 'Timer', 'Sync', 'Result']],
+  [{ do: 'write', sync: 'full' }, ['Append', 'Sync', 'Reply']],
+])('a first write already shows its sync mode: %j', ([action, names]) => {
+  const player = emptyPlayer();
+  player.act(action);
+  expect(player.stepsAhead().map(({ name }) => name)).toEqual(names);
+  watch(player);
+  expect(viewOf(1, player.state).isOnDisk).toBe(names.includes('Sync'));
+});
+
+test.for([
+  [3000, 'gone'],
+  [5000, 'lost'],
+  [7000, 'lost'],
+  [9000, 'kept'],
+] as const)(
+  '%i ms into a repeated write with sync normal, a power cut leaves it %s',
+  ([ms, verdict]) => {
+    const player = emptyPlayer();
+    player.act(NORMAL);
+    watch(player);
+    player.act(NORMAL);
+    watch(player, ms);
+    player.act(CUT);
+    player.act(RESTART);
+    watch(player);
+    expect(viewOf(2, player.state).verdict).toBe(verdict);
+  },
+);
+
+test('the engine’s timer fires after the pause that the figure names', () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const sync = vi.fn();
+  new DeferredSync(sync).wrote(0);
+  vi.advanceTimersByTime(IDLE_MS - 1);
+  expect(sync).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1);
+  expect(sync).toHaveBeenCalledOnce();
+});
