@@ -65,8 +65,8 @@ export async function connectFigure(
   figures: readonly PageFigure[],
   which: unknown,
 ): Promise<FigureConsole> {
-  const found = figures.find(({ id, isInView }, index) =>
-    which === undefined ? isInView : which === id || which === index + 1,
+  const found = figures.find(({ id, formerIds = [], isInView }, index) =>
+    which === undefined ? isInView : [id, ...formerIds, index + 1].includes(which),
   );
   if (found === undefined) {
     const choices = figures.map(({ id }) => `ferrisdb.figure('${id}')`).join(', ');

@@ -8,6 +8,8 @@ export type FindFigures = () => Promise<readonly PageFigure[]>;
 /** A figure, whose scripts may not have loaded yet. */
 export interface PageFigure {
   readonly id: string;
+  /** The IDs of removed figures that also select it. */
+  readonly formerIds?: readonly unknown[];
   readonly question: string;
   /** True for the one figure that is nearest to the middle of the window. */
   readonly isInView: boolean;

@@ -2,7 +2,7 @@
 // module on the console's first request.
 
 import { FerrisError, type FigureHandle, type PageFigure } from '../engine.ts';
-import { reveal as scrollTo } from '../page/link-figure.ts';
+import { figureAfter, reveal as scrollTo } from '../page/link-figure.ts';
 import { startedPlayer } from '../page/started-player.ts';
 import type { LivePlayer } from '../play/live-player.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
@@ -19,8 +19,12 @@ const REPLACED = 'the page has replaced this figure; type f = await ferrisdb.fig
 export function pageFigures(): PageFigure[] {
   const roots = [...document.querySelectorAll<HTMLElement>(FIGURES)];
   const [nearest] = roots.toSorted((a, b) => distancePx(a) - distancePx(b));
+  const notices = [...document.querySelectorAll<HTMLElement>('[data-replaces]')];
   return roots.map((root) => ({
     id: root.dataset['figure'] ?? 'live',
+    formerIds: notices
+      .filter((notice) => figureAfter(notice) === root)
+      .flatMap(({ dataset }) => dataset['replaces']?.split(' ')),
     question: textOf(root.querySelector('.figure-question')) || (root.ariaLabel ?? ''),
     isInView: root === nearest,
     connect: () => connect(root),

@@ -2,7 +2,7 @@
 // banner of src/site/SymptomBanner.astro). The URL's fragment names the figure, or else it is the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
-import { figureOfLink, replacementNotice } from './link-figure.ts';
+import { figureAfter, figureOfLink, replacementNotice } from './link-figure.ts';
 
 export function showAlone(): void {
   const page = document.documentElement;
@@ -63,12 +63,6 @@ function linkedFigure(): HTMLElement | null {
     (id && document.querySelector<HTMLElement>(`[data-figure="${id}"], [data-opens~="${id}"]`));
   if (!linked) return document.querySelector('main :is([data-challenge], .figure)');
   return linked.closest<HTMLElement>('[data-exercise], [data-challenge]') ?? linked;
-}
-
-function figureAfter(notice: HTMLElement | undefined): HTMLElement | undefined {
-  return [...document.querySelectorAll<HTMLElement>('.figure:not(.still *)')].find(
-    (figure) => notice?.compareDocumentPosition(figure) === Node.DOCUMENT_POSITION_FOLLOWING,
-  );
 }
 
 function sourceLink(): HTMLElement {

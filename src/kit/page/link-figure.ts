@@ -39,3 +39,10 @@ export function replacementNotice(): HTMLElement | undefined {
     dataset.replaces?.split(' ').includes(name),
   );
 }
+
+/** Returns the figure that such a notice introduces. */
+export function figureAfter(notice: HTMLElement | undefined): HTMLElement | undefined {
+  return [...document.querySelectorAll<HTMLElement>('.figure:not(.still *)')].find(
+    (figure) => notice?.compareDocumentPosition(figure) === Node.DOCUMENT_POSITION_FOLLOWING,
+  );
+}

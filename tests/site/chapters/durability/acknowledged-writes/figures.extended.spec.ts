@@ -114,3 +114,9 @@ test('a link to the figure crash leads from the home page to the race', async ({
   await expect(page.locator('[data-replaces="crash"]')).toBeInViewport();
   await expect(page.locator('[data-figure="sync-race"]')).toBeInViewport();
 });
+
+test('the console finds the race under the ID of the figure that it replaces', async ({ page }) => {
+  await page.goto(PAGE);
+  await page.evaluate("ferrisdb.figure('crash').then((f) => void f.act('Start the race'))");
+  await expect(page.locator('[data-figure="sync-race"] [data-part="losses"]')).toHaveCount(3);
+});
