@@ -171,7 +171,7 @@ test('durability/acknowledged-writes: a later round reports only its own orders'
   ]);
   expect(lastCaptions(player)).toMatchInlineSnapshot(`
     [
-      "Recovery copies the log back into memory. Orders 7 to 12 had reached the disk, and survived.",
+      "Recovery copies the log into memory. Orders 7 to 12 had reached the disk, and survived.",
       "Orders 13 to 18 were acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
     ]
   `);

@@ -73,6 +73,7 @@ function written(passage: OrdersPassage): StepDrafts {
   const pause = passage.find('client.pause');
   const branch = write.sync === 'normal' ? 'limit' : lies && write.promised ? 'lied' : 'mode';
   const synced = appended && syncStep(passage.slice(appended.index));
+  const afterTimer = sentence`The timer’s sync has made ${order} ${DURABLE}. Its client did not wait for the disk, but the order was at risk for ${IDLE_MS} ms.`;
   const drafts: StepDrafts = [
     appended
       ? {
@@ -100,7 +101,7 @@ function written(passage: OrdersPassage): StepDrafts {
       at: acknowledged,
       name: 'Reply',
       phrase: write.promised ? 'Only then is the client told' : 'The client is told at once',
-      caption: sentence`With sync ${code(write.sync)}, the store ${policyOf(write, lies, unsyncedIn(passage.before.store))}.`,
+      caption: sentence`With sync ${code(write.sync)}, the store ${policyOf(write, lies)}.`,
       code: branch,
     },
     pause && {
@@ -110,12 +111,7 @@ function written(passage: OrdersPassage): StepDrafts {
       caption: sentence`With sync ${code('normal')}, a timer starts a sync after ${IDLE_MS} ms without a write. Until then, a power cut may lose ${order}.`,
     },
     synced && pause && { ...synced, code: 'wal.sync' },
-    synced &&
-      pause && {
-        name: 'Result',
-        caption: sentence`The timer’s sync has made ${order} ${DURABLE}. Its client did not wait for the disk, but the order was at risk for ${IDLE_MS} ms.`,
-        code: 'summary',
-      },
+    synced && pause && !lies && { name: 'Result', caption: afterTimer, code: 'summary' },
   ];
   return drafts.map(
     (draft) => draft && { focus: partsOf([write]), ...(draft.phrase ? TRAVEL : {}), ...draft },
@@ -131,7 +127,9 @@ function syncStep(passage: OrdersPassage): StepDraft | undefined {
   return {
     at,
     name: 'Sync',
-    phrase: lies ? 'The sync reaches only the disk’s cache' : 'A sync copies the log to disk',
+    phrase: lies
+      ? 'The sync reaches only the disk’s cache'
+      : `A sync copies ${nameOf(writes).toLowerCase()} to disk`,
     caption: lies
       ? `The store syncs its log, but the disk only puts ${namesOf(writes)} in its own cache.`
       : sentence`The store syncs its log, which copies ${namesOf(writes)} to the disk, where data is ${DURABLE}.`,
@@ -140,16 +138,10 @@ function syncStep(passage: OrdersPassage): StepDraft | undefined {
 }
 
 /** Explains when a write was acknowledged. */
-function policyOf(
-  { id, sync, promised }: WriteState,
-  lies: boolean,
-  covered: readonly WriteState[],
-): string {
+function policyOf({ id, sync, promised }: WriteState, lies: boolean): string {
   if (promised && lies)
     return `waits for the disk to confirm order ${id}, but this disk has only cached it`;
-  const also = covered.length > 0 ? `. The sync also covers ${namesOf(covered)}` : '';
-  if (sync === 'full')
-    return `waits until order ${id} is on disk, and only then acknowledges it${also}`;
+  if (sync === 'full') return `waits until order ${id} is on disk, and only then acknowledges it`;
   if (promised)
     return `syncs first, because order ${id} brings the unsynced data to ${SYNC_EVERY_BYTES} bytes or more`;
   const later = sync === 'normal' ? 'and leaves the sync for later' : 'without a sync';
@@ -185,22 +177,13 @@ function replayed({ before, after, end }: OrdersPassage): StepDraft {
   const acknowledged = kept.filter(
     ({ id, stage }) => stage === 'acknowledged' && !before.store.writes[id]?.fate,
   );
-  const step = { at: end, name: 'Recover', code: 'replayed', focus: 'disk' };
+  const step = { at: end, name: 'Recover', code: 'replayed', focus: 'disk', ...TRAVEL };
   if (kept.length === 0)
-    return {
-      ...step,
-      phrase: 'Recovery finds no order on disk',
-      caption: 'The store restarts, but its log has no order to recover.',
-      motionMs: 0,
-    };
-  const copying = { ...step, ...TRAVEL, phrase: 'Recovery copies the log into memory' };
-  if (acknowledged.length === 0)
-    return { ...copying, caption: 'The store restarts, and copies its log back into memory.' };
-  return {
-    ...copying,
-    caption: `Recovery copies the log back into memory. ${capitalize(namesOf(acknowledged))} had reached the disk, and survived.`,
-    focus: partsOf(acknowledged),
-  };
+    return { ...step, caption: 'The log has no order to recover.', motionMs: 0 };
+  const phrase = 'Recovery copies the log into memory';
+  if (acknowledged.length === 0) return { ...step, phrase, caption: `${phrase}.` };
+  const caption = `${phrase}. ${capitalize(namesOf(acknowledged))} had reached the disk, and survived.`;
+  return { ...step, phrase, caption, focus: partsOf(acknowledged) };
 }
 
 /** Names the step about some orders without their fate: "Order 3" or "Orders 1–2". */

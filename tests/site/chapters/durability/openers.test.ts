@@ -41,7 +41,7 @@ test('durability/acknowledged-writes: the sync mode explains why an acknowledged
   player.act({ do: 'restart', survive: 'nothing' });
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
-      "Recovery copies the log back into memory. Orders 1 and 2 had reached the disk, and survived.",
+      "Recovery copies the log into memory. Orders 1 and 2 had reached the disk, and survived.",
       "Order 4 was lost, but never acknowledged, so no promise was broken. An unacknowledged order can also survive.",
       "Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
     ]
