@@ -53,9 +53,9 @@ describe('a repeat', () => {
 
   test('still narrates a changed setting', () => {
     const player = playerOf(acknowledgedWrites);
-    const omits = (sync: string) =>
-      press(player, { do: 'write', sync } as AnyAction).omitted.length;
-    expect(['none', 'none', 'normal'].map(omits)).toEqual([0, 1, 0]);
+    const isBrief = (sync: string) =>
+      press(player, { do: 'write', sync } as AnyAction).captions.some((one) => one.endsWith('…'));
+    expect(['none', 'none', 'normal'].map(isBrief)).toEqual([false, true, false]);
     const replaced = playerOf(narrated);
     const replace = (count: number) =>
       press(replaced, () => replaced.actInstead([write(count), write(2)]));
@@ -155,7 +155,7 @@ describe('a press at the prompt', () => {
   test('first narrates the script’s unfinished steps', () => {
     const player = playerOf(acknowledgedWrites);
     const { captions } = press(player, { do: 'write', sync: 'none' } as AnyAction);
-    expect(captions).toContain(captionText(player.stepsOf(3).at(-1)!.caption));
+    expect(captions).toContain(player.stepsOf(3).at(-1)!.phrase);
   });
 
   test('acts at once if the scenario says so', () => {
