@@ -162,8 +162,7 @@ li > :global(.client) {
   z-index: 1;
   grid-area: 1 / 2 / auto / 4;
   place-self: center end;
-  width: calc(100% + 6px);
-  margin-inline-end: -3px;
+  width: calc(100% + 3px);
   background: var(--wrong);
   color: var(--on-solid);
   clip-path: polygon(var(--tip) 50%, var(--base) 0, 100% 0, 100% 100%, var(--base) 100%);
