@@ -31,11 +31,12 @@ async function savePicture(picture, theme) {
   await page.context().close();
 }
 
-/** Makes the suggested press, stops at a step, and returns the drawing's box. */
-async function showStep(page, { step }) {
+/** Makes the suggested presses, stops at a step, and returns the drawing's box. */
+async function showStep(page, { step, presses = 1 }) {
   const figure = await startFigure(page.locator('[data-figure]').first());
-  for await (const caption of stepsOfPress(figure))
-    if (caption.includes(step)) return figure.locator('.figure-stage').boundingBox();
+  for (let i = 0; i < presses; i++)
+    for await (const caption of stepsOfPress(figure))
+      if (caption.includes(step)) return figure.locator('.figure-stage').boundingBox();
   throw new Error(`No step on ${page.url()} says "${step}".`);
 }
 

@@ -9,8 +9,9 @@ export interface Picture {
   readonly text: string;
   /** For a chapter's figure: words from the caption of the step that the picture shows. */
   readonly step?: string;
-  /** For a lab: the element whose top the picture shows, after `presses` of the main action. */
+  /** For a lab: the element whose top the picture shows. */
   readonly selector?: string;
+  /** The number of presses of the main action. By default, a figure has one and a lab has none. */
   readonly presses?: number;
   /** The ID of a figure that has moved from the home page to `page`; see Moved.astro. */
   readonly moved?: string;
@@ -44,6 +45,7 @@ export const SUBJECTS: readonly Picture[] = [
     title: 'A crash',
     text: 'A power cut erases what was not synced to disk.',
     step: 'acknowledged and then lost',
+    presses: 2,
     moved: 'crash',
   },
   {
