@@ -98,7 +98,7 @@ ol {
   gap: calc(2.5rem / var(--density) - 0.25rem);
 }
 
-/* A medium's note has a line of its own. */
+/* A medium's note has a separate line. */
 .orders :global(.medium p) {
   flex-wrap: wrap;
   row-gap: 0;

@@ -94,7 +94,7 @@ export class OrdersWorld {
     cutPower(this.#world);
   }
 
-  /** Stands in for the timer in engine/api/local/deferred-sync.ts, which needs a real clock. */
+  /** Replaces the timer in engine/api/local/deferred-sync.ts, which needs a real clock. */
   #syncWhenIdle(): void {
     const { store } = this.#world;
     if (!store?.isWritable || store.durableSequence === store.lastSequence) return;

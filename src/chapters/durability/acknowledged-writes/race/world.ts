@@ -2,8 +2,8 @@
 //
 // 1. Each store has its own clients. A client sends its next order when the last is acknowledged.
 // 2. Orders wait in a queue while the disk is busy, and then form one group (group commit).
-// 3. With sync 'normal', a timer starts a sync once a write has waited for DELAY_TICKS. It stands in
-//    for engine/api/local/deferred-sync.ts. The clients never pause and write little, so the mode's
+// 3. With sync 'normal', a timer starts a sync once a write has waited for DELAY_TICKS. It replaces
+//    engine/api/local/deferred-sync.ts. The clients never pause and write little, so the mode's
 //    other two limits do not apply.
 // 4. A power cut loses all unsynced data, which is the worst case. Each store then recovers.
 //
