@@ -52,7 +52,11 @@ function progressOf(id: number): number {
     <b class="ui-note">{hiddenCount > 0 ? `↑ ${plural(hiddenCount, 'more order')}` : 'Clients'}</b>
   </div>
   <Medium kind="memory" {note} {isOff} />
-  <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'} note="slow, but keeps data" />
+  <Medium
+    kind="disk"
+    name={lies ? 'Lying disk' : 'Disk'}
+    note={lies ? 'only caches data' : 'slow, but keeps data'}
+  />
   <ol aria-label="Orders">
     {#each writes as write (write.id)}
       <OrderRow

@@ -27,7 +27,7 @@ const buttons: Button[] = $derived([
   actions={() => buttons}
 >
   {#snippet stage()}
-    <div class="race" data-part="stores">
+    <div class="race">
       <p class="places ui-note" aria-hidden="true">
         <b>Clients</b><b>{phase === 'off' ? 'Erased from memory' : 'Only in memory'}</b><b>
           On disk
