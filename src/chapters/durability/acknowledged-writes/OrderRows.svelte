@@ -120,7 +120,7 @@ ol {
 @container figure (width < 40rem) {
   .orders {
     --machine-text: var(--text-min);
-    --columns: minmax(0, 5fr) repeat(2, minmax(0, 6fr));
+    --columns: minmax(5.75rem, 5fr) repeat(2, minmax(0, 6fr));
     height: min(20rem, var(--stage-room, 100rem) - 3.5rem);
     font-size: var(--text-min);
   }

@@ -69,7 +69,7 @@ function conceptOf(nth: number): string | undefined {
 {/snippet}
 
 <div class="lane" role="group" aria-label="Sync {mode}" data-part={mode} data-bare>
-  <p class="ui-note"><b><code>{mode}</code></b> {RULES[mode]}</p>
+  <span class="ui-note ui-ellipsis"><b><code>{mode}</code></b> {RULES[mode]}</span>
   {#if phase !== 'ready'}
     <span><b>{acknowledged}</b> acknowledged</span>
     <span class:missing={!!lost} data-part="losses">
