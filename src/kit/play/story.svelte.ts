@@ -77,7 +77,8 @@ export class Story {
   }
   /** True if Step has something to show without a suggested press. */
   get canGoForward(): boolean {
-    return !this.#player.isAtEnd || this.#isBeforePrompt || this.#submission !== undefined;
+    const { isAtEnd, isEndless } = this.#player;
+    return !isAtEnd || isEndless || this.#isBeforePrompt || this.#submission !== undefined;
   }
   get canGoBack(): boolean {
     const { cursor, start, step, hasPrompt } = this.#player;

@@ -185,7 +185,7 @@ $effect(() => {
 
 const { isAtEnd, isAtPrompt } = $derived(player);
 const beginsPress = $derived(story.awaitsPress && hasSuggestion);
-const replays = $derived(isAtEnd && !(beginsPress && isAtPrompt));
+const replays = $derived(isAtEnd && !player.isEndless && !(beginsPress && isAtPrompt));
 const offersReset = $derived(
   hasStory && !player.isFollowing && !player.hasRunAside && story.hasActed,
 );

@@ -26,7 +26,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     return this.clock.isRunning ? this.cursor < this.#pressEnd : this.isMoving;
   }
   override get isEndless(): boolean {
-    return true;
+    return !this.ended;
   }
   override get isAtEnd(): boolean {
     return this.ended !== undefined;
