@@ -175,8 +175,10 @@ function roleEvent(
       2,
       `${letter} has also timed out, so it asks for votes in term ${event.term} as a rival candidate.`,
     );
-  if (previous?.term === event.term - 1 && !previous.leader && previous.candidates.length > 1) {
-    const caption = `The vote in term ${previous.term} was split among ${lettersText(previous.candidates.toSorted())}, so ${letter} times out and starts term ${event.term}.`;
+  const rivals = previous?.candidates.filter((id) => canWin(before, id)) ?? [];
+  const isSplit = !previous?.leader && rivals.length > 1 && canWin(before, node);
+  if (previous?.term === event.term - 1 && isSplit) {
+    const caption = `The vote in term ${previous.term} was split among ${lettersText(rivals.toSorted())}, so ${letter} times out and starts term ${event.term}.`;
     return { ...step('split', 5, caption), code: 'split vote' };
   }
   return step(
@@ -184,6 +186,12 @@ function roleEvent(
     3,
     `${letter}’s election timer has expired, so ${letter} asks for votes in term ${event.term}.`,
   );
+}
+
+/** A server that cannot reach a majority loses its election whether or not it has a rival. */
+function canWin(state: ClusterState, id: number): boolean {
+  const node = nodeOf(state, id);
+  return !!node && reachOf(state, node).hasQuorum;
 }
 
 function stepDownText(letter: string, { reason, term }: RoleEvent) {
