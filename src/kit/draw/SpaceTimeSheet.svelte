@@ -210,9 +210,9 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
   {#each cluster.nodes as node (node.id)}
     {#each bandsOf(sheet, node, fromTicks, cluster.nowTicks) as band (band.key)}
       {#if band.label && isAcross}
-        <text class="mono term" x={band.at + 3} y={band.lane - 9}>{band.label}</text>
+        <text class="mono term" x={band.at + 7} y={band.lane - 11}>{band.label}</text>
       {:else if band.label}
-        <text class="mono term" x={band.lane + 8} y={band.at + 11}>{band.label.slice(5)}</text>
+        <text class="mono term" x={band.lane + 11} y={band.at + 16}>{band.label.slice(5)}</text>
       {/if}
     {/each}
   {/each}
@@ -281,7 +281,8 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
   font-size: 12px;
   paint-order: stroke;
   stroke: var(--surface);
-  stroke-width: 3px;
+  stroke-width: 9px; /* also hides the messages between the words */
+  stroke-linejoin: round;
 }
 
 .way,
