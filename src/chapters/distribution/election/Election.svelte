@@ -8,23 +8,11 @@ await prepare(election);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
-import { fullCaption } from '../../../kit/play/full.ts';
-import { EVENTS_MAX } from '../../../kit/play/history.ts';
-import { Player } from '../../../kit/play/player.svelte.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { ElectionPlayer } from './player.svelte.ts';
 import ServerScene from './ServerScene.svelte';
 import { buttonsOf } from './story.ts';
 
-/** More than the events of any action, so that no run stops in the middle of one. */
-const ACTION_EVENTS_MAX = 2000;
-
-const player = new Player(election);
-
-function act(action: ClusterAction): void {
-  if (player.cursor < EVENTS_MAX - ACTION_EVENTS_MAX) player.act(action);
-  else player.notify(fullCaption(`${grouped(EVENTS_MAX)} events`, 'raft'));
-}
+const player = new ElectionPlayer(election);
 </script>
 
 <ClusterFigure
@@ -35,10 +23,11 @@ function act(action: ClusterAction): void {
     buttonsOf(state).map(({ action, label = election.label(action), ...button }) => ({
       ...button,
       label,
-      action: () => act(action),
+      action: () => player.act(action),
     }))}
   question="How do five servers choose a leader?"
   storyPresses={3}
+  stopsAtEvents={player.isEndless}
 >
-  {#snippet opening()}<ServerScene {player} {act} />{/snippet}
+  {#snippet opening()}<ServerScene {player} />{/snippet}
 </ClusterFigure>

@@ -4,41 +4,43 @@ import type { Selection } from '../../../kit/draw/cluster-selection.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { serverButtons } from './story.ts';
 import VoteScene from './VoteScene.svelte';
 
-interface Props {
-  player: PlayerOf<ClusterScenario>;
-  act: (action: ClusterAction) => void;
-}
-let { player, act }: Props = $props();
+let { player }: { player: PlayerOf<ClusterScenario> } = $props();
 
 let root: HTMLElement;
 /** The menu closes when time moves. */
 let selected = $derived.by((): Selection | undefined => void [player.cursor, player.run]);
 
+/** Time stands still while the menu is open, and continues if the reader dismisses it. */
+let wasPlaying = false;
+
 function onselect(selection: Selection | undefined): void {
-  player.pause();
+  if (!selected) wasPlaying = player.playing;
+  if (selection) player.pause();
+  else if (wasPlaying) player.play();
   selected = selection;
 }
 
 /** A reader at the keyboard continues from the server. After a click, the figure has the focus. */
-function close(): void {
+function focusServer(): void {
   if (root.contains(document.activeElement))
     root.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
-  selected = undefined;
 }
 
 function onkeydown(event: KeyboardEvent): void {
   if (!selected || event.key !== 'Escape') return;
   event.stopPropagation(); // the same key would also close a sheet or leave full screen
-  close();
+  focusServer();
+  onselect(undefined);
 }
 
 function onpointerdown({ target }: PointerEvent): void {
-  if (!(target as Element).closest('.server, .server-menu')) selected = undefined;
+  if (!selected || (target as Element).closest('.server, .server-menu')) return;
+  if (root.contains(target as Element)) onselect(undefined);
+  else selected = undefined;
 }
 </script>
 
@@ -51,8 +53,9 @@ function onpointerdown({ target }: PointerEvent): void {
       {@const buttons = serverButtons(player.state, selected.id).map((button) => ({
         ...button,
         action() {
-          close();
-          act(button.action);
+          focusServer();
+          selected = undefined;
+          player.act(button.action);
         },
       }))}
       <div class="server-menu" role="group" aria-label="Server {letterOf(selected.id)}">

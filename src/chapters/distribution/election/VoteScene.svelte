@@ -13,6 +13,7 @@ import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cl
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { candidatesOf } from '../../../kit/worlds/raft/situation.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { statusOf, votersOf } from './story.ts';
 
 interface Props {
@@ -28,9 +29,16 @@ interface Props {
 }
 let { state: now, nowTicks, hasTape = false, selected, onselect, children }: Props = $props();
 
+/** A new leader's heartbeats have labels for this long, and are then drawn as dots. */
+const LABELED_TICKS = ms(400);
+
 /** Split votes have too many messages to label. */
-const labelOf: Labeler = (message) =>
-  hasTape ? '' : (voteLabel(message) ?? (message.isReply ? undefined : ''));
+const labelOf: Labeler = (message, { terms }) => {
+  if (hasTape) return '';
+  if (message.isReply || message.kind === 'election') return voteLabel(message);
+  const electedAtTicks = terms.findLast(({ leader }) => leader)?.leaderFromTicks ?? 0;
+  return message.sentAtTicks < electedAtTicks + LABELED_TICKS ? 'heartbeat' : '';
+};
 
 const view = $derived(labeledView(now, labelOf));
 const servers = $derived(
@@ -69,7 +77,7 @@ const favorite = $derived(
 <style>
 .ring {
   --link: var(--line);
-  --server-width: 6.4em;
+  --server-width: 6.7em;
   --server-height: 4.2em;
   --scene-height-wide: clamp(16rem, var(--stage-room, 100rem) - 2.75rem, 21rem);
 
@@ -84,6 +92,16 @@ const favorite = $derived(
   margin-inline: var(--space-1);
 }
 
+.ring :global(.message:not([data-kind='election'])) {
+  --m: var(--ink-soft);
+}
+
+/* Leaves room for a term with two digits. */
+.ring :global(span + .vents) {
+  margin-inline-start: -0.35em;
+  background: none;
+}
+
 .terms {
   flex: 1 1 14rem;
   min-width: 0;
@@ -94,13 +112,13 @@ const favorite = $derived(
 }
 
 .hint {
-  inset: 17% calc(50% + 3.6em) auto auto;
+  inset: 17% calc(50% + 3.75em) auto auto;
   translate: 0 -50%;
   color: var(--ink-soft);
 }
 
 .right {
-  inset-inline: calc(50% + 3.6em) auto;
+  inset-inline: calc(50% + 3.75em) auto;
   white-space: nowrap;
 }
 </style>

@@ -15,8 +15,14 @@ import { ms, msText } from '../../../kit/worlds/time.ts';
 
 /** Enough for a timeout and an election, even after one split vote. */
 const FOR_TICKS = ms(600);
-/** The time in which the heartbeats after an election play, so that each round can be seen. */
-const HEARTBEATS_MS = 9000;
+const ELECTING =
+  'There is no leader. A server that times out starts a new term, and needs 3 of the 5 votes to win.';
+
+/** The clock slows down for messages, which take a twentieth of a timeout. */
+export function ticksPerMsIn({ network }: ClusterState): number {
+  const flying = network.messages.filter(({ fate }) => fate === 'flying');
+  return ms(1) / (flying.some(({ kind, isReply }) => kind === 'election' || !isReply) ? 100 : 15);
+}
 
 export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const [leader] = leadersOf(state);
@@ -72,66 +78,61 @@ export function statusOf(state: ClusterState, node: NodeView): string {
 }
 
 export function narrate(passage: ClusterPassage): StepDrafts {
-  const stages = electionSteps(passage);
-  const steps = stages ?? eventSteps(passage);
-  const trouble = troubleOf(passage.after);
-  if (trouble)
-    return [
-      ...steps,
-      {
-        ...trouble,
-        name: 'Result',
-        caption: minorityText(passage.after) ?? splitText(passage.after) ?? trouble.caption,
-      },
-    ];
-  const leader = leadersOf(passage.after)[0] as NodeView;
-  const { id } = leader;
-  const { reached, voters } = reachOf(passage.after, leader);
-  const cutOff = passage.after.nodes
-    .filter((node) => node.machine === 'up' && !reachOf(passage.after, node).hasQuorum)
-    .map((node) => node.id);
-  if (cutOff.length > 0) {
-    const caption = `${letterOf(id)} leads, because it reaches ${reached} of the ${voters} servers. ${lettersText(cutOff)} cannot reach a majority, and so cannot win an election.`;
-    return [
-      ...steps,
-      { name: 'Result', caption, focus: partsOf([id, ...cutOff]), code: 'summary' },
-    ];
-  }
-  const isSameLeader = leadersOf(passage.before)[0]?.term === leader.term;
-  if (isSameLeader && reached < voters) {
-    const caption = `${letterOf(id)} still reaches ${reached} of the ${voters} servers, counting itself. That is a majority, so it remains the leader.`;
-    return [...steps, { name: 'Result', caption, focus: partsOf([id]), code: 'summary' }];
-  }
-  const followers = passage.after.nodes.filter((node) => node.leader === id && node.id !== id);
-  const caption =
-    followers.length > 0
-      ? `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`
-      : `${letterOf(id)} must now send heartbeats before another server times out.`;
+  const { action, after } = passage;
+  const steps = electionSteps(passage) ?? eventSteps(passage);
+  const result = { ...resultOf(after), isFiller: action.do === 'run' && steps.length === 0 };
+  if (result.name !== 'Lead') return [...steps, result];
+  const { id } = leadersOf(after)[0] as NodeView;
+  const caption = after.nodes.some((node) => node.leader === id && node.id !== id)
+    ? result.caption
+    : `${letterOf(id)} must now send heartbeats before another server times out.`;
   const reset = passage
     .all('raft.timer')
     .findLast((at) => at.node !== id && nodeOf(passage.stateAfter(at), at.node)?.leader === id);
   const code = reset ? { name: 'heartbeat', at: reset } : 'summary';
-  const result = { name: 'Lead', caption, until: passage.end, focus: partsOf([id]), code };
-  const isFailover = stages && passage.action.do === 'crash';
-  const elected = (stages ?? steps.filter(({ name }) => name === 'Count')).at(-1);
-  const motion = isFailover && { motionMs: HEARTBEATS_MS };
-  return [...steps, { ...result, ...motion, recap: elected?.caption }];
+  // Only the last round plays, so that its heartbeats can be followed.
+  const from = passage
+    .all('net.send')
+    .findLast((at) => at.node === id && at.index < (reset?.index ?? 0));
+  const motion = { from, until: passage.end, isContinuous: true };
+  return [...steps, { ...result, ...motion, caption, code }];
 }
 
-/** Explains that a cluster without a leader cannot elect one, if no majority is connected. */
-function minorityText(state: ClusterState): string | undefined {
+/** Describes any state, in a sentence that stays the same until the situation changes. */
+export function resultOf(state: ClusterState): StepDraft {
+  const trouble = troubleOf(state);
+  if (trouble)
+    return { ...trouble, name: 'Result', caption: leaderlessText(state) ?? trouble.caption };
+  const leader = leadersOf(state)[0] as NodeView;
+  const { id } = leader;
+  const { reached, voters } = reachOf(state, leader);
+  const cutOff = state.nodes
+    .filter((one) => one.machine === 'up' && one.configuration && !reachOf(state, one).hasQuorum)
+    .map((node) => node.id);
+  if (cutOff.length > 0) {
+    const caption = `${letterOf(id)} leads, because it reaches ${reached} of the ${voters} servers. ${lettersText(cutOff)} cannot reach a majority, and so cannot win an election.`;
+    return { name: 'Result', caption, focus: partsOf([id, ...cutOff]), code: 'summary' };
+  }
+  const caption =
+    reached < voters
+      ? `${letterOf(id)} leads with ${reached} of the ${voters} servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.`
+      : `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`;
+  return { name: 'Lead', caption, focus: partsOf([id]) };
+}
+
+/** Explains why there is no leader. It names no candidate, because candidates change too quickly. */
+function leaderlessText(state: ClusterState): string | undefined {
+  if (state.violation || leadersOf(state).length > 0) return undefined;
   const running = state.nodes.filter(({ machine }) => machine === 'up');
   const most = Math.max(0, ...running.map((node) => reachOf(state, node).reached));
-  const hasStarted =
-    state.nodes.every(({ machine }) => machine !== 'off') && state.terms.length > 0;
-  if (most >= 3 || !hasStarted || state.violation || leadersOf(state).length > 0) return undefined;
+  if (most >= 3 || state.terms.length === 0) return splitText(state) ?? ELECTING;
   if (running.length === 0) return 'No server is running, so there is no election.';
-  return `A candidate can get at most ${most} of the 5 votes, and needs 3. No election can succeed until a majority is running and connected.`;
+  return `No candidate can reach more than ${most} of the 5 servers, but a leader needs 3 votes. Each new term fails until a majority is up and connected.`;
 }
 
 /** Describes a split vote, once every running server has voted and no candidate can win. */
 function splitText(state: ClusterState): string | undefined {
-  const candidates = candidatesOf(state);
+  const candidates = candidatesOf(state).filter((one) => reachOf(state, one).hasQuorum);
   const term = candidates[0]?.term;
   const voters = state.nodes.filter(({ machine }) => machine !== 'down');
   const isSplit =
@@ -166,21 +167,32 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       caption: crash
         ? `${letterOf(crash.node)} crashes and its heartbeats stop. The election timers run down until a server becomes a candidate.`
         : 'With no leader, the election timers run down. The first server to time out becomes a candidate.',
+      phrase: crash
+        ? `${letterOf(crash.node)} crashes, and the timers run down`
+        : 'The election timers run down',
       until: firstSent('vote'),
+      isContinuous: true,
+      motionMs: 3500,
       code: { name: crash ? 'silence' : 'timeout', at: ran },
       focus: partsOf([(crash ?? ran).node]),
     },
     {
       name: 'Request',
       caption: `${name} has timed out first, so it starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
+      phrase: `${name} times out first, and requests votes`,
       until: firstSent('vote-reply'),
+      isContinuous: true,
+      motionMs: 3000,
       code: ran,
       focus,
     },
     {
       name: 'Vote',
       caption: 'Each server has one vote per term, and gives it to the first candidate that asks.',
+      phrase: 'Each server votes once per term',
       until: deciding?.index,
+      isContinuous: true,
+      motionMs: 2800,
       code: {
         name: 'vote',
         at: passage.find('raft.vote', ({ index, event }) => index > ran.index && event.granted),
@@ -194,6 +206,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
         { concept: 'leader' },
         crash ? `, ${msText(won.timeTicks - crash.timeTicks)} after the crash.` : '.',
       ],
+      phrase: 'Three of five votes elect a leader',
       at: won,
       focus: [...focus, 'tally'],
     },

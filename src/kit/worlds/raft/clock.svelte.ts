@@ -23,10 +23,12 @@ const SILENCE_TICKS_MAX = ms(2000);
 
 /** The clock runs at a rate until it reaches a cursor position, which may be infinite. */
 export interface Course {
-  readonly ticksPerMs: number;
+  readonly ticksPerMs: number | ((state: ClusterState) => number);
   readonly end: number;
   /** The caption at that position. */
   readonly caption?: Caption;
+  /** Set if the captions on the way describe only the state, and never a step. */
+  readonly describesState?: boolean;
 }
 
 export class Clock implements Driver {
@@ -70,7 +72,7 @@ export class Clock implements Driver {
     this.#unseen = { lineage: this.#player.lineage, from: this.#player.cursor };
     this.#ticks = this.#nextTicks;
     this.#player.glide(this.#player.cursor, this.#ticks);
-    if (first) this.#remarkOn(first);
+    if (first) this.remarkOn(first);
   }
   /** Pauses, and leaves the messages where they are, even between two events. */
   hold(caption?: Caption): void {
@@ -80,6 +82,13 @@ export class Clock implements Driver {
     player.pause();
     player.glide(cursor, nowTicks);
     if (caption || isStale) player.remark(caption ?? this.#describe(player.state));
+  }
+  /** Shows a step's sentence for its reading time, or else describes the state. */
+  remarkOn(step: Step | undefined): void {
+    const caption = step?.caption ?? this.#describe(this.#player.state);
+    if (JSON.stringify(caption) !== JSON.stringify(this.#player.caption))
+      this.#player.remark(caption, step);
+    if (step) this.#unreadMs = readingMs(caption);
   }
   /** Prepares a press, which would otherwise keep the events that were computed ahead as a branch. */
   discardUnseen(action: ClusterAction): void {
@@ -108,7 +117,8 @@ export class Clock implements Driver {
     const player = this.#player;
     const { ticksPerMs, end, caption } = this.#course as Course;
     const endTicks = player.entries[end - 1]?.timeTicks ?? Infinity;
-    this.#ticks = Math.min(this.#ticks + elapsedMs * ticksPerMs, endTicks);
+    const rate = typeof ticksPerMs === 'number' ? ticksPerMs : ticksPerMs(player.state);
+    this.#ticks = Math.min(this.#ticks + elapsedMs * rate, endTicks);
     while (player.cursor < end && this.lengthenUntil(() => player.cursor < player.length)) {
       if (this.#nextTicks > this.#ticks) break;
       player.glide(player.cursor + 1, this.#ticks);
@@ -141,7 +151,7 @@ export class Clock implements Driver {
     const { cursor, run } = this.#player;
     this.#unreadMs -= elapsedMs;
     if (this.#unreadMs > 0 || cursor === this.#remarkedTo) return;
-    const from = this.#remarkedTo;
+    const from = this.#course?.describesState ? Infinity : this.#remarkedTo;
     this.#remarkedTo = cursor;
     const step = run.spans
       .flatMap(({ first, end }, action) =>
@@ -152,13 +162,6 @@ export class Clock implements Driver {
         const start = describesMotion ? (steps[nth - 1]?.end ?? 0) : end;
         return from < end && start <= cursor;
       });
-    this.#remarkOn(step);
-  }
-
-  #remarkOn(step: Step | undefined): void {
-    const caption = step?.caption ?? this.#describe(this.#player.state);
-    if (JSON.stringify(caption) !== JSON.stringify(this.#player.caption))
-      this.#player.remark(caption, step);
-    if (step) this.#unreadMs = readingMs(caption);
+    this.remarkOn(step);
   }
 }

@@ -1,6 +1,8 @@
 // The actions that only let time pass, with which a clock (clock.svelte.ts) lengthens a run.
 
-import type { ClusterAction } from './actions.ts';
+import type { WorldEvent } from '../../engine.ts';
+import type { Run } from '../../play/history.ts';
+import { type ClusterAction, shortenCluster } from './actions.ts';
 
 /** Returns the duration of an action that only lets a fixed time pass. */
 export function idleTicksOf(action: ClusterAction | undefined): number | undefined {
@@ -11,4 +13,16 @@ export function idleTicksOf(action: ClusterAction | undefined): number | undefin
 export function remainder(done: ClusterAction, longer: ClusterAction): ClusterAction | undefined {
   const ticks = (idleTicksOf(longer) ?? 0) - (idleTicksOf(done) ?? Infinity);
   return ticks > 0 ? { do: 'run', ticks } : undefined;
+}
+
+/** Returns the actions that produce the events up to `cursor`, and then wait until `nowTicks`. */
+export function actionsUntil(
+  { history: { actions }, spans, entries }: Run<ClusterAction, WorldEvent>,
+  cursor: number,
+  nowTicks: number,
+): ClusterAction[] {
+  const last = spans.findLastIndex(({ first }) => first < cursor);
+  const shortened = shortenCluster(actions[last]!, cursor - spans[last]!.first);
+  const ticks = Math.floor(nowTicks - entries[cursor - 1]!.timeTicks);
+  return [...actions.slice(0, last), shortened, { do: 'run', ticks }];
 }

@@ -59,7 +59,7 @@ export type ClusterResult = HistoryResult<ClusterAction, ClusterState, WorldEven
 /** The name of a standard button. A figure can also offer its own actions. */
 export type ButtonName = (typeof BUTTONS)[number] | 'crash leader' | 'restart' | PresetState;
 
-export interface ClusterOptions extends ClusterSetup {
+export interface ClusterOptions extends ClusterSetup, Pick<ClusterScenario, 'remainder'> {
   readonly id: string;
   /** Links from earlier versions are rejected, because the figure's options have since changed. */
   readonly versionMin?: number;
@@ -111,6 +111,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     actions: CLUSTER_ACTIONS,
     buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
     narrate: options.narrate ?? narrateCluster,
+    ...(options.remainder && { remainder: options.remainder }),
     ...(poster && { poster }),
     ...(prompt && { prompt }),
   });

@@ -34,6 +34,61 @@ test('one press crashes the leader, and a new term elects another', { tag: '@pho
   await expectCaptionAfter(captionOf(figure), election, [{ do: 'crash', node: 4 }]);
 });
 
+test('time runs on after the narration, except off screen and while a menu is open', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 800, height: 700 });
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  const play = figure.locator('[data-control="play"]');
+  const nowTicks = () =>
+    figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.nowTicks);
+  for (let presses = 0; presses < 2; presses++)
+    await figure.getByRole('button', { name: /Speed/ }).click();
+  await page.evaluate(
+    `ferrisdb.figure('election').then((f) => f.act('Crash the leader')).then(() => {})`,
+  );
+  await expect(captionOf(figure)).toContainText('heartbeats keep resetting');
+  await expect(figure.locator('.message').first()).toHaveText('heartbeat');
+  await expect(figure.locator('[data-control="scrubber"]')).toHaveAccessibleName('Event', {
+    timeout: 15_000,
+  });
+
+  await figure.locator('.server[data-node="2"]').click();
+  await expect(play).toHaveText('Play');
+  await expect(figure.locator('[data-control="forward"]')).toBeEnabled();
+  await page.keyboard.press('Escape');
+  await expect(play).toHaveText('Pause');
+
+  await page.getByRole('heading', { name: 'Summary' }).scrollIntoViewIfNeeded();
+  const advance = async () => {
+    const before = await nowTicks();
+    await page.evaluate(async () => {
+      for (let frames = 0; frames < 5; frames++) await new Promise(requestAnimationFrame);
+    });
+    return (await nowTicks()) - before;
+  };
+  await expect.poll(advance).toBe(0);
+  await figure.scrollIntoViewIfNeeded();
+  await expect.poll(advance).toBeGreaterThan(0);
+});
+
+test('in Space-time, the outline of a term’s label hides the messages behind it', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Space-time' }).click();
+  const [outlinePx, letterPx] = await figure
+    .locator('text.term')
+    .first()
+    .evaluate((label: SVGTextElement) => [
+      Number.parseFloat(getComputedStyle(label).strokeWidth),
+      label.getSubStringLength(0, 1),
+    ]);
+  expect(outlinePx, 'it must close the space between the words').toBeGreaterThan(letterPx!);
+});
+
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({
   page,
   hasTouch,

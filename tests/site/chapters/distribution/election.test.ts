@@ -103,8 +103,20 @@ describe('the narration', () => {
 
   test('explains why a minority elects no leader', () => {
     expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toMatchInlineSnapshot(
-      `"A candidate can get at most 2 of the 5 votes, and needs 3. No election can succeed until a majority is running and connected."`,
+      `"No candidate can reach more than 2 of the 5 servers, but a leader needs 3 votes. Each new term fails until a majority is up and connected."`,
     );
+  });
+
+  test('blames no split vote where no candidate can reach a majority', () => {
+    const isolate = { do: 'isolate', node: 2, forTicks: 600_000 };
+    const wait = { do: 'run', ticks: 1_000_000 };
+    for (const actions of [
+      [crash(4), isolate, crash(1)],
+      [crash(4), crash(1), crash(2)],
+      [isolate, crash(4), crash(3)],
+    ])
+      for (const more of [[], [wait], [wait, wait]])
+        expect(sentencesOf(election, ...actions, ...more).join(' ')).not.toContain('split');
   });
 
   test('reports a split vote, and no winner', () => {
