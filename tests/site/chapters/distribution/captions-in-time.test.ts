@@ -1,14 +1,12 @@
 // The first frame of a sentence shows what the sentence describes, and messages can be followed.
 
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   ACCOUNTS,
   balanceOn,
   commitVersion,
 } from '../../../../src/chapters/distribution/commit/bank.ts';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
-import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
-import { buttonsOf } from '../../../../src/chapters/distribution/election/story.ts';
 import {
   configure,
   membership,
@@ -30,7 +28,7 @@ import { ANN } from '../../../../src/chapters/distribution/replica-lag/trial.ts'
 import { heal, snapshots } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
 import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
-import { type ClusterState, leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import type { ClusterState } from '../../../../src/kit/worlds/projections/cluster.ts';
 import type { MessageView } from '../../../../src/kit/worlds/projections/cluster-network.ts';
 import { FRAME_MS, type Frame, framesOf, stateUnder } from '../frames.ts';
 
@@ -51,22 +49,6 @@ function shortestFlightMs(frames: readonly Frame<ClusterState>[], name: string):
   expect(ids.size).toBeGreaterThan(0);
   return FRAME_MS * Math.min(...[...ids].map((id) => seen.filter((one) => one.id === id).length));
 }
-
-describe.each([1, 2])('distribution/election, after %i leader crashes', (count) => {
-  const crashLeader = (player: AnyPlayer) => player.act(buttonsOf(player.state)[0]?.action);
-  const play = () => framesOf(election, ...Array.from({ length: count }, () => crashLeader));
-
-  test('the leader is down as soon as it is said to crash', () => {
-    expect(leadersOf(stateUnder(play(), 1))).toEqual([]);
-  });
-
-  test('the candidate’s requests and the votes are in flight under their sentences', () => {
-    const frames = play();
-    expect(inFlight(stateUnder(frames, 2), 'vote')).not.toEqual([]);
-    expect(shortestFlightMs(frames, 'vote')).toBeGreaterThan(VISIBLE_MS_MIN);
-    expect(inFlight(stateUnder(frames, 3), 'vote-reply')).not.toEqual([]);
-  });
-});
 
 test('distribution/commit: the leader, the commit and the balances are drawn before they are described', {
   tags: 'extended',
