@@ -3,7 +3,6 @@
 import { unnamed } from '../../../kit/play/steps.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { remainder } from '../../../kit/worlds/raft/idle.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
@@ -31,7 +30,7 @@ export const election = clusterScenario({
   clients: 0,
   raft: { preVote: false },
   narrate,
-  remainder,
+  hasClock: true,
   script: [ELECT, CRASH, { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) }],
   opening: 'This cluster of five servers is new, and has no leader yet.',
   buttons: ['run', 'isolate leader', 'split vote', 'heal'],

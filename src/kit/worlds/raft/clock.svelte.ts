@@ -1,6 +1,6 @@
 // An endless clock for a cluster's player. It runs virtual time at a steady rate, and lengthens the
-// run whenever it reaches the end (docs/decisions/0069-raft-lab.md). The scenario needs the
-// `remainder` of idle.ts, or each piece of time would replay the whole run.
+// run whenever it reaches the end (docs/decisions/0069-raft-lab.md). The scenario needs
+// `hasClock`, or each piece of time would replay the whole run.
 
 import type { Caption } from '../../play/caption.ts';
 import { actionsAt } from '../../play/history.ts';

@@ -47,6 +47,7 @@ import {
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
+import { remainder } from './idle.ts';
 import { narrateCluster } from './narrate.ts';
 import { restartButton } from './scene.ts';
 import { type ClusterSetup, ClusterWorld } from './world.ts';
@@ -59,7 +60,7 @@ export type ClusterResult = HistoryResult<ClusterAction, ClusterState, WorldEven
 /** The name of a standard button. A figure can also offer its own actions. */
 export type ButtonName = (typeof BUTTONS)[number] | 'crash leader' | 'restart' | PresetState;
 
-export interface ClusterOptions extends ClusterSetup, Pick<ClusterScenario, 'remainder'> {
+export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
   /** Links from earlier versions are rejected, because the figure's options have since changed. */
   readonly versionMin?: number;
@@ -75,6 +76,8 @@ export interface ClusterOptions extends ClusterSetup, Pick<ClusterScenario, 'rem
   readonly ticksPerMs?: number;
   /** The virtual time that runs after each button press. Defaults to 400 ms. */
   readonly forTicks?: number;
+  /** Set if a clock (clock.svelte.ts) lengthens the run, which then grows without a replay. */
+  readonly hasClock?: boolean;
   /** Replaces the default narration, whose parts it can reuse (narrate.ts). */
   readonly narrate?: ClusterScenario['narrate'];
   readonly poster?: ClusterScenario['poster'];
@@ -111,7 +114,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     actions: CLUSTER_ACTIONS,
     buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
     narrate: options.narrate ?? narrateCluster,
-    ...(options.remainder && { remainder: options.remainder }),
+    ...(options.hasClock && { remainder }),
     ...(poster && { poster }),
     ...(prompt && { prompt }),
   });

@@ -44,7 +44,7 @@ test('time runs on after the narration, except off screen and while a menu is op
   const nowTicks = () =>
     figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.nowTicks);
   for (let presses = 0; presses < 2; presses++)
-    await figure.getByRole('button', { name: /Speed/ }).click();
+    await figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.changeSpeed());
   await page.evaluate(
     `ferrisdb.figure('election').then((f) => f.act('Crash the leader')).then(() => {})`,
   );
