@@ -1,7 +1,6 @@
 // The scenarios of the Raft lab, which links from the console also open.
 
 import { buttonOf } from '../../kit/worlds/raft/actions.ts';
-import { remainder } from '../../kit/worlds/raft/idle.ts';
 import { narrateLogMap } from '../../kit/worlds/raft/log-story.ts';
 import { ELECT_A } from '../../kit/worlds/raft/moves.ts';
 import {
@@ -23,7 +22,7 @@ export const SLOWDOWN = 50;
 
 /** Returns a scenario whose run can grow without a replay. */
 export function labScenario(options: ClusterOptions): ClusterScenario {
-  return { ...clusterScenario({ narrate: narrateLogMap, ...options }), remainder };
+  return clusterScenario({ narrate: narrateLogMap, hasClock: true, ...options });
 }
 
 /** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */
