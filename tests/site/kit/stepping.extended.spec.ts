@@ -78,7 +78,7 @@ for (const [path, id] of [
   });
 
 test('the slider stops at steps, unless Shift is down or More is open', async ({ page }) => {
-  const figure = await open(page, 'distribution/election/', 'election');
+  const figure = await open(page, 'distribution/snapshots/', 'snapshots');
   expect(await dragAcross(figure), 'a drag from the prompt makes the press').toBeLessThan(16);
   await expect(control(figure, 'reset')).toBeVisible();
   await expect(control(figure, 'play')).toHaveText('Replay');
