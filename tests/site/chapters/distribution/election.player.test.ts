@@ -42,7 +42,7 @@ function running(forMs = 20_000): ElectionPlayer {
 
 function withTwoSurvivors(): ElectionPlayer {
   const player = running(0);
-  for (const node of [2, 1]) player.act({ ...CRASH, node });
+  for (const node of [2, 1]) player.act({ do: 'crash', node, forTicks: ms(600) });
   narration(player);
   return player;
 }

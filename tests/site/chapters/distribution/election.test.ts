@@ -10,6 +10,7 @@ import { statusOf } from '../../../../src/chapters/distribution/election/story.t
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../src/kit/play/narration.ts';
+import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
@@ -116,7 +117,9 @@ describe('the narration', () => {
       [isolate, crash(4), crash(3)],
     ])
       for (const more of [[], [wait], [wait, wait]])
-        expect(sentencesOf(election, ...actions, ...more).join(' ')).not.toContain('split');
+        expect(sentencesOf<AnyAction>(election, ...actions, ...more).join(' ')).not.toContain(
+          'split',
+        );
   });
 
   test('reports a split vote, and no winner', () => {
