@@ -9,13 +9,14 @@ await replay(run, run.openTicks);
 </script>
 
 <script lang="ts">
-// The live cluster on the home page, with one fault to inject and no timeline.
+// The live cluster on the home page, whose servers can be killed and restarted. It has no timeline.
 import { onMount, untrack } from 'svelte';
 import ClusterMap from '../../kit/draw/cluster/ClusterMap.svelte';
 import { machineName } from '../../kit/draw/cluster/names.ts';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import LiveButton from '../../kit/ui/LiveButton.svelte';
+import Menu from '../../kit/ui/Menu.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
 import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
@@ -32,14 +33,18 @@ let root = $state() as HTMLElement;
 let playButton: HTMLElement;
 let ready = $state(false);
 let hasStarted = $state(false);
+let selected: number | undefined = $state();
 
 const database = $derived(run.state);
 const actions = $derived(run.history.actions);
 const leader = $derived(leadersOf(database.cluster)[0]?.id);
-const killed = $derived(
-  database.coordinators.find(({ node }) => nodeOf(database.cluster, node)?.machine === 'down')
-    ?.node,
-);
+const isDown = (node: number): boolean => nodeOf(database.cluster, node)?.machine === 'down';
+/** A coordinator whose restart would restore the majority. */
+const missing = $derived.by(() => {
+  const down = database.coordinators.filter(({ node }) => isDown(node));
+  return 2 * down.length >= database.coordinators.length ? down[0]?.node : undefined;
+});
+const target = $derived(missing ?? leader);
 const condition = $derived(
   narrate(
     { state: database, atTicks: untrack(() => run.nowTicks) },
@@ -66,9 +71,8 @@ function start(): void {
   playButton.focus({ preventScroll: true });
 }
 
-function killOrRestart(): void {
-  if (killed) void player.act({ do: 'restart', node: killed });
-  else if (leader) void player.act(kill(leader));
+function killOrRestart(node: number | undefined): void {
+  if (node) void player.act(isDown(node) ? { do: 'restart', node } : kill(node));
 }
 </script>
 
@@ -83,8 +87,8 @@ function killOrRestart(): void {
       <span>Total balance <b>${moneyIn(database)}</b></span>
       after {database.ended.committed.toLocaleString('en')} commits
     </p>
-    <LiveButton isAvailable={(killed ?? leader) !== undefined} onpress={killOrRestart}>
-      <Prose text={killed ? `Restart ${machineName(killed)}` : 'Kill the leader'} />
+    <LiveButton isAvailable={target !== undefined} onpress={() => killOrRestart(target)}>
+      <Prose text={missing ? `Restart ${machineName(missing)}` : 'Kill the leader'} />
     </LiveButton>
     <button
       class="action"
@@ -105,7 +109,22 @@ function killOrRestart(): void {
     isStill={player.isStill}
     reusesElements={player.playing}
     {storage}
-  />
+    {selected}
+    onselect={(node) => (selected = node === selected ? undefined : node)}
+  >
+    {#snippet menu(place)}
+      {#each selected ? [selected] : [] as node (node)}
+        {@const label = `${isDown(node) ? 'Restart' : 'Kill'} ${machineName(node)}`}
+        <Menu
+          title="{place.tier === 'storage' ? 'Storage server' : 'Coordinator'} {machineName(node)}"
+          {node}
+          {place}
+          items={[{ label, isFault: !isDown(node), choice: () => killOrRestart(node) }]}
+          onclose={() => (selected = undefined)}
+        />
+      {/each}
+    {/snippet}
+  </ClusterMap>
   {#if !hasStarted}
     <button class="action start" type="button" data-primary onclick={start}>
       <Icon name="play" size={18} />Start the cluster

@@ -35,7 +35,18 @@ test('the first screen has the call to action and a cluster that runs on arrival
 
   await press(cluster.getByRole('button', { name: 'Kill the leader' }), hasTouch);
   await expect(captionOf(cluster)).toContainText(mentioning('A', 'crashed'));
-  await press(cluster.getByRole('button', { name: 'Restart A' }), hasTouch);
+  for (const [server, choice] of [
+    [/^Storage server S2/, 'Kill S2'],
+    [/^Coordinator B/, 'Kill B'],
+    [/^Coordinator B/, 'Restart B'],
+    [/^Storage server S2/, 'Restart S2'],
+    [/^Coordinator A/, 'Restart A'],
+  ] as const) {
+    await press(cluster.getByRole('button', { name: server }), hasTouch);
+    await press(cluster.locator('.menu').getByRole('button', { name: choice }), hasTouch);
+    if (choice === 'Kill B')
+      await expect(cluster.locator('header').getByText('Restart A')).toBeVisible();
+  }
   await expect(cluster.locator('.machine.down')).toHaveCount(0);
   await press(action, hasTouch);
   await expect(page).toHaveURL('tour/');

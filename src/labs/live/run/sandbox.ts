@@ -63,7 +63,7 @@ export const SANDBOX: LiveSetup = {
 };
 
 /** The home page has no chart to fill, so its cluster opens at an earlier instant of the same kind. */
-export const HOME_SANDBOX: LiveSetup = { ...SANDBOX, warmTicks: ms(616) };
+export const HOME_SANDBOX: LiveSetup = { ...SANDBOX, warmTicks: ms(616), hasFixedRanges: true };
 
 /** Splits the accounts into ranges, and leaves each server without a different one of them. */
 function spread(world: DatabaseWorld): void {

@@ -27,6 +27,8 @@ export interface LiveSetup {
   readonly sample?: (world: DatabaseWorld) => Sample;
   /** Shows a slow disk or a cut cable only while its machine is selected. */
   readonly hidesFaults?: boolean;
+  /** Set if the reader has no control that moves a range. */
+  readonly hasFixedRanges?: boolean;
   /** Set for a run that was made outside this page (replays.ts). */
   readonly replay?: Replay;
 }

@@ -28,6 +28,7 @@ interface Situation {
   readonly ranges: readonly AccountRange[];
   /** The reader's latest action. */
   readonly last: TimedAction | undefined;
+  readonly canMove: boolean;
   readonly isCut: (a: number, b: number) => boolean;
 }
 
@@ -62,6 +63,7 @@ export function narrate(
     leader: leadersOf(cluster)[0],
     ranges: accountRanges(state.ranges, Object.keys(state.accounts)),
     last: actions.findLast(({ atTicks }) => atTicks <= nowTicks),
+    canMove: !setup.hasFixedRanges,
     isCut: (a, b) => severed.some((link) => link.includes(a) && link.includes(b)),
   };
   const rules = setup.hidesFaults
@@ -154,13 +156,14 @@ function move({ name }: AccountRange, to: number): string {
   return `To take over ${name}, ${machineName(to)} first copies the range from another replica. The old replica is dropped only after the copy is complete.`;
 }
 
-const changed: Rule = ({ last, nowTicks, storage, ranges }) => {
+const changed: Rule = ({ last, nowTicks, storage, ranges, canMove }) => {
   if (last === undefined || nowTicks >= last.atTicks + ACTION_TICKS) return undefined;
   const { action } = last;
   if (action.do === 'restart') {
     const name = machineName(action.node);
     if (hasReplicas(action.node, ranges) || !storage.some(({ id }) => id === action.node))
       return `${name} restarts from its disk and catches up on the log entries that it missed.`;
+    if (!canMove) return `${name} is running, but other servers have taken over its ranges.`;
     return `${name} is running, but has no replicas. Drag a pair of accounts onto it, or select the pair and then an empty slot.`;
   }
   if (action.do !== 'command' || !('admin' in action.command)) return undefined;
