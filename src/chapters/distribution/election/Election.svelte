@@ -8,9 +8,10 @@ await prepare(election);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
+import ServerMenu from '../../../kit/draw/raft/ServerMenu.svelte';
 import { ElectionPlayer } from './player.svelte.ts';
-import ServerScene from './ServerScene.svelte';
-import { buttonsOf } from './story.ts';
+import { buttonsOf, serverButtons } from './story.ts';
+import VoteScene from './VoteScene.svelte';
 
 const player = new ElectionPlayer(election);
 </script>
@@ -29,5 +30,11 @@ const player = new ElectionPlayer(election);
   storyPresses={3}
   stopsAtEvents={player.isEndless}
 >
-  {#snippet opening()}<ServerScene {player} />{/snippet}
+  {#snippet opening()}
+    <ServerMenu {player} buttonsOf={serverButtons}>
+      {#snippet drawing(selecting)}
+        <VoteScene state={player.state} nowTicks={player.nowTicks} {...selecting} />
+      {/snippet}
+    </ServerMenu>
+  {/snippet}
 </ClusterFigure>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws one write: the waiting client, the leader and its followers, and on each server the
 // entry's copy in the log and the value in the state machine.
+import type { ComponentProps } from 'svelte';
 import { appliedOn } from '../../../kit/draw/logs/layout.ts';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import Tally from '../../../kit/draw/raft/Tally.svelte';
@@ -11,7 +12,14 @@ import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cl
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { copyOn, labelOf, latestWrite } from './story.ts';
 
-let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
+interface Props extends Pick<
+  ComponentProps<typeof RaftCluster>,
+  'selected' | 'onselect' | 'children'
+> {
+  state: ClusterState;
+  nowTicks: number;
+}
+let { state: now, nowTicks, ...selecting }: Props = $props();
 
 const WHERE = { none: 'no copy', volatile: 'in memory', durable: 'on disk' } as const;
 
@@ -45,6 +53,7 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
     {nowTicks}
     layout={{ spots, links, clearance: 21 }}
     hasTimers={false}
+    {...selecting}
   >
     {#snippet inside({ id })}
       {@const node = now.nodes[id - 1] as NodeView}
@@ -66,10 +75,15 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
 
 <style>
 .copies {
+  --menu-top: 52%;
   --scene-height: 17.5rem;
   --scene-height-wide: calc(16.75rem + var(--stage-spare));
   --server-width: 5.6em;
   --server-height: 7.2em;
+}
+
+.copies :global(.server-menu .figure-actions) {
+  grid-auto-flow: column;
 }
 
 .ui-cell {

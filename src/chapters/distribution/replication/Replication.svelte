@@ -8,8 +8,9 @@ await prepare(replication);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
+import ServerMenu from '../../../kit/draw/raft/ServerMenu.svelte';
 import CopyScene from './CopyScene.svelte';
-import { buttonsOf } from './story.ts';
+import { buttonsOf, serverButtons } from './story.ts';
 </script>
 
 <ClusterFigure
@@ -20,5 +21,11 @@ import { buttonsOf } from './story.ts';
   question="When is a write safe to acknowledge?"
   storyPresses={5}
 >
-  {#snippet opening(player)}<CopyScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
+  {#snippet opening(player)}
+    <ServerMenu {player} buttonsOf={serverButtons}>
+      {#snippet drawing(selecting)}
+        <CopyScene state={player.state} nowTicks={player.nowTicks} {...selecting} />
+      {/snippet}
+    </ServerMenu>
+  {/snippet}
 </ClusterFigure>

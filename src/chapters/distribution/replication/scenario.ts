@@ -13,12 +13,7 @@ import {
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrateLogs, STAGES } from './logs.ts';
-import { narrate, put } from './story.ts';
-
-/** Longer than a write takes on the other disks, but shorter than an election timeout. */
-const SLOW_SYNC_TICKS = ms(60);
-export const slowDisk = (node: number) =>
-  ({ do: 'disk', node, fault: 'slow', syncTicks: SLOW_SYNC_TICKS }) as const;
+import { narrate, put, slowDisk } from './story.ts';
 
 /** A write that is acknowledged while two slow disks are still storing it. */
 export const replication = clusterScenario({
@@ -31,7 +26,7 @@ export const replication = clusterScenario({
   narrate,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
   prompt:
-    'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client has to wait for.',
+    'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client waits for, or select a server.',
 });
 
 export const stage = (name: keyof typeof STAGES, forMs = 0): ClusterAction => ({

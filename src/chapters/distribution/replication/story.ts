@@ -72,19 +72,45 @@ export const labelOf: Labeler = (message, state) => {
 };
 
 /** A write that stops at its acknowledgment, so that the figure rests on the copies it needed. */
-export function put(value: string): ClusterAction {
+export function put(value: string, forTicks = ms(200)): ClusterAction {
   return {
     do: 'put',
     client: FIRST_CLIENT,
     key: 'x',
     value,
     stopsAtResponse: true,
-    forTicks: ms(200),
+    forTicks,
   };
 }
 
 /** Brief, so that the reader can crash several followers during one write. */
 export const crash = (node: number): ClusterAction => ({ do: 'crash', node, forTicks: ms(50) });
+
+/** Longer than a write takes on the other disks, but shorter than an election timeout. */
+const SLOW_SYNC_TICKS = ms(60);
+export const slowDisk = (node: number) =>
+  ({ do: 'disk', node, fault: 'slow', syncTicks: SLOW_SYNC_TICKS }) as const;
+
+/** Enough for an election, or for a restarted server to catch up. */
+const SETTLE_TICKS = ms(600);
+/** Enough for the client to time out on crashed servers, and to find a new leader. */
+const SEARCH_TICKS = ms(3000);
+
+/** Returns the actions on one server. */
+export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+  const name = letterOf(node);
+  const { machine, role, diskSlowTicks } = state.nodes[node - 1] as NodeView;
+  if (machine === 'down')
+    return [{ label: `Restart ${name}`, action: { do: 'restart', node, forTicks: SETTLE_TICKS } }];
+  const action: ClusterAction =
+    role === 'leader' ? { do: 'crash', node, forTicks: SETTLE_TICKS } : crash(node);
+  return [
+    { label: `Crash ${name}`, action, kind: 'fault' },
+    diskSlowTicks > 0
+      ? { label: 'Repair its disk', action: { do: 'disk', node, fault: 'well' } }
+      : { label: 'Slow its disk', action: slowDisk(node), kind: 'fault' },
+  ];
+}
 
 export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const { nodes, operations } = state;
@@ -93,9 +119,11 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const hasQuorum =
     nodes.filter(({ machine }) => machine === 'up').length >= majority(nodes.length);
   const isStalled = isWaiting && !hasQuorum;
+  const hasFailedOver = hasQuorum && state.terms.length > 1;
+  const restart = { ...restartButton(state, SETTLE_TICKS), isSuggested: isStalled };
   return [
     {
-      action: put(String(operations.length + 1)),
+      action: put(String(operations.length + 1), hasFailedOver ? SEARCH_TICKS : undefined),
       unavailable: isStalled ? 'The client is still waiting for its previous write.' : undefined,
     },
     {
@@ -105,7 +133,7 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
       isSuggested: hasQuorum && operations.length === 1 && !isWaiting,
       unavailable: victim ? undefined : 'All followers are down.',
     },
-    { ...restartButton(state, ms(600)), isSuggested: isStalled },
+    ...(restart.unavailable ? [] : [restart]),
   ];
 }
 
@@ -117,7 +145,19 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   if (!write || wasDone || action.do === 'tell') return narrateCluster(passage);
   const steps =
     writeSteps(passage, write) ?? eventSteps(passage, ({ topic }) => topic !== 'client.return');
-  return [...steps, { code: resultCode(passage, write), ...resultOf(after, write) }];
+  const result = resultOf(after, write, slowCopiesOf(passage, write));
+  return [...steps, { name: 'Result', code: resultCode(passage, write), ...result }];
+}
+
+/** Returns the servers with slow disks that the commit of the write had to count. */
+function slowCopiesOf(passage: ClusterPassage, { entry }: Write): number[] {
+  const commit = passage.find(
+    'raft.commit',
+    ({ event }) => event.index >= (entry?.index ?? Infinity),
+  );
+  const state = commit && passage.stateAfter(commit);
+  const confirmed = (state && latestWrite(state)?.confirmed) ?? [];
+  return confirmed.filter((id) => (state?.nodes[id - 1]?.diskSlowTicks ?? 0) > 0);
 }
 
 function resultCode(passage: ClusterPassage, { operation, entry }: Write): StepDraft['code'] {
@@ -169,13 +209,19 @@ function writeSteps(
         { code: text },
         ` to the leader, ${leader}, which appends it to its log.`,
       ],
+      name: 'Send',
+      phrase: 'The write goes to the leader',
       until: appended,
+      motionMs: 2000,
       code: appended,
       focus: partsOf([appended.node]),
     },
     {
       caption: `${leader} sends the entry to its followers. Each one confirms it only when it is on disk.`,
+      name: 'Copy',
+      phrase: 'Each follower stores it, and then confirms',
       until: (quorum ?? commit)?.index ?? passage.end,
+      motionMs: 4500,
       code: copied ? { name: 'confirm', at: copied } : appended,
       focus: partsOf(nodes.map(({ id }) => id).filter((id) => id !== appended.node)),
     },
@@ -186,18 +232,24 @@ function writeSteps(
     ...steps,
     {
       caption: [caption, { concept: 'committed' }, '.'],
+      name: 'Commit',
       at: commit,
       focus: ['tally', ...partsOf(confirmed)],
     },
   ];
 }
 
-function resultOf(state: ClusterState, { text, operation, entry }: Write): StepDraft {
+function resultOf(state: ClusterState, write: Write, slow: readonly number[]): StepDraft {
+  const { text, operation, entry } = write;
   const needed = majority(state.nodes.length);
   const stored = state.nodes.filter((node) => copyOn(node, entry) === 'durable');
   const missing = state.nodes.filter((node) => !stored.includes(node));
   const focus = partsOf([FIRST_CLIENT]);
   const code = { code: text };
+  if (operation.outcome === 'ok' && slow.length > 0) {
+    const caption = `The client gets its acknowledgment, but late: the majority included ${lettersText(slow)}, so the write waited for a slow disk.`;
+    return { caption, focus: partsOf([FIRST_CLIENT, ...slow]) };
+  }
   if (operation.outcome === 'ok') {
     const names = lettersText(missing.map(({ id }) => id));
     const isSlow = missing.some(({ machine }) => machine !== 'down');

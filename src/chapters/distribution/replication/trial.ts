@@ -7,7 +7,8 @@ import { randomFault } from '../../../kit/worlds/raft/random-faults.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { CALL_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { replication, STAGED, slowDisk, stage } from './scenario.ts';
+import { replication, STAGED, stage } from './scenario.ts';
+import { slowDisk } from './story.ts';
 
 /** The servers of Figure 8, with a client that waits as long as that of the opening figure. */
 const oldTerm = clusterScenario({ id: 'replication-old-term', ...STAGED });

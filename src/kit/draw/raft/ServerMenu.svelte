@@ -1,14 +1,29 @@
 <script lang="ts">
-// The election, with a menu in the middle of the ring for the server that the reader selects.
-import type { Selection } from '../../../kit/draw/cluster-selection.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions from '../../../kit/ui/Actions.svelte';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { serverButtons } from './story.ts';
-import VoteScene from './VoteScene.svelte';
+// Gives a drawing of a cluster a menu for the server that the reader selects. `--menu-top` sets the
+// height of the menu's middle.
+import type { Snippet } from 'svelte';
+import type { PlayerOf } from '../../play/player.svelte.ts';
+import type { ActionButton } from '../../play/scenario.ts';
+import Actions from '../../ui/Actions.svelte';
+import { letterOf } from '../../worlds/nodes.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../worlds/raft/actions.ts';
+import type { ClusterScenario } from '../../worlds/raft/scenario.ts';
+import type { Selection } from '../cluster-selection.ts';
 
-let { player }: { player: PlayerOf<ClusterScenario> } = $props();
+/** The props that a drawing passes on to its RaftCluster. */
+interface Selecting {
+  readonly selected: Selection | undefined;
+  readonly onselect: (selection: Selection | undefined) => void;
+  readonly children: Snippet;
+}
+
+interface Props {
+  player: PlayerOf<ClusterScenario>;
+  buttonsOf: (state: ClusterState, node: number) => readonly ActionButton<ClusterAction>[];
+  drawing: Snippet<[Selecting]>;
+}
+let { player, buttonsOf, drawing }: Props = $props();
 
 let root: HTMLElement;
 /** The menu closes when time moves. */
@@ -48,27 +63,29 @@ function onpointerdown({ target }: PointerEvent): void {
 
 <!-- svelte-ignore a11y_no_static_element_interactions (hears Escape from the servers and the menu) -->
 <div bind:this={root} {onkeydown}>
-  <VoteScene state={player.state} nowTicks={player.nowTicks} {selected} {onselect}>
-    {#if selected}
-      {@const buttons = serverButtons(player.state, selected.id).map((button) => ({
-        ...button,
-        action() {
-          focusServer();
-          selected = undefined;
-          player.act(button.action);
-        },
-      }))}
-      <div class="server-menu" role="group" aria-label="Server {letterOf(selected.id)}">
-        <Actions {player} {buttons} isSecondary />
-      </div>
-    {/if}
-  </VoteScene>
+  {@render drawing({ selected, onselect, children: menu })}
 </div>
+
+{#snippet menu()}
+  {#if selected}
+    {@const buttons = buttonsOf(player.state, selected.id).map((button) => ({
+      ...button,
+      action() {
+        focusServer();
+        selected = undefined;
+        player.act(button.action);
+      },
+    }))}
+    <div class="server-menu" role="group" aria-label="Server {letterOf(selected.id)}">
+      <Actions {player} {buttons} isSecondary />
+    </div>
+  {/if}
+{/snippet}
 
 <style>
 div.server-menu {
   z-index: 3;
-  inset: 54% auto auto 50%;
+  inset: var(--menu-top, 54%) auto auto 50%;
   translate: -50% -50%;
   padding: var(--space-1);
   background: var(--surface);

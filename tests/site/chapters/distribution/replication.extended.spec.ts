@@ -40,6 +40,15 @@ test('the client waits until a majority has the write', { tag: '@phone' }, async
   await expect(figure.locator('.client')).toContainText('waiting');
 });
 
+test('a server’s menu crashes a fast follower', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'replication');
+  await press(figure.locator('.server[data-node="1"]'), hasTouch);
+  await act(figure, 'Crash A', hasTouch);
+  await act(figure, 'Put x = 1', hasTouch);
+  await expect(figure.locator('.tally .node')).toContainText(['C', 'B', 'D']);
+});
+
 test('a write in the middle of the run starts a new branch', { tag: '@phone' }, async ({
   page,
   hasTouch,

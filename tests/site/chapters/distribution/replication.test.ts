@@ -11,11 +11,16 @@ import {
   ON_A_MAJORITY,
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
-import { put } from '../../../../src/chapters/distribution/replication/story.ts';
+import {
+  buttonsOf,
+  put,
+  serverButtons,
+} from '../../../../src/chapters/distribution/replication/story.ts';
 import { cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
+import { captionFor } from '../../../support/captions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
@@ -138,5 +143,25 @@ describe('the narration', () => {
         "D is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.",
       ]
     `);
+  });
+});
+
+describe('the menu of a server', () => {
+  /** Chooses the first action of each server's menu, and then puts a value. */
+  function putAfter(...nodes: number[]): string | undefined {
+    const actions = replication.script.slice(0, replication.setupCount);
+    const state = () => resultOfRun(replication, actions).state;
+    for (const node of nodes) actions.push(serverButtons(state(), node)[0]!.action);
+    return captionFor(replication, { given: actions, play: [buttonsOf(state())[0]!.action] });
+  }
+
+  test('without a fast follower, a write waits for a slow disk', () => {
+    expect(putAfter()).toContain('without waiting for D and E');
+    expect(putAfter(1)).toContain('waited for a slow disk');
+    expect(putAfter(1, 1)).toContain('without waiting for D and E');
+  });
+
+  test.for([[3], [1, 3], [3, 3]])('the client finds the new leader after a crash: %j', (nodes) => {
+    expect(putAfter(...nodes)).toContain('gets its acknowledgment');
   });
 });
