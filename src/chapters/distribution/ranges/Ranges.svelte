@@ -1,22 +1,25 @@
 <script lang="ts" module>
 // Figure: a client with a stale range map reads a key whose range has moved.
 import { prepare } from '../../../kit/play/history.ts';
-import { ranges } from './scenario.ts';
+import { KEY_LENGTH_MAX, ranges } from './scenario.ts';
 
 await prepare(ranges);
 </script>
 
 <script lang="ts">
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import RoutingStage from './RoutingStage.svelte';
+import { KEY } from './world.ts';
+
+const player = new Player(ranges);
+const read = (key: string) => player.act({ do: 'read', ...(key !== KEY && { key }) });
 </script>
 
-<Figure
-  scenario={ranges}
-  question="How does a client find out that a range has moved?"
-  stageHeight="21rem"
->
-  {#snippet stage(player)}
-    <RoutingStage state={player.state} />
+<Figure {player} question="How does a client find out that a range has moved?" stageHeight="21rem">
+  {#snippet stage()}<RoutingStage state={player.state} onkey={read} />{/snippet}
+  {#snippet controls()}
+    <KeyActions verbs={{ Read: read }} idleVerbs={0} maxlength={KEY_LENGTH_MAX} key={undefined} />
   {/snippet}
 </Figure>

@@ -10,13 +10,19 @@ import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClientRequest, holderIn, joiningIn, type RangesState } from './projection.ts';
 import { KEY, KEYS } from './world.ts';
 
-let { state: now }: { state: RangesState } = $props();
+interface Props {
+  state: RangesState;
+  /** If set, a press on a key reads it. The figure's field does the same for a keyboard. */
+  onkey?: (key: string) => void;
+}
+let { state: now, onkey }: Props = $props();
 
 const COORDINATOR = 1;
 
 const holder = $derived(holderIn(now.ranges));
-const cached = $derived(holderIn(now.cached));
-const isStale = $derived(cached !== 0 && cached !== holder);
+const owner = $derived(holderIn(now.ranges, now.key));
+const cached = $derived(holderIn(now.cached, now.key));
+const isStale = $derived(cached !== 0 && cached !== owner);
 const moving = $derived(rangeAt(now.ranges, KEY));
 const joining = $derived(joiningIn(now.ranges));
 
@@ -25,15 +31,20 @@ const columnOf = (node: number) => STORAGE.indexOf(node);
 const centerOf = (node: number) => ((columnOf(node) + 0.5) * 100) / STORAGE.length;
 
 function textOf({ response }: ClientRequest): string {
-  if (response === 'map') return `${KEY} is on ${letterOf(cached)}`;
-  if (response === 'value') return `${KEY} = ${now.read?.value}${now.read?.isOld ? ', old' : ''}`;
-  return response ?? `${KEY}?`;
+  if (response === 'map') return `${now.key} is on ${letterOf(cached)}`;
+  if (response !== 'value') return response ?? `${now.key}?`;
+  if (now.read?.value === null) return 'no such key';
+  return `${now.key} = ${now.read?.value}${now.read?.isOld ? ', old' : ''}`;
 }
 </script>
 
 {#snippet keys(range: KeyRange)}
   {#each KEYS.filter((key) => rangeAt([range], key)) as key (key)}
-    {#if key === KEY}<b>{key}</b>{:else}<span>{key}</span>{/if}
+    {#if onkey}
+      <button class="ui-pressable" type="button" tabindex="-1" onclick={() => onkey(key)}>
+        {#if key === now.key}<b>{key}</b>{:else}{key}{/if}
+      </button>
+    {:else if key === KEY}<b>{key}</b>{:else}<span>{key}</span>{/if}
   {/each}
 {/snippet}
 
@@ -61,7 +72,7 @@ function textOf({ response }: ClientRequest): string {
   <div class="coordinator">
     <Server node={COORDINATOR} label="coordinator">
       <p>
-        {#if holder}range map: {KEY} is on <b>{letterOf(holder)}</b>{/if}{joining
+        {#if owner}range map: {now.key} is on <b>{letterOf(owner)}</b>{/if}{joining
           ? `, ${letterOf(joining)} joining`
           : ''}
       </p>
@@ -70,7 +81,9 @@ function textOf({ response }: ClientRequest): string {
   <div class="client">
     <Laptop
       name="Client k"
-      call={cached ? `cached: ${KEY} is on ${letterOf(cached)}` : 'nothing cached'}
+      call={cached
+        ? `cached: ${now.key} is on ${letterOf(cached)}`
+        : `nothing cached for ${now.key}`}
       stage={cached ? (isStale ? 'stale' : 'up to date') : ''}
       tone={isStale ? 'trouble' : undefined}
     />
@@ -190,6 +203,16 @@ line {
   border-radius: var(--radius);
   font-size: var(--text-label);
   line-height: 1.65rem;
+}
+
+.range button {
+  flex: 1;
+  color: inherit;
+  line-height: inherit;
+
+  &:hover {
+    text-decoration: underline;
+  }
 }
 
 .range b {

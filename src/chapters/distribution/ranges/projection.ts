@@ -15,17 +15,19 @@ export interface RangesState {
   readonly ranges: readonly KeyRange[];
   /** The reading client's cached range map. */
   readonly cached: readonly KeyRange[];
+  /** The key of its last read. */
+  readonly key: string;
   /** The requests of its last read, in order. */
   readonly requests: readonly ClientRequest[];
   /** The result of its last read. */
-  readonly read: { readonly value: number; readonly isOld: boolean } | undefined;
+  readonly read: { readonly value: number | null; readonly isOld: boolean } | undefined;
   /** The most recently written value. */
   readonly value: number;
 }
 
 /** Returns the server that serves the key, or 0 if there is no map yet. */
-export function holderIn(ranges: readonly KeyRange[]): number {
-  return rangeAt(ranges, KEY)?.copies.find(({ serves }) => serves)?.node ?? 0;
+export function holderIn(ranges: readonly KeyRange[], key = KEY): number {
+  return rangeAt(ranges, key)?.copies.find(({ serves }) => serves)?.node ?? 0;
 }
 
 /** Returns the server that is copying the key's range, if there is one. */
@@ -34,7 +36,7 @@ export function joiningIn(ranges: readonly KeyRange[]): number | undefined {
 }
 
 /** A read is cleared by the next change, so that it is never drawn next to a later map or value. */
-const NO_READ = { requests: [], read: undefined } as const;
+const NO_READ = { key: KEY, requests: [], read: undefined } as const;
 
 export function project(state: RangesState, { event }: Recorded<RangesEvent>): RangesState {
   switch (event.type) {
@@ -43,7 +45,7 @@ export function project(state: RangesState, { event }: Recorded<RangesEvent>): R
     case 'map.change':
       return { ...state, ...NO_READ, ranges: event.ranges };
     case 'client.begin':
-      return { ...state, ...NO_READ };
+      return { ...state, ...NO_READ, key: event.key ?? KEY };
     case 'client.ask':
       return { ...state, requests: [...state.requests, { node: event.node, response: undefined }] };
     case 'client.moved':

@@ -1,6 +1,6 @@
 // Scenario: a range moves, and a client with a stale map sends a read to the previous server.
 
-import { oneOf } from '../../../kit/play/action-schema.ts';
+import { matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
@@ -8,6 +8,8 @@ import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { holderIn, joiningIn, project, type RangesState } from './projection.ts';
 import { narrate, RANGES_EVENTS } from './story.ts';
 import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
+
+export const KEY_LENGTH_MAX = 8;
 
 type RangesScenario = Scenario<RangesWorld, RangesAction, RangesState, RangesEvent>;
 
@@ -22,14 +24,17 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
     create: (context) => new RangesWorld(context, checksMap),
     setUp: (world) => world.setUp(),
     actions: {
-      read: `Client k reads ${KEY}`,
+      read: {
+        label: ({ key = KEY }) => `Client k reads ${key}`,
+        fields: { key: optional(matching(new RegExp(`^[ -~]{1,${KEY_LENGTH_MAX}}$`))) },
+      },
       write: `Client m writes ${KEY}`,
       move: {
         label: ({ to }) => `Move its range to ${letterOf(to)}`,
         fields: { to: oneOf(STORAGE) },
       },
     },
-    initial: { ranges: [], cached: [], requests: [], read: undefined, value: 0 },
+    initial: { ranges: [], cached: [], key: KEY, requests: [], read: undefined, value: 0 },
     project,
     narrate,
     prologue: () => [{ caption: rest.opening, code: 'summary' }],
@@ -50,7 +55,7 @@ export const ranges = rangesScenario({
   id: 'ranges',
   script: [{ do: 'read' }, { do: 'move', to: 12 }],
   opening: 'Nine keys are divided into three ranges on three servers.',
-  prompt: sentence`The keys from ${code('ant')} to ${code(KEY)} have just moved from S1 to S2, but client k was not told. Let the client read ${code(KEY)}.`,
+  prompt: sentence`The keys from ${code('ant')} to ${code(KEY)} have just moved from S1 to S2, but client k was not told. Let the client read ${code(KEY)}, or any other key.`,
   checksMap: true,
 });
 

@@ -21,13 +21,13 @@ const READER = FIRST_CLIENT;
 const WRITER = FIRST_CLIENT + 1;
 
 export const KEYS = ['ant', 'bee', 'cod', 'dab', 'eel', 'fly', 'gnu', 'hen', 'jay'] as const;
-/** The key that the figure follows. */
+/** The key whose range moves, and the default key of a read. */
 export const KEY = 'cod';
 const STARTS = ['', 'dab', 'gnu'];
 const FIRST_VALUE = 10;
 
 export type RangesAction =
-  | { readonly do: 'read' }
+  | { readonly do: 'read'; readonly key?: string }
   | { readonly do: 'write' }
   | { readonly do: 'move'; readonly to: number };
 
@@ -39,14 +39,15 @@ export type RangesEvent =
       readonly change: 'join' | 'serve';
       readonly ranges: readonly KeyRange[];
     }
-  | { readonly type: 'client.begin' }
+  | { readonly type: 'client.begin'; readonly key?: string }
   | { readonly type: 'client.ask'; readonly node: number }
   | { readonly type: 'client.moved'; readonly node: number }
   /** The coordinator has told the client which server has the key. */
   | { readonly type: 'client.learn'; readonly known: readonly KeyRange[] }
   | {
       readonly type: 'client.read';
-      readonly value: number;
+      /** Null if the key does not exist. */
+      readonly value: number | null;
       /** True if the log had a newer value. */
       readonly isOld: boolean;
     }
@@ -71,23 +72,23 @@ export class RangesWorld {
     this.#runTrace = trace;
   }
 
-  /** Assigns the ranges to the servers, and writes the first value. */
+  /** Assigns the ranges to the servers, and writes the first values. */
   *setUp(): Generator<void> {
     this.#cluster.layOut(STARTS);
     yield;
-    this.#write();
+    for (const [nth, key] of KEYS.entries()) this.#write(key, key === KEY ? this.#value : nth + 1);
     this.#trace = this.#runTrace;
     this.#trace({ type: 'map.begin', ranges: this.#cluster.ranges, value: this.#value });
   }
 
   apply(action: RangesAction): void {
     if (action.do === 'read') {
-      this.#trace?.({ type: 'client.begin' });
-      this.#cluster.request(READER, { run: 'get', key: KEY });
+      const { key } = action;
+      this.#trace?.({ type: 'client.begin', ...(key !== undefined && { key }) });
+      this.#cluster.request(READER, { run: 'get', key: key ?? KEY });
     } else if (action.do === 'move') this.#cluster.move(KEY, action.to);
     else {
-      this.#value++;
-      this.#write();
+      this.#write(KEY, ++this.#value);
       this.#trace?.({
         type: 'client.write',
         node: this.#cluster.holderOf(KEY),
@@ -96,8 +97,8 @@ export class RangesWorld {
     }
   }
 
-  #write(): void {
-    this.#cluster.request(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
+  #write(key: string, value: number): void {
+    this.#cluster.request(WRITER, { run: 'put', key, value: String(value) });
   }
 
   #onEvent(event: WorldEvent): void {
@@ -108,8 +109,10 @@ export class RangesWorld {
         this.#trace?.({ type: 'map.change', change, ranges: this.#cluster.ranges });
     } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
     else if (event.type === 'net.send') this.#onMessage(event);
-    else if (event.type === 'transaction.end' && event.call === 'get')
-      this.#trace?.({ type: 'client.read', value: Number(event.value), isOld: this.#isOld });
+    else if (event.type === 'transaction.end' && event.call === 'get') {
+      const value = /^\d+$/.test(event.value) ? Number(event.value) : null;
+      this.#trace?.({ type: 'client.read', value, isOld: this.#isOld });
+    }
   }
 
   #onMessage({ from, to, name, note }: Sent): void {

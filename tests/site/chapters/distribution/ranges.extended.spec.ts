@@ -14,6 +14,22 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'distribution/ranges/';
 
+test('a drawn or a typed key is read', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'ranges');
+  const last = figure
+    .getByRole('list', { name: 'Client k’s requests' })
+    .getByRole('listitem')
+    .last();
+  await press(figure.getByRole('button', { name: 'jay' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(last).toHaveText(/S3\s*jay = 9/);
+  await figure.getByLabel('Any key').fill('<b>');
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  await expect(last).toHaveText(/S2\s*no such key/);
+});
+
 test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);

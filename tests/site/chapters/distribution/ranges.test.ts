@@ -15,6 +15,18 @@ test('rewinds', () => {
   checkRewind(unchecked, { ...scriptOf(unchecked), actions: SOLUTION });
 });
 
+test.for([
+  ['eel', [undefined, 12], 5],
+  ['jay', [undefined, 13], 9],
+  ['zz', [undefined, 13], null],
+  ['ant', [11, undefined, 12], 1],
+  ['a b', [11, undefined, 12], null],
+])('a read of %s finds the server of its range', ([key, nodes, value]) => {
+  const { state } = resultOfRun(ranges, [...ranges.script, { do: 'read', key }]);
+  expect(state.requests.map(({ node }) => node)).toEqual(nodes);
+  expect(state.read).toEqual({ value, isOld: false });
+});
+
 describe('a client with a stale range map', () => {
   test('is redirected and caches the new location', () => {
     const { state } = resultOfRun(ranges, CORRECTED);
@@ -30,7 +42,7 @@ describe('a client with a stale range map', () => {
     ).toMatchInlineSnapshot(`
       [
         "Each server has one range. cod is on S1, and its value is 10.",
-        "Client k asks the coordinator which server has cod, and caches the result: S1.",
+        "Client k asks the coordinator which server has cod, and caches the result: S1 has the keys before dab.",
         "Client k follows its cached map, and asks S1 for cod.",
         "S1 returns 10, the latest value.",
         "S2 copies the range of cod. Meanwhile, S1 still serves reads.",

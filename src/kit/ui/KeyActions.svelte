@@ -1,0 +1,78 @@
+<script lang="ts">
+// A field for a key of printable ASCII characters, with a button for each operation on it. It
+// follows a figure's suggested button, and has a row of its own on a phone.
+import Prose from './Prose.svelte';
+
+interface Props {
+  /** The handler of each button, by its label. Enter presses the first. */
+  verbs: Readonly<Record<string, (key: string) => void>>;
+  /** The number of buttons that appear while the field is empty. */
+  idleVerbs?: number;
+  /** The browser refuses to submit a longer key, and states the limit. */
+  maxlength: number;
+  /** The key that the figure shows. When it changes, it replaces the field's text. */
+  key: string | undefined;
+}
+let { verbs, idleVerbs = 1, maxlength, key = '' }: Props = $props();
+
+const latest = $derived(key);
+let typed = $derived(latest);
+const labels = $derived(Object.keys(verbs).slice(0, typed === '' ? idleVerbs : undefined));
+
+function onsubmit(event: SubmitEvent): void {
+  event.preventDefault();
+  verbs[event.submitter?.dataset['label'] ?? '']?.(typed.trim());
+}
+</script>
+
+<form class="key-actions ui-row" {onsubmit}>
+  <input
+    class="control control-mono"
+    aria-label="Any key"
+    placeholder="Any key"
+    required
+    pattern={`(?! *$)[ -~]{1,${maxlength}}`}
+    title="Up to {maxlength} ASCII characters"
+    autocomplete="off"
+    autocapitalize="off"
+    autocorrect="off"
+    spellcheck="false"
+    bind:value={typed}
+    onfocus={({ currentTarget }) => currentTarget.select()}
+  />
+  {#each labels as label (label)}
+    <button class="action" data-label={label}><Prose text={label} /></button>
+  {/each}
+</form>
+
+<style>
+form {
+  flex: 1 1 12rem;
+  flex-wrap: nowrap;
+  max-width: 17rem;
+}
+
+input.control {
+  flex: 1 1 100%;
+  width: 0;
+  font-size: 1rem;
+}
+
+input::placeholder {
+  color: var(--ink-soft);
+}
+
+/* The field stays in place when the suggestion changes. */
+:global(.figure-actions:has(> .key-actions) > .action:first-child) {
+  justify-content: center;
+  min-width: 10rem;
+}
+
+@container figure (width < 36rem) {
+  form {
+    flex-basis: 100%;
+    order: 1;
+    max-width: none;
+  }
+}
+</style>
