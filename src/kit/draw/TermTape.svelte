@@ -2,6 +2,7 @@
 // A timeline of Raft terms, newest on the right, showing leaders and split votes.
 //
 //     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
+import { majority } from '../engine.ts';
 import { plural } from '../ui/format.ts';
 import { letterOf } from '../worlds/nodes.ts';
 import type { NodeView } from '../worlds/projections/cluster-node.ts';
@@ -35,7 +36,8 @@ function outcome(term: TermView): string {
   if (term.rivals.length > 0)
     return [...term.rivals, term.leader].every(leads) ? 'both lead' : 'both led';
   if (term.leader) return leads(term.leader) ? 'leads' : 'led';
-  if (isSplit(term, isLast(term))) return 'split vote';
+  const couldElect = term.votes.length >= majority(nodes.length);
+  if (couldElect && isSplit(term, isLast(term))) return 'split vote';
   if (term.candidates.length === 0) return 'no election';
   return isLast(term) ? 'no winner yet' : 'no winner';
 }
