@@ -181,7 +181,7 @@ function freezeStep(passage: MemtablePassage): StepDraft | undefined {
   return (
     at && {
       ...moving('Freeze', 2000),
-      phrase: 'The memtable freezes; a new one starts.',
+      phrase: 'The memtable freezes; a new one starts',
       caption: 'The store freezes the memtable. New writes go to an empty memtable and a new log.',
       from: at,
       at,
@@ -211,7 +211,7 @@ function tableSteps(passage: MemtablePassage): StepDrafts {
     ...entrySteps(passage, table, dropped),
     {
       ...moving('Copy', 1200 + 450 * Math.min(frozen.length, 6)),
-      phrase: 'Entries are copied in key order.',
+      phrase: 'Entries are copied in key order',
       caption:
         dropped.length > 0
           ? sentence`A flush writes ${rows.length} of the ${frozen.length} entries to a table in key order, and drops ${only ? droppedText(only) : `${dropped.length} that no reader can see`}.`
@@ -222,7 +222,7 @@ function tableSteps(passage: MemtablePassage): StepDrafts {
     },
     synced && {
       ...moving('Sync', 2000),
-      phrase: `A sync makes table ${table} durable.`,
+      phrase: `A sync makes table ${table} durable`,
       caption: `A sync makes table ${table} durable. The store doesn’t use the table yet, so a recovery would still replay the log.`,
       at: written,
       code: passage.all('table.finish').at(-1),
@@ -230,7 +230,7 @@ function tableSteps(passage: MemtablePassage): StepDrafts {
     },
     edit && {
       ...moving('Switch', 2600),
-      phrase: `The manifest switches to table ${table}.`,
+      phrase: `The manifest switches to table ${table}`,
       caption: `The manifest is the list of live files. One synced edit adds table ${table} to it and removes ${logsText(state.logs.slice(0, -1))}.`,
       at: edit,
       code: { name: 'store.flush.end', at: passage.all('store.flush.end').at(-1) },
@@ -253,7 +253,7 @@ function deleteLogStep(passage: MemtablePassage): StepDraft | undefined {
   const logs = logsText(deletedLogs);
   return {
     ...moving('Delete log', 2000),
-    phrase: 'The old log is deleted last.',
+    phrase: 'The old log is deleted last',
     caption: old
       ? sentence`The store deletes ${logs}. The disk now holds both the tombstone for ${word(old.key)} and the value that it hides.`
       : table

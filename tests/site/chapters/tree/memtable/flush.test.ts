@@ -41,11 +41,11 @@ describe('the flush', () => {
     expect(ms).toBeLessThan(13_500);
     expect(captions.filter(Boolean)).toMatchInlineSnapshot(`
       [
-        "The memtable freezes; a new one starts.",
-        "Entries are copied in key order.",
-        "A sync makes table 4 durable.",
-        "The manifest switches to table 4.",
-        "The old log is deleted last.",
+        "The memtable freezes; a new one starts",
+        "Entries are copied in key order",
+        "A sync makes table 4 durable",
+        "The manifest switches to table 4",
+        "The old log is deleted last",
         "The store frees the frozen memtable and deletes log 2 last, so a recovery would have found the data at every moment.",
       ]
     `);
