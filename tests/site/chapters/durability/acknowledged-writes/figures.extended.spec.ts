@@ -23,7 +23,7 @@ async function open(page: Page, id: string): Promise<Locator> {
 /** Pauses halfway through a step of the last action. */
 const restInside = (figure: Locator, name: string) =>
   figure.evaluate((root, name) => {
-    const player = (root as Hooked).ferrisFigure;
+    const player = (root as unknown as Hooked).ferrisFigure;
     const steps = player.stepsOf(player.run.spans.length - 1);
     player.restInside(steps.find((step) => step.name === name)!, 0.5);
   }, name);
