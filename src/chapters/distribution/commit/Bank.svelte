@@ -32,6 +32,9 @@ let { state: database, entry = 0, attempts = 1, isClientDown = false, ...map }: 
 
 const transfers = $derived(shownTransfers(database, attempts));
 const isCommitted = $derived(commitVersion(database) !== undefined);
+/** Returns a balance according to the log, which a storage server may not have applied yet. */
+const committedBalance = (key: string): number => database.accounts[key] ?? 0;
+const terms = $derived(ACCOUNTS.map(({ key }) => `$${committedBalance(key)}`).join(' + '));
 </script>
 
 <div class="cluster ui-narrow">
@@ -66,6 +69,7 @@ const isCommitted = $derived(commitVersion(database) !== undefined);
       <div class="accounts" data-part="accounts">
         {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
           {@const balance = balanceOn(database, node, key)}
+          {#if balance !== committedBalance(key)}<span class="behind ui-label">behind</span>{/if}
           <p data-account={name} class:changed={balance !== OPENING_BALANCE}>
             {name} <b>${balance}</b>
           </p>
@@ -73,7 +77,7 @@ const isCommitted = $derived(commitVersion(database) !== undefined);
       </div>
     {/snippet}
   </ClusterMap>
-  <p class="total" data-part="total">Ann + Bob = <b>${moneyIn(database) ?? 0}</b></p>
+  <p class="total" data-part="total">Committed: {terms} = <b>${moneyIn(database) ?? 0}</b></p>
 </div>
 
 <style>
@@ -135,9 +139,19 @@ const isCommitted = $derived(commitVersion(database) !== undefined);
   color: var(--x-committed);
 }
 
+/* The label covers the vents of the server's panel. */
+.behind {
+  top: 0.3em;
+  right: 2px;
+  padding-inline: 3px;
+  background: var(--ink);
+  border-radius: var(--radius);
+  color: var(--surface);
+}
+
 .total {
   position: absolute;
-  inset: auto 0 -0.15rem auto;
+  inset: auto 0 -0.3rem auto;
   line-height: 1.2;
 }
 

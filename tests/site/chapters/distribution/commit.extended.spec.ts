@@ -49,6 +49,23 @@ test('the transfer survives the leader, and waits for a majority', { tag: '@phon
   expect(trouble).toEqual([]);
 });
 
+test('the total names its terms, and a replica that lacks them is marked', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'crash-transfer');
+  const total = figure.locator('[data-part="total"]');
+  await expect(total).toHaveText('Committed: $100 + $100 = $200');
+  for (const server of ['S3', 'S4'])
+    await figure.getByRole('button', { name: `Storage server ${server}` }).click();
+  await toTheEnd(figure);
+  await expect(total).toHaveText('Committed: $70 + $130 = $200');
+  await expect(figure.locator('[data-part="accounts"]')).toHaveText([
+    'Ann $70',
+    'Ann $70',
+    'behind Bob $100',
+    'behind Bob $100',
+  ]);
+});
+
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'commit/client-gone');
