@@ -27,6 +27,7 @@ test('sql/queries: a limit stops the scan after a filter, but not after a sort',
     'Largest 2 8',
     'All –',
   ]);
+  await expect(root.locator('[data-part="memory"]')).toContainText('2 rows now, 4 at most');
 
   const exercise = await startExercise(page, 'queries/stop-early');
   await exercise.getByRole('textbox').fill(SOLUTION);
@@ -44,6 +45,30 @@ test('sql/queries: the exercise leaves no room for a figure after a section with
     Number.parseFloat(getComputedStyle(one).marginTop),
   );
   expect(margin).toBeLessThan(100);
+});
+
+test('sql/joins: a key leads to its bucket, and a customer’s repeated rows are together', async ({
+  page,
+}) => {
+  await page.goto('sql/joins/#hash-joins');
+  const methods = await startFigure(page, 'join-methods');
+  await methods.getByRole('button', { name: 'Hash join', exact: true }).click();
+  await toTheEnd(methods);
+  await methods.getByRole('button', { name: 'Step back' }).click();
+  await expect(methods.locator('[data-part="memory"] .current')).toHaveText([
+    'hash(1)',
+    'id 1 Ann',
+  ]);
+
+  await page.goto('sql/joins/#a-join-can-inflate-a-sum');
+  const sums = await startFigure(page, 'join-sums');
+  await sums.getByRole('button', { name: 'Sum the credit', exact: true }).click();
+  await toTheEnd(sums);
+  await expect(sums.locator('[data-part="joined-Ann"] li')).toHaveText([
+    '12 Ann 100',
+    '15 Ann 100',
+    '18 Ann 100',
+  ]);
 });
 
 test('sql/joins: a later figure shows the code of its step', async ({ page }) => {

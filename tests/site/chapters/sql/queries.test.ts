@@ -12,6 +12,7 @@ import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
 import { observe } from '../../../../src/kit/worlds/sql/query/observe.ts';
 import { QUERIES, type QueryName, SETUP } from '../../../../src/kit/worlds/sql/query/queries.ts';
 import { type QueryScenario, run } from '../../../../src/kit/worlds/sql/query/scenario.ts';
+import type { QueryEvent } from '../../../../src/kit/worlds/sql/query/world.ts';
 import { openDatabase } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { pageOf } from '../../pages/listings.ts';
@@ -62,6 +63,18 @@ describe('sql/queries', () => {
     ['sort', memory, `Sort(${SCAN})`, 8, 8, 0],
     ['group', memory, `HashAggregate(${SCAN})`, 8, 3, 0],
   ]);
+
+  test('a total of 0 is added to the group of its own row', () => {
+    const record = (event: QueryEvent) => ({ event, index: 0, node: 0, timeTicks: 0 });
+    const { state } = resultOfRun(memory, [run('group')]);
+    const events: QueryEvent[] = [
+      { type: 'query.pass', to: 0, row: { customer_id: 1, total: 0 } },
+      { type: 'query.group', groups: state.groups },
+    ];
+    const { groups, currentGroup } = events.map(record).reduce(memory.project, state);
+    expect(currentGroup).toBe(1);
+    expect(groups.find(({ key }) => key === 1)?.terms).toEqual([34, 95, 98, 0]);
+  });
 
   test('with the usual batches, the limit reads 6 orders', () => {
     expect(keysRead(new Trial(SETUP).query(QUERIES.limit.text).reads)).toBe(6);

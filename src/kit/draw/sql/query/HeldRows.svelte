@@ -23,9 +23,11 @@ const placed = $derived(
   lines.map((line, position) => ({ ...line, position })).sort((a, b) => (a.key < b.key ? -1 : 1)),
 );
 const current = $derived(isSort ? now.current.orders : now.currentGroup);
+const peak = $derived(now.heldMax > lines.length ? ` now, ${now.heldMax} at most` : '');
+const note = $derived(lines.length > 0 ? plural(lines.length, isSort ? 'row' : 'sum') + peak : '');
 </script>
 
-<Medium kind="memory" note={lines.length > 0 ? plural(lines.length, isSort ? 'row' : 'sum') : ''}>
+<Medium kind="memory" {note}>
   <ol style:--slots={slots}>
     {#each placed as { key, value, terms, position } (key)}
       <li

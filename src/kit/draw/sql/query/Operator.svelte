@@ -2,6 +2,7 @@
 // An operator: the row that it has just received, and what it holds or has counted.
 import type { OperatorState, QueryState } from '../../../worlds/sql/query/projection.ts';
 import HeldRows from './HeldRows.svelte';
+import JoinedRows from './JoinedRows.svelte';
 import PairGrid from './PairGrid.svelte';
 
 let { operator, now }: { operator: OperatorState; now: QueryState } = $props();
@@ -44,6 +45,8 @@ const cells = $derived(
     <HeldRows {kind} {now} />
   {:else if now.operators.length === 1}
     <PairGrid {now} />
+  {:else}
+    <JoinedRows {now} />
   {/if}
 </div>
 

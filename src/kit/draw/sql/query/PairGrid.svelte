@@ -1,6 +1,7 @@
 <script lang="ts">
 // The pairs of an order and a customer that a join has tried. The head of the grid is the join's
 // memory: a list of the customers, a hash table of them, or nothing.
+import { cssPercent } from '../../../ui/format.ts';
 import type { QueryState } from '../../../worlds/sql/query/projection.ts';
 import { QUERIES, TABLES } from '../../../worlds/sql/query/queries.ts';
 
@@ -8,7 +9,7 @@ let { now }: { now: QueryState } = $props();
 
 const TITLES = {
   loop: 'List in memory',
-  hash: 'Hash table in memory',
+  hash: 'Hash table',
   lookup: 'Nothing in memory',
 };
 const [orders, customers] = [TABLES.orders.rows, TABLES.customers.rows];
@@ -17,10 +18,20 @@ const method = $derived(QUERIES[now.query].joinMethod!);
 const held = $derived(now.buckets.flat());
 /** The pairs that the current order has been tried in. */
 const own = $derived(now.pairs.filter(({ order }) => order === now.current.orders));
+/** The key that is being hashed: a customer's while the table is built, and then an order's. */
+const hashed = $derived(own[0]?.customer ?? now.current.customers);
 </script>
 
 <div class="head {method}" data-part="memory">
   <b class="title">{TITLES[method]}</b>
+  {#if method === 'hash'}
+    <b class="function" class:current={hashed}>hash({hashed ?? 'key'})</b>
+    <svg aria-hidden="true">
+      {#each customers as [id], at (id)}
+        <line class:taken={id === hashed} x1="50%" x2={cssPercent(at + 0.5, 4)} y2="100%" />
+      {/each}
+    </svg>
+  {/if}
   {#each customers as [id, name] (id)}
     <span
       class="customer"
@@ -28,7 +39,7 @@ const own = $derived(now.pairs.filter(({ order }) => order === now.current.order
       class:current={own.some((pair) => pair.isMatch && pair.customer === id)}
       data-part="held-{id}"
     >
-      <b>{method === 'hash' ? 'key' : 'id'} {id}</b>
+      <b>id {id}</b>
       <span>{name}</span>
     </span>
   {/each}
@@ -83,8 +94,29 @@ const own = $derived(now.pairs.filter(({ order }) => order === now.current.order
   border: var(--stroke) solid transparent;
 }
 
-.title + .customer {
+.customer:first-of-type {
   grid-column-start: 2;
+}
+
+.function {
+  grid-area: 1 / 2 / 2 / -1;
+  justify-self: center;
+  width: 4rem;
+  background: var(--surface);
+  border: 1px solid var(--c-volatile);
+  border-radius: var(--radius);
+}
+
+svg {
+  grid-column: 2 / -1;
+  width: 100%;
+  height: 0.75rem;
+  stroke: var(--line-strong);
+}
+
+.taken {
+  stroke: var(--c-current);
+  stroke-width: 3px;
 }
 
 .loop .customer {
@@ -98,7 +130,9 @@ const own = $derived(now.pairs.filter(({ order }) => order === now.current.order
   border-radius: 0 0 6px 6px;
 }
 
-.absent {
+/* An empty bucket keeps its outline. */
+.absent > *,
+.loop .absent {
   visibility: hidden;
 }
 

@@ -46,6 +46,8 @@ export interface QueryState {
   readonly heldMax: number;
   readonly buckets: readonly (readonly number[])[];
   readonly pairs: readonly Pair[];
+  /** The rows that a join has passed to the next operator, each with the ID of its order. */
+  readonly joined: readonly NamedRow[];
   readonly result: readonly (readonly Value[])[];
   /** The costs of the queries that have run to their end. */
   readonly finished: Readonly<Partial<Record<QueryName, Costs>>>;
@@ -68,6 +70,7 @@ export function initialState(query: QueryName): QueryState {
     heldMax: 0,
     buckets: [],
     pairs: [],
+    joined: [],
     result: [],
     finished: {},
   };
@@ -136,7 +139,8 @@ function pass(state: QueryState, to: number, row: NamedRow): QueryState {
   const sender = state.operators[to - 1];
   const from = sender ? sourceOf(sender.kind, row.id) : `orders-${state.current.orders}`;
   const received = update(state, kind, { row, receivedCount: receivedCount + 1 });
-  return { ...received, move: { from, to: `${kind}-row` } };
+  const added = sender?.kind === 'join' ? [{ ...row, id: state.current.orders! }] : [];
+  return { ...received, joined: [...state.joined, ...added], move: { from, to: `${kind}-row` } };
 }
 
 function sort(state: QueryState, sorted: readonly NamedRow[]): QueryState {
@@ -152,7 +156,9 @@ function sort(state: QueryState, sorted: readonly NamedRow[]): QueryState {
 }
 
 function group(state: QueryState, held: readonly Group[]): QueryState {
-  const changed = held.findIndex(({ sum }, at) => sum !== state.groups[at]?.sum);
+  // The aggregation is the last operator, and its detail ends with the column that it groups by.
+  const { row, detail } = state.operators.at(-1)!;
+  const changed = held.findIndex(({ key }) => key === row?.[detail.split(' ').at(-1)!]);
   const { key, sum } = held[changed]!;
   const before = state.groups[changed] ?? { sum: 0, terms: [] };
   const terms = [...before.terms, sum - before.sum];

@@ -136,8 +136,8 @@ const STORIES: Record<QueryName, Story> = {
     row: ({ id, customerId, name }) =>
       `Order ${id} needs customer ${customerId}. The hash of that key says where ${name} is, so the join tries no other customer.`,
     rest: 'Each of the other orders also goes directly to its customer’s key.',
-    result: ({ pairs }) =>
-      `The hash join tried only ${pairs.length} of the ${ORDER_COUNT * CUSTOMER_COUNT} pairs, one for each order. It had to hold every customer in memory.`,
+    result: ({ pairs, reads }) =>
+      `The hash join tried only ${pairs.length} of the ${ORDER_COUNT * CUSTOMER_COUNT} pairs. In exchange, it computed ${reads.orders.length + reads.customers.length} hashes, and it can find only equal keys.`,
   },
   lookup: {
     ...join,
@@ -163,7 +163,7 @@ const STORIES: Record<QueryName, Story> = {
       const { key, sum, terms } = groups.find(({ key }) => key === result[0]?.[0])!;
       return `${key}’s credit is ${terms[0]}, but the query reports ${sum}, because the join repeated ${key}’s row for each of ${terms.length} orders.`;
     },
-    focus: ['customers-1', 'held-Ann', 'result-0'],
+    focus: ['customers-1', 'joined-Ann', 'result-0'],
   },
 };
 
