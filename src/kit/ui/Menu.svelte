@@ -31,6 +31,7 @@ export function cablesItem(
 // elsewhere closes it. `--menu-top` overrides its vertical position.
 import { on } from 'svelte/events';
 import { type Place, ROWS } from '../draw/cluster/layout.ts';
+import { magnificationOf } from './magnification.ts';
 import Prose from './Prose.svelte';
 
 interface Props {
@@ -45,14 +46,20 @@ interface Props {
 }
 let { title, node, place, items, takesFocus = true, onclose }: Props = $props();
 
+/** The room above a machine for its crown or its tag. */
+const GAP_PX = 18;
+
 let panel: HTMLElement;
 let submenu: readonly MenuItem[] | undefined = $state.raw();
 
 const isAbove = $derived(place.tier === 'storage');
 const map = () => panel.closest('.machine-map') as HTMLElement;
+const machine = () =>
+  map().querySelector<HTMLElement>(`[data-machine="${node}"], .server[data-node="${node}"]`);
 
 $effect(() => {
   void submenu;
+  keepInView();
   if (takesFocus) panel.querySelector<HTMLElement>('.action')?.focus({ preventScroll: true });
 });
 
@@ -65,6 +72,17 @@ $effect(() =>
   }),
 );
 
+/** Moves the panel above its machine if it would end below the window or the playback controls. */
+function keepInView(): void {
+  panel.style.marginTop = '';
+  const controls = panel.closest('.figure')?.querySelector('.figure-controls');
+  const limit = Math.min(innerHeight, controls?.getBoundingClientRect().top ?? Infinity);
+  const { bottom, height } = panel.getBoundingClientRect();
+  const end = (machine()?.getBoundingClientRect().top ?? 0) - GAP_PX;
+  if (bottom > limit && end > height)
+    panel.style.marginTop = `${(end - bottom) / magnificationOf(panel)}px`;
+}
+
 function moveFocus(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
   if (step === undefined) return;
@@ -76,9 +94,7 @@ function moveFocus(event: KeyboardEvent): void {
 
 /** Closes the menu, and returns the focus to its machine. */
 export function close(): void {
-  const machine = `[data-machine="${node}"], .server[data-node="${node}"]`;
-  if (map().contains(document.activeElement))
-    map().querySelector<HTMLElement>(machine)?.focus({ preventScroll: true });
+  if (map().contains(document.activeElement)) machine()?.focus({ preventScroll: true });
   onclose();
 }
 
@@ -102,7 +118,7 @@ function onpointerdown({ target }: PointerEvent): void {
   role="group"
   aria-label={title}
   style:--x="{place.x}cqw"
-  style:--y={isAbove ? ROWS.storage.top - 18 : ROWS[place.tier].bottom + 10}
+  style:--y={isAbove ? ROWS.storage.top - GAP_PX : ROWS[place.tier].bottom + 10}
   bind:this={panel}
 >
   <p class="ui-row">{title}</p>
@@ -134,6 +150,10 @@ function onpointerdown({ target }: PointerEvent): void {
   border: 2px solid var(--ink);
   border-radius: 6px;
   box-shadow: 0 6px 18px color-mix(in srgb, var(--ground) 40%, rgb(0 0 0 / 0.3));
+}
+
+:global(.machine-map):has(.menu) {
+  z-index: 3;
 }
 
 .above {

@@ -36,6 +36,18 @@ const advance = (figure: Locator, ms: number) =>
     player.source.run.publish();
   }, ms * 1_000);
 
+test('on a phone, nothing covers a coordinator’s menu', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  const figure = await open(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  await button(figure, /^Coordinator A/).dispatchEvent('click');
+  const menu = (await figure.locator('.menu').boundingBox())!;
+  const controls = (await figure.locator('.figure-controls').boundingBox())!;
+  expect(menu.y + menu.height).toBeLessThan(controls.y);
+  await figure.locator('.menu').getByRole('button', { name: 'Close' }).click({ trial: true });
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
 test('the leader is killed, another takes over, and the total stays', { tag: '@phone' }, async ({
   page,
   hasTouch,
