@@ -92,6 +92,7 @@ function onclick({ target }: MouseEvent): void {
 <!-- svelte-ignore a11y_no_static_element_interactions (closes the menu, and hears its shortcuts) -->
 <div bind:this={root} {onkeydown} {onclick}>
   <LogMap {player} {selected} onselect={select}>
+    <p class="ui-label ui-soft" style:bottom="0" aria-hidden="true">● heartbeat<br />○ response</p>
     {#if !player.playing && !player.isMoving && !player.ended && !isOpen}
       <button
         class="stopped ui-pressable"

@@ -51,11 +51,6 @@ function startOver(): void {
   reveal(root);
 }
 
-async function project(): Promise<void> {
-  const { showFullScreen } = await import('../../kit/ui/full-screen.ts');
-  await showFullScreen(root.querySelector('[data-figure]') as HTMLElement);
-}
-
 async function show(id: string): Promise<void> {
   const found = clusters.find((one) => one.id === id) ?? (await import('./swarm.ts')).swarmOf(id);
   if (!found) return;
@@ -106,11 +101,7 @@ onMount(openLink);
     </ClusterFigure>
   {/key}
   <Panel aria-label="Presets and clusters">
-    <Actions
-      {player}
-      buttons={[...presets, { label: 'Full screen', action: project }]}
-      isSecondary
-    />
+    <Actions {player} buttons={presets} isSecondary />
     <form
       class="ui-row"
       onsubmit={(event) => {

@@ -12,6 +12,7 @@ import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
 import { ms } from '../../kit/worlds/time.ts';
 import { arrivalText } from './messages.ts';
 import { SLOWDOWN } from './scenario.ts';
+import { untilResponse } from './waiting-request.ts';
 
 const ENDLESS: Course = { ticksPerMs: ms(1) / SLOWDOWN, end: Infinity };
 /** The time in which “Next message” reaches the arrival. */
@@ -56,7 +57,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   override act(action: ClusterAction): void {
     const { isRunning } = this.clock;
     this.clock.discardUnseen(action);
-    super.act(action);
+    super.act(isRunning ? action : untilResponse(this, action));
     if (!isRunning || this.ended) return;
     const steps = this.stepsOf(this.run.spans.length - 1);
     this.#pressEnd = steps.at(-2)?.end ?? this.length; // the last step is a summary

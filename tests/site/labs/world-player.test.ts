@@ -4,7 +4,8 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { EVENTS_MAX, run } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
-import { crash, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
+import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
+import { crash, request, requestIn, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
 import { fieldsOf } from '../../../src/labs/world/messages.ts';
 import { RaftPlayer } from '../../../src/labs/world/player.svelte.ts';
 import { clusterOfSize, SLOWDOWN } from '../../../src/labs/world/scenario.ts';
@@ -205,4 +206,39 @@ test('a pause during a step keeps its sentence', () => {
   frames(500);
   player.toggle();
   expect(captionText(player.caption)).toMatchInlineSnapshot(`"The client sends a = 1 to A."`);
+});
+
+function playerAfter(...actions: ClusterAction[]): RaftPlayer {
+  const player = new RaftPlayer(five);
+  for (const action of actions) finish(player, action);
+  return player;
+}
+
+function finish(player: RaftPlayer, action: ClusterAction): void {
+  player.act(action);
+  player.seek(player.length);
+}
+
+const split = (...groups: number[][]): ClusterAction => ({ do: 'partition', groups });
+
+test.each<[string, ClusterAction[], ClusterAction]>([
+  ['a restart', [3, 4, 5].map(crash), restart(3)],
+  ['a healed network', [split([1], [2, 3, 4, 5])], { do: 'heal' }],
+  ['a server that changes sides', [split([1, 2], [3, 4, 5])], split([1, 2, 3], [4, 5])],
+])('%s completes a request that waits for a majority', (_, faults, repair) => {
+  for (const value of ['red', undefined]) {
+    const player = playerAfter(...faults);
+    finish(player, requestIn(player.state, 1, 'crab', value));
+    expect(player.state.operations).toMatchObject([{ outcome: 'open' }]);
+    finish(player, repair);
+    expect(player.state.operations).toMatchObject([{ outcome: 'ok' }]);
+    expectLinkToReplay(player);
+  }
+});
+
+test('time stops after a restart that leaves the request without a majority', () => {
+  const player = playerAfter(...[2, 3, 4, 5].map(crash));
+  finish(player, requestIn(player.state, 1, 'crab', 'red'));
+  finish(player, restart(3));
+  expect(player.run.history.actions.at(-1)).toEqual(restart(3));
 });

@@ -13,6 +13,8 @@ import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,
   moment,
+  openShare,
+  openTools,
   press,
   share,
   startFigure,
@@ -227,7 +229,7 @@ for (const [width, height, servers] of [
   test(`full screen fits every tab in ${width} × ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const figure = await openAfter(page, puts(12), servers);
-    await page.getByRole('button', { name: 'Full screen' }).click();
+    await (await openTools(figure)).getByRole('button', { name: 'Full screen' }).click();
     for (const tab of await figure.getByRole('tab').all()) {
       await tab.click();
       await expect(figure.getByText('Loading this view')).toHaveCount(0);
@@ -237,10 +239,20 @@ for (const [width, height, servers] of [
     }
   });
 
+test('the lab names its dots, and offers Full screen once', async ({ page }) => {
+  const figure = await openAfter(page, []);
+  await expect(figure.locator('.log-map')).toContainText(/heartbeat.*response/);
+  await openTools(figure);
+  await expect(page.getByRole('button', { name: 'Full screen' })).toHaveCount(1);
+  await openShare(figure);
+  await expect(figure.getByRole('button', { name: 'Embed' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Full screen' })).toHaveCount(1);
+});
+
 test('a presentation remote steps in full screen, wherever the focus is', async ({ page }) => {
   const figure = await openAfter(page, puts(1));
   const last = (await captionOf(figure).textContent())!;
-  await page.getByRole('button', { name: 'Full screen' }).click();
+  await (await openTools(figure)).getByRole('button', { name: 'Full screen' }).click();
   await expect(figure).toHaveAttribute('data-full-screen');
   await figure.getByLabel('Key').press('PageUp');
   await expect(captionOf(figure)).not.toHaveText(last);
