@@ -28,11 +28,9 @@ const { source, call, note } = $derived(shown);
     <span class="server" data-node={call.node}>on {(scenario.nodeName ?? nameOf)(call.node)}</span>
   {/if}
 </FunctionName>
+<p class="note ui-note"><Prose text={note} /></p>
 {#if source}
-  <p class="note ui-note"><Prose text={note} /></p>
   <Rows rows={rowsOf(source, call, original)} label="Source of {source.symbol}" {isStale} />
-{:else}
-  <p class="no-code" aria-busy={isStale}><Prose text={note} /></p>
 {/if}
 
 <style>
@@ -45,15 +43,5 @@ const { source, call, note } = $derived(shown);
 .note {
   flex: none;
   padding: var(--space-1) var(--figure-pad);
-}
-
-.no-code {
-  display: grid;
-  flex: 1;
-  place-content: center;
-  padding: var(--figure-pad) 15%;
-  background: var(--ground);
-  text-align: center;
-  color: var(--ink-soft);
 }
 </style>

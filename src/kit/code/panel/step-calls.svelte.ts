@@ -4,6 +4,7 @@
 //    never builds up a backlog.
 // 2. Code stays on display until the next step's replaces it, and `isStale` is true in between.
 // 3. One replay serves all steps of an action.
+// 4. A step without code keeps the function on display, or shows the opening one, without marks.
 
 import { untrack } from 'svelte';
 import type { Run } from '../../play/history.ts';
@@ -96,7 +97,11 @@ export class StepCalls {
     if (at === 0)
       return { source: opening && (await engine.sourceOf(opening)), note: NOTES.opening };
     const code = await this.#codeAt(position);
-    if (code?.kind !== 'call') return { note: code?.kind === 'idle' ? code.reason : NOTES.none };
+    if (code?.kind !== 'call') {
+      const kept = this.engine === engine ? this.shown?.source : undefined;
+      const source = kept ?? (opening && (await engine.sourceOf(opening)));
+      return { source, note: code?.kind === 'idle' ? code.reason : NOTES.none };
+    }
     const { call, breakpoint } = code;
     return { source: await engine.sourceOf(call), call, note: breakpoint.note ?? NOTES.call };
   }

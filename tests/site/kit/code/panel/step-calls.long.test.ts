@@ -34,8 +34,11 @@ test('the panel opens without marks, and then follows steps and single events', 
   expect(symbols).toEqual(['onWake', 'campaign', 'decideVote', 'countVote']);
   expect(replay).toHaveBeenCalledOnce();
 
+  const { source } = calls.shown!;
   player.seek(player.entries.findIndex(({ event }) => event.type === 'node.crash') + 1);
-  expect(await shownBy(calls)).toEqual({ note: expect.stringContaining('No code runs') });
+  const note = expect.stringContaining('No code runs');
+  expect(await shownBy(calls)).toEqual({ source, note });
+  expect(await shownBy(new StepCalls(player, engine))).toEqual({ source: opening.source, note });
 });
 
 for (const [page, { trial }] of Object.entries({ ...STORAGE_TRIALS, ...CONSISTENCY_TRIALS }))
