@@ -149,13 +149,14 @@ function showLinked(): void {
   />
 {/snippet}
 
-{#snippet editor(isPrimary: boolean, isPlayed: boolean)}
+{#snippet editor(isPrimary: boolean, isPlayed: boolean, hasAdvice = false)}
   <Editor
     {draft}
     {lab}
     {session}
     {tables}
     {isPrimary}
+    onadvice={hasAdvice ? () => reveal('Index advice') : undefined}
     onrun={() => session.act(runAction(draft.sql, draft.connection), isPlayed)}
   />
 {/snippet}
@@ -200,18 +201,8 @@ function showLinked(): void {
       {@render fileBar()}
     </div>
     <div class="row upper">
-      {@render editor(!isUntouched && !isIndexMissing, false)}
+      {@render editor(!isUntouched && !isIndexMissing, false, isIndexMissing)}
       {@render result()}
-      {#if isIndexMissing}
-        <button
-          class="action jump"
-          type="button"
-          data-primary={isBusy ? undefined : ''}
-          onclick={() => reveal('Index advice')}
-        >
-          An index is missing: show the advice
-        </button>
-      {/if}
       {@render keys()}
     </div>
     <div class="row lower query">
@@ -350,10 +341,6 @@ function showLinked(): void {
   margin-block-start: var(--space-1);
 }
 
-.jump {
-  justify-content: center;
-}
-
 .problem {
   padding: var(--space-2) var(--space-3);
   background: var(--c-corrupt-wash);
@@ -385,10 +372,6 @@ function showLinked(): void {
 
   .query > :global(:first-child) {
     grid-area: 1 / 2 / auto / -1;
-  }
-
-  .jump {
-    display: none;
   }
 }
 </style>

@@ -61,7 +61,11 @@ for (const [width, height] of [
     const keysRead = width < 500 ? captionOf(lab) : lab.locator('[data-panel="Keys read"]');
     for (const part of [editorOf(lab), rows.last(), keysRead])
       await expect(part).toBeInViewport({ ratio: 0.99 });
-    if (width < 500) return;
+    if (width < 500) {
+      await pressInView('Advice');
+      await expect(lab.getByRole('button', { name: 'Try this index' })).toBeInViewport();
+      return;
+    }
 
     await expect(lab.getByRole('button', { name: 'Open a file' })).toBeInViewport({ ratio: 1 });
     await pressInView('Try this index');

@@ -20,8 +20,10 @@ interface Props {
   /** Whether Run is the reader's next step. */
   isPrimary: boolean;
   onrun: () => void;
+  /** Set while an index is missing. It scrolls to the advice, which a narrow lab has out of view. */
+  onadvice: (() => void) | undefined;
 }
-let { draft, lab, session, tables, isPrimary, onrun }: Props = $props();
+let { draft, lab, session, tables, isPrimary, onrun, onadvice }: Props = $props();
 
 let form: HTMLFormElement;
 
@@ -80,6 +82,9 @@ function onkeydown(event: KeyboardEvent): void {
       >
         Run
       </button>
+      {#if onadvice && !session.progress}
+        <button class="action jump" type="button" data-primary onclick={onadvice}>Advice</button>
+      {/if}
       <button
         class="action stop"
         type="button"
@@ -107,7 +112,21 @@ form {
   height: 100%;
 }
 
-.stop {
+.stop,
+.jump {
   margin-inline-end: auto;
+}
+
+/* In a narrow lab, the button for the advice takes the place of Stop, which is idle. */
+@container figure (width < 50rem) {
+  .jump + .stop {
+    display: none;
+  }
+}
+
+@container figure (width >= 50rem) {
+  .jump {
+    display: none;
+  }
 }
 </style>
