@@ -81,7 +81,8 @@ b {
 ol {
   --gap: 2px var(--space-2);
   align-content: start;
-  height: calc(var(--card-lines) * (1lh + 4px) + 7px);
+  min-height: calc(var(--card-lines) * (1lh + 4px) + 7px);
+  max-height: calc(var(--card-lines-max, var(--card-lines)) * (1lh + 4px) + 7px);
   padding: 4px;
   border-radius: 5px;
 }

@@ -42,24 +42,18 @@ let {
   onreplay,
 }: Props = $props();
 
-const VERBS = ['get', 'scan', 'put', 'add', 'delete'] as const;
-const ENDINGS = ['Commit', 'Roll back', 'Commit with a leader crash'];
+const VERBS = ['put', 'get', 'delete', 'scan', 'add'] as const;
+const ENDINGS = ['Commit', 'Roll back'];
 
 let root: HTMLElement;
 
 const addend = $derived(value.trim().replace(/^\+/, '').replace('−', '-'));
-const toolbars: { name: string; buttons: ActionButton<Operation>[] }[] = $derived([
-  {
-    name: 'Read or write',
-    buttons: VERBS.map((verb) => ({
-      label: capitalize(verb),
-      action: operationsOf(client)[verb](key, verb === 'add' ? addend : value),
-    })),
-  },
-  {
-    name: 'End the transaction',
-    buttons: endingsOf(lab, client).map((button, index) => ({ ...button, label: ENDINGS[index] })),
-  },
+const buttons: ActionButton<Operation>[] = $derived([
+  ...VERBS.map((verb) => ({
+    label: capitalize(verb),
+    action: operationsOf(client)[verb](key, verb === 'add' ? addend : value),
+  })),
+  ...ENDINGS.map((label, index) => ({ ...endingsOf(lab, client)[index]!, label })),
 ]);
 const suggested = $derived(suggest(lab, key, value));
 /** A crash takes several sentences, which the suggested press must not skip. */
@@ -141,26 +135,23 @@ function clearRefusal(): void {
     <TextField label="Key" bind:value={key} />
     <TextField label="Value" bind:value />
   </div>
-  {#each toolbars as { name, buttons } (name)}
-    <div class="ui-equal" role="toolbar" aria-label={name}>
-      {#each buttons as { label, action, kind, unavailable }, index (label)}
-        <button
-          class="action"
-          type="button"
-          tabindex={index === 0 ? 0 : -1}
-          data-kind={kind}
-          data-label={label}
-          data-submits={action.do === 'put' ? '' : undefined}
-          aria-disabled={unavailable !== undefined}
-          title={unavailable}
-          onclick={() => unavailable || act(action)}
-          onkeydown={(event) => rove(event, root, 'row', '.ui-equal button')}
-        >
-          <Prose text={label} />
-        </button>
-      {/each}
-    </div>
-  {/each}
+  <div class="operations" role="toolbar" aria-label="Operations">
+    {#each buttons as { label, action, unavailable }, index (label)}
+      <button
+        class="action"
+        type="button"
+        tabindex={index === 0 ? 0 : -1}
+        data-label={label}
+        data-submits={action.do === 'put' ? '' : undefined}
+        aria-disabled={unavailable !== undefined}
+        title={unavailable}
+        onclick={() => unavailable || act(action)}
+        onkeydown={(event) => rove(event, root, 'row', '.operations button')}
+      >
+        <Prose text={label} />
+      </button>
+    {/each}
+  </div>
 </div>
 
 <style>
@@ -170,7 +161,7 @@ function clearRefusal(): void {
 
 .controls,
 .controls > div {
-  gap: 3px;
+  gap: var(--space-1);
 }
 
 [inert] {
@@ -183,23 +174,27 @@ function clearRefusal(): void {
   line-height: 1.1;
 }
 
-.ui-equal > .action:not([aria-disabled='true']) {
+.operations {
+  display: grid;
+  grid-template-columns: repeat(8, minmax(0, 1fr));
+}
+
+.operations > .action {
+  grid-column: span 2;
+}
+
+.operations > :nth-last-child(-n + 2) {
+  grid-column: span 3;
+}
+
+.operations > .action:not([aria-disabled='true']) {
   border-color: var(--client);
-}
-
-.ui-equal:last-child {
-  grid-template-columns: 2fr 2fr 3.4fr;
-}
-
-.controls .ui-equal .action[data-kind] {
-  padding-inline-start: var(--space-4);
-  font-size: var(--text-label);
 }
 
 .fields :global {
   .ui-field,
   input.control {
-    --gap: 3px;
+    --gap: var(--space-1);
     flex: 1 1 5rem;
     min-width: 0;
     font-family: var(--font-ui);
@@ -231,6 +226,11 @@ function clearRefusal(): void {
 @container figure (width > 38rem) {
   .controls {
     grid-template-columns: 4fr 5fr;
+  }
+
+  .operations {
+    grid-column: 1 / -1;
+    grid-template-columns: repeat(16, minmax(0, 1fr));
   }
 }
 </style>

@@ -10,8 +10,9 @@ interface Props {
   columns: number;
   /** The entry whose commit has caused an anomaly. */
   blamed: LogEntry | undefined;
+  onserver: ((node: number) => void) | undefined;
 }
-let { lab, columns, blamed }: Props = $props();
+let { lab, columns, blamed, onserver }: Props = $props();
 
 const LABELS: Record<LogEntry['kind'], string> = {
   initial: 'initial data',
@@ -31,7 +32,17 @@ const LABELS: Record<LogEntry['kind'], string> = {
         <Server {node} name="" isLeader={node === lab.leader} isDown={node === lab.crashed} />
       {/each}
     </div>
-    <span class="ui-small">Log of commits</span>
+    <span class="ui-small">Coordinators’ log</span>
+    {#if onserver}
+      <button
+        class="ui-pressable ui-overlay"
+        style:inset="0"
+        type="button"
+        aria-label="Coordinators"
+        data-machine={COORDINATORS[0]}
+        onclick={() => onserver(COORDINATORS[0]!)}
+      ></button>
+    {/if}
   </div>
   {#each { length: columns }, column}
     {@const entry = lab.log[column]}
@@ -71,15 +82,13 @@ const LABELS: Record<LogEntry['kind'], string> = {
   position: sticky;
   left: 0;
   z-index: 1;
-  grid-column: span 2;
-  padding: 15px 6px 0 3px;
+  padding: 15px var(--space-2) 0 3px;
   background: var(--surface);
 }
 
 .coordinators > div {
-  max-width: 6.5rem;
   gap: 3px;
-  margin-bottom: 1px;
+  margin-bottom: 4px;
 }
 
 /* The coordinators have no letters, whose colors would be confused with Ann's and Bob's. */

@@ -32,9 +32,9 @@ const orderText = (names: readonly string[]): string =>
   {/if}
   {#if lab.operationCount === 0 && !preset}
     <p class="ui-soft">
-      Servers S1 and S2 divide the keys. Each commit adds a numbered <b>version</b> to the log.
-      <b>Add</b>
-      increments an integer, and <b>Scan</b> reads a prefix or a range such as a..m.
+      Each commit adds a numbered <b>version</b> to the log. <b>Add</b> increments an integer, and
+      <b>Scan</b>
+      reads a prefix or a range such as a..m. Select the coordinators to crash their leader.
     </p>
   {:else if !verdict}
     <p class="ui-soft">

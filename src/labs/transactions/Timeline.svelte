@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws layout.ts: the versions of each key below the log, and each transaction's bands around them.
 // An entry has two tracks, and the line of a read version runs between them.
+import { machineName } from '../../kit/draw/cluster/names.ts';
 import { hueOf } from '../../kit/draw/lsm/layout.ts';
 import Server from '../../kit/draw/Server.svelte';
 import { short, visible } from '../../kit/worlds/lsm/words.ts';
@@ -11,7 +12,12 @@ import { operationText } from './operations.ts';
 import { anomalyOf } from './stale-reads.ts';
 import { entryOf, hasWrites, type LabState } from './state.ts';
 
-let { lab, onkey }: { lab: LabState; onkey?: ((key: string) => void) | undefined } = $props();
+interface Props {
+  lab: LabState;
+  onkey?: ((key: string) => void) | undefined;
+  onserver?: ((node: number) => void) | undefined;
+}
+let { lab, onkey, onserver }: Props = $props();
 
 let widthPx = $state(0);
 
@@ -32,7 +38,7 @@ const isSolid = ({ column, columnEnd }: Bar): boolean =>
 const tracks = $derived(columns.map((width) => `minmax(0, ${width}fr) minmax(0, ${5 * width}fr)`));
 
 const rowLine = (row: number): number => row + 3;
-const entryLine = (column: number): number => 2 * column + 3;
+const entryLine = (column: number): number => 2 * column + 2;
 const readLine = (column: number): number => entryLine(column) + 1;
 const areaOf = ({ row, rowEnd, column, columnEnd }: Area, start = entryLine): string =>
   [rowLine(row), start(column), rowLine(rowEnd), entryLine(columnEnd)].join(' / ');
@@ -80,25 +86,24 @@ function follow(view: HTMLElement): void {
     style:--tracks={tracks.join(' ')}
     style:--rows={rows.length}
   >
-    <LogHeader {lab} {blamed} columns={columns.length} />
+    <LogHeader {lab} {blamed} columns={columns.length} {onserver} />
     <div class="margin"></div>
     {#each SERVERS as node, index (node)}
       {@const own = rows.flatMap(({ key }, row) => (serverOf(key) === node ? [row] : []))}
       <div class="server" style:grid-row="{rowLine(own[0] ?? 0)} / span {own.length}">
-        <Server {node} isCompact>
-          <span
-            class="ui-small"
-            role="img"
-            aria-label="stores the keys that sort {index ? 'at or after' : 'before'} “{SPLIT_KEY}”"
-          >
-            keys {index ? '≥' : '<'}
-            {SPLIT_KEY}
-          </span>
-        </Server>
+        <Server
+          {node}
+          label="keys {index ? '≥' : '<'} {SPLIT_KEY}"
+          description="Storage server {machineName(node)}"
+          isCompact
+          isTabStop
+          onselect={onserver && (() => onserver(node))}
+        />
       </div>
     {/each}
     {#each rows as { key, placeholder }, row (key)}
-      <div class="key" style:grid-row={rowLine(row)}>
+      {@const isFirst = row === 0 || serverOf(rows[row - 1]!.key) !== serverOf(key)}
+      <div class="key" class:first={isFirst} style:grid-row={rowLine(row)}>
         {#if placeholder}
           <span class="ui-soft">{placeholder}</span>
         {:else}
@@ -195,12 +200,11 @@ function follow(view: HTMLElement): void {
 }
 
 .grid {
-  --server-width: 3.4rem;
-  --row: minmax(calc(var(--bar) + 2 * var(--lane)), 6.5rem);
+  --row: minmax(calc(var(--bar) + 2 * var(--lane)), 8rem);
   display: grid;
   grid-template-rows: max-content 1.1rem repeat(var(--rows), var(--row));
-  grid-template-columns: var(--server-width) var(--key-width) var(--tracks);
-  min-width: calc(var(--server-width) + var(--key-width) + var(--columns) * var(--entry-width));
+  grid-template-columns: var(--server-width) var(--tracks);
+  min-width: calc(var(--server-width) + var(--columns) * var(--entry-width));
   height: 100%;
   min-height: calc(4.5rem + var(--rows) * (var(--bar) + 2 * var(--lane)));
 }
@@ -211,37 +215,42 @@ function follow(view: HTMLElement): void {
   position: sticky;
   left: 0;
   z-index: 4;
+  grid-column: 1;
 }
 
 .margin {
-  grid-area: 2 / 1 / -1 / 3;
+  grid-area: 2 / 1 / -1;
   background: var(--surface);
 }
 
 .server {
-  grid-column: 1;
-  padding: 3px 0 4px 3px;
-  white-space: nowrap;
-  text-align: center;
+  padding: 1px var(--space-2) 4px 3px;
 }
 
+/* A key is drawn inside its server, level with its bars unless the server's panel is in the way. */
 .key {
-  left: var(--server-width);
   display: grid;
-  grid-column: 2;
-  place-items: center end;
-  padding-inline: 3px;
+  grid-template-rows: 1fr auto 1fr;
+  justify-items: end;
+  padding-inline: var(--space-2) var(--space-4);
   overflow-wrap: anywhere;
+  pointer-events: none;
 }
 
-.key b {
-  max-height: 3lh;
-  padding-inline: 0.25em;
+.first {
+  grid-template-rows: minmax(1.5rem, 1fr) auto minmax(6px, 1fr);
+}
+
+.key > * {
+  grid-row: 2;
+  max-height: 2lh;
+  padding-inline: 0.4em;
   overflow: hidden;
+  pointer-events: auto;
 }
 
 .track {
-  grid-column: 3 / -1;
+  grid-column: 2 / -1;
   align-self: center;
   border-top: 1px dotted var(--line-strong);
 }
@@ -259,7 +268,7 @@ function follow(view: HTMLElement): void {
 /* A value stays in view when the start of its bar has scrolled away. */
 .version-bar span {
   position: sticky;
-  left: calc(var(--server-width) + var(--key-width) + var(--space-1));
+  left: calc(var(--server-width) + var(--space-1));
   justify-self: start;
   max-width: 100%;
 }

@@ -17,12 +17,14 @@ import { keepRun } from '../../kit/page/keep-run.svelte.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import { capitalize } from '../../kit/ui/format.ts';
+import Menu from '../../kit/ui/Menu.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import RadioRow from '../../kit/ui/RadioRow.svelte';
 import Controls from './Controls.svelte';
 import Outcome from './Outcome.svelte';
 import type { Client } from './operations.ts';
 import { PRESETS } from './presets.ts';
+import { menuOf } from './server-menu.ts';
 import TransactionMap from './TransactionMap.svelte';
 import { type LabAction, START } from './world.ts';
 
@@ -35,6 +37,7 @@ const sources = new WeakMap<object, History<LabAction>>();
 let root: HTMLElement;
 let client: Client = $state('Ann');
 let value = $state('101');
+let server: number | undefined = $state();
 /** The start of a run without a preset. */
 let ownStart: LabAction = START;
 
@@ -108,13 +111,24 @@ function replay(isolation: Isolation): void {
       />
     {/snippet}
     {#snippet stage()}
-      <TransactionMap
-        {player}
-        onkey={(chosen) => (key = chosen)}
-        onclient={(chosen) => (client = chosen)}
-      >
-        <Outcome lab={player.state} />
-      </TransactionMap>
+      <div class="machine-map">
+        <TransactionMap
+          {player}
+          onkey={(chosen) => (key = chosen)}
+          onclient={(chosen) => (client = chosen)}
+          onserver={(chosen) => (server = chosen)}
+        >
+          <Outcome lab={player.state} />
+        </TransactionMap>
+        {#if server !== undefined && !player.ended}
+          <Menu
+            {...menuOf(server, lab, client, (operation) => player.act(operation))}
+            node={server}
+            place={{ tier: 'coordinators', x: 50 }}
+            onclose={() => (server = undefined)}
+          />
+        {/if}
+      </div>
     {/snippet}
     {#snippet controls()}<Controls
         {player}
@@ -130,6 +144,11 @@ function replay(isolation: Isolation): void {
 </div>
 
 <style>
+.machine-map {
+  --menu-top: 8.75rem;
+  position: relative;
+}
+
 /* The panel continues the figure, so their borders overlap. */
 .transaction-lab,
 .transaction-lab :global(.figure) {

@@ -11,10 +11,12 @@ interface Props {
   player: PlayerOf<typeof transactionLab>;
   onkey?: (key: string) => void;
   onclient?: (client: Client) => void;
+  /** Makes the servers buttons. The first coordinator stands for all three. */
+  onserver?: (node: number) => void;
   /** Follows the timeline. */
   children?: Snippet;
 }
-let { player, onkey, onclient, children }: Props = $props();
+let { player, onkey, onclient, onserver, children }: Props = $props();
 </script>
 
 <div class="transaction-map" class:moving={player.isMoving}>
@@ -25,7 +27,7 @@ let { player, onkey, onclient, children }: Props = $props();
         onclick={() => onclient?.(client)}
       />{/each}
   </div>
-  <Timeline lab={player.state} {onkey} />
+  <Timeline lab={player.state} {onkey} {onserver} />
   {@render children?.()}
 </div>
 
@@ -34,7 +36,7 @@ let { player, onkey, onclient, children }: Props = $props();
   --bar: 1.25rem;
   --lane: 1rem;
   --card-lines: 2;
-  --key-width: 6rem;
+  --server-width: 9rem;
   --entry-width: 6rem;
   display: grid;
   grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
@@ -86,7 +88,7 @@ let { player, onkey, onclient, children }: Props = $props();
     --bar: 1.05rem;
     --lane: 0.9rem;
     --card-lines: 3;
-    --key-width: 4rem;
+    --server-width: 7rem;
     --entry-width: 3.85rem;
     font-size: var(--text-min);
   }

@@ -106,6 +106,31 @@ test('the suggested button steps through a crash, and the run survives a reload'
   ]);
 });
 
+test('a server holds its keys, and its menu has the operations that concern it', {
+  tag: '@phone',
+}, async ({ page }) => {
+  const lab = await open(page);
+  const button = (name: string) => lab.getByRole('button', { name, exact: true });
+  const server = (await button('Storage server S1').boundingBox())!;
+  const key = (await lab.locator('.key b').first().boundingBox())!;
+  expect(server.x < key.x && key.x + key.width < server.x + server.width).toBe(true);
+
+  await button('Storage server S2').click({ position: { x: 10, y: 10 } });
+  await button('Ann: scan its keys').click();
+  await toTheEnd(lab);
+  await expect(lab.getByRole('list', { name: 'Ann’s operations' })).toContainText('stock = 5');
+  await button('Coordinators').click();
+  await expect(lab.locator('.menu .action'), 'Ann has written nothing').toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(lab.locator('.menu')).toHaveCount(0);
+
+  await perform(lab, 'Ann Put');
+  await button('Coordinators').click();
+  await button('Ann: commit, and crash the leader').click();
+  await toTheEnd(lab);
+  await expect(lab.locator('.entry[data-kind="duplicate"]')).toHaveCount(1);
+});
+
 test('a change of level after a rewind keeps the later operations', async ({ page }) => {
   const lab = await open(page);
   await perform(lab, 'Ann Get, Ann Put, Bob Get');
