@@ -170,6 +170,7 @@ function advance(event: SubmitEvent): void {
   --lines: 2;
   --map-height: clamp(20rem, 100svh - 15.75rem - var(--lines) * 1.2rem, 29rem);
   --store-height: var(--map-height);
+  --card-lines-max: 8; /* a caption mentions all of a client's operations */
   position: relative;
   max-width: 52rem;
   min-height: calc(100svh - var(--sl-nav-height));

@@ -67,6 +67,9 @@ for (const [key, value] of [
           await expect(captionOf(figure)).not.toHaveText(caption!);
           await expect(figure).toBeInViewport(WHOLE);
           await expect.poll(() => button.boundingBox()).toEqual(buttonBox);
+          if (label?.includes('Begin both'))
+            for (const operation of await figure.locator('.client li').all())
+              await expect(operation).toBeInViewport(WHOLE);
           if (label?.includes('Crash the leader'))
             await expect(figure.getByText('no: E’s log is behind')).toHaveCount(2);
         } while (!(await button.textContent())?.includes('Next:'));
@@ -84,6 +87,7 @@ for (const [key, value] of [
         await press(button, hasTouch);
       });
     await expect(page.getByRole('heading', { name: 'Recap' })).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'Open the Raft lab' })).toBeInViewport(WHOLE);
     await press(page.getByRole('link', { name: 'Open the Raft lab' }), hasTouch);
     await expect(page).toHaveURL(/lab\/world\//);
     expect(trouble).toEqual([]);
