@@ -1,6 +1,6 @@
 <script lang="ts">
 // A field for a key of printable ASCII characters, with a button for each operation on it. It
-// follows a figure's suggested button, and has a row of its own on a phone.
+// follows a figure's suggested button, and has a separate row on a phone.
 import Prose from './Prose.svelte';
 
 interface Props {
@@ -63,7 +63,7 @@ input::placeholder {
 }
 
 /* The field stays in place when the suggestion changes. */
-:global(.figure-actions:has(> .key-actions) > .action:first-child) {
+:global(.action:has(+ .key-actions)) {
   justify-content: center;
   min-width: 10rem;
 }
@@ -73,6 +73,13 @@ input::placeholder {
     flex-basis: 100%;
     order: 1;
     max-width: none;
+  }
+
+  /* The other controls share one row, so that the height stays the same when one of them joins. */
+  :global(.figure-actions:has(> .key-actions) > :not(form)) {
+    flex: 1 1 0;
+    min-width: 0;
+    line-height: 1.1;
   }
 }
 </style>
