@@ -22,6 +22,7 @@ import {
   type ReaderEvent,
 } from './world.ts';
 
+export const KEY_CHARACTERS_MAX = 24;
 const CACHE_BLOCKS_MAX = 32;
 const BITS_MAX = 20;
 const GETS_MAX = 400;
@@ -54,7 +55,7 @@ export function whenOpen(
   return buttons.map((button) => ({ ...button, unavailable }));
 }
 
-const isKey = matching(/^[ -~]{0,24}$/);
+const isKey = matching(new RegExp(`^[ -~]{0,${KEY_CHARACTERS_MAX}}$`));
 const { parse, label } = actionSetOf<ReadAction>({
   open: {
     label: ({ cacheBlocks, bitsPerKey }) =>
@@ -67,6 +68,7 @@ const { parse, label } = actionSetOf<ReadAction>({
     },
   },
   get: { label: ({ key }) => `Get ${key}`, fields: { key: isKey } },
+  delete: { label: ({ key }) => `Delete ${key}`, fields: { key: isKey } },
   'get-hot': 'Get the hot keys',
   scan: {
     label: ({ key, limit }) =>
@@ -99,6 +101,8 @@ const events: Descriptions<ReaderEvent, ReadState> = {
   'client.get': ({ key }) => sentence`The get of ${code(key)} starts with the newest source.`,
   'client.read': ({ key, value }, { state }) =>
     sentence`${code(key)} ${value === null ? 'doesn’t exist' : `is “${value}”`}. The get ${costText(state.reading)}.`,
+  'client.deleted': ({ key }) =>
+    sentence`The delete adds a tombstone for ${code(key)} to the memtable. It reads nothing, and changes no table.`,
   'client.scan': ({ from }) =>
     sentence`A scan begins at ${from === '' ? 'the first key' : code(from)}.`,
   'client.scanned': ({ keys }, { state }) =>

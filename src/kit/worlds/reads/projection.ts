@@ -69,6 +69,9 @@ export interface Outcome {
 export interface ReadState {
   readonly setup: Setup;
   readonly layout: StoreLayout;
+  /** The keys that have a tombstone in the memtable, ending with the latest delete. */
+  readonly deleted: readonly string[];
+  /** Undefined after a delete. */
   readonly reading: Reading | undefined;
   /** The most recently consulted filter's table and answer. */
   readonly filter: { readonly table: number; readonly verdict: 'no' | 'maybe' } | undefined;
@@ -101,6 +104,7 @@ export const NOTHING_READ: ReadState = {
     frozen: { number: 0, keys: [] },
     tables: [],
   },
+  deleted: [],
   reading: undefined,
   filter: undefined,
   totals: NO_TOTALS,
@@ -115,6 +119,7 @@ export const projectReads: Projection<ReadState, Recorded<ReadEvent>> = (state, 
     case 'client.open':
     case 'client.get':
     case 'client.read':
+    case 'client.deleted':
     case 'client.scan':
     case 'client.scanned':
       return projectClient(state, event);
@@ -151,6 +156,10 @@ function projectClient(state: ReadState, event: ReaderEvent): ReadState {
         ...beginReading(state, 'get', event.key),
         totals: { ...totals, gets: totals.gets + 1 },
       };
+    }
+    case 'client.deleted': {
+      const others = state.deleted.filter((key) => key !== event.key);
+      return { ...state, deleted: [...others, event.key], reading: undefined };
     }
     case 'client.scan':
       return { ...beginReading(state, 'scan', event.from), latest: [] };

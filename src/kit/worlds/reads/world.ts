@@ -10,7 +10,7 @@
 // 1. The store is built by ordinary writes, flushes and compactions before tracing starts. The
 //    blocks in the drawing come from the engine's block write events.
 // 2. Each block holds only a few entries, so there are many blocks. The cache is equally small.
-// 3. Nothing is written or flushed after setup, so the shape of the tree never changes.
+// 3. After setup, only deletes are written, and nothing is flushed, so the tables never change.
 
 import { Batch, type EngineEvent, MemoryFiles, Random, Store, text, utf8 } from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
@@ -43,6 +43,7 @@ interface Variant {
 export type ReadAction =
   | ({ readonly do: 'open' } & Setup & Variant)
   | { readonly do: 'get'; readonly key: string }
+  | { readonly do: 'delete'; readonly key: string }
   /** Gets each of `HOT_KEYS` once. */
   | { readonly do: 'get-hot' }
   /** Scans up to `limit` keys starting at `key`. */
@@ -86,6 +87,7 @@ export type ReaderEvent =
   | ({ readonly type: 'client.open'; readonly floors: StoreLayout } & Setup)
   | { readonly type: 'client.get'; readonly key: string }
   | { readonly type: 'client.read'; readonly key: string; readonly value: string | null }
+  | { readonly type: 'client.deleted'; readonly key: string }
   | { readonly type: 'client.scan'; readonly from: string }
   | { readonly type: 'client.scanned'; readonly keys: number };
 
@@ -158,6 +160,9 @@ export class ReadWorld {
       case 'get':
         this.#get(action.key);
         break;
+      case 'delete':
+        this.#delete(action.key);
+        break;
       case 'get-hot':
         for (const key of HOT_KEYS) this.#get(key);
         break;
@@ -177,6 +182,12 @@ export class ReadWorld {
     this.#context.trace({ type: 'client.get', key });
     const value = this.#store.get(utf8(key));
     this.#context.trace({ type: 'client.read', key, value: value ? valueText(key, value) : null });
+  }
+
+  #delete(key: string): void {
+    if (this.#store === undefined) return;
+    this.#store.write(new Batch().delete(utf8(key)), 'none');
+    this.#context.trace({ type: 'client.deleted', key });
   }
 
   #scan(from: string, limit: number): void {
