@@ -34,12 +34,12 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
 </script>
 
 <div class="ui-stack">
-  <Medium kind="memory" note={now.answer && `get ${now.key} → ${now.answer.value ?? 'not found'}`}>
+  <Medium kind="memory" note={now.answer && `lookup result: ${now.answer.value ?? 'not found'}`}>
     <div style:visibility={now.isOpen ? undefined : 'hidden'}>
       <p class="filter" data-part="filter">
         <b>Filter:</b>
-        {#if now.key}is <span translate="no">{now.key}</span> here?{:else}rules out most missing
-          keys{/if}
+        {#if now.key}is <span class="ui-ellipsis">{now.key}</span> here?{:else}rules out most
+          missing keys{/if}
         {#if now.filter}<b>{now.filter === 'no' ? 'No' : 'Maybe'}</b>{/if}
       </p>
       <p><b>Index:</b> a lower bound for each block</p>
@@ -129,6 +129,8 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
 }
 
 .filter {
+  display: flex;
+  gap: 0.25em;
   margin-bottom: var(--space-1);
 }
 

@@ -6,7 +6,7 @@ import type { TableState } from './projection.ts';
 import type { BlockShape } from './shape.ts';
 import { STOCK, STOCK_SHAPE } from './world.ts';
 
-let { now }: { now: TableState } = $props();
+let { now, onkey }: { now: TableState; onkey: (key: string) => void } = $props();
 
 const block = $derived(now.large ? 0 : (now.block ?? 0));
 const { entries, restarts } = $derived(STOCK_SHAPE.blocks[block] as BlockShape);
@@ -17,7 +17,7 @@ const { entries, restarts } = $derived(STOCK_SHAPE.blocks[block] as BlockShape);
     <thead><tr><th>Key</th><th>Shared bytes</th><th>Stored</th></tr></thead>
     <tbody>
       {#each entries as { key, shared, tail }, at (key)}
-        <tr data-part="key:{key}">
+        <tr data-part="key:{key}" onclick={() => onkey(key)}>
           <td translate="no">
             <span style:color="var(--ink-soft)">{key.slice(0, shared)}</span><b>{tail}</b>
           </td>
@@ -43,5 +43,6 @@ th {
 td {
   height: 2.75rem;
   vertical-align: middle;
+  cursor: pointer;
 }
 </style>

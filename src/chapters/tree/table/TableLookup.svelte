@@ -4,17 +4,14 @@
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
-import KeyForm from '../../../kit/ui/KeyForm.svelte';
+import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import BlocksStage from './BlocksStage.svelte';
 import { LARGE_SIZES } from './large.ts';
 import Prefixes from './Prefixes.svelte';
-import { sizeOf } from './projection.ts';
 import { getStored, tableLookup } from './scenario.ts';
 import { KEY_CHARACTERS_MAX, STOCK } from './world.ts';
-
-const SIZES = [STOCK.length, ...LARGE_SIZES].map((size) => [size, grouped(size)] as const);
 
 /** The other tabs show only the small table. */
 function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) {
@@ -36,25 +33,29 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
 >
   {#snippet stage(player)}<BlocksStage {player} />{/snippet}
   {#snippet controls(player, tab)}
-    {#if tab === 'stage'}
-      <RadioRow
+    {@const { key, large } = player.stateAfterBegun}
+    {@const entries = tab === 'stage' ? large?.entries : undefined}
+    <KeyActions
+      verbs={{ Get: (key) => player.act({ do: 'get', key, ...(entries && { entries }) }) }}
+      idleVerbs={0}
+      maxlength={KEY_CHARACTERS_MAX}
+      {key}
+    />
+    {#if tab === 'stage' && !player.isAtPrompt}
+      <SelectField
         label="Keys"
-        options={SIZES}
-        value={sizeOf(player.state).entries}
+        options={[STOCK.length, ...LARGE_SIZES]}
+        value={entries ?? STOCK.length}
+        textOf={grouped}
         onchoose={(size) => player.act(getStored(LARGE_SIZES.find((one) => one === size)))}
-      />
-    {:else}
-      <KeyForm
-        verb="Get"
-        maxlength={KEY_CHARACTERS_MAX}
-        placeholder="ray:manta"
-        onkey={(key) => player.act({ do: 'get', key })}
       />
     {/if}
   {/snippet}
 </Figure>
 
-{#snippet prefixes(player: PlayerOf<typeof tableLookup>)}<Prefixes now={player.state} />{/snippet}
+{#snippet prefixes(player: PlayerOf<typeof tableLookup>)}
+  <Prefixes now={player.state} onkey={(key) => player.act({ do: 'get', key })} />
+{/snippet}
 
 {#snippet bytes(player: PlayerOf<typeof tableLookup>)}
   <Lazy load={() => import('./TableBytes.svelte')} props={{ now: player.state }} />

@@ -46,7 +46,7 @@ export const tableLookup = defineScenario<TableWorld, TableAction, TableState, T
 
   opening: `This table file holds ${STOCK.length} entries in ${STOCK_SHAPE.blocks.length} blocks and ${STOCK_SHAPE.bytes.length} bytes. None of it has been read yet.`,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'table.open') + 1,
-  prompt: `The table’s keys are on disk, and only its filter and index are in memory. Press “Get ${FIRST_KEY}”, or select any key.`,
+  prompt: `The table’s keys are on disk, and only its filter and index are in memory. Press “Get ${FIRST_KEY}”, or select or type any key.`,
   narrate,
   events,
   buttons,

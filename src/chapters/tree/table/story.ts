@@ -20,12 +20,14 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
       {
         at: passage.all('file.read')[1],
         focus: 'stored:footer',
+        name: 'Footer',
         code: 'footer',
         caption:
           'The store reads the footer at the end of the file, which locates the filter and the index.',
       },
       {
         focus: ['stored:filter', 'stored:index', 'memory'],
+        name: 'Metadata',
         code: 'metadata',
         caption:
           'The store then reads the filter and the index, which stay in memory while the table is open.',
@@ -36,10 +38,13 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
   const block = `block:${after.block}`;
   const filter = {
     at: passage.find('table.bloom'),
+    name: 'Filter',
     focus: 'filter',
+    phrase: 'The lookup checks the filter first',
     caption: sentence`The filter, which is in memory, says that ${key} ${read ? 'may be' : 'is not'} in this table.`,
   };
   const result = {
+    name: 'Result',
     focus: read ? block : 'filter',
     code: read ? 'result' : 'ruledOut',
     caption: ended(after),
@@ -52,18 +57,24 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
     {
       at: passage.all('lookup.separator').at(-1) ?? passage.find('large.index'),
       focus: after.large ? 'index' : `separator:${after.block}`,
+      name: 'Index',
       code: 'index',
+      phrase: 'The index selects one block',
       caption: `The index, also in memory, shows that only block ${after.block} can hold the key.`,
     },
     {
       at: read,
+      name: 'Read',
       focus: block,
+      phrase: 'Only that block is read from disk',
       caption: sentence`The lookup reads that block from disk, and verifies its ${CHECKSUM}.`,
     },
     keys.length > 0 && {
       at: scanned.at(-1),
       focus: keys.map((one) => `key:${one}`),
+      name: 'Search',
       code: 'search',
+      phrase: 'The lookup searches the block',
       caption: sentence`Within the block, a binary search leads to ${code(keys[0] ?? '')}, and a scan from there stops at ${code(keys.at(-1) ?? '')}.`,
     },
     result,

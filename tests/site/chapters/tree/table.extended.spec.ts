@@ -39,7 +39,7 @@ test('selecting a key colors its block, and a missing key colors none', { tag: '
   await toTheEnd(figure);
   await expect(read).toHaveCount(0);
   await expect(figure.locator('.filter')).toContainText('here? No');
-  await press(figure.getByRole('radio', { name: '100,000' }), hasTouch);
+  await figure.getByRole('combobox', { name: 'Keys' }).selectOption('100000');
   await toTheEnd(figure);
   await expect(read).toHaveCount(1);
   await expect(captionOf(figure)).toHaveText(
@@ -89,6 +89,31 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
   expect(trouble).toEqual([]);
 });
 
+test('the opening view looks up a typed key in the table that it shows', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'Blocks');
+  const { height } = (await figure.boundingBox())!;
+  const get = async (key: string) => {
+    await figure.getByRole('textbox').fill(key);
+    await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
+    await toTheEnd(figure);
+  };
+  const memory = figure.locator('[data-part="memory"]');
+  await get('W'.repeat(24));
+  await expect(memory).toContainText('not found');
+  expect((await figure.boundingBox())?.height).toBe(height);
+  await get('ray:sting ');
+  await expect(memory).toContainText('result: 8');
+  await figure.getByRole('combobox', { name: 'Keys' }).selectOption('10000');
+  await get('crab:000001');
+  await expect(memory).toContainText('result: 12');
+  await figure.getByRole('tab', { name: 'Prefixes' }).click();
+  await press(figure.locator('[data-part="key:crab:king"]'), hasTouch);
+  await expect(figure.getByRole('textbox')).toHaveValue('crab:king');
+});
+
 test('the metadata follows the last block, and a key that is too long is refused', {
   tag: '@phone',
 }, async ({ page }) => {
@@ -96,7 +121,6 @@ test('the metadata follows the last block, and a key that is too long is refused
   const block = (await figure.locator('[data-part="block:4"]').boundingBox())!;
   const filter = (await figure.locator('[data-part="stored:filter"]').boundingBox())!;
   expect(filter.x).toBeGreaterThan(block.x + block.width);
-  await figure.getByRole('tab', { name: 'Prefixes' }).click();
   await figure.getByRole('textbox').fill('x'.repeat(100));
   await expect(figure.locator('input:invalid')).toHaveAttribute('title', /^Up to \d+ ASCII/);
 });
