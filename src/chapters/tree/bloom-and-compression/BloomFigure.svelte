@@ -3,13 +3,16 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import KeyForm from '../../../kit/ui/KeyForm.svelte';
+import KeyActions from '../../../kit/ui/KeyActions.svelte';
+import Prose from '../../../kit/ui/Prose.svelte';
 import BitsPerKey from './BitsPerKey.svelte';
 import ProbeStage from './ProbeStage.svelte';
-import { bloom, KEY_CHARACTERS_MAX } from './scenario.ts';
+import { ASK_MANY, bloom, FIND, KEY_CHARACTERS_MAX } from './scenario.ts';
 </script>
 
-{#snippet stage(player: PlayerOf<typeof bloom>)}<ProbeStage now={player.state} />{/snippet}
+{#snippet stage(player: PlayerOf<typeof bloom>)}
+  <ProbeStage {player} onkey={(key) => player.act({ do: 'ask', key })} />
+{/snippet}
 
 <Figure
   scenario={bloom}
@@ -18,17 +21,26 @@ import { bloom, KEY_CHARACTERS_MAX } from './scenario.ts';
   stageLabel="Bits"
   stageHeight="21rem"
   {stage}
-  tabs={[{ id: 'details', label: 'Your keys', body: stage }]}
-  actions={({ buttons }, tab) => (tab === 'stage' ? buttons : [])}
+  tabs={[{ id: 'details', label: 'Size', body: stage }]}
+  actions={({ buttons }, tab) => (tab === 'stage' ? buttons : [{ action: ASK_MANY }])}
 >
   {#snippet controls(player, tab)}
-    {#if tab === 'details'}
-      <KeyForm
-        verb="Query"
+    {#if tab === 'stage'}
+      <KeyActions
+        verbs={{
+          Add: (key) => player.act({ do: 'add', key }),
+          Query: (key) => player.act({ do: 'ask', key }),
+        }}
         maxlength={KEY_CHARACTERS_MAX}
-        placeholder="order 3"
-        onkey={(key) => player.act({ do: 'ask', key })}
+        key={player.isAtPrompt ? undefined : player.stateAfterBegun.shown?.key}
       />
+      {#if !player.isAtPrompt}
+        {@const label = bloom.label(FIND)}
+        <button class="action" type="button" data-label={label} onclick={() => player.act(FIND)}>
+          <Prose text={label} />
+        </button>
+      {/if}
+    {:else}
       <BitsPerKey {player} />
     {/if}
   {/snippet}

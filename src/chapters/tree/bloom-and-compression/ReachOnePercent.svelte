@@ -31,6 +31,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   stageHeight="21rem"
   actions="none"
 >
-  {#snippet stage(player)}<ProbeStage now={player.state} />{/snippet}
+  {#snippet stage(player)}<ProbeStage {player} />{/snippet}
   {#snippet controls(player)}<BitsPerKey {player} />{/snippet}
 </FigureExercise>

@@ -27,6 +27,8 @@ export default {
     values: ['key', 'this.probes', 'return'],
     note: 'Every probe found a 1, so the filter cannot rule the key out.',
   },
+  places: { path: QUERY.path, symbol: 'bitPlacesOf', values: ['key', 'probes', 'bitCount'] },
+  added: 'The store never adds to a finished filter, so the figure sets these bits itself.',
   firstKey: { ...SET_BIT, when: 'i === 0' },
   lastKey: SET_BIT,
   built: { ...BUILD, values: [labeled('bits set', ONES), 'probes', 'bitCount'] },

@@ -1,18 +1,20 @@
 // State of the Bloom filter figure: the filter's bits and its lookup counts.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { FilterEvent } from './world.ts';
+import { type FilterEvent, type KeyPlaces, setBits } from './world.ts';
 
 /** The key that the current event refers to, and its bit positions. */
-export interface KeyShown {
-  readonly key: string;
-  readonly places: readonly number[];
+export interface KeyShown extends KeyPlaces {
   readonly verdict: 'added' | 'no' | 'maybe';
   readonly there: boolean;
+  /** The positions that were 0 before the event. */
+  readonly zeros: readonly number[];
 }
 
 export interface FilterState {
+  /** The number of keys for which the filter was built, and the number that the reader has added. */
   readonly keys: number;
+  readonly ownKeys: number;
   readonly bitsPerKey: number;
   readonly probes: number;
   readonly bitCount: number;
@@ -22,12 +24,11 @@ export interface FilterState {
   /** The number of lookups of missing keys, and how many of them returned `maybe`. */
   readonly missingAsked: number;
   readonly falsePositives: number;
-  /** The number of lookups of present keys. */
-  readonly storedAsked: number;
 }
 
 export const NO_FILTER: FilterState = {
   keys: 0,
+  ownKeys: 0,
   bitsPerKey: 0,
   probes: 0,
   bitCount: 0,
@@ -35,7 +36,6 @@ export const NO_FILTER: FilterState = {
   shown: undefined,
   missingAsked: 0,
   falsePositives: 0,
-  storedAsked: 0,
 };
 
 export function projectFilter(state: FilterState, { event }: Recorded<FilterEvent>): FilterState {
@@ -47,7 +47,8 @@ export function projectFilter(state: FilterState, { event }: Recorded<FilterEven
     case 'filter.ask':
       return asked(state, event);
     case 'filter.asked':
-      return counted(state, event);
+      // The false positives of a series were already counted individually.
+      return { ...state, shown: undefined, missingAsked: event.missingAsked };
   }
 }
 
@@ -58,29 +59,20 @@ function built({ keys, bitsPerKey, probes, bitCount, bits, oneByOne }: Of<'filte
   return { ...NO_FILTER, keys, bitsPerKey, probes, bitCount, bits: shownBits };
 }
 
-function added(state: FilterState, { key, places }: Of<'filter.add'>): FilterState {
+function added(state: FilterState, event: Of<'filter.add'>): FilterState {
+  const { key, places, isOwn = false } = event;
   const bits = state.bits.slice();
-  for (const place of places) bits[place >>> 3] = (bits[place >>> 3] ?? 0) | (1 << (place & 7));
-  const shown = { key, places, verdict: 'added' as const, there: true };
-  return { ...state, bits, shown };
+  setBits(bits, places);
+  const zeros = places.filter((place) => !isSet(state, place));
+  const ownKeys = state.ownKeys + Number(isOwn);
+  return { ...state, bits, ownKeys, shown: { key, places, verdict: 'added', there: true, zeros } };
 }
 
 function asked(state: FilterState, event: Of<'filter.ask'>): FilterState {
   const { key, places, verdict, there, missingAsked } = event;
-  const shown = { key, places, verdict, there };
-  if (there) return { ...state, shown, storedAsked: state.storedAsked + 1 };
-  return {
-    ...state,
-    shown,
-    missingAsked,
-    falsePositives: state.falsePositives + (verdict === 'maybe' ? 1 : 0),
-  };
-}
-
-/** Records the totals of a series. Its false positives were already counted individually. */
-function counted(state: FilterState, event: Of<'filter.asked'>): FilterState {
-  const storedAsked = state.storedAsked + (event.there ? event.count : 0);
-  return { ...state, shown: undefined, storedAsked, missingAsked: event.missingAsked };
+  const zeros = places.filter((place) => !isSet(state, place));
+  const falsePositives = state.falsePositives + Number(verdict === 'maybe' && !there);
+  return { ...state, shown: { key, places, verdict, there, zeros }, missingAsked, falsePositives };
 }
 
 export function isSet({ bits }: FilterState, place: number): boolean {

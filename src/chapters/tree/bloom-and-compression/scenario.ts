@@ -6,14 +6,17 @@ import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts
 import { grouped } from '../../../kit/ui/format.ts';
 import { type FilterState, NO_FILTER, projectFilter } from './projection.ts';
 import { events, narrate, percentText } from './story.ts';
-import { type FilterAction, type FilterEvent, FilterWorld, keyOf } from './world.ts';
+import { ASKED_MAX, type FilterAction, type FilterEvent, FilterWorld, keyOf } from './world.ts';
 
 const KEYS_MAX = 4096;
 const BITS_MAX = 32;
-const ASKED_MAX = 10_000;
 export const KEY_CHARACTERS_MAX = 40;
 
+const isKey = matching(new RegExp(`^.{0,${KEY_CHARACTERS_MAX}}$`, 's'));
+
 const ASK_ONE: FilterAction = { do: 'ask-many', there: false, count: 1 };
+export const ASK_MANY: FilterAction = { do: 'ask-many', there: false, count: ASKED_MAX };
+export const FIND: FilterAction = { do: 'find' };
 
 /** Returns the actions that build a filter and look up `count` missing keys. */
 export function filterAsked(keys: number, bitsPerKey: number, count: number): FilterAction[] {
@@ -31,10 +34,9 @@ export const bloom = defineScenario<FilterWorld, FilterAction, FilterState, Filt
       label: ({ keys, bitsPerKey }) => `${keys} keys, ${bitsPerKey} bits each`,
       fields: { keys: integer(1, KEYS_MAX), bitsPerKey: integer(1, BITS_MAX) },
     },
-    ask: {
-      label: ({ key }) => `Query ${key}`,
-      fields: { key: matching(new RegExp(`^.{0,${KEY_CHARACTERS_MAX}}$`, 's')) },
-    },
+    ask: { label: ({ key }) => `Query ${key}`, fields: { key: isKey } },
+    add: { label: ({ key }) => `Add ${key}`, fields: { key: isKey } },
+    find: 'Find a false positive',
     'ask-many': {
       label({ there, count }) {
         const kind = there ? 'stored' : 'missing';
@@ -51,7 +53,7 @@ export const bloom = defineScenario<FilterWorld, FilterAction, FilterState, Filt
   opening: 'Fifteen keys are about to be added to a filter of a few bytes.',
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'filter.add') + 1,
   prompt: ({ keys, probes }) =>
-    `Each of the table’s ${keys} keys has set ${probes} of these bits to 1, like the key shown. Query a missing key to test its bits.`,
+    `Each of the table’s ${keys} keys has set ${probes} of these bits to 1, like the key shown. Query a missing key, or add your own.`,
   narrate,
   events,
   buttons,
@@ -68,21 +70,12 @@ export const reachOnePercent: typeof bloom = {
     `At ${bitsPerKey} bits per key, the false positive rate is ${percentText(falsePositives, missingAsked)}. Choose another number of bits per key.`,
 };
 
-function buttons({ keys, storedAsked, missingAsked }: FilterState): ActionButton<FilterAction>[] {
-  const unavailable = keys === 0 ? 'There is no filter yet.' : undefined;
-  const key = keyOf((storedAsked % Math.max(keys, 1)) + 1);
-  return [
-    { action: ASK_ONE, unavailable },
-    {
-      action: { do: 'ask', key },
-      label: 'Query a stored key',
-      unavailable,
-      isSuggested: missingAsked === 1 && storedAsked === 0,
-    },
-    {
-      action: { do: 'ask-many', there: false, count: ASKED_MAX },
-      unavailable,
-      isSuggested: missingAsked === 1 && storedAsked > 0,
-    },
-  ];
+/** Suggests one query at a time: a missing key, a stored key, and then many missing keys. */
+function buttons({ keys, ownKeys, shown }: FilterState): ActionButton<FilterAction>[] {
+  if (keys === 0) return [{ action: ASK_ONE, unavailable: 'There is no filter yet.' }];
+  if (shown?.verdict === 'added' && ownKeys > 0)
+    return [{ action: { do: 'ask', key: shown.key }, label: 'Query the added key' }];
+  if (!shown || shown.verdict === 'added') return [{ action: ASK_ONE }];
+  if (shown.there) return [{ action: ASK_MANY, label: `Query ${grouped(ASKED_MAX)} keys` }];
+  return [{ action: { do: 'ask', key: keyOf(1) }, label: 'Query a stored key' }];
 }

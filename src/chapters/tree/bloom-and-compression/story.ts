@@ -3,31 +3,72 @@
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
 import { type FilterState, type KeyShown, setCount } from './projection.ts';
-import type { FilterAction, FilterEvent } from './world.ts';
+import type { FilterAction, FilterEvent, KeyPlaces } from './world.ts';
 
 type FilterPassage = Passage<FilterAction, FilterState, FilterEvent>;
 
+/** A step in which a key's lines travel to its bits. */
+const PROBING = { isContinuous: true, motionMs: 2400, focus: 'probe' } as const;
+
 export function narrate(passage: FilterPassage): StepDrafts {
-  const { action, after, end } = passage;
+  const { action, before, after, end } = passage;
   if (action.do === 'build') return built(passage);
-  const count = action.do === 'ask' ? 1 : action.count;
+  const count = action.do === 'ask-many' ? action.count : 1;
   const { shown } = after;
   if (!shown || count > 1) return askedMany(passage, count);
+  if (action.do === 'add') return added(end, shown);
   const distinct = new Set(shown.places).size;
+  const ruledOut = after.missingAsked - before.missingAsked - 1;
   return [
+    ruledOut > 0 && {
+      at: end - 1,
+      name: 'Search',
+      code: 'no',
+      focus: 'unfiltered',
+      phrase: 'Missing keys are queried until one passes',
+      caption: `The search queries one missing key after another. The filter rules out ${plural(ruledOut, 'key')} before one passes.`,
+    },
     {
-      at: end,
+      ...PROBING,
+      until: end,
+      name: 'Probes',
       code: 'hash',
-      focus: 'probe',
+      phrase: 'The query tests the key’s bits',
       caption: sentence`The key ${code(shown.key)} hashes to ${plural(distinct, 'bit')}. If the key was added, ${distinct === 1 ? 'that bit' : 'all of them'} must be 1.`,
     },
     {
+      name: 'Answer',
       focus: shown.verdict === 'no' ? 'zero' : 'probe',
       code: shown.verdict,
       caption: answered(shown),
+    },
+  ];
+}
+
+function adding({ key, places }: KeyPlaces): StepDraft {
+  return {
+    ...PROBING,
+    phrase: 'The key sets its bits to 1',
+    caption: sentence`Adding ${code(key)} sets the ${plural(new Set(places).size, 'bit')} that its hash selects.`,
+  };
+}
+
+function added(end: number, shown: KeyShown): StepDrafts {
+  const changed = new Set(shown.zeros).size;
+  const key = code(shown.key);
+  return [
+    { ...adding(shown), until: end, name: 'Hash', code: 'places' },
+    {
+      name: 'Result',
+      focus: changed > 0 ? 'zero' : 'probe',
+      code: 'added',
+      caption:
+        changed > 0
+          ? sentence`Adding ${key} changed ${plural(changed, 'bit')} from 0 to 1. The filter does not store the key itself.`
+          : sentence`Adding ${key} changed nothing, because all of its bits were already 1.`,
     },
   ];
 }
@@ -36,13 +77,9 @@ function built(passage: FilterPassage): StepDrafts {
   const { keys, probes, bitCount } = passage.after;
   const [first, second] = passage.all('filter.add');
   return [
-    first && {
-      at: first,
-      code: 'firstKey',
-      focus: 'probe',
-      caption: sentence`Adding ${code(first.event.key)} sets the ${plural(new Set(first.event.places).size, 'bit')} that its hash selects.`,
-    },
+    first && { ...adding(first.event), until: first, name: 'First key', code: 'firstKey' },
     second && {
+      name: 'Other keys',
       until: passage.end,
       code: 'lastKey',
       focus: 'memory',
@@ -50,6 +87,7 @@ function built(passage: FilterPassage): StepDrafts {
     },
     {
       focus: 'memory',
+      name: 'Result',
       code: 'built',
       caption: `With ${plural(probes, 'probe')} per key, ${grouped(setCount(passage.after))} of ${grouped(bitCount)} bits are set to cover ${grouped(keys)} ${keys === 1 ? 'key' : 'keys'}.`,
     },
@@ -63,6 +101,7 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
     return [
       {
         focus: 'memory',
+        name: 'Answers',
         code: 'maybe',
         caption: `All ${grouped(count)} stored keys get a “maybe.” The filter never gives a false negative.`,
       },
@@ -71,11 +110,13 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
     {
       until: end,
       focus: 'unfiltered',
+      name: 'Queries',
       code: 'unfiltered',
       caption: `Without a filter, each of these ${grouped(missing)} missing keys would cost a disk read.`,
     },
     {
       focus: 'filtered',
+      name: 'Rate',
       code: 'summary',
       caption: `With ${plural(after.probes, 'probe')} per key, the ${grouped(after.bits.length)}-byte filter ruled out ${grouped(missing - wrong)} missing keys and let ${grouped(wrong)} through, a false positive rate of ${percentText(wrong, missing)}.`,
     },
@@ -95,12 +136,14 @@ export const events: Descriptions<FilterEvent, FilterState> = {
 function answered({ verdict, there }: Pick<KeyShown, 'verdict' | 'there'>): Caption {
   if (verdict === 'no')
     return [
-      'At least one of its bits is 0, so the key was never added. The filter answers “no,” which saves a disk read.',
+      'At least one of the key’s bits is 0, so it was never added. The filter answers “no,” which saves a disk read.',
     ];
   return there
-    ? ['All of its bits are 1, so the filter answers “maybe.” A disk read then finds the key.']
+    ? [
+        'All of the key’s bits are 1, so the filter answers “maybe.” A disk read then finds the key.',
+      ]
     : [
-        'Other keys have set all of its bits, so the filter’s “maybe” is a false positive that wastes a disk read.',
+        'Other keys have set all of this key’s bits, so the filter’s “maybe” is a false positive that wastes a disk read.',
       ];
 }
 

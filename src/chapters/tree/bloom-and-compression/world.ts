@@ -3,7 +3,8 @@
 //
 // A filter's size depends on its number of keys, so the engine collects all keys before it sets any
 // bit. The figure therefore builds the filter at once, and animates insertion by revealing each
-// key's bits in the finished filter. A test checks that this reveals every set bit.
+// key's bits in the finished filter. A test checks that this reveals every set bit. The reader's
+// keys set further bits of that filter, which keeps its size.
 
 import { Bloom, BloomBuilder, bitPlacesOf, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
@@ -12,7 +13,13 @@ export type FilterAction =
   | { readonly do: 'build'; readonly keys: number; readonly bitsPerKey: number }
   /** Looks up the first `count` present keys, or the next `count` missing keys. */
   | { readonly do: 'ask-many'; readonly there: boolean; readonly count: number }
-  | { readonly do: 'ask'; readonly key: string };
+  | { readonly do: 'ask'; readonly key: string }
+  | { readonly do: 'add'; readonly key: string }
+  /** Looks up missing keys until one is a false positive, but at most `ASKED_MAX` of them. */
+  | { readonly do: 'find' };
+
+/** A key and the positions of its bits. */
+export type KeyPlaces = { readonly key: string; readonly places: readonly number[] };
 
 export type FilterEvent =
   | {
@@ -26,11 +33,10 @@ export type FilterEvent =
       /** True if the bits are revealed key by key. With many keys, they all appear at once. */
       readonly oneByOne: boolean;
     }
-  | { readonly type: 'filter.add'; readonly key: string; readonly places: readonly number[] }
-  | {
+  /** `isOwn` is true if the reader added the key, and the filter did not have it. */
+  | ({ readonly type: 'filter.add'; readonly isOwn?: boolean } & KeyPlaces)
+  | (KeyPlaces & {
       readonly type: 'filter.ask';
-      readonly key: string;
-      readonly places: readonly number[];
       readonly verdict: 'no' | 'maybe';
       /** True if the key was really added, which the filter itself cannot tell. */
       readonly there: boolean;
@@ -38,7 +44,7 @@ export type FilterEvent =
       readonly many: boolean;
       /** The number of missing keys looked up so far, including untraced lookups. */
       readonly missingAsked: number;
-    }
+    })
   /** The totals of a large series of lookups. */
   | {
       readonly type: 'filter.asked';
@@ -50,16 +56,23 @@ export type FilterEvent =
 
 /** The maximum number of keys or lookups that are traced individually. */
 const ONE_BY_ONE_MAX = 64;
+export const ASKED_MAX = 10_000;
 
 export const keyOf = (number: number) => `order ${number}`;
-/** Returns a key that is never added to a filter. */
+/** Returns a key that only the reader can add to a filter. */
 export const missingKeyOf = (number: number) => `ghost ${number}`;
+
+export function setBits(bits: Uint8Array, places: readonly number[]): void {
+  for (const place of places) bits[place >>> 3] = (bits[place >>> 3] ?? 0) | (1 << (place & 7));
+}
 
 export class FilterWorld {
   readonly #trace: (event: FilterEvent) => void;
-  #filter = new Bloom(new Uint8Array(9));
+  #contents: Uint8Array = new Uint8Array(9);
+  /** Reads `#contents` in place. */
+  #filter = new Bloom(this.#contents);
   readonly #keys = new Set<string>();
-  /** The number of missing keys generated so far, which also numbers the next one. */
+  /** The number of the last missing key that was generated. */
   #missingKeys = 0;
   /** The number of missing keys looked up, including those that the reader typed. */
   #missingQueries = 0;
@@ -71,6 +84,8 @@ export class FilterWorld {
   apply(action: FilterAction): void {
     if (action.do === 'build') this.#build(action.keys, action.bitsPerKey);
     else if (action.do === 'ask') this.#query(action.key, false);
+    else if (action.do === 'add') this.#add(action.key);
+    else if (action.do === 'find') this.#findFalsePositive();
     else this.#queryMany(action.there, action.count);
   }
 
@@ -83,10 +98,10 @@ export class FilterWorld {
       this.#keys.add(keyOf(number));
       builder.add(utf8(keyOf(number)));
     }
-    const contents = builder.finish(bitsPerKey);
-    this.#filter = new Bloom(contents);
+    this.#contents = builder.finish(bitsPerKey);
+    this.#filter = new Bloom(this.#contents);
     const { probes, bitCount } = this.#filter;
-    const bits = contents.slice(0, -1);
+    const bits = this.#contents.slice(0, -1);
     const oneByOne = keys <= ONE_BY_ONE_MAX;
     this.#trace({ type: 'filter.build', keys, bitsPerKey, probes, bitCount, bits, oneByOne });
     if (!oneByOne) return;
@@ -94,10 +109,31 @@ export class FilterWorld {
       this.#trace({ type: 'filter.add', key, places: bitPlacesOf(this.#filter, utf8(key)) });
   }
 
+  #add(key: string): void {
+    const places = bitPlacesOf(this.#filter, utf8(key));
+    setBits(this.#contents, places);
+    this.#trace({ type: 'filter.add', key, places, isOwn: !this.#keys.has(key) });
+    this.#keys.add(key);
+  }
+
+  #findFalsePositive(): void {
+    const start = this.#missingKeys;
+    let ruledOut = 0;
+    while (ruledOut < ASKED_MAX && !this.#filter.mayContain(utf8(this.#nextMissing()))) ruledOut++;
+    this.#missingKeys = start;
+    this.#queryMany(false, ruledOut);
+    if (ruledOut < ASKED_MAX) this.#queryMany(false, 1);
+  }
+
+  #nextMissing(): string {
+    const key = missingKeyOf(++this.#missingKeys);
+    return this.#keys.has(key) ? this.#nextMissing() : key;
+  }
+
   #queryMany(there: boolean, count: number): void {
     let maybe = 0;
     for (let number = 1; number <= count; number++) {
-      const key = there ? keyOf(number) : missingKeyOf(++this.#missingKeys);
+      const key = there ? keyOf(number) : this.#nextMissing();
       if (this.#query(key, count > ONE_BY_ONE_MAX)) maybe++;
     }
     const missingAsked = this.#missingQueries;

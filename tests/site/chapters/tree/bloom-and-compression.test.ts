@@ -7,6 +7,7 @@ import { KNOWN_RATES } from '../../../../src/chapters/tree/bloom-and-compression
 import { isSet, setCount } from '../../../../src/chapters/tree/bloom-and-compression/projection.ts';
 import {
   bloom,
+  FIND,
   filterAsked,
 } from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
 import { percentText } from '../../../../src/chapters/tree/bloom-and-compression/story.ts';
@@ -20,6 +21,7 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const history = (actions: readonly FilterAction[]) => ({ ...scriptOf(bloom), actions });
 const stateOf = (actions: readonly FilterAction[]) => resultOfRun(bloom, actions).state;
@@ -107,6 +109,53 @@ describe('the figure of a filter', () => {
       '0%',
       '0.82%',
     ]);
+  });
+});
+
+describe('the reader’s keys', () => {
+  const BUILD: FilterAction = { do: 'build', keys: 15, bitsPerKey: 8 };
+  const add = (key: string): FilterAction => ({ do: 'add', key });
+  const ASK: FilterAction = { do: 'ask', key: 'maria' };
+
+  test('an added key sets only its own bits, and the engine then answers maybe', () => {
+    const before = stateOf([BUILD, ASK]);
+    const after = stateOf([BUILD, ASK, add('maria'), ASK]);
+    expect(before.shown?.verdict).toBe('no');
+    expect(after.shown).toMatchObject({ verdict: 'maybe', there: true, zeros: [] });
+    expect(setCount(after) - setCount(before)).toBe(new Set(before.shown?.zeros).size);
+    expect(after).toMatchObject({ bitCount: before.bitCount, missingAsked: 1, falsePositives: 0 });
+    checkRewind(bloom, history([BUILD, add('maria'), ASK, FIND]));
+  });
+
+  test('a key that the filter already has is not counted again', () => {
+    expect(stateOf([BUILD, add('maria'), add('maria'), add('order 3')]).ownKeys).toBe(1);
+    expect(sentencesOf(bloom, add('order 3')).at(-1)).toMatchInlineSnapshot(
+      `"Adding order 3 changed nothing, because all of its bits were already 1."`,
+    );
+  });
+
+  test('a query of a missing key skips the keys that the reader has added', () => {
+    const { shown } = stateOf([BUILD, add('ghost 1'), { do: 'ask-many', there: false, count: 1 }]);
+    expect(shown).toMatchObject({ key: 'ghost 2', there: false });
+  });
+
+  test.each([1, 8, 20])('each search ends on a new false positive at %i bits per key', (bits) => {
+    const build = { ...BUILD, bitsPerKey: bits };
+    const [first, second] = [stateOf([build, FIND]), stateOf([build, FIND, FIND])];
+    expect(first).toMatchObject({ falsePositives: 1, shown: { verdict: 'maybe', there: false } });
+    expect(second).toMatchObject({ falsePositives: 2, shown: { there: false, zeros: [] } });
+    expect(second.shown?.key).toBe(`ghost ${second.missingAsked}`);
+  });
+
+  test('a search gives up if the filter rules out 10,000 keys', () => {
+    const state = stateOf([{ do: 'build', keys: 1000, bitsPerKey: 32 }, FIND]);
+    expect(state).toMatchObject({ missingAsked: 10_000, falsePositives: 0 });
+  });
+
+  test('a search counts the keys that it ruled out', () => {
+    expect(sentencesOf(bloom, FIND)[0]).toMatchInlineSnapshot(
+      `"The search queries one missing key after another. The filter rules out 26 keys before one passes."`,
+    );
   });
 });
 

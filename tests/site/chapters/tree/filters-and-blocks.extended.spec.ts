@@ -25,12 +25,11 @@ test('tree/bloom-and-compression: any key can be queried, and a present key gets
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
-  await press(filter.getByRole('button', { name: 'Query a stored key' }), hasTouch);
+  await press(filter.getByText('order 15', { exact: true }), hasTouch);
   await toTheEnd(filter);
   await expect(captionOf(filter)).toHaveText(
-    captionFor(bloom, { play: [{ do: 'ask', key: 'order 1' }] }),
+    captionFor(bloom, { play: [{ do: 'ask', key: 'order 15' }] }),
   );
-  await filter.getByRole('tab', { name: 'Your keys' }).click();
   await filter.getByLabel('Any key').fill('order 3');
   await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
   await toTheEnd(filter);
@@ -38,15 +37,42 @@ test('tree/bloom-and-compression: any key can be queried, and a present key gets
   await expect(captionOf(filter)).toHaveText(
     captionFor(bloom, {
       play: [
-        { do: 'ask', key: 'order 1' },
+        { do: 'ask', key: 'order 15' },
         { do: 'ask', key: 'order 3' },
       ],
     }),
   );
   await filter.getByLabel('Any key').fill('no such crab');
-  await page.keyboard.press('Enter');
-  await expect(filter.locator('.request')).toContainText('no such crab');
+  await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
+  await expect(filter.locator('.request')).toContainText('query no such crab');
   expect(trouble).toEqual([]);
+});
+
+test('tree/bloom-and-compression: the reader adds a key, whose bits are set as its lines arrive', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const filter = await startFigure(page, 'bloom');
+  const { height } = (await filter.boundingBox())!;
+  const changed = filter.locator('[data-part~="zero"]');
+  await filter.getByRole('textbox').fill('maria');
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await press(filter.getByRole('button', { name: 'Add' }), hasTouch);
+  await page.clock.runFor(1200);
+  expect(new Set(await changed.allInnerTexts())).toEqual(new Set(['0', '1']));
+  await expect(filter.locator('.drawing circle').first()).toBeVisible();
+  await page.clock.resume();
+  await toTheEnd(filter);
+  await expect(changed).toHaveText(Array(6).fill('1'));
+  await press(filter.getByRole('button', { name: 'Query the added key' }), hasTouch);
+  await toTheEnd(filter);
+  await expect(filter.locator('.request')).toHaveText('query maria → maybe');
+  await press(filter.getByRole('button', { name: 'Find a false positive' }), hasTouch);
+  await toTheEnd(filter);
+  await expect(filter.locator('.request')).toHaveText(/query ghost \d+ → maybe/);
+  await expect(filter.locator('[data-part="filtered"]')).toHaveText('1');
+  expect((await filter.boundingBox())?.height).toBe(height);
 });
 
 test('tree/bloom-and-compression: a larger filter has fewer false positives for the same queries', async ({
@@ -56,12 +82,12 @@ test('tree/bloom-and-compression: a larger filter has fewer false positives for 
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
   await toTheEnd(filter);
+  await filter.getByRole('tab', { name: 'Size' }).click();
   await press(filter.getByRole('button', { name: 'Query 10,000 missing keys' }), hasTouch);
   await filter.getByRole('slider').focus();
   await page.keyboard.press('End');
   await expect(filter.locator('[data-part="unfiltered"]')).toHaveText('10,001');
   const wrong = async () => Number(await filter.locator('[data-part="filtered"]').textContent());
-  await filter.getByRole('tab', { name: 'Your keys' }).click();
   const before = await wrong();
   await filter.getByLabel('Bits per key').selectOption('16');
   await toTheEnd(filter);
