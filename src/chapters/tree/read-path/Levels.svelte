@@ -8,7 +8,8 @@ import type { AskedPlace, ReadState } from '../../../kit/worlds/reads/projection
 import { COUNTER } from '../../../kit/worlds/reads/world.ts';
 import { counterIn, type LevelRow, layoutLevels, placeOfKey } from './layout.ts';
 
-let { now }: { now: ReadState } = $props();
+/** `onkey` receives the key of a pressed tick, or the first key of a pressed block. */
+let { now, onkey }: { now: ReadState; onkey?: (key: string) => void } = $props();
 
 const rows = $derived(layoutLevels(now));
 const cached = $derived(cachedKeys(now.cache));
@@ -36,6 +37,7 @@ function sourcesOf({ boxes }: LevelRow): ('cache' | 'file')[] {
 function words({ filter, answer }: AskedPlace, row: LevelRow): string {
   if (filter === 'no') return 'filter says no';
   if (answer === 'nothing') return filter === 'maybe' ? 'false positive' : 'not here';
+  if (answer === 'delete') return 'tombstone';
   if (now.reading?.key !== COUNTER) return 'found';
   return `${answer === 'merge' ? 'add' : 'found'} ${counterIn(row)}`;
 }
@@ -69,15 +71,21 @@ const request = $derived.by(() => {
           <span
             class="strip"
             class:memory={isMemory}
+            class:pressable={onkey}
             role="img"
             aria-label={isMemory
               ? `${row.ticks.length} keys`
               : `${row.boxes.length} blocks, ${row.boxes.filter(({ key }) => cached.has(key)).length} of them in the cache`}
           >
-            {#each row.ticks as tick (tick)}<i
+            {#each row.ticks as key (key)}<i
                 class="tick entry-card ui-extent"
-                style:--hue={hueAt(tick)}
-                style:left={cssPercent(tick)}
+                class:tombstone={index === 0 && now.deleted.includes(key)}
+                data-part={index === 0 && key === now.deleted.at(-1) ? 'tombstone' : undefined}
+                title={key}
+                style:--hue={hueAt(placeOfKey(key))}
+                style:left={cssPercent(placeOfKey(key))}
+                role="presentation"
+                onclick={() => onkey?.(key)}
               ></i>{/each}
             {#each row.boxes as box (box.key)}
               <i
@@ -89,6 +97,8 @@ const request = $derived.by(() => {
                 title={box.title}
                 style:left={cssPercent(box.x)}
                 style:width={cssPercent(box.width)}
+                role="presentation"
+                onclick={() => onkey?.(box.firstKey)}
               ></i>
             {/each}
             {#if x !== undefined && index < depth}<i
@@ -160,6 +170,22 @@ li {
   translate: -50%;
 }
 
+.tombstone {
+  width: 0.75rem;
+  border: 0;
+}
+
+/* A tick is too thin to press, so its target is larger. */
+.pressable .tick::before {
+  position: absolute;
+  inset: -0.75rem;
+  content: '';
+}
+
+.pressable i {
+  cursor: pointer;
+}
+
 .block {
   border-color: var(--c-durable);
   border-top-width: 5px;
@@ -187,6 +213,7 @@ li {
 .line {
   inset-block: -3px;
   border-left: 2px solid var(--c-current);
+  pointer-events: none;
   translate: -50%;
 }
 

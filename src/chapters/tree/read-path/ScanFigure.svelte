@@ -47,8 +47,11 @@ function scanAt(snapshot: number): void {
       </thead>
       <tbody>
         {#each MERGE_KEYS as key (key)}
-          <tr>
-            <th scope="row">{key}</th>
+          <!-- The button's click bubbles to its row, whose entries all have the same key. -->
+          <tr onclick={() => player.act({ do: 'seek', key })}>
+            <th scope="row">
+              <button class="ui-pressable" type="button" aria-label="Seek {key}">{key}</button>
+            </th>
             {#each RUNS as { name, ranges }, run (name)}
               {@const range = ranges.find(({ start, end }) => start <= key && key < end)}
               {@const versions = VERSIONS.filter((one) => one.key === key && runOf(one) === run)}
@@ -106,6 +109,10 @@ td {
   line-height: 1.1;
   text-align: center;
   white-space: nowrap;
+}
+
+tbody {
+  cursor: pointer;
 }
 
 tbody th {

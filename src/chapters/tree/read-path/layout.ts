@@ -18,6 +18,7 @@ import {
 
 export interface BlockBox {
   readonly key: string;
+  readonly firstKey: string;
   readonly x: number;
   readonly width: number;
   readonly title: string;
@@ -28,8 +29,8 @@ export interface LevelRow {
   readonly isMemory: boolean;
   /** The names of the memtable or tables in this row. */
   readonly places: readonly string[];
-  /** The positions of a memtable's keys. */
-  readonly ticks: readonly number[];
+  /** A memtable's keys. */
+  readonly ticks: readonly string[];
   readonly boxes: readonly BlockBox[];
   /** False if the key of the read is outside the key range of every table in this row. */
   readonly coversKey: boolean;
@@ -37,14 +38,16 @@ export interface LevelRow {
   readonly asked: readonly AskedPlace[];
 }
 
-/** Maps a key to a position from 0 to 1. Keys other than orders are placed at the ends. */
+const ORDER_KEYS = Array.from({ length: ORDERS }, (_, number) => orderKey(number));
+
+/** Maps a key to a position from 0 to 1, which is that of the last order at or before it. */
 export function placeOfKey(key: string): number {
-  const number = /^order (\d{3})/.exec(key)?.[1];
-  if (number === undefined) return key < orderKey(0) ? 0.005 : 0.995;
-  return (Math.min(Number(number), ORDERS - 1) + 2) / (ORDERS + 3);
+  if (key > orderKey(ORDERS)) return 0.995;
+  const number = ORDER_KEYS.findLastIndex((order) => order <= key);
+  return number < 0 ? 0.005 : (number + 2) / (ORDERS + 3);
 }
 
-export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
+export function layoutLevels({ layout, reading, deleted }: ReadState): LevelRow[] {
   const key = reading?.key ?? '';
   const probed = (places: readonly string[]) => ({
     places,
@@ -53,7 +56,7 @@ export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
   const ofMemtable = (name: string, { number, keys }: MemoryPlan): LevelRow => ({
     name,
     isMemory: true,
-    ticks: keys.map(placeOfKey),
+    ticks: keys,
     boxes: [],
     coversKey: true,
     ...probed([`memtable-${number}`]),
@@ -69,9 +72,10 @@ export function layoutLevels({ layout, reading }: ReadState): LevelRow[] {
     ...probed(tables.map(({ number }) => `table-${number}`)),
   });
   const level = (depth: number) => layout.tables.filter((table) => table.level === depth);
+  const written = [...new Set([...layout.memtable.keys, ...deleted])];
   const isFlushed = layout.tables.length > 0 && layout.frozen.keys.length === 0;
   return [
-    ofMemtable('memtable', layout.memtable),
+    ofMemtable('memtable', { ...layout.memtable, keys: written }),
     ...(isFlushed ? [] : [ofMemtable('frozen memtable', layout.frozen)]),
     ...level(0).map((table) => ofTables(`level 0, table ${table.number}`, [table])),
     ofTables('level 1', level(1)),
@@ -95,6 +99,7 @@ function boxesOf({ number, blocks, largestKey }: TablePlan): BlockBox[] {
     const end = next === undefined ? placeOfKey(largestKey) : placeOfKey(next);
     return {
       key: `${number}:${index}`,
+      firstKey,
       x,
       width: Math.max(end - x, WIDTH_MIN),
       title: `table ${number}, block ${index}: ${firstKey} to ${lastKey}`,

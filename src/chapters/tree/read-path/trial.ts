@@ -82,6 +82,7 @@ function check({ entries, history }: Run<ReadAction, ReadEvent>): Failure | unde
       layers = layersOf(openings.shift());
       model = modelOf(layers);
     }
+    if (event.type === 'client.deleted') model.apply({ do: 'delete', key: utf8(event.key) });
     if (event.type !== 'client.read') continue;
     const { key, value } = event;
     const bytes = model.get(utf8(key), 0);
@@ -121,6 +122,8 @@ function describeLookup(state: ReadState, layers: readonly Layer[], key: string)
   const place = state.reading?.asked.findLast(({ ends }) => ends)?.place;
   const row = layoutLevels(state).find(({ places }) => places.includes(place ?? ''));
   const newest = layers.findLast(({ numbers }) => numbers.map(orderKey).includes(key));
+  if (state.deleted.includes(key))
+    return { sentence: `The lookup misses the tombstone of ${key}.`, focus: ['memory'] };
   if (newest === undefined)
     return {
       sentence: `The lookup does not combine the entries of ${key} correctly.`,

@@ -20,7 +20,8 @@ import {
   NEWEST,
   RUNS,
 } from '../../../../src/chapters/tree/read-path/scan-world.ts';
-import { KEYS, readPath } from '../../../../src/chapters/tree/read-path/scenario.ts';
+import { get, KEYS, readPath, remove } from '../../../../src/chapters/tree/read-path/scenario.ts';
+import { trial } from '../../../../src/chapters/tree/read-path/trial.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -106,8 +107,41 @@ describe('the figure of the read path of a get', () => {
 
   test('keys are sorted', () => {
     const keys = [COUNTER, ...Array.from({ length: ORDERS }, (_, n) => orderKey(n)), 'z'];
-    const places = keys.map(placeOfKey);
+    const typed = ['maria', 'order', 'order 05', 'order 1', 'order 44', 'order 044x'];
+    const places = [...keys, ...typed].sort().map(placeOfKey);
     expect(places).toEqual([...places].sort((a, b) => a - b));
+  });
+
+  test.each([KEYS.deep, KEYS.fresh, KEYS.counter, 'maria'])(
+    'a get of the deleted key %s stops at its tombstone, and the trial accepts that',
+    (key) => {
+      const actions = [OPEN, remove(key), get(key)];
+      const played = run(readPath, { ...scriptOf(readPath), actions });
+      const state = played.entries.reduce(readPath.project, readPath.initial);
+      const asked = [{ answer: 'delete', ends: true }];
+      expect(state.reading).toMatchObject({ value: null, asked, touched: [] });
+      expect(layoutLevels(state)[0]?.ticks.filter((tick) => tick === key)).toHaveLength(1);
+      expect(trial.check(played)).toBeUndefined();
+    },
+  );
+
+  test('the suggestions lead to a deleted key, and never call that key old', () => {
+    const actions: ReadAction[] = [];
+    const labels = Array.from({ length: 8 }, () => {
+      const [button] = readPath.buttons(read(...actions).state);
+      actions.push(button!.action);
+      return button!.label;
+    });
+    expect(labels).toEqual([
+      'Get an old key',
+      'Get a recent key',
+      'Get a missing key',
+      'Delete the old key',
+      'Get the deleted key',
+      'Get a recent key',
+      'Get a missing key',
+      'Get the deleted key',
+    ]);
   });
 
   test('the figure’s counters match those of the cache', () => {

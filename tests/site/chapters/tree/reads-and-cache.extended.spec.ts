@@ -34,9 +34,41 @@ test('tree/read-path: a get descends only as far as its key', async ({ page }) =
   await toTheEnd(figure);
   await expect(statuses.first()).toHaveText('found');
   await expect(statuses.last()).toHaveText('not needed');
-  await figure.getByRole('button', { name: 'an old key' }).click();
+  await figure.getByRole('textbox').fill('order 044');
+  await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await expect(statuses.last()).toHaveText('found, cache hit');
+});
+
+test('tree/read-path: a pressed key is read, and its tombstone ends the next get', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const figure = await open(page);
+  const { height } = (await figure.boundingBox())!;
+  const request = figure.locator('.request');
+  const pressAndWait = async (target: Locator) => {
+    await press(target, hasTouch);
+    await toTheEnd(figure);
+  };
+  await pressAndWait(figure.getByTitle('order 032', { exact: true }));
+  await expect(request).toHaveText('get order 032 → salted crab 32');
+  await pressAndWait(figure.getByTitle(/^table 23, block 0/));
+  await expect(request).toHaveText('get order 003 → smoked crab 3');
+  await pressAndWait(figure.getByRole('button', { name: 'Delete', exact: true }));
+  await expect(figure.locator('.tombstone[data-focus]')).toBeVisible();
+  await pressAndWait(figure.locator('.tombstone'));
+  await expect(request).toHaveText('get order 003 → not found');
+  await expect(figure.locator('.status').first()).toHaveText('tombstone');
+  expect((await figure.boundingBox())?.height).toBe(height);
+});
+
+test('tree/read-path: a press on a key of the merge seeks to it', async ({ page }) => {
+  const figure = await open(page, 'race');
+  await figure.getByRole('button', { name: 'Seek eel' }).click();
+  await toTheEnd(figure);
+  await expect(figure.locator('.figure-caption')).toHaveText(
+    captionFor(mergeScan, { play: [{ do: 'seek', key: 'eel' }] }),
+  );
 });
 
 test('tree/block-cache: after a scan, the hot keys miss only in the LRU cache', {
@@ -102,7 +134,8 @@ test('tree/block-cache: the prediction is answered by the engine, and shown in t
 
 test('tree/read-path: a shared read is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await figure.getByRole('button', { name: 'Get a missing key' }).click();
+  await figure.getByRole('textbox').fill('order 083');
+  await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=read-path\./);
