@@ -42,7 +42,7 @@ export const mergeScan = defineScenario<MergeWorld, MergeAction, MergeState, Mer
   project: projectMerge,
   opening: 'A scan is about to merge five sorted runs.',
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'race.merge') + 1,
-  atOnce: (action) => action.do === 'scan', // it starts the opening’s merge again
+  atOnce: (action) => action.do === 'scan' || action.do === 'seek', // neither continues a merge
   prompt:
     'Each run’s cursor outlines an entry, and the filled one comes first. Press “Scan” to merge the runs.',
   narrate,

@@ -35,6 +35,7 @@ import {
   type ReadAction,
 } from '../../../../src/kit/worlds/reads/world.ts';
 import { eventCaptions } from '../sentences.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
 const TURN: MergeAction[] = [SEEK, NEXT, { do: 'prev' }];
@@ -211,6 +212,10 @@ describe('the figure of a merge', () => {
     for (const a of versions)
       for (const b of versions)
         if (a.key === b.key && runOf(a) < runOf(b)) expect(a.sequence).toBeGreaterThan(b.sequence);
+  });
+
+  test('a seek at the prompt does not wait for the opening scan', () => {
+    expect(sentencesOf(mergeScan, SEEK)).toHaveLength(1);
   });
 
   test('single steps can start at the last key, and stop past the end', () => {
