@@ -13,7 +13,7 @@ import { type ClientEvent, POLICIES, type TreesAction, type TreesEvent } from '.
 type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
 
 const BATCH_MS = 400;
-const BURST_MS_MAX = 6000;
+const BURST_MS_MAX = 4000;
 
 export const TREES_EVENTS: Descriptions<
   ClientEvent | EventOf<'power.cut' | 'compaction.begin' | 'table.finish' | 'store.stall'>,
@@ -90,11 +90,14 @@ function narrateRestart(passage: TreesPassage): StepDrafts {
   return [
     {
       caption: 'Each store reads its manifest, and ignores any table that is not listed there.',
+      phrase: 'Each store reads its manifest',
+      name: 'Recover',
       until: passage.end,
       focus: POLICIES,
     },
     checks.length === POLICIES.length && {
       caption: [`The client reads all ${checks[0]?.keys} keys from both stores. `, lossOf(wrong)],
+      name: 'Verify',
       focus: POLICIES,
     },
   ];
@@ -111,6 +114,8 @@ function narrateWrites(passage: TreesPassage): StepDrafts {
   return [
     {
       caption: `Both stores receive ${sent}, and flush and compact as needed.`,
+      phrase: 'Both stores receive the same writes',
+      name: 'Load',
       until: stall?.index ?? passage.end,
       motionMs: Math.min(batches.length * BATCH_MS, BURST_MS_MAX),
       focus: POLICIES,
@@ -122,33 +127,42 @@ function narrateWrites(passage: TreesPassage): StepDrafts {
 function narrateStalls(passage: TreesPassage, node: number): StepDrafts {
   const stalls = plural(passage.all('store.stall').length, 'time');
   return [
-    passage.stepAt('store.stall', POLICIES[node - 1]),
+    passage.stepAt('store.stall', POLICIES[node - 1], 'Stall'),
     {
       caption: `In all, the stores stall the client ${stalls}, which limits the number of runs.`,
+      phrase: 'Stalls let compaction catch up',
+      name: 'Catch up',
       until: passage.end,
       focus: POLICIES,
     },
   ];
 }
 
+/** The costs are narrated once, after the last writes of the run. */
 function narrateCosts(passage: TreesPassage): StepDrafts {
   if (!passage.find('client.measure')) return [];
-  const both = (cost: keyof Costs, unit: string): string => {
-    const [leveled, tiered] = POLICIES.map((one) => factor(costsOf(passage.after, one)?.[cost]));
-    return `${leveled} ${unit} in the leveled store, and ${tiered} in the tiered store`;
-  };
+  const factors = (cost: keyof Costs): string[] =>
+    POLICIES.map((one) => factor(costsOf(passage.after, one)?.[cost]));
+  const [space, read, write] = [factors('space'), factors('read'), factors('write')];
+  const both = ([leveled, tiered]: string[], unit: string): string =>
+    `${leveled} ${unit} in the leveled store, and ${tiered} in the tiered store`;
   return [
     {
+      name: 'Space',
       focus: 'space',
-      caption: `At the peak, each byte of live data occupied ${both('space', 'bytes')}.`,
+      phrase: `Peak space: ${space[0]}× leveled, ${space[1]}× tiered`,
+      caption: `At the peak, each byte of live data occupied ${both(space, 'bytes')}.`,
     },
     {
+      name: 'Reads',
       focus: 'read',
-      caption: `An average get may check ${both('read', 'tables')}.`,
+      phrase: `Tables per get: ${read[0]} leveled, ${read[1]} tiered`,
+      caption: `An average get may check ${both(read, 'tables')}.`,
     },
     {
+      name: 'Writes',
       focus: 'write',
-      caption: `Each byte from the client has caused ${both('write', 'bytes of writes')}.`,
+      caption: `Each byte from the client has caused ${both(write, 'bytes of writes')}.`,
     },
-  ];
+  ].map((step) => ({ ...step, isFiller: true }));
 }
