@@ -1,47 +1,45 @@
 <script lang="ts">
 // A stack of tables, with a row for each table and a column for each key. A compaction writes its
-// output in the row above the stack, and each entry that it keeps slides up into that row.
+// output in the row above the stack: the entries that it keeps travel there, and the others fall.
+import { easeCubicInOut, interpolateNumber } from 'd3';
+import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
 import Card from '../../../kit/draw/lsm/Card.svelte';
 import { plural } from '../../../kit/ui/format.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
-import { LAST_ROW, type Shelf, shelvesOf } from './merge-layout.ts';
-import { type MergeState, snapshotTables } from './merge-projection.ts';
-import { MERGE_KEYS } from './merge-world.ts';
+import { rowCountOf, type Shelf, shelvesBetween } from './merge-layout.ts';
+import { columnPart, type MergeState, snapshotTables } from './merge-projection.ts';
+import { keysOf, MERGE_KEYS, TABLES_MAX } from './merge-world.ts';
 
 interface Props {
   now: MergeState;
-  /** Leaves no room for more tables or for an output. */
-  isCropped?: boolean;
+  /** The previous state, and the drawing's progress from there to `now`. */
+  before?: MergeState;
+  progress?: number;
+  /** Without it, the drawing is a picture, with no room for more tables or for an output. */
+  onread?: (key: string) => void;
 }
-let { now, isCropped = false }: Props = $props();
+let { now, before = now, progress = 1, onread }: Props = $props();
 
-const shelves = $derived(
-  shelvesOf(now).map((shelf, row) => (isCropped ? { ...shelf, row } : shelf)),
-);
+const eased = $derived(easeCubicInOut(progress));
+const shelves = $derived(shelvesBetween(before, now, eased));
 const live = $derived(shelves.filter(({ concept }) => concept !== 'lost'));
-/** Each entry at its highest position. It keeps its element, and so moves when it is copied. */
-const entries = $derived(
-  new Map(
-    live
-      .toReversed()
-      .flatMap((shelf) => shelf.rows.map((entry) => [entry.sequence, { entry, shelf }])),
-  ),
-);
-/** The entries that the output has a copy of, which remain in their input tables. */
-const copied = $derived(
-  live.flatMap((shelf) =>
-    shelf.rows
-      .filter(({ sequence }) => entries.get(sequence)?.shelf !== shelf)
-      .map((entry) => ({ entry, shelf })),
-  ),
-);
+const rowCount = $derived(interpolateNumber(rowCountOf(before), rowCountOf(now))(eased));
+const keys = $derived(keysOf(shelves, [...MERGE_KEYS, now.key]));
 /** The notes use the row above the tables, or a deleted input's if there is no such row. */
-const topRow = $derived(shelves[0]?.row ?? LAST_ROW);
-const noteRow = $derived(
-  topRow < 1 && now.deleted.length > 0 ? shelves[1]?.row : Math.max(topRow - 1, 0),
-);
+const aboveRow = $derived((shelves[0]?.row ?? 0) + 1);
+const noteRow = $derived(aboveRow > rowCount && now.deleted[0] ? shelves[1]?.row : aboveRow);
+const answered = $derived(now.checks.slice(0, before.checks.length));
 const seen = $derived(snapshotTables(now));
-const rowOf = (table: number) => shelves.find(({ number }) => number === table)?.row ?? 0;
+const columnOf = (key: string) => keys.indexOf(key) + 2;
+const holds = (table: Pick<Shelf, 'rows'> | undefined, { sequence }: Row) =>
+  table?.rows.some((row) => row.sequence === sequence);
+/** A read starts above the newest table, and stops in the middle of each one that it checks. */
+const reachOf = ({ checks }: MergeState) =>
+  (shelves.find(({ number }) => number === checks.at(-1)?.table)?.row ?? aboveRow - 0.5) - 0.5;
+
+let viewPx = $state(0);
+let gridPx = $state(0);
+const followed = $derived(`[data-part="${columnPart(now.latest)}"]`);
 
 function partOf({ concept, number }: Shelf): string {
   if (concept !== 'durable') return concept === 'volatile' ? 'output' : 'deleted';
@@ -57,65 +55,87 @@ const label = $derived(
 );
 </script>
 
-{#snippet cell({ key, value, sequence }: Row, { row, rows, number }: Shelf, isCopied = false)}
-  {@const versions = rows.filter((other) => other.key === key)}
-  {@const isOlder = versions[0]?.sequence !== sequence}
-  {@const isRead = key === now.key && now.checks.some((one) => one.isFound && one.table === number)}
-  {@const isDropped = now.dropped.includes(sequence)}
-  <span
+{#snippet cell(entry: Row, shelf: Shelf, isFalling = false)}
+  {@const versions = shelf.rows.filter(({ key }) => key === entry.key)}
+  {@const isFound = now.checks.some(({ isFound, table }) => isFound && table === shelf.number)}
+  {@const isDropped = now.dropped.includes(entry.sequence) && !isFalling}
+  {@const isTraveling = shelf.concept === 'volatile' && !holds(before.output, entry)}
+  {@const source = (isTraveling && live.findLast((one) => holds(one, entry))) || shelf}
+  {@const isLeaving = isFalling || shelf.concept === 'lost'}
+  <!-- It is no tab stop, because the key field offers the same read. -->
+  <button
     class="cell"
-    class:copied={isCopied}
+    class:copied={shelf !== shelves[0] && holds(now.output ?? before.output, entry)}
     class:half={versions.length > 1}
-    class:older={isOlder}
-    data-part={isRead && !isOlder ? 'found' : undefined}
-    data-moves
-    style:--row={row}
-    style:--column={MERGE_KEYS.indexOf(key)}
+    class:older={versions[0] !== entry}
+    type="button"
+    tabindex="-1"
+    inert={!onread || isLeaving}
+    aria-label="Read {entry.key}"
+    data-part={isFound && entry.key === now.key && versions[0] === entry ? 'found' : undefined}
+    style:--column={columnOf(entry.key)}
+    style:--below={isFalling ? progress ** 2 : (shelf.row - source.row) * (1 - eased)}
+    style:rotate={isFalling ? `${20 * progress ** 2}deg` : undefined}
+    style:opacity={isLeaving ? 1 - progress ** 3 : undefined}
+    onclick={() => onread?.(entry.key)}
   >
-    <Card entry={{ key, value, sequence, ...(isDropped && { record: 'lost' }) }} />
-  </span>
+    <Card entry={{ ...entry, ...(isDropped && { record: 'lost' }) }} />
+  </button>
+  {#if isDropped && !before.dropped.includes(entry.sequence)}{@render cell(entry, shelf, true)}{/if}
 {/snippet}
 
 <div
   class="tables"
-  role="img"
+  class:crowded={Math.max(now.tables.length, now.deleted.length) > TABLES_MAX}
+  role={onread ? 'group' : 'img'}
   aria-label={label || 'No tables'}
-  style:--rows={isCropped ? now.tables.length : LAST_ROW + 1}
-  style:--columns={MERGE_KEYS.length}
+  data-part="tables"
+  style:--rows={onread ? rowCount : now.tables.length}
 >
-  {#each shelves as shelf, index (shelf.number)}
-    <div
-      class="shelf"
-      class:input={now.output && index > 0 && index <= (now.inputCount ?? now.tables.length)}
-      data-concept={shelf.concept}
-      data-part={partOf(shelf)}
-      data-moves
-      style:--row={shelf.row}
-    >
-      <span class="name shape ui-center" data-concept={shelf.concept}>
-        <b>Table {shelf.number}</b>
-      </span>
-      {#if shelf.concept === 'lost'}<span class="ui-note">deleted</span>{/if}
+  <div
+    class="view"
+    {...gridPx > viewPx ? SCROLLER : {}}
+    bind:clientWidth={viewPx}
+    {@attach (view) => void (gridPx > viewPx && followAction(view, followed))}
+  >
+    <div class="grid" style:--columns={keys.length} bind:offsetWidth={gridPx}>
+      {#each shelves as shelf, index (shelf.number)}
+        <div
+          class="shelf"
+          class:input={now.output && index > 0 && index <= (now.inputCount ?? now.tables.length)}
+          data-concept={shelf.concept}
+          data-part={partOf(shelf)}
+          style:--row={shelf.row}
+          style:opacity={shelf.opacity}
+        >
+          <span class="name shape ui-center" data-concept={shelf.concept}>
+            <b>Table {shelf.number}</b>
+          </span>
+          {#if shelf.concept !== 'lost' || before.tables.some(({ number }) => number === shelf.number)}
+            {#each shelf.rows as entry}{@render cell(entry, shelf)}{/each}
+          {:else}
+            <span class="ui-note">deleted</span>
+          {/if}
+          {#if answered.some(({ table, isFound }) => table === shelf.number && !isFound)}
+            <span class="miss" style:--column={columnOf(now.key)}>
+              <b>no <span>{now.key}</span></b>
+            </span>
+          {/if}
+        </div>
+      {/each}
+      {#each keys as key (key)}
+        <span class="column" data-part={columnPart(key)} style:--column={columnOf(key)}></span>
+      {/each}
+      {#if now.checks.length > 0}
+        <span
+          class="read"
+          style:--column={columnOf(now.key)}
+          style:--row={aboveRow - 1}
+          style:--reach={interpolateNumber(reachOf(before), reachOf(now))(eased)}
+        ></span>
+      {/if}
     </div>
-  {/each}
-  {#each MERGE_KEYS as key, column (key)}
-    <span class="column" data-part="key-{key}" style:--column={column}></span>
-  {/each}
-  {#if now.checks.length > 0}
-    <span
-      class="read"
-      style:--column={MERGE_KEYS.indexOf(now.key)}
-      style:--row={rowOf(now.checks[0]?.table ?? 0)}
-      style:--reach={rowOf(now.checks.at(-1)?.table ?? 0)}
-    ></span>
-  {/if}
-  {#each now.checks.filter((check) => !check.isFound) as { table } (table)}
-    <span class="miss" style:--row={rowOf(table)} style:--column={MERGE_KEYS.indexOf(now.key)}>
-      <b>no {now.key}</b>
-    </span>
-  {/each}
-  {#each copied as { entry, shelf } (entry.sequence)}{@render cell(entry, shelf, true)}{/each}
-  {#each entries as [sequence, { entry, shelf }] (sequence)}{@render cell(entry, shelf)}{/each}
+  </div>
   <p class="notes" style:--row={noteRow}>
     {#if now.snapshot === 'released'}
       <b data-part="snapshot">Snapshot released</b>
@@ -128,30 +148,46 @@ const label = $derived(
       <b class="ui-mono" data-part="result">{now.key} → {now.value ?? 'not found'}</b>
     {/if}
   </p>
+  {#if gridPx > viewPx}<p class="more ui-small">← more keys →</p>{/if}
 </div>
 
 <style>
+/* The height is fixed, so the rows become thinner when the reader adds tables. */
 .tables {
-  --pitch: min(2.8rem, (var(--stage-room, 100rem) - 6.25rem) / var(--rows));
-  --name: 3.6rem;
-  --width: calc((100% - var(--name) - 4px) / var(--columns));
-  --motion-step: calc(var(--motion-quick) * 5); /* slow enough to follow an entry */
+  --pitch: calc(100cqh / var(--rows));
   position: relative;
-  height: calc(var(--rows) * var(--pitch));
+  height: min(2.8rem * min(var(--rows), 7.3), var(--stage-room, 100rem) - 6.25rem);
+  container: tables / size;
   font-size: var(--text-label);
   line-height: 1.15;
 }
 
-.tables > * {
-  position: absolute;
-  transform: translateY(calc(var(--row, 0) * var(--pitch)));
+/* It extends beyond the tables, so that it does not clip their outlines. */
+.view {
+  margin: -3px;
+  overflow: auto hidden;
+  scrollbar-width: thin;
+}
+
+.grid {
+  display: grid;
+  grid-template: 100cqh / 3.6rem repeat(var(--columns), minmax(max-content, 1fr));
+  min-width: min-content;
+  padding: 3px;
+}
+
+.shelf,
+.read,
+.notes {
+  position: relative;
+  top: calc((var(--rows) - var(--row)) * var(--pitch));
 }
 
 .shelf {
-  display: flex;
-  gap: var(--space-2);
+  display: grid;
+  grid-area: 1 / 1 / 2 / -1;
+  grid-template: 100% / subgrid;
   align-items: center;
-  width: 100%;
   height: calc(var(--pitch) - 2px);
   border: 1px solid var(--tone);
   border-radius: var(--radius);
@@ -166,7 +202,11 @@ const label = $derived(
 }
 
 .name {
-  width: var(--name);
+  position: sticky;
+  z-index: 3;
+  left: 0;
+  grid-area: 1 / 1 / 2 / -1;
+  width: 3.5rem;
   height: 100%;
   border: 0;
   white-space: nowrap;
@@ -176,30 +216,37 @@ const label = $derived(
   padding-inline: 0;
 }
 
+.ui-note {
+  grid-area: 1 / 2 / 2 / -1;
+  padding-inline: var(--space-2);
+}
+
 .column,
 .read,
 .miss,
 .cell {
-  left: calc(var(--name) + 4px + var(--column) * var(--width));
-  width: calc(var(--width) - 3px);
+  grid-area: 1 / var(--column);
+  min-width: 1.75rem;
 }
 
 .column {
-  height: calc(100% - 2px);
+  position: relative;
+  pointer-events: none;
 }
 
 .read {
-  height: calc((var(--reach) - var(--row)) * var(--pitch) + 1rem);
+  height: calc((var(--row) - var(--reach)) * var(--pitch));
   background: linear-gradient(var(--c-current) 0 0) center / 3px 100% no-repeat;
 }
 
 .miss,
 .cell {
-  top: 2px;
+  z-index: 1;
   display: flex;
   align-items: center;
   justify-content: center;
-  height: calc(var(--pitch) - 6px);
+  height: calc(100% - 2px);
+  margin-inline: 1.5px;
 }
 
 .miss b {
@@ -211,15 +258,25 @@ const label = $derived(
 }
 
 .cell {
-  --card-width: 100%;
   --card-height: 100%;
   --card-text: var(--text-min);
+  padding: 0;
+  background: none;
+  border: 0;
+  cursor: pointer;
+  translate: 0 calc(var(--below) * var(--pitch));
+}
+
+.cell :global(.entry) {
+  flex: auto;
+  padding-inline: 1px;
 }
 
 /* Two versions of a key in one table share a cell, with the newer on top. */
 .half {
-  top: -2px;
+  align-self: start;
   height: calc(var(--pitch) / 2);
+  margin-block: -2px;
 }
 
 .half :global(.entry) {
@@ -230,10 +287,11 @@ const label = $derived(
 }
 
 .older {
-  translate: 0 100%;
+  align-self: end;
 }
 
 .notes {
+  position: absolute;
   right: 0;
   display: flex;
   gap: var(--space-3);
@@ -249,8 +307,30 @@ const label = $derived(
   border-radius: var(--radius);
 }
 
+.shelf:first-child .cell {
+  z-index: 2;
+}
+
 .copied {
   filter: grayscale(1);
+}
+
+.more {
+  position: absolute;
+  inset: calc(100% + var(--space-3)) 0 auto auto;
+}
+
+.crowded .miss span {
+  display: none;
+}
+
+@container tables (height < 20rem) {
+  .crowded .cell :global(.entry) {
+    grid-auto-flow: column;
+    gap: 0.3em;
+    justify-content: center;
+    padding-inline: 0.3em;
+  }
 }
 
 @container figure (width < 30rem) {

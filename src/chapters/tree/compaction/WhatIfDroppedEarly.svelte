@@ -35,7 +35,7 @@ function describe({ tables: [output], key, value, checks }: (typeof RUNS)[number
     {@const dropped = sequencesIn(kept).filter((one) => !sequencesIn(run).includes(one))}
     {@const { key, checks } = run}
     <div>
-      <MergeTables now={{ ...NO_TABLES, tables: kept.tables, dropped, key, checks }} isCropped />
+      <MergeTables now={{ ...NO_TABLES, tables: kept.tables, dropped, key, checks }} />
     </div>
   {/snippet}
 </WhatIf>

@@ -1,6 +1,7 @@
 // The state of the compaction page's first figure: the tables, the merge, and the cost of a read.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { compareKeys } from '../../../kit/worlds/lsm/state.ts';
 import { INCREMENT, type MergeEvent, READ_KEY, type SmallTable } from './merge-world.ts';
 
 export interface MergeState {
@@ -18,6 +19,8 @@ export interface MergeState {
   readonly snapshot: number | 'released' | undefined;
   /** The key of the latest read. */
   readonly key: string;
+  /** The key that was last read, merged or flushed. */
+  readonly latest: string;
   /** The result of a finished `get`, which is null if the key is absent. */
   readonly value: string | null | undefined;
   /** The tables that the current read has checked. */
@@ -34,6 +37,7 @@ export const NO_TABLES: MergeState = {
   deleted: [],
   snapshot: undefined,
   key: READ_KEY,
+  latest: READ_KEY,
   value: undefined,
   checks: [],
   cost: {},
@@ -47,14 +51,23 @@ export function snapshotTables({ snapshot, tables }: MergeState): number[] {
     .map(({ number }) => number);
 }
 
-/** Returns the number of tables that a read of `READ_KEY` checks. */
-function readCost(tables: readonly SmallTable[]): number {
+/** Returns the output of the finished compaction, until the next flush. */
+export function installedOf({ tables, deleted: [newest] }: MergeState): SmallTable | undefined {
+  return tables.find(({ number }) => newest && number > newest.number);
+}
+
+/** Returns the `data-part` name of a key's column, which must not contain spaces. */
+export const columnPart = (key: string): string => `key-${encodeURIComponent(key)}`;
+
+/** Returns the number of tables that a read of `wanted` checks. */
+function readCost(tables: readonly SmallTable[], wanted: string): number {
   const inRange = tables.filter(
     ({ rows }) =>
-      rows.some(({ key }) => key <= READ_KEY) && rows.some(({ key }) => key >= READ_KEY),
+      rows.some(({ key }) => compareKeys(key, wanted) <= 0) &&
+      rows.some(({ key }) => compareKeys(key, wanted) >= 0),
   );
   const last = inRange.findIndex(({ rows }) =>
-    rows.some(({ key, value }) => key === READ_KEY && value !== INCREMENT),
+    rows.some(({ key, value }) => key === wanted && value !== INCREMENT),
   );
   return last < 0 ? inRange.length : last + 1;
 }
@@ -62,8 +75,11 @@ function readCost(tables: readonly SmallTable[]): number {
 export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>): MergeState {
   const { tables, output, snapshot, inputCount = tables.length } = state;
   switch (event.type) {
-    case 'merge.flush':
-      return { ...NO_TABLES, snapshot, tables: event.table ? [event.table, ...tables] : tables };
+    case 'merge.flush': {
+      const { table } = event;
+      const latest = table?.rows[0]?.key ?? state.latest;
+      return { ...NO_TABLES, snapshot, latest, tables: table ? [table, ...tables] : tables };
+    }
     case 'merge.snapshot': {
       const sequences = tables.flatMap(({ rows }) => rows.map(({ sequence }) => sequence));
       return { ...state, snapshot: Math.max(0, ...sequences) };
@@ -72,8 +88,10 @@ export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>)
       return { ...state, snapshot: 'released' };
     case 'merge.read': {
       const { key = READ_KEY } = event;
-      const cost = key === state.key ? state.cost : {};
-      return { ...state, key, value: undefined, checks: [], cost };
+      const replaced = [...state.deleted, ...tables.filter((one) => one !== installedOf(state))];
+      const cost =
+        state.deleted.length > 0 ? { before: readCost(replaced, key), after: 0 } : { before: 0 };
+      return { ...state, key, latest: key, value: undefined, checks: [], cost };
     }
     case 'merge.result':
       return { ...state, value: event.value };
@@ -85,7 +103,8 @@ export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>)
     case 'merge.begin':
       return {
         ...state,
-        ...(event.count === undefined && { key: READ_KEY, cost: { before: readCost(tables) } }),
+        key: READ_KEY,
+        cost: event.count === undefined ? { before: readCost(tables, READ_KEY) } : {},
         inputCount: event.count,
         output: event.output === undefined ? undefined : { number: event.output, rows: [] },
         deleted: [],
@@ -95,6 +114,7 @@ export function projectMerge(state: MergeState, { event }: Recorded<MergeEvent>)
     case 'merge.key':
       return {
         ...state,
+        latest: event.key,
         output: output && {
           ...output,
           rows: output.rows.concat(event.kept ?? [], event.held ?? []),

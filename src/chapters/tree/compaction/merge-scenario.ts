@@ -1,13 +1,21 @@
 // The scenario of the compaction page's first figure: a slow read, and the merge that speeds it up.
 
-import { boolean, integer, listOf, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import {
+  anyText,
+  boolean,
+  integer,
+  listOf,
+  oneOf,
+  optional,
+} from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
+import { short, word } from '../../../kit/worlds/lsm/words.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
-import { type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
+import { columnPart, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
 import {
   type Flush,
   INCREMENT,
@@ -20,13 +28,19 @@ import {
 } from './merge-world.ts';
 
 type MergePassage = Passage<MergeAction, MergeState, MergeEvent>;
+type KeyMerge = Extract<MergeEvent, { type: 'merge.key' }>;
+
+export const KEY_LENGTH_MAX = 10;
 
 const DROPPED = { concept: 'lost', text: 'dropped' } as const;
-const KEY_MS = 900;
-const CHECK_MS = 600;
+const EXAMPLE_MS = 2400;
+const OTHER_KEYS_MS = 4000;
+const TABLE_MS = 600;
+const CHANGE_MS = 1400;
 
-const isKey = oneOf(MERGE_KEYS);
-const isKeyList = listOf(isKey, MERGE_KEYS.length);
+const olderText = (count: number): string => plural(count, 'older entry', 'older entries');
+const isKey = (key: unknown): key is string => anyText(KEY_LENGTH_MAX)(key) && key !== '';
+const isKeyList = listOf(oneOf(MERGE_KEYS), MERGE_KEYS.length);
 
 /** A compaction that includes the tombstone of `fig`, but not the key's older values. */
 export const PARTIAL_COMPACTION: readonly MergeAction[] = [
@@ -54,6 +68,8 @@ export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEv
       fields: { count: integer(2, TABLES_MAX), operatorFails: optional(boolean) },
     },
     get: { label: ({ key }) => `Read ${key}`, fields: { key: isKey } },
+    put: { label: ({ key }) => `Put ${key}`, fields: { key: isKey } },
+    delete: { label: ({ key }) => `Delete ${key}`, fields: { key: isKey } },
   },
   create: (context) => new MergeWorld(context),
   initial: NO_TABLES,
@@ -61,7 +77,7 @@ export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEv
   opening: 'The store is empty. Each flush will add a table of stock counts.',
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'merge.read'),
   prompt: ({ tables }) =>
-    `Each of ${tables.length} flushes has left a table of stock counts, with the newest on top. Press “Read ${READ_KEY}” to look up one key.`,
+    `Each of ${tables.length} flushes has left a table of stock counts, with the newest on top. Press “Read” to look up ${READ_KEY}, or press any entry.`,
   narrate(passage) {
     if (passage.entries.length === 0) return [];
     return NARRATORS[passage.action.do](passage);
@@ -74,11 +90,11 @@ export const merge = defineScenario<MergeWorld, MergeAction, MergeState, MergeEv
     'merge.snapshot': () => 'A reader takes a snapshot, so compactions must keep what it can see.',
     'merge.release': () => 'The reader releases its snapshot. No table changes yet.',
     'merge.read': ({ key = READ_KEY }) =>
-      sentence`A read of ${code(key)} starts at the newest table.`,
+      sentence`A read of ${word(key)} starts at the newest table.`,
     'merge.result': ({ key, value }, { state }) =>
       value === null && state.checks.at(-1)?.isFound
-        ? sentence`The read of ${code(key)} returns nothing, because it stops at a tombstone.`
-        : sentence`The read of ${code(key)} returns ${value ?? 'nothing'}.`,
+        ? sentence`The read of ${word(key)} returns nothing, because it stops at a tombstone.`
+        : sentence`The read of ${word(key)} returns ${value ?? 'nothing'}.`,
     'merge.begin': ({ output }) =>
       output ? `The compaction starts to write table ${output}.` : 'The compaction starts.',
     'merge.key': outcomeOf,
@@ -98,12 +114,12 @@ const NARRATORS: Record<MergeAction['do'], (passage: MergePassage) => StepDrafts
   read: narrateRead,
   compact: narrateMerge,
   'compact-newest': narrateMerge,
-  flush: (passage) => [
-    passage.stepAt('merge.flush', passage.after.snapshot ? 'snapshot' : 'newest'),
-  ],
-  snapshot: (passage) => [passage.stepAt('merge.snapshot', 'snapshot')],
-  release: (passage) => [passage.stepAt('merge.release', 'snapshot')],
-  get: narrateGet,
+  flush: narrateFlush,
+  put: narrateFlush,
+  delete: narrateFlush,
+  snapshot: (passage) => [passage.stepAt('merge.snapshot', 'snapshot', 'Snapshot')],
+  release: (passage) => [passage.stepAt('merge.release', 'snapshot', 'Release')],
+  get: narrateRead,
 };
 
 function entryText({ key, value }: Row): string {
@@ -137,37 +153,59 @@ function buttons({ tables, checks, output }: MergeState): ActionButton<MergeActi
   ];
 }
 
-function outcomeOf({
-  key,
-  kept,
-  dropped,
-  held,
-}: Extract<MergeEvent, { type: 'merge.key' }>): Caption {
+function outcomeOf({ key, kept, dropped, held }: KeyMerge): Caption {
+  const hidden = dropped.length > 1 ? `, along with ${olderText(dropped.length - 1)}` : '';
   if (!kept)
-    return sentence`${code(key)} was deleted, so nothing is copied. Its tombstone is ${DROPPED}, along with ${plural(dropped.length - 1, 'older value')}.`;
+    return sentence`${word(key)} was deleted, so nothing is copied. Its tombstone is ${DROPPED}${hidden}.`;
   if (kept.value === null && held?.[0]?.value)
-    return sentence`The snapshot still needs the older value of ${code(key)}, ${held[0].value}, so the tombstone is kept to hide that value from other readers.`;
+    return sentence`The snapshot still needs the older value of ${word(key)}, ${held[0].value}, so the tombstone is kept to hide that value from other readers.`;
   if (kept.value === null)
-    return sentence`The tombstone of ${code(key)} is copied to the new table, because it may still hide an older value.`;
+    return sentence`The tombstone of ${word(key)} is copied to the new table, because it may still hide an older value.`;
   if (kept.value === INCREMENT)
-    return sentence`The increment of ${code(key)} cannot be applied yet, so it is copied to the new table.`;
+    return sentence`The increment of ${word(key)} cannot be applied yet, so it is copied to the new table.`;
   if (held)
-    return sentence`The merge copies the newest value of ${code(key)}, ${kept.value}, and keeps an older version for the snapshot.`;
+    return sentence`The merge copies the newest value of ${word(key)}, ${kept.value}, and keeps an older version for the snapshot.`;
   if (dropped.length === 0)
-    return sentence`${code(key)} has only one value, which is copied to the new table.`;
-  return sentence`The merge copies the newest value of ${code(key)}, ${kept.value}, to a new table, and ${plural(dropped.length, 'overwritten value is', 'overwritten values are')} ${DROPPED}.`;
+    return sentence`${word(key)} has only one value, which is copied to the new table.`;
+  return sentence`The merge copies the newest value of ${word(key)}, ${kept.value}, to a new table, and ${olderText(dropped.length)} ${dropped.length === 1 ? 'is' : 'are'} ${DROPPED}.`;
+}
+
+function phraseOf({ key, kept }: KeyMerge): Caption {
+  if (!kept) return sentence`The deleted key ${word(key)} is ${DROPPED}`;
+  return sentence`The ${kept.value === null ? 'tombstone' : 'newest entry'} of ${word(key)} is copied`;
+}
+
+function narrateFlush(passage: MergePassage): StepDrafts {
+  const { action, before, after } = passage;
+  const step = passage.stepAt('merge.flush', after.snapshot ? 'snapshot' : 'newest', 'Flush');
+  const table = passage.find('merge.flush')?.event.table;
+  if (!step || !table?.rows[0]) return [step];
+  const motion = { isContinuous: true, motionMs: CHANGE_MS, phrase: 'A flush adds a table on top' };
+  if (action.do === 'flush') return [{ ...step, ...motion }];
+  const { key, value } = table.rows[0];
+  const older = before.tables.flatMap(({ rows }) => rows).filter((row) => row.key === key).length;
+  const effect = older > 0 ? `hides ${olderText(older)}` : 'is the key’s only entry';
+  const caption =
+    value === null
+      ? sentence`Deleting ${word(key)} erases nothing. A flush writes table ${table.number} with a tombstone, which ${effect}.`
+      : sentence`The client puts ${word(key)}. A flush writes table ${table.number} with the new value, ${value}, which ${effect}.`;
+  return [{ ...step, ...motion, caption, focus: 'newest' }];
 }
 
 function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
   return [
     {
+      name: 'Flush',
       until: end,
-      motionMs: entries.length * CHECK_MS,
-      focus: 'newest',
+      isContinuous: true,
+      motionMs: entries.length * TABLE_MS,
+      focus: 'tables',
       code: 'merge.flush',
+      phrase: 'Each flush adds a table on top',
       caption: 'The client updates its keys, and each flush adds a table on top of the older ones.',
     },
     {
+      name: 'Result',
       focus: 'table',
       code: 'summary',
       caption: `The store has ${after.tables.length} tables again, so it has to keep compacting for as long as clients write.`,
@@ -183,34 +221,46 @@ function codeOfRead(passage: MergePassage) {
 }
 
 function narrateRead(passage: MergePassage): StepDrafts {
-  const { checks, tables, deleted } = passage.after;
+  const { key, deleted } = passage.after;
   const asks = passage.all('lookup.ask');
-  const isSlow = checks.length > 1 && checks.length === tables.length && checks.at(-1)?.isFound;
   return [
-    isSlow && {
-      until: passage.end,
-      motionMs: checks.length * CHECK_MS,
-      focus: `key-${READ_KEY}`,
+    asks.length > 0 && {
+      name: 'Search',
+      from: asks[0],
+      until: asks.at(-1),
+      isContinuous: true,
+      motionMs: asks.length * TABLE_MS,
+      focus: columnPart(key),
       code: asks[0],
-      caption: sentence`The read checks one table after another for ${code(READ_KEY)}, starting with the newest.`,
+      phrase: sentence`Searching for ${word(key)}, newest table first`,
+      caption: sentence`The read searches the tables for ${word(key)}, starting with the newest.`,
     },
     {
-      focus: ['found', deleted.length > 0 ? 'after' : 'before'],
+      name: 'Result',
+      focus: ['found', 'result', deleted.length > 0 ? 'after' : 'before'],
       code: codeOfRead(passage),
-      caption: isSlow
-        ? sentence`Only the oldest table has ${code(READ_KEY)}, so the read checked all ${checks.length} tables. Compaction can merge them.`
-        : sentence`The read of ${code(READ_KEY)} checks ${plural(checks.length, 'table')}.`,
+      caption: resultOfRead(passage),
     },
   ];
 }
 
-function narrateGet(passage: MergePassage): StepDrafts {
-  const step = passage.stepAt('merge.result', ['found', 'result']);
-  return [step && { ...step, code: passage.all('lookup.ask').at(-1) ?? 'store.get' }];
+function resultOfRead(passage: MergePassage): Caption {
+  const { key, checks, tables } = passage.after;
+  const result = passage.find('merge.result');
+  const { table, isFound } = checks.at(-1) ?? {};
+  const reached = tables.findIndex(({ number }) => number === table) + 1;
+  const skipped = (isFound ? reached : tables.length) - checks.length;
+  if (!result && isFound && checks.length === tables.length && checks.length > 1)
+    return sentence`Only the oldest table has ${word(key)}, so the read checked all ${checks.length} tables. Compaction can merge them.`;
+  if (!result) return sentence`The read of ${word(key)} checks ${plural(checks.length, 'table')}.`;
+  if (checks.length === 0)
+    return sentence`No table’s key range includes ${word(key)}, so the read returns nothing without checking a table.`;
+  const skips = skipped > 0 ? `, and skipped ${skipped} by key range` : '';
+  return [...passage.describe(result), ` It checked ${plural(checks.length, 'table')}${skips}.`];
 }
 
 /** Returns the breakpoint that decided the fate of a key's newest entry. */
-function decisionOf({ kept, held }: Extract<MergeEvent, { type: 'merge.key' }>): string {
+function decisionOf({ kept, held }: KeyMerge): string {
   if (kept?.value) return 'newestValue';
   return kept && !held ? 'tombstoneOutside' : 'tombstone';
 }
@@ -220,27 +270,38 @@ function narrateMerge(passage: MergePassage): StepDrafts {
   const keys = passage.all('merge.key');
   const [examples, others] = [keys.slice(0, 2), keys.slice(2)];
   const { before, after = 0 } = passage.after.cost;
-  const gain = before ? ` instead of ${before}` : '';
-  return [
+  const gain = before === after ? ', as it did before' : ` instead of ${before}`;
+  const replacement = passage.stepAt('merge.end', 'table', 'Replace');
+  const deleted = others.filter(({ event }) => !event.kept).length;
+  const drops = deleted > 0 ? ` It drops ${plural(deleted, 'deleted key')}.` : '';
+  const steps: StepDrafts = [
     ...examples.map((at) => ({
+      name: short(at.event.key),
       at,
-      focus: `key-${at.event.key}`,
+      motionMs: EXAMPLE_MS,
+      focus: columnPart(at.event.key),
       code: decisionOf(at.event),
+      phrase: phraseOf(at.event),
       caption: passage.describe(at),
     })),
     others.length > 0 && {
+      name: 'Others',
       until: others.at(-1),
-      motionMs: (others.length - 1) * KEY_MS,
+      motionMs: Math.min(others.length * CHANGE_MS, OTHER_KEYS_MS),
       focus: 'output',
       code: 'newestWins',
-      caption: 'The merge continues in key order, and the newest value of each key wins.',
+      phrase: 'The newest entry of each key wins',
+      caption: `The merge continues in key order, and the newest entry of each key wins.${drops}`,
     },
-    passage.stepAt('merge.end', 'table'),
+    replacement && { ...replacement, motionMs: CHANGE_MS, phrase: 'The input tables are deleted' },
     passage.action.do === 'compact' && {
-      motionMs: 0,
+      name: 'Read',
+      from: passage.find('lookup.ask'),
+      motionMs: TABLE_MS,
       focus: ['found', 'after'],
       code: codeOfRead(passage),
-      caption: sentence`A read of ${code(READ_KEY)} now checks ${plural(after, 'table')}${gain}.`,
+      caption: sentence`A read of ${word(READ_KEY)} now checks ${plural(after, 'table')}${gain}.`,
     },
   ];
+  return steps.map((step) => step && { ...step, isContinuous: true });
 }

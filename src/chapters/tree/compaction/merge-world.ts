@@ -15,6 +15,7 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { compareKeys } from '../../../kit/worlds/lsm/state.ts';
 import {
   type LevelsState,
   liveTables,
@@ -24,7 +25,7 @@ import {
 import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
 import { type ClientOperation, readText, toBatch } from '../../../kit/worlds/store/world.ts';
 
-/** All keys, in order. */
+/** The keys of the scripted flushes, in order. */
 export const MERGE_KEYS: readonly string[] = ['egg', 'fig', 'ham', 'jam', 'oat', 'pie', 'tea'];
 /** Only the oldest table holds this key, but the key range of every table includes it. */
 export const READ_KEY = 'jam';
@@ -49,11 +50,17 @@ const LATER_FLUSHES: readonly Flush[] = [
 /** The flushes of `write`, which skips the first unless the store is empty. */
 export const FLUSHES: readonly Flush[] = [FIRST_FLUSH, ...LATER_FLUSHES];
 export const TABLES_MAX = FLUSHES.length;
+/** The reader's puts and deletes can add tables beyond `TABLES_MAX`, up to this number. */
+export const CROWDED_TABLES_MAX = 10;
+
+/** A write of one key, which is flushed to a table of its own. */
+export type OwnWrite = { readonly do: 'put' | 'delete'; readonly key: string };
 
 export type MergeAction =
   /** The figure's buttons. `compact` ends with a read, which measures the gain. */
   | { readonly do: 'write' | 'read' | 'compact' }
   | ({ readonly do: 'flush' } & Flush)
+  | OwnWrite
   /** Takes a snapshot, and releases the previous one. */
   | { readonly do: 'snapshot' }
   | { readonly do: 'release' }
@@ -127,6 +134,10 @@ export class MergeWorld {
       case 'flush':
         if (tables.length < TABLES_MAX) this.#flush(action);
         break;
+      case 'put':
+      case 'delete':
+        if (tables.length < CROWDED_TABLES_MAX) this.#flush(flushOf(action));
+        break;
       case 'snapshot':
         this.#snapshot?.release();
         this.#snapshot = this.#store.snapshot();
@@ -182,14 +193,13 @@ export class MergeWorld {
     this.#store.compactTables(numbers, isPartial ? 0 : 1);
     const output = this.#addedSince(tables);
     this.#trace({ type: 'merge.begin', output: output?.number, ...(isPartial && { count }) });
-    for (const key of MERGE_KEYS) {
+    for (const key of keysOf(inputs)) {
       const [kept, ...held] = output?.rows.filter((row) => row.key === key) ?? [];
       const dropped = inputs
         .flatMap(({ rows }) => rows)
         .filter((row) => row.key === key)
         .filter(({ sequence }) => !output?.rows.some((row) => row.sequence === sequence));
-      if (kept || dropped.length > 0)
-        this.#trace({ type: 'merge.key', key, kept, dropped, ...(held.length > 0 && { held }) });
+      this.#trace({ type: 'merge.key', key, kept, dropped, ...(held.length > 0 && { held }) });
     }
     this.#trace({ type: 'merge.end' });
   }
@@ -209,6 +219,16 @@ export class MergeWorld {
   #addedSince(before: readonly SmallTable[]): SmallTable | undefined {
     return this.#tables().find(({ number }) => !before.some((old) => old.number === number));
   }
+}
+
+export function flushOf({ do: verb, key }: OwnWrite): Flush {
+  return verb === 'put' ? { puts: [key], deletes: [] } : { puts: [], deletes: [key] };
+}
+
+/** Returns the keys of these tables together with `others`, in the engine's order. */
+export function keysOf(tables: readonly SmallTable[], others: readonly string[] = []): string[] {
+  const stored = tables.flatMap(({ rows }) => rows.map(({ key }) => key));
+  return [...new Set([...stored, ...others])].sort(compareKeys);
 }
 
 export const incremented = (count: string | null | undefined): string =>

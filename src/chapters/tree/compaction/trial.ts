@@ -5,11 +5,12 @@ import { Random } from '../../../kit/engine.ts';
 import type { Run } from '../../../kit/play/history.ts';
 import { expectedAfter } from '../../../kit/worlds/store/expected.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
-import { type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
+import { columnPart, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
 import { merge, PARTIAL_COMPACTION } from './merge-scenario.ts';
 import {
   FLUSHES,
   type Flush,
+  flushOf,
   INCREMENT,
   incremented,
   MERGE_KEYS,
@@ -94,7 +95,7 @@ function check(run: MergeRun): Failure | undefined {
     }
     if (event.type === 'merge.flush' || event.type === 'merge.end') {
       const expected = expectedAfter(written);
-      for (const key of MERGE_KEYS) {
+      for (const key of new Set([...MERGE_KEYS, ...written.map(([key]) => key)])) {
         if ((storedValue(state, key) ?? undefined) === expected.get(key)) broken.delete(key);
         else if (!broken.has(key))
           broken.set(key, findingOf(run, index, state, key, !expected.has(key)));
@@ -146,6 +147,7 @@ function flushesOf({ history, spans, entries }: MergeRun): Flush[] {
     const done = entries.slice(first, end).filter(({ event }) => event.type === 'merge.flush');
     if (done.length === 0) return [];
     if (action?.do === 'flush') return [action];
+    if (action?.do === 'put' || action?.do === 'delete') return [flushOf(action)];
     const wasEmpty = entries.slice(0, first).reduce(projectMerge, NO_TABLES).tables.length === 0;
     return FLUSHES.slice(wasEmpty ? 0 : 1).slice(0, done.length);
   });
@@ -188,7 +190,7 @@ function findingOf(
     sentence = `${subject} drops the tombstone of ${key}, but keeps the older value ${newest.value} for the snapshot.`;
   else if (newest?.value && isDeleted && !isHeld)
     sentence = `${subject} drops the tombstone of ${key}, although table ${newest.table} still holds the older value ${newest.value}.`;
-  return { cursor: (decision?.index ?? index) + 1, sentence, focus: [`key-${key}`] };
+  return { cursor: (decision?.index ?? index) + 1, sentence, focus: [columnPart(key)] };
 }
 
 function valueText(value: string | null): string {

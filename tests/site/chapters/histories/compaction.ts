@@ -11,5 +11,13 @@ import type { MergeAction } from '../../../../src/chapters/tree/compaction/merge
 export default (): (readonly MergeAction[])[] => [
   [...PARTIAL_COMPACTION, { do: 'read' }, { do: 'compact' }],
   [...DELETE_AFTER_SNAPSHOT, COMPACT_BOTH, ...RELEASE_AND_COMPACT],
+  [
+    { do: 'write' },
+    { do: 'put', key: 'kiwi' },
+    { do: 'delete', key: 'apple' },
+    { do: 'delete', key: 'jam' },
+    ...['kiwi', 'egg', 'jam', 'lime', 'zoo'].map((key) => ({ do: 'get', key }) as const),
+    { do: 'compact' },
+  ],
   [...DELETE_AFTER_SNAPSHOT, { do: 'compact' }, { do: 'write' }, { do: 'compact' }],
 ];

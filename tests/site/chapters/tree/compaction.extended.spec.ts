@@ -8,6 +8,7 @@ import { compaction } from '../../../../src/chapters/tree/compaction/trees-scena
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
+  type Hooked,
   predict,
   press,
   startFigure,
@@ -37,7 +38,7 @@ test('the suggested presses read a key, merge the tables, and add new ones', {
     await press(merge.locator('[data-primary]'), hasTouch);
     await toTheEnd(merge);
   };
-  await pressSuggested('Read jam');
+  await pressSuggested('Read');
   await expect(merge.locator('.miss')).toHaveCount(5);
   await pressSuggested('Compact');
   await expect(merge.locator('.entry')).toHaveCount(6);
@@ -45,6 +46,62 @@ test('the suggested presses read a key, merge the tables, and add new ones', {
   await expect(captionOf(merge)).toHaveText(captionFor(mergeScenario));
   await pressSuggested('Write more');
   await expect(merge.locator('[data-part~="table"]')).toHaveCount(6);
+});
+
+test('the reader reads any entry, and writes and merges keys of their own', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const merge = await startFigure(page, 'merge');
+  const { height } = (await merge.boundingBox())!;
+  const act = async (name: string, key?: string) => {
+    if (key !== undefined) await merge.getByLabel('Key', { exact: true }).fill(key);
+    await press(merge.getByRole('button', { name, exact: true }), hasTouch);
+    await toTheEnd(merge);
+  };
+  await press(merge.locator('.tombstone'), hasTouch);
+  await toTheEnd(merge);
+  await expect(merge.locator('[data-part="result"]')).toHaveText('fig → not found');
+  await act('Delete', 'ham');
+  for (const key of ['apple', 'strawberry', 'watermelon']) await act('Put', key);
+  await expect(merge.getByRole('button', { name: 'Read watermelon' })).toBeInViewport({
+    ratio: 0.9,
+  });
+  if (hasTouch) await expect(merge.getByText('more keys')).toBeVisible();
+  const overlaps = await merge.locator('.entry').evaluateAll((entries) => {
+    const boxes = entries.map((entry) => entry.getBoundingClientRect());
+    return boxes.filter((a) =>
+      boxes.some(
+        (b) =>
+          a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+      ),
+    ).length;
+  });
+  expect(overlaps).toBe(0);
+  await act('Put', 'kiwi');
+  await expect(captionOf(merge)).toContainText('Compact them first');
+  await act('Compact');
+  await expect(merge.locator('.entry > b')).toHaveText(
+    'apple egg jam oat pie strawberry tea watermelon'.split(' '),
+  );
+  expect((await merge.boundingBox())!.height).toBe(height);
+});
+
+test('a kept entry follows the slider to the new table', async ({ page }) => {
+  await page.goto(PAGE);
+  const merge = await startFigure(page, 'merge');
+  await merge.getByRole('button', { name: 'Compact' }).click();
+  const tops: number[] = [];
+  for (const progress of [0.2, 0.5, 0.8]) {
+    await merge.evaluate((root, at) => {
+      const player = (root as Hooked).ferrisFigure;
+      player.restInside(player.stepsOf(1)[0]!, 0.5 + at / 2);
+    }, progress);
+    tops.push((await merge.locator('[data-part="output"] .entry').boundingBox())!.y);
+  }
+  expect(tops[0]).toBeGreaterThan(tops[1]!);
+  expect(tops[1]).toBeGreaterThan(tops[2]!);
+  await expect(merge.locator('.entry[data-concept="lost"]')).toHaveCount(2);
 });
 
 test('both stores share a scrubber, and changing the settings replays the history', async ({

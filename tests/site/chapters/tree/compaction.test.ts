@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { LAST_ROW, shelvesOf } from '../../../../src/chapters/tree/compaction/merge-layout.ts';
+import {
+  rowCountOf,
+  shelvesBetween,
+} from '../../../../src/chapters/tree/compaction/merge-layout.ts';
 import {
   merge,
   PARTIAL_COMPACTION,
 } from '../../../../src/chapters/tree/compaction/merge-scenario.ts';
 import {
+  CROWDED_TABLES_MAX,
   type MergeAction,
   TABLES_MAX,
 } from '../../../../src/chapters/tree/compaction/merge-world.ts';
@@ -37,10 +41,15 @@ import {
   POLICIES,
   type TreesAction,
 } from '../../../../src/chapters/tree/compaction/trees-world.ts';
+import { trial } from '../../../../src/chapters/tree/compaction/trial.ts';
+import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
+import { sampleSize } from '../../../support/tiers.ts';
+import { FRAME_MS, framesOf } from '../frames.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const entriesIn = ({ tree }: SideState) =>
   liveTables(tree).reduce((sum, { entries }) => sum + entries, 0);
@@ -85,16 +94,102 @@ describe('the figure of a merge', () => {
     }
   });
 
-  test('newer tables are drawn above older ones at every moment of a merge', () => {
-    for (const actions of [actionsOf('write', 'compact', 'write'), PARTIAL_COMPACTION]) {
+  test('newer tables are drawn above older ones at every moment, without overlapping', () => {
+    const puts = [...'abcd'].map((key): MergeAction => ({ do: 'put', key }));
+    for (const actions of [
+      actionsOf('write', 'compact', 'write'),
+      PARTIAL_COMPACTION,
+      [...actionsOf('write'), ...puts, ...actionsOf('compact'), ...puts],
+    ]) {
       let state = merge.initial;
       for (const entry of resultOfRun(merge, actions).entries) {
+        const before = state;
         state = merge.project(state, entry);
-        const shelves = shelvesOf(state).sort((a, b) => b.number - a.number);
-        const rows = [-1, ...shelves.map(({ row }) => row), LAST_ROW + 1];
-        for (let i = 1; i < rows.length; i++) expect(rows[i]! - rows[i - 1]!).toBeGreaterThan(0.99);
+        for (const progress of [0, 0.5, 1]) {
+          const shelves = shelvesBetween(before, state, progress);
+          const rows = [...shelves.sort((a, b) => b.number - a.number).map(({ row }) => row), 0];
+          for (let i = 1; i < rows.length; i++)
+            expect(rows[i - 1]! - rows[i]!).toBeGreaterThan(0.99);
+          if (progress === 1) expect(rows[0]).toBeLessThanOrEqual(rowCountOf(state));
+        }
       }
     }
+  });
+
+  const put = (key: string): MergeAction => ({ do: 'put', key });
+  const remove = (key: string): MergeAction => ({ do: 'delete', key });
+  const get = (key: string): MergeAction => ({ do: 'get', key });
+  const COMPACT: MergeAction = { do: 'compact' };
+  const told = (...actions: MergeAction[]) =>
+    sentencesAfter(merge, (player) => player.actInstead([{ do: 'write' }, ...actions]));
+
+  test('a read of any key states its result and its cost', () => {
+    const keys = ['ham', 'egg', 'fig', 'kiwi', 'zoo'];
+    expect(keys.map((key) => told(get(key)).at(-1))).toMatchInlineSnapshot(`
+      [
+        "The read of ham returns 68. It checked 1 table.",
+        "The read of egg returns 95. It checked 1 table, and skipped 1 by key range.",
+        "The read of fig returns nothing, because it stops at a tombstone. It checked 2 tables, and skipped 1 by key range.",
+        "The read of kiwi returns nothing. It checked 6 tables.",
+        "No table’s key range includes zoo, so the read returns nothing without checking a table.",
+      ]
+    `);
+  });
+
+  test('a put and a delete state what they hide', () => {
+    const writes = [put('kiwi'), put('fig'), remove('jam'), remove('kiwi')];
+    expect(writes.flatMap((write) => told(write))).toMatchInlineSnapshot(`
+      [
+        "The client puts kiwi. A flush writes table 16 with the new value, 28, which is the key’s only entry.",
+        "The client puts fig. A flush writes table 16 with the new value, 28, which hides 3 older entries.",
+        "Deleting jam erases nothing. A flush writes table 16 with a tombstone, which hides 1 older entry.",
+        "Deleting kiwi erases nothing. A flush writes table 16 with a tombstone, which is the key’s only entry.",
+      ]
+    `);
+  });
+
+  test('a compaction narrates the reader’s keys', () => {
+    const writes = [remove('apple'), put('fig'), remove('ham'), remove('jam')];
+    expect(told(...writes, COMPACT)).toMatchInlineSnapshot(`
+      [
+        "apple was deleted, so nothing is copied. Its tombstone is dropped.",
+        "The merge copies the newest value of egg, 95, to a new table, and 2 older entries are dropped.",
+        "The merge continues in key order, and the newest entry of each key wins. It drops 2 deleted keys.",
+        "The new table replaces the 10 inputs, which are deleted. Of their 21 entries, 5 remain.",
+        "A read of jam now checks 1 table, as it did before.",
+      ]
+    `);
+  });
+
+  test('in any order of presses, reads return the last write and both costs are the engine’s', () => {
+    const keys = ['Zoo', 'a b', 'egg', 'fig', 'jam', 'kiwi', 'é', '～', '😀'];
+    for (let seed = 1; seed <= sampleSize(4, 60); seed++) {
+      const random = new Random(seed);
+      const presses = Array.from({ length: 8 }, () =>
+        random.pick([put, remove, put, remove, () => COMPACT])(random.pick(keys)),
+      );
+      const given: MergeAction[] = [{ do: 'write' }, ...presses, put('tea')];
+      const read = get(random.pick(keys));
+      const before = resultOfRun(merge, [...given, read]).state;
+      const actions = [...given, COMPACT, ...keys.map(get), read];
+      const after = resultOfRun(merge, actions).state;
+      expect(after.tables).toHaveLength(1);
+      expect(after.value).toBe(before.value);
+      expect(after.cost).toEqual({ before: before.checks.length, after: after.checks.length });
+      expect(trial.check(run(merge, { ...scriptOf(merge), actions }))).toBeUndefined();
+    }
+  });
+
+  test('a link cannot hold an empty or a long key, or overfill the drawing', () => {
+    for (const key of ['', 'elevenchars', 7])
+      expect(merge.parse({ do: 'put', key })).toBeUndefined();
+    const actions = [...actionsOf('write'), ...[...'abcdef'].map(put)];
+    expect(resultOfRun(merge, actions).state.tables).toHaveLength(CROWDED_TABLES_MAX);
+  });
+
+  test('a compaction plays within 15 seconds', () => {
+    const frames = framesOf(merge, (player) => player.actInstead(actionsOf('write', 'compact')));
+    expect(frames.length * FRAME_MS).toBeLessThan(15_000);
   });
 
   test('the suggested button moves on after each press', () => {
@@ -129,6 +224,11 @@ describe('the figure of two trees', () => {
     expect(leveled!.write / tiered!.write).toBeGreaterThan(1.4);
     expect(tiered!.read / leveled!.read).toBeGreaterThan(1.25);
     expect(tiered!.space / leveled!.space).toBeGreaterThan(1.25);
+  });
+
+  test('the first press plays within 15 seconds', { tags: 'extended' }, () => {
+    const frames = framesOf(compaction, (player) => player.act(BURST));
+    expect(frames.length * FRAME_MS).toBeLessThan(15_000);
   });
 
   test('a get checks one table if no tables overlap', () => {
