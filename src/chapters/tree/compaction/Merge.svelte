@@ -74,7 +74,7 @@ function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
       <MergeTables {...moment} onread={(key) => act('get', key)} />
       <div class="ui-stack" style:visibility={showsCost ? undefined : 'hidden'}>
         <CostBars
-          unit="Tables checked by a read of {key}"
+          unit="Tables checked for {key}"
           max={Math.max(TABLES_MAX, cost.before ?? 0)}
           bars={[
             { name: 'Before compaction', count: cost.before, part: 'before' },
@@ -157,7 +157,7 @@ form {
 /* The field and Read fill the first of two rows. */
 @container figure (width < 21rem) {
   form :global(label) {
-    width: calc(100% - 4.5rem);
+    width: calc(100% - 3.25rem);
   }
 }
 </style>

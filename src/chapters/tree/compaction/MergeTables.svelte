@@ -226,7 +226,7 @@ const label = $derived(
 .miss,
 .cell {
   grid-area: 1 / var(--column);
-  min-width: 1.75rem;
+  min-width: 1.5rem;
 }
 
 .column {

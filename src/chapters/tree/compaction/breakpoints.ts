@@ -7,6 +7,8 @@ const RETENTION = 'engine/lsm/compaction/retention.ts';
 const TOMBSTONE = {
   path: RETENTION,
   symbol: 'RetentionPolicy.#takeDelete',
+  // The editor shows this breakpoint too, without an event.
+  when: '!$event || sequence === ($event.kept ?? $event.dropped[0]).sequence',
   values: ['this.key', 'bottom', 'isNeeded'],
 };
 const FOUND = {

@@ -53,7 +53,7 @@ export const TABLES_MAX = FLUSHES.length;
 /** The reader's puts and deletes can add tables beyond `TABLES_MAX`, up to this number. */
 export const CROWDED_TABLES_MAX = 10;
 
-/** A write of one key, which is flushed to a table of its own. */
+/** A write of one key, which is flushed to a separate table. */
 export type OwnWrite = { readonly do: 'put' | 'delete'; readonly key: string };
 
 export type MergeAction =
