@@ -24,7 +24,7 @@ const moment = $derived.by(() => {
 const { cost, key, snapshot, inputCount } = $derived(moment.now);
 const showsCost = $derived(cost.before !== undefined && !snapshot && !inputCount);
 
-/** The field follows the run's latest key, so that it is right after a cue, a link or Start over. */
+/** The field follows the run's latest key, also after a cue, a link or Start over. */
 let typed = $derived(player.run.history.actions.findLast((one) => 'key' in one)?.key ?? READ_KEY);
 /** Put and Delete appear when the reader enters the field, or once their first move has stopped. */
 let offersWrites = $state(false);

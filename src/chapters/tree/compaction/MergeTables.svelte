@@ -13,8 +13,8 @@ import { keysOf, MERGE_KEYS, TABLES_MAX } from './merge-world.ts';
 interface Props {
   now: MergeState;
   /** The previous state, and the drawing's progress from there to `now`. */
-  before?: MergeState;
-  progress?: number;
+  before?: MergeState | undefined;
+  progress?: number | undefined;
   /** Without it, the drawing is a picture, with no room for more tables or for an output. */
   onread?: (key: string) => void;
 }

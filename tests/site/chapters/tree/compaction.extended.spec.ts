@@ -93,7 +93,7 @@ test('a kept entry follows the slider to the new table', async ({ page }) => {
   await merge.getByRole('button', { name: 'Compact' }).click();
   const tops: number[] = [];
   for (const progress of [0.2, 0.5, 0.8]) {
-    await merge.evaluate((root, at) => {
+    await merge.evaluate((root: Element, at) => {
       const player = (root as Hooked).ferrisFigure;
       player.restInside(player.stepsOf(1)[0]!, 0.5 + at / 2);
     }, progress);
