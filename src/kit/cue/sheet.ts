@@ -60,6 +60,7 @@ export function openSheet(
   history.scrollRestoration = 'auto';
   isLeaving = false;
   let address = location.href;
+  let section: string | undefined;
 
   const close = (): void => {
     listeners.abort();
@@ -74,8 +75,18 @@ export function openSheet(
       scrollBy(0, opener.getBoundingClientRect().top - (isInWindow ? top : innerHeight / 2));
       opener.focus({ preventScroll: true });
       history.scrollRestoration = 'auto';
+      if (section) location.assign(section);
     });
   };
+  /** A link to a section of this page is followed after the sheet has left the history. */
+  const deferLink = (event: MouseEvent): void => {
+    const link = (event.target as Element).closest<HTMLAnchorElement>('.figure-caption a');
+    if (link?.pathname !== location.pathname) return;
+    event.preventDefault();
+    section = link.href;
+    leave();
+  };
+  figure.addEventListener('click', deferLink, { signal });
   addEventListener('popstate', close, { signal });
   addEventListener('click', () => (address = location.href), { signal });
   watchDismissal(figure, signal);
