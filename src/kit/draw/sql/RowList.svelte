@@ -40,6 +40,7 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
             data-concept={row.concept}
             data-key-state={row.state}
             data-part={row.part}
+            data-action={JSON.stringify(row.action)}
             data-moves
             style:height={percent(1)}
             style:transform="translateY({100 * position}%)"

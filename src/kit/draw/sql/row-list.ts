@@ -19,6 +19,8 @@ export interface Row {
   readonly part?: string | undefined;
   /** Emphasizes the arrow from this index entry to its row. */
   readonly isFollowed?: boolean;
+  /** The action that a press on the row performs. */
+  readonly action?: object;
 }
 
 export interface RowListData {
