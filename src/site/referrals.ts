@@ -1,0 +1,44 @@
+// Experiments that an opening figure invites but cannot run, and the places that can. A press on the
+// object shows the referral as the caption (see object-press.ts).
+
+import type { Caption } from '../kit/play/caption.ts';
+
+/** @param path relative to the site's base; omitted for a tab of the same figure */
+function to(experiment: string, place: string, path?: string): Caption {
+  return [`To ${experiment}, use the `, path ? { href: `../../${path}`, text: place } : place, '.'];
+}
+
+const RAFT = { '.server': to('crash or isolate any server', 'Raft lab', 'lab/world/') };
+const CLUSTER = {
+  '.machine, .vacant': to('add or crash any server', 'live cluster', 'lab/database/'),
+};
+const SQL = to('run your own statements', 'SQL lab', 'lab/sql/');
+const LOG = 'durability/log-bytes/';
+const CORRUPTION = 'tree/manifest/#corruption-and-repair';
+const OWN_SQL = 'sql/vacuum/#type-your-own-sql';
+
+/** The referrals by figure ID, and then by the CSS selector of the objects. */
+export const REFERRALS: Readonly<Record<string, Readonly<Record<string, Caption>>>> = {
+  'hash-table': { '.client, .bin': to('put, get or delete your own key', 'Console tab') },
+  'crash-anywhere': { '.ui-cell': to('damage any record', 'write-ahead log chapter', LOG) },
+  manifest: { li: to('damage or delete any file', 'corruption figure', CORRUPTION) },
+  'both-trees': {
+    '.files': to('follow your own key through an LSM tree', 'storage lab', 'lab/storage/'),
+    '[data-part=pages]': to('insert keys until a page splits', 'B-trees chapter', 'tree/pages/'),
+  },
+  'as-of': { '.bar': to('read and write your own keys', 'transaction lab', 'lab/transactions/') },
+  'replica-lag': RAFT,
+  messages: RAFT,
+  linearizability: { '.time': to('move an operation or change its result', 'Edit tab') },
+  'scaling-writes': CLUSTER,
+  'bad-delete': { ...CLUSTER, '.statement': SQL },
+  'one-put': CLUSTER,
+  rows: { '.statement, .indexed-table': SQL },
+  'scattered-rows': { '.statement': SQL },
+  pagination: { '.statement, .strip': SQL },
+  'stale-statistics': { '.statement, .index': SQL },
+  'heap-page': { '.page': to('update or delete any row', 'SQL editor', OWN_SQL) },
+  'real-log': RAFT,
+  snapshots: RAFT,
+  membership: RAFT,
+};
