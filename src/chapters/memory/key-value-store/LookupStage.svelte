@@ -58,6 +58,7 @@ const hash = $derived(lookup && bitText(lookup.hash, HASH_BITS));
           class="ui-cell shape entry"
           class:checked={checked?.includes(key)}
           data-part="key-{key}"
+          data-action={JSON.stringify({ do: 'get', key })}
           data-concept={isLost ? 'lost' : 'volatile'}
           data-current={isCurrent ? '' : undefined}
         >

@@ -52,7 +52,7 @@ export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, 
   poster: lastCallBeforeRestart,
   atOnce: () => true, // the opening only announces a get, which a press need not narrate
   prompt: ({ table }) =>
-    `The table holds ${hashCount(table)} keys. Get cy to see how the table finds one key without searching the rest.`,
+    `The table holds ${hashCount(table)} keys. Get cy to see how it finds one without searching the rest. To put your own key, use the Console tab.`,
   narrate,
   events,
   buttons,

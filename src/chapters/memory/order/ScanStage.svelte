@@ -22,6 +22,7 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
   <span
     class="ui-cell shape name ui-break"
     data-part="key-{key}"
+    data-action={JSON.stringify({ do: 'get', key })}
     data-wanted={isWanted ? '' : undefined}
     data-checked={isChecked ? '' : undefined}
     class:followed={side === 'sorted' && result.slice(0, -1).includes(key)}

@@ -42,7 +42,7 @@ export const order = defineScenario<OrderWorld, OrderAction, OrderState, OrderEv
   opening: 'Both structures start empty and receive the same requests.',
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
   atOnce: () => true, // the opening only announces a scan, which a press need not narrate
-  prompt: `The client wants the highlighted keys, from ${RANGE.from} up to but not including ${RANGE.to}. Scan the range.`,
+  prompt: `The client wants the highlighted keys, from ${RANGE.from} up to but not including ${RANGE.to}. Scan them. To choose your own range, use the Console tab.`,
   narrate,
   events,
   systemOf,

@@ -28,7 +28,7 @@ export function narrate(passage: OrderPassage): StepDrafts {
       code: 'hash get',
     },
     {
-      caption: sentence`The sorted list has to search for ${name(action.key)}, and checks ${entries(inSorted)} instead of ${inHash}.`,
+      caption: sentence`The sorted list has to search for ${name(action.key)}, and checks ${entries(inSorted)} ${inSorted === inHash ? 'too' : `instead of ${inHash}`}.`,
       focus: 'sorted',
       code: 'sorted get',
     },

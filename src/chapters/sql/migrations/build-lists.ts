@@ -12,6 +12,7 @@ export function tableOf({ orders, batch, batchIs }: BuildState): RowListData {
       cells: [id, `$${total}`],
       state: isRead ? 'read' : undefined,
       part: `order-${id}${isRead ? ' read' : ''}`,
+      action: { do: isRead ? 'race' : 'update', id },
     };
   });
   const columns = ['id', 'total'];

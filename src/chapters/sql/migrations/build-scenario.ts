@@ -58,7 +58,7 @@ export const indexBuild = defineScenario<BuildWorld, BuildAction, BuildState, Bu
   buttons,
   poster: () => 1 + MIDWAY.length,
   prompt: ({ batch }) =>
-    `The index is built in batches. The open batch has read ${batchText(batch)}, but not committed. Update order ${batch[1]}, and try to corrupt the index.`,
+    `The index build has read a batch, ${batchText(batch)}, but not committed it. Try to corrupt the index: update order ${batch[1]}, or press another.`,
 });
 
 /** The update is of an order in the open batch, or else of the next order that a batch will read. */

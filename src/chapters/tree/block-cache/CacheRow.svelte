@@ -20,8 +20,10 @@ interface Props {
   evicted: readonly string[] | undefined;
   /** The queues, if the cache is the engine's. */
   queues?: CacheState;
+  getOf: (block: string) => string;
 }
-let { name, part, slots, blocks, before, hot, current, hits, evicted, queues }: Props = $props();
+let { name, part, slots, blocks, before, hot, current, hits, evicted, queues, getOf }: Props =
+  $props();
 
 /** With more slots than this, a block is too narrow for its label. */
 const LABELED_MAX = 9;
@@ -60,6 +62,7 @@ function transformOf(block: string): string {
           style:opacity={blocks.includes(block) ? 1 : 0}
         >
           <span
+            data-action={blocks.includes(block) ? getOf(block) : undefined}
             data-hot={hot.has(block) ? '' : undefined}
             data-current={block === current ? '' : undefined}
           >

@@ -27,6 +27,13 @@ const slots = $derived(
   Math.max(now.setup.cacheBlocks, now.lru.blocks.length, cachedKeys(now.cache).size, 1),
 );
 
+/** Returns a get of a block's first key. */
+function getOf(id: string): string {
+  const [table, index = 0] = id.split(':').map(Number);
+  const key = now.layout.tables.find(({ number }) => number === table)?.blocks[index]?.firstKey;
+  return JSON.stringify({ do: 'get', key });
+}
+
 const inLru = ({ lru }: ReadState) => lru.blocks.map(({ key }) => key);
 const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map(({ key }) => key);
 </script>
@@ -39,6 +46,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     <div class="disk" aria-hidden="true">
       {#each onDisk as id (id)}
         <span
+          data-action={getOf(id)}
           data-hot={hot.has(id) ? '' : undefined}
           data-read={touched.has(id) && now.reading?.kind === 'scan' ? '' : undefined}
           data-current={id === current ? '' : undefined}
@@ -56,6 +64,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     {slots}
     {hot}
     {current}
+    {getOf}
   />
   <CacheRow
     name="S3-FIFO cache"
@@ -68,6 +77,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     {slots}
     {hot}
     {current}
+    {getOf}
   />
 </div>
 

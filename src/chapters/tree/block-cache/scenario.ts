@@ -25,7 +25,7 @@ export const blockCache = defineScenario<ReadWorld, ReadAction, ReadState, ReadE
   opening: 'A store is about to open with a cache that holds a third of its blocks.',
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.scan'),
   prompt:
-    'Both caches hold every hot block, so every get is a hit. Press “Scan everything” to read the whole database once.',
+    'Both caches hold every hot block, so every get is a hit. Scan everything once, or press a block to get its first key.',
   narrate,
   buttons: (state) =>
     whenOpen(state, [

@@ -83,7 +83,16 @@ function narrateGets(passage: ReadPassage): StepDrafts {
     {
       focus: after.latest.length > 0 ? 'gets' : 'disk',
       code: 'summary',
-      caption: `For ${plural(requests, 'block request')}, LRU needed ${plural(lruReads, 'disk read')} and S3-FIFO needed ${since('reads')}.`,
+      caption: `${action.do === 'get' ? getText(after, action.key) : ''}For ${plural(requests, 'block request')}, LRU needed ${plural(lruReads, 'disk read')} and S3-FIFO needed ${since('reads')}.`,
     },
   ];
+}
+
+/** A get does not need the block that starts with its key if a newer table or memtable has it. */
+function getText({ layout, reading }: ReadState, key: string): string {
+  const isRead = (id: string) => reading?.touched.some(({ block }) => block === id);
+  const isShadowed = layout.tables.some(({ number, blocks }) =>
+    blocks.some(({ firstKey }, index) => firstKey === key && !isRead(`${number}:${index}`)),
+  );
+  return isShadowed ? `A newer “${key}” is found elsewhere. ` : `The client gets “${key}”. `;
 }

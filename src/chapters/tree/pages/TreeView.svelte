@@ -65,6 +65,7 @@ function centerX(number: number): string {
                 class="bound"
                 style:left={cssPercent(offsetIn(page, index))}
                 data-part="bound-{key}"
+                data-action={JSON.stringify({ do: 'find', key })}
               >
                 {grouped(key)}
               </b>
@@ -99,6 +100,7 @@ function centerX(number: number): string {
       style:--left={box.left}
       style:--width={box.width}
       aria-hidden="true"
+      data-action={typeof key === 'number' ? JSON.stringify({ do: 'find', key }) : undefined}
       data-moves
     >
       {#if typeof key === 'number'}

@@ -5,7 +5,7 @@ import { order } from '../../../../src/chapters/memory/order/scenario.ts';
 import type { OrderAction } from '../../../../src/chapters/memory/order/world.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { eventCaptions } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const PUTS = NAMES.map((key): OrderAction => ({ do: 'put', key }));
 
@@ -96,4 +96,11 @@ describe('a hash table compared with a sorted list', () => {
       to: 'z',
     });
   });
+});
+
+test('a get that costs the same in both structures reports no difference', () => {
+  const sentences = sentencesAfter(order, (player) => player.act({ do: 'get', key: 'ann' }));
+  expect(sentences.at(-1)).toMatchInlineSnapshot(
+    `"The sorted list has to search for ann, and checks 1 entry too."`,
+  );
 });

@@ -5,7 +5,7 @@ import { blockCache, SCANNED } from '../../../../src/chapters/tree/block-cache/s
 import { readsByCache } from '../../../../src/chapters/tree/block-cache/sweep.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { blocksInScanOrder, hotBlocks } from '../../../../src/kit/worlds/reads/projection.ts';
-import { eventCaptions } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the figure of the block cache', () => {
   test(
@@ -17,6 +17,20 @@ describe('the figure of the block cache', () => {
   test('a scan reads the blocks in the order in which they are drawn', () => {
     const { layout, reading } = resultOfRun(blockCache, SCANNED).state;
     expect(blocksInScanOrder(layout)).toEqual(reading?.touched.map(({ block }) => block));
+  });
+
+  test('a get says so if it does not need the block that starts with its key', () => {
+    const get = (key: string) => sentencesAfter(blockCache, (one) => one.act({ do: 'get', key }));
+    expect(get('order 010')).toMatchInlineSnapshot(`
+      [
+        "The client gets “order 010”. For 1 block request, LRU needed 1 disk read and S3-FIFO needed 1.",
+      ]
+    `);
+    expect(get('order 101')).toMatchInlineSnapshot(`
+      [
+        "A newer “order 101” is found elsewhere. For 0 block requests, LRU needed 0 disk reads and S3-FIFO needed 0.",
+      ]
+    `);
   });
 
   test('a scan evicts no hot block from S3-FIFO, even with only one spare slot', () => {

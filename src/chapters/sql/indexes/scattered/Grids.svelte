@@ -47,6 +47,7 @@ function stateOf(id: number, source: 'table' | 'index'): string | undefined {
       >
         {#each ORDERS as [id, customerId] (id)}
           <span
+            data-action={JSON.stringify({ do: 'choose', customer: customerId })}
             data-key-state={stateOf(id, 'table')}
             data-part={matches.includes(id) && read.table.includes(id) ? 'found' : undefined}
             style:transform={translate(placeOf(id - 1))}
@@ -69,6 +70,7 @@ function stateOf(id: number, source: 'table' | 'index'): string | undefined {
           {@const position = entries[id]}
           <span
             data-moves
+            data-action={JSON.stringify({ do: 'choose', customer: customerId })}
             data-key-state={stateOf(id, 'index')}
             data-part={read.index.includes(id) ? 'range' : undefined}
             style:opacity={position === undefined ? 0 : 1}
@@ -141,6 +143,7 @@ span {
 .grids .cells svg {
   z-index: 1;
   overflow: visible;
+  pointer-events: none;
 }
 
 line {

@@ -1,6 +1,7 @@
 // Scenario: an index gathers the rows that are scattered through a table.
 
 import type { Recorded } from '../../../../kit/engine.ts';
+import { integer } from '../../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../../kit/play/steps.ts';
@@ -35,7 +36,15 @@ export const scatteredRows = defineScenario<
   ScatteredEvent
 >({
   id: 'scattered-rows',
-  actions: { query: 'Run query', index: 'Add an index', next: 'Next customer' },
+  actions: {
+    query: 'Run query',
+    index: 'Add an index',
+    next: 'Next customer',
+    choose: {
+      label: ({ customer }) => `Customer ${customer}`,
+      fields: { customer: integer(1, SIZE.customers) },
+    },
+  },
   create: (context) => new ScatteredWorld(context),
   initial: { customer: FIRST_CUSTOMER, entries: {}, read: UNREAD, costs: {} },
   project,
@@ -48,7 +57,7 @@ export const scatteredRows = defineScenario<
     },
     { action: { do: 'next' }, isSuggested: true },
   ],
-  opening: `Each cell is an order. The orders of customer ${FIRST_CUSTOMER} are scattered. Run the query to find them.`,
+  opening: `Each cell is an order. The orders of customer ${FIRST_CUSTOMER} are scattered. Run the query to find them, or press a cell to query its customer.`,
   narrate,
   events: {
     'orders.query': ({ customer }) => sentence`The query is ${code(queryOf(customer))}.`,

@@ -17,7 +17,9 @@ export const FIRST_CUSTOMER = 14;
 const CUSTOMER_STRIDE = 11;
 const INDEX = 'by_customer';
 
-export type ScatteredAction = { readonly do: 'query' | 'index' | 'next' };
+export type ScatteredAction =
+  | { readonly do: 'query' | 'index' | 'next' }
+  | { readonly do: 'choose'; readonly customer: number };
 
 /** An `id` is that of an order. */
 export type ScatteredEvent =
@@ -44,6 +46,7 @@ export class ScatteredWorld {
   apply(action: ScatteredAction): void {
     if (action.do === 'next')
       this.#customer = ((this.#customer + CUSTOMER_STRIDE - 1) % SIZE.customers) + 1;
+    if (action.do === 'choose') this.#customer = action.customer;
     if (action.do === 'index') this.#createIndex();
     this.#trace({ type: 'orders.query', customer: this.#customer });
     new RecordedConnection(this.#store, (event) => this.#report(event)).run(

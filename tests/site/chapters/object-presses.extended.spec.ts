@@ -1,0 +1,126 @@
+// Presses the objects of the opening figures: each performs its action, or shows its referral.
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { captionText } from '../../../src/kit/play/caption.ts';
+import { REFERRALS } from '../../../src/site/referrals.ts';
+import { captionOf, type Hooked, moment, press, toTheEnd } from '../../support/browser/figure.ts';
+import { start, watchForTrouble } from '../../support/browser/pages.ts';
+
+/** The page of each figure that has referrals. */
+const PAGES: Record<string, string> = {
+  'hash-table': 'memory/key-value-store',
+  'crash-anywhere': 'durability/recovery',
+  manifest: 'tree/manifest',
+  'both-trees': 'tree/b-tree',
+  'as-of': 'transactions/mvcc',
+  'replica-lag': 'distribution/replica-lag',
+  messages: 'distribution/messages',
+  linearizability: 'distribution/linearizability',
+  'scaling-writes': 'distribution/scaling-writes',
+  'bad-delete': 'operation/backups',
+  'one-put': 'operation/one-put',
+  rows: 'sql/rows',
+  'scattered-rows': 'sql/indexes',
+  pagination: 'sql/pagination',
+  'stale-statistics': 'sql/planner',
+  'heap-page': 'sql/vacuum',
+  'real-log': 'distribution/real-log',
+  snapshots: 'distribution/snapshots',
+  membership: 'distribution/membership',
+};
+
+/** A page, an object of its opening figure, and the action that a press on the object performs. */
+const ACTIONS: readonly (readonly [string, string, object])[] = [
+  ['memory/key-value-store', '[data-part="key-eve"]', { do: 'get', key: 'eve' }],
+  ['memory/order', '[data-part="key-kim"]', { do: 'get', key: 'kim' }],
+  ['tree/block-cache', '.disk > :nth-child(6)', { do: 'get', key: 'order 010' }],
+  ['tree/block-cache', '.block > [data-action*="040"]', { do: 'get', key: 'order 040' }],
+  ['tree/pages', '[data-part="key-63"]', { do: 'find', key: 63 }],
+  ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
+  ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
+  ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
+];
+
+async function open(page: Page, path: string): Promise<Locator> {
+  await page.goto(`${path}/`);
+  const figure = page.locator('[data-figure]').first();
+  await start(figure);
+  return figure;
+}
+
+const objectIn = (figure: Locator, selector: string) =>
+  figure.locator('.figure-stage').locator(selector).first();
+const heightOf = (figure: Locator) => figure.evaluate((root: HTMLElement) => root.offsetHeight);
+const lastAction = (figure: Locator) =>
+  figure.evaluate((root) => (root as Hooked).ferrisFigure.run.history.actions.at(-1));
+
+for (const [id, referrals] of Object.entries(REFERRALS))
+  test(`${PAGES[id]}: an object names the place for its experiment`, { tag: '@phone' }, async ({
+    page,
+    hasTouch,
+  }) => {
+    const trouble = watchForTrouble(page);
+    const figure = await open(page, PAGES[id] as string);
+    await expect(figure).toHaveAttribute('data-figure', id);
+    const heightPx = await heightOf(figure);
+    for (const [selector, referral] of Object.entries(referrals)) {
+      await press(objectIn(figure, selector), hasTouch);
+      await expect(captionOf(figure)).toHaveText(captionText(referral));
+      expect(await heightOf(figure)).toBe(heightPx);
+      for (const link of await captionOf(figure).getByRole('link').all()) {
+        const { href, hash } = new URL((await link.getAttribute('href')) as string, page.url());
+        const response = await page.request.get(href);
+        expect(response.ok(), href).toBe(true);
+        if (hash) expect(await response.text()).toContain(`id="${hash.slice(1)}"`);
+      }
+    }
+    expect(trouble).toEqual([]);
+  });
+
+for (const [path, selector, action] of ACTIONS)
+  test(`${path}: a press on ${selector} performs its action`, { tag: '@phone' }, async ({
+    page,
+    hasTouch,
+  }) => {
+    const trouble = watchForTrouble(page);
+    const figure = await open(page, path);
+    const heightPx = await heightOf(figure);
+    await press(objectIn(figure, selector), hasTouch);
+    await expect.poll(() => lastAction(figure)).toEqual(action);
+    await toTheEnd(figure);
+    expect(await heightOf(figure)).toBe(heightPx);
+    expect(trouble).toEqual([]);
+  });
+
+test('operation/one-put: a referral pauses the put, and does not skip it', async ({ page }) => {
+  const figure = await open(page, 'operation/one-put');
+  await figure.getByRole('button', { name: 'Put', exact: true }).click();
+  await objectIn(figure, '.machine').click();
+  await expect(captionOf(figure).getByRole('link')).toHaveText('live cluster');
+  const { cursor, length } = await moment(figure);
+  expect(cursor).toBeLessThan(length);
+});
+
+test('memory/key-value-store: the Console tab does not refer to itself', async ({ page }) => {
+  const figure = await open(page, 'memory/key-value-store');
+  const stage = figure.locator('.figure-stage');
+  await objectIn(figure, '.client').hover();
+  await expect(stage).toHaveCSS('cursor', 'pointer');
+  await figure.getByRole('tab', { name: 'Console' }).click();
+  await objectIn(figure, '.client').hover();
+  await expect(stage).toHaveCSS('cursor', 'auto');
+});
+
+test('tree/manifest: a referral leads from a sheet to its section', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto('tree/manifest/');
+  await press(page.locator('.still:visible').first(), hasTouch);
+  const sheet = page.locator('[data-sheet]');
+  await press(objectIn(sheet, 'li'), hasTouch);
+  await press(captionOf(sheet).getByRole('link'), hasTouch);
+  await expect(sheet).toHaveCount(0);
+  await expect(page.locator('#corruption-and-repair')).toBeInViewport();
+});
