@@ -3,6 +3,7 @@
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { settingsOf } from '../../../kit/play/settings.ts';
 import { isClient, letterOf } from '../../../kit/worlds/nodes.ts';
 import type { twins } from './scenario.ts';
 import { isElected, type Line, RUN_MS } from './twin-run.ts';
@@ -38,6 +39,7 @@ function lanesOf(lines: readonly Line[]) {
 }
 
 const now = $derived(player.state);
+const seed = $derived(settingsOf(player).seed ?? player.run.history.seed);
 const isSame = $derived(now.divergedAt === undefined);
 const rows = $derived(
   player.entries.flatMap(({ event }) => (event.type === 'twins.event' ? [event.lines] : [])),
@@ -55,7 +57,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
   {@const leader = now.leaders[side]}
   <p class="ui-spread title">
     <span>
-      <b>{RUN_NAMES[side]}</b> <span class="ui-note">seed {player.run.history.seed}</span>
+      <b>{RUN_NAMES[side]}</b> <span class="ui-note">seed {seed}</span>
     </span>
     <b class="ui-mono {isSame ? 'ui-good' : 'ui-bad'}" data-part="hash">
       {isSame ? 'same' : 'different'} hash {lines.at(-1)?.hash ?? '00000000'}

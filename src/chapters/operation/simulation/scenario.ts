@@ -15,6 +15,8 @@ export interface TwinsAction {
   readonly number: number;
   /** If set, server C seeds its random numbers from these readings, which a share link keeps. */
   readonly clocks?: Clocks;
+  /** Replaces the scenario's seed. */
+  readonly seed?: number;
 }
 
 export type TwinsEvent =
@@ -38,6 +40,7 @@ export interface TwinsState {
 }
 
 const NUMBERS_MAX = 1_000_000;
+export const SEED_MAX = 30;
 /** The time in which the messages of two differing runs play. */
 const RUN_PLAYED_MS = 4000;
 const BEGUN: TwinsState = { count: 1, divergedAt: undefined, leaders: [0, 0] };
@@ -63,11 +66,15 @@ export const twins = defineScenario<Context<TwinsEvent>, TwinsAction, TwinsState
   actions: {
     run: {
       label: ({ clocks }) => (clocks ? 'Two runs with a clock' : 'Two runs'),
-      fields: { number: integer(0, NUMBERS_MAX), clocks: optional(areClocks) },
+      fields: {
+        number: integer(0, NUMBERS_MAX),
+        clocks: optional(areClocks),
+        seed: optional(integer(1, SEED_MAX)),
+      },
     },
   },
   create: (context) => context,
-  *apply({ seed, trace, stamp }, { clocks }) {
+  *apply({ seed: defaultSeed, trace, stamp }, { clocks, seed = defaultSeed }) {
     trace({ type: 'twins.begin', clocks });
     const first = yield* runInSteps(seed, clocks?.[0]);
     const second = yield* runInSteps(seed, clocks?.[1]);
@@ -87,9 +94,13 @@ export const twins = defineScenario<Context<TwinsEvent>, TwinsAction, TwinsState
     `With one seed, all ${count} events of the two runs are identical, to the microsecond. Now let server C read the real clock.`,
 });
 
+export function withSeed(seed: number | undefined): TwinsAction {
+  return { do: 'run', number: 1, ...(seed && { seed }) };
+}
+
 /** Returns two runs in which server C reads the real clock, and which elect different leaders. */
-export function withRealClock(dateNow: number): TwinsAction {
-  return { do: 'run', number: 1, clocks: divergentClocks(twins.seed, dateNow) };
+export function withRealClock(dateNow: number, seed?: number): TwinsAction {
+  return { ...withSeed(seed), clocks: divergentClocks(seed ?? twins.seed, dateNow) };
 }
 
 function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState {

@@ -1,7 +1,8 @@
-// Server C reads the real clock.
+// Server C reads the real clock, and both runs use another seed.
 
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
 
 export default ({ seed }: { seed: number }) => [
   [{ do: 'run', number: 1, clocks: divergentClocks(seed, Date.UTC(2026, 0)) }],
+  [{ do: 'run', number: 1, seed: 8 }],
 ];

@@ -4,8 +4,11 @@ import { bugScenario } from '../../../../src/chapters/operation/simulation/bug-s
 import { BUGS } from '../../../../src/chapters/operation/simulation/bugs.ts';
 import {
   type Row,
+  SEED_MAX,
   type TwinsAction,
   twins,
+  withRealClock,
+  withSeed,
 } from '../../../../src/chapters/operation/simulation/scenario.ts';
 import { runSeed, shrink, wholeRun } from '../../../../src/chapters/operation/simulation/search.ts';
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
@@ -20,6 +23,19 @@ describe('the same seed twice', () => {
     expect(state.count, 'the caption and the player count alike').toBe(entries.length);
     const last = entries.at(-1)!.event as Row;
     expect(last.lines[0]!.hash).toBe(last.lines[1]!.hash);
+  });
+
+  test('each other seed gives its own run, which it repeats', { tags: 'extended' }, () => {
+    const hashes = new Set<string>();
+    for (let seed = 1; seed <= SEED_MAX; seed++) {
+      const { state, entries } = resultOfRun(twins, [withSeed(seed)]);
+      expect(state.divergedAt).toBeUndefined();
+      hashes.add((entries.at(-1)!.event as Row).lines[0]!.hash);
+      const withClock = resultOfRun(twins, [withRealClock(1_767_000_000_000, seed)]).state;
+      expect(withClock.divergedAt).toBeDefined();
+      expect(withClock.leaders, 'the last caption names both leaders').not.toContain(0);
+    }
+    expect(hashes.size).toBe(SEED_MAX);
   });
 
   test('a real clock makes the runs diverge at C’s timeout, and a link preserves the clock reading', () => {
