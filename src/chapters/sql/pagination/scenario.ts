@@ -7,7 +7,7 @@ import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
-import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
+import { idOf, type ShownKey } from '../../../kit/worlds/sql/events.ts';
 import { ordersText } from '../../../kit/worlds/sql/shop.ts';
 import {
   DELETED_ID,
@@ -77,11 +77,10 @@ export function repeatedIds(pages: readonly PageEvent[]): string[] {
   return pages.at(-1)?.ids.filter((id) => earlier.includes(id)) ?? [];
 }
 
-/** Returns the IDs that the cursor's latest page has, and that OFFSET has passed without returning. */
+/** Returns the IDs that the cursor has received, and that fall between OFFSET's last two pages. */
 export function skippedIds({ offset, cursor }: PaginationState['pages']): string[] {
-  const received = offset.flatMap(({ ids }) => ids);
-  const isPassed = (id: string) => Number(id) > Number(received.at(-1)) && !received.includes(id);
-  return cursor.at(-1)?.ids.filter(isPassed) ?? [];
+  const [before, after] = [Number(offset.at(-2)?.ids.at(-1)), Number(offset.at(-1)?.ids[0])];
+  return cursor.flatMap(({ ids }) => ids).filter((id) => after < Number(id) && Number(id) < before);
 }
 
 function project(state: PaginationState, { event }: Recorded<PaginationEvent>): PaginationState {
@@ -105,12 +104,13 @@ function buttons({ keys, pages }: PaginationState): ActionButton<PaginationActio
   const number = pages.offset.at(-1)?.number ?? 0;
   const isLast = number >= PAGES_MAX;
   const whyNoInsert = nextOrder(keys) ? undefined : 'The figure is full.';
+  const isDeleted = !keys.some((key) => idOf(key) === DELETED_ID);
+  const whyNoDelete = isDeleted ? `Order ${DELETED_ID} is already deleted.` : undefined;
+  const whyNoPage = isLast ? 'The figure ends at this page.' : undefined;
   return [
-    {
-      action: { do: 'shift' },
-      unavailable: isLast ? 'The figure ends at this page.' : whyNoInsert,
-    },
+    { action: { do: 'shift' }, unavailable: whyNoPage ?? whyNoInsert },
     { action: { do: 'next' }, label: isLast ? 'First page' : undefined, isSuggested: number > 1 },
+    { action: { do: 'delete' }, unavailable: whyNoPage ?? whyNoDelete },
   ];
 }
 

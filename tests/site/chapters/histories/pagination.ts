@@ -1,6 +1,3 @@
-// The actions that only the text and the prediction perform.
+// The action that only the text performs.
 
-export default () => [
-  [{ do: 'next' }, { do: 'delete' }],
-  [{ do: 'next' }, { do: 'last', orders: 300 }],
-];
+export default () => [[{ do: 'next' }, { do: 'last', orders: 300 }]];

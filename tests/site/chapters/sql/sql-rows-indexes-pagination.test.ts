@@ -20,6 +20,7 @@ import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/even
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
 import { pageOf } from '../../pages/listings.ts';
+import { sentencesAfter } from '../sentences.ts';
 import { sentencesOf } from './sentences.ts';
 
 /** Returns the cursor at which the first record is written but not yet durable. */
@@ -122,6 +123,13 @@ describe('sql/indexes: scattered rows', () => {
         "The query read 8 keys instead of 120: 4 index entries and 4 rows.",
       ]
     `);
+  });
+
+  test('a chosen customer is queried, and the next customer follows that one', () => {
+    const choice = { do: 'choose', customer: 3 } as const;
+    const { state } = resultOfRun(scatteredRows, [{ do: 'index' }, choice]);
+    expect([state.customer, state.read.index.length]).toEqual([3, 4]);
+    expect(resultOfRun(scatteredRows, [choice, { do: 'next' }]).state.customer).toBe(14);
   });
 
   test.each(['index', 'next'] as const)('after %s, distant rows have adjacent entries', (verb) => {
@@ -244,6 +252,31 @@ describe('sql/pagination', () => {
     expect(pages.offset.map(({ keyCount }) => keyCount)).toEqual([3, 6, 9, 12, keys.length]);
     expect(pages.cursor.map(({ keyCount }) => keyCount)).toEqual([3, 3, 3, 3, 3]);
     expect(pages.cursor.map(({ ids }) => ids)).toEqual(pages.offset.map(({ ids }) => ids));
+  });
+
+  test('a delete reports the skipped order after an insert too', () => {
+    const sentences = sentencesAfter(pagination, (player) => {
+      player.actInstead([{ do: 'next' }, { do: 'shift' }, { do: 'delete' }]);
+    });
+    expect(sentences.at(-1)).toContain('never returned order 10');
+  });
+
+  test('the delete is offered until its order is gone, or the last page is shown', () => {
+    const whyNot = (...verbs: ('next' | 'delete')[]) => {
+      const { state } = resultOfRun(
+        pagination,
+        verbs.map((verb) => ({ do: verb })),
+      );
+      return pagination
+        .buttons(state)
+        .filter(({ action }) => action.do === 'delete')
+        .map((one) => one.unavailable);
+    };
+    expect(whyNot('next')).toEqual([undefined]);
+    expect(whyNot('next', 'delete')).toEqual([expect.stringContaining('already deleted')]);
+    expect(whyNot('next', 'next', 'next', 'next', 'next')).toEqual([
+      expect.stringContaining('ends'),
+    ]);
   });
 
   test('an insert makes only OFFSET repeat an order', () => {
