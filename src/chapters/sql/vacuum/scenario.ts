@@ -143,13 +143,13 @@ function narrateVacuum(before: Heap, { counts, oldXid, pages, page }: Heap): Ste
   if (pages > 1)
     return [
       {
-        caption: `VACUUM removes ${removed}. Their space can be reused, but the file keeps its ${counted(pages, 'page')}, because Ada’s row is on the last one.`,
+        caption: `VACUUM removes ${removed}. The space can be reused, but the file keeps its ${counted(pages, 'page')}, because Ada’s row is on the last one.`,
         focus: 'file',
       },
     ];
   return [
     {
-      caption: `VACUUM removes ${removed}, and their space is free again. Line pointer 1 now redirects to ${page.pointers[0]}, which is Ada’s live version.`,
+      caption: `VACUUM removes ${removed}, and the space is free again. Line pointer 1 now redirects to ${page.pointers[0]}, which is Ada’s live version.`,
       focus: ['free', 'pointer-1'],
     },
   ];
