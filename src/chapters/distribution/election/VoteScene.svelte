@@ -29,15 +29,17 @@ interface Props {
 }
 let { state: now, nowTicks, hasTape = false, selected, onselect, children }: Props = $props();
 
-/** A new leader's heartbeats have labels for this long, and are then drawn as dots. */
+/** For this long, one of a new leader's heartbeats has a label. The others are dots. */
 const LABELED_TICKS = ms(400);
 
 /** Split votes have too many messages to label. */
-const labelOf: Labeler = (message, { terms }) => {
+const labelOf: Labeler = (message, { terms, nodes }) => {
   if (hasTape) return '';
   if (message.isReply || message.kind === 'election') return voteLabel(message);
   const electedAtTicks = terms.findLast(({ leader }) => leader)?.leaderFromTicks ?? 0;
-  return message.sentAtTicks < electedAtTicks + LABELED_TICKS ? 'heartbeat' : '';
+  const follower = nodes.find(({ id, machine }) => id !== message.from && machine === 'up');
+  const isNew = message.sentAtTicks < electedAtTicks + LABELED_TICKS;
+  return isNew && message.to === follower?.id ? 'heartbeat' : '';
 };
 
 const view = $derived(labeledView(now, labelOf));

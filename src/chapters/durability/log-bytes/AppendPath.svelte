@@ -69,7 +69,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   {/if}
 {/snippet}
 
-<div class="path" bind:this={root} bind:clientWidth={widthPx}>
+<div class="path" class:idle={!append && !power} bind:this={root} bind:clientWidth={widthPx}>
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
@@ -125,7 +125,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
       </div>
     {:else if position >= 4.45 && !isAnswered}
       <div class="moving ui-center" {@attach travel(buffer, client, phase(4.5, 5))}>
-        <b class="shape reply" data-concept="committed">OK</b>
+        <b class="shape reply" data-concept="committed" style:opacity={1 - phase(4.85, 4.95)}>OK</b>
       </div>
     {/if}
   {/if}
@@ -147,6 +147,19 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
 .place {
   position: relative;
   display: grid;
+}
+
+/* Until the first append, the empty places recede behind the log. */
+.idle .place {
+  &::after {
+    background: var(--line);
+  }
+
+  & :global(.medium) {
+    background: none;
+    border-color: var(--line-strong);
+    color: var(--ink-soft);
+  }
 }
 
 .cache {

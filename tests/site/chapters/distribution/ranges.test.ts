@@ -21,7 +21,7 @@ test.for([
   ['zz', [undefined, 13], null],
   ['ant', [11, undefined, 12], 1],
   ['a b', [11, undefined, 12], null],
-])('a read of %s finds the server of its range', ([key, nodes, value]) => {
+] as const)('a read of %s finds the server of its range', ([key, nodes, value]) => {
   const { state } = resultOfRun(ranges, [...ranges.script, { do: 'read', key }]);
   expect(state.requests.map(({ node }) => node)).toEqual(nodes);
   expect(state.read).toEqual({ value, isOld: false });

@@ -16,12 +16,17 @@ import {
   logBytes,
   SCRIPT,
 } from '../../../../../src/chapters/durability/log-bytes/scenario.ts';
-import { DEFAULT_MODE, PLACES } from '../../../../../src/chapters/durability/log-bytes/world.ts';
+import {
+  DEFAULT_MODE,
+  type LogAction,
+  PLACES,
+  type Place,
+} from '../../../../../src/chapters/durability/log-bytes/world.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 
-const after = (...actions) => resultOfRun(logBytes, [...SCRIPT, ...actions]);
+const after = (...actions: LogAction[]) => resultOfRun(logBytes, [...SCRIPT, ...actions]);
 const append = after(APPEND).state.append!;
-const cut = (reached, share) => interruptionOf(append.record, reached, share);
+const cut = (reached: Place, share: number) => interruptionOf(append.record, reached, share);
 
 test.for([
   ['buffer', 0.5, 245, 5],
@@ -30,7 +35,7 @@ test.for([
   ['cache', 0.5, 263, 5],
   ['cache', 1, 281, 6],
   ['disk', 0, 281, 6],
-])('a cut in the %s, with a share of %d, leaves %i bytes and %i writes', (row) => {
+] as const)('a cut in the %s, with a share of %d, leaves %i bytes and %i writes', (row) => {
   const [reached, share, bytes, writes] = row;
   const { state } = after(cut(reached, share));
   expect(state.log.bytes).toHaveLength(bytes);
@@ -54,7 +59,7 @@ test('the forecast follows the record', () => {
 });
 
 test('the log continues from what the cut has left', () => {
-  const logAfter = (...actions) => after(...actions).state.log;
+  const logAfter = (...actions: LogAction[]) => after(...actions).state.log;
   expect(logAfter(cut('buffer', 0), APPEND)).toEqual(logAfter(APPEND));
   expect(logAfter(cut('cache', 0), { do: 'crash' }, APPEND)).toEqual(logAfter(APPEND));
   expect(logAfter(cut('cache', 0.5), { do: 'crash' }, { do: 'mend' })).toEqual(logAfter());
@@ -63,7 +68,7 @@ test('the log continues from what the cut has left', () => {
 
 test.for([0, 0.5, 1])('a share of %d of an empty log’s first record is recovered', (share) => {
   const { record } = resultOfRun(logBytes, [APPEND]).state.append!;
-  const actions = [interruptionOf(record, 'cache', share), { do: 'mend' }, APPEND];
+  const actions: LogAction[] = [interruptionOf(record, 'cache', share), { do: 'mend' }, APPEND];
   const { state, error } = resultOfRun(logBytes, actions);
   expect(error).toBeUndefined();
   expect(state.log.records).toHaveLength(share === 1 ? 2 : 1);
