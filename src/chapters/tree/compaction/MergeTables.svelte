@@ -320,6 +320,10 @@ const label = $derived(
   inset: calc(100% + var(--space-3)) 0 auto auto;
 }
 
+.crowded :global(.tombstone) {
+  border-radius: 0.4rem 0.4rem 0 0;
+}
+
 .crowded .miss span {
   display: none;
 }
