@@ -97,7 +97,7 @@ export const RAFT_EVENTS: DescriptionsOf<'raft'> = {
     return `${who}’s configuration now requires a majority of ${letters(voters)}${joint}.${more}`;
   },
   'raft.absent'({ servers, voters, refused }) {
-    const reason = `${letters(voters)} would have no quorum without ${servers.map(letterOf).join(' and ')}`;
+    const reason = `${letters(voters)} would have no quorum without ${lettersText(servers)}`;
     return refused
       ? `The leader rejects the change because ${reason}, which did not respond.`
       : `The leader defers the change and waits for a response, because ${reason}.`;
