@@ -52,7 +52,7 @@ const objectIn = (figure: Locator, selector: string) =>
   figure.locator('.figure-stage').locator(selector).first();
 const heightOf = (figure: Locator) => figure.evaluate((root: HTMLElement) => root.offsetHeight);
 const lastAction = (figure: Locator) =>
-  figure.evaluate((root) => (root as Hooked).ferrisFigure.run.history.actions.at(-1));
+  figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.run.history.actions.at(-1));
 
 for (const [id, referrals] of Object.entries(REFERRALS))
   test(`${PAGES[id]}: an object names the place for its experiment`, { tag: '@phone' }, async ({

@@ -24,7 +24,7 @@ function stackOf(state: MergeState): SmallTable[] {
 }
 
 /** Returns the tables to draw, from top to bottom. */
-export function shelvesOf(state: MergeState): Shelf[] {
+function shelvesOf(state: MergeState): Shelf[] {
   const { deleted, output } = state;
   const shelves = stackOf(state).map(
     (table, i, { length }): Shelf => ({

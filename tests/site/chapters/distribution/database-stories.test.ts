@@ -28,7 +28,7 @@ test('distribution/ranges: a stale read is redirected', () => {
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
       "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
-      "Client k asks the coordinator which server has cod, and caches the result: S2.",
+      "Client k asks the coordinator which server has cod, and caches the result: S2 has the keys before dab.",
       "S2 returns 10, the latest value. The stale cache cost 2 extra requests, but the result is correct.",
     ]
   `);

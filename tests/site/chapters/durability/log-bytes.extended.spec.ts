@@ -320,7 +320,9 @@ test('a caption never describes another record than the selected one', async ({ 
   await expect(captionOf(log)).toHaveText(
     captionFor(logBytes, { play: [{ do: 'append', key: 'cod', value: '12' }], step: 1 }),
   );
-  await expect.poll(() => log.evaluate((root) => root.ferrisFigure.isMoving)).toBe(false);
+  await expect
+    .poll(() => log.evaluate((root) => Reflect.get(root, 'ferrisFigure').isMoving))
+    .toBe(false);
   await record(4).click();
   await expect(record(4)).toHaveAttribute('aria-pressed', 'true');
   await expect(captionOf(log)).toContainText(mentioning(4, 'selected'));
