@@ -92,7 +92,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
     <Medium
       kind="memory"
       name="Page cache"
-      note={position >= AT.synced && !power ? 'keeps a copy' : 'the operating system’s memory'}
+      note={position >= AT.synced && !power ? 'keeps a copy' : 'the OS’s memory'}
       part="cache"
       isOff={power === 'off'}
     />
@@ -120,7 +120,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
         {#each append.record.operation as text}<b>{visible(text ?? '')}</b>{/each}
       </div>
     {:else if isBetween(AT.synced, 4.45)}
-      <div class="moving ui-center" {@attach travel(target, buffer, phase(4, 4.45))}>
+      <div class="moving ui-center" {@attach travel(cache, buffer, phase(4, 4.45))}>
         <b class="shape reply" data-concept="durable">synced</b>
       </div>
     {:else if position >= 4.45 && !isAnswered}
@@ -179,8 +179,8 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
 
 .rest {
   position: absolute;
-  inset: var(--space-2) var(--space-2) var(--space-2) auto;
-  max-width: calc(100cqi - 18.5rem);
+  inset: 1.875rem var(--space-2) var(--space-2) auto;
+  max-width: min(100% - var(--space-4), 78cqi - 2.75rem);
 }
 
 .fill {
@@ -213,11 +213,19 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   outline: 2px solid var(--surface);
 }
 
-/* The record has no room beside the labels. */
-@container figure (width < 38rem) {
-  .rest {
-    top: 1.875rem;
-    max-width: calc(78cqi - 2.75rem);
+/* The three places share one row, which leaves most of the height to the log. */
+@container figure (width >= 38rem) {
+  .path {
+    grid-template: 1fr / 7.25rem repeat(2, minmax(0, 1fr));
+  }
+
+  .cache {
+    grid-column: auto;
+  }
+
+  .place:not(.cache)::after {
+    inset: 50% auto auto calc(100% - 0.375rem);
+    rotate: -90deg;
   }
 }
 </style>

@@ -87,11 +87,17 @@ const checksum = $derived(runningChecksum(log, record, count));
 
 b {
   max-width: 100%;
-  font: 700 clamp(var(--text-label), 3.2cqi, 1.25rem) / 1.2 var(--font-mono);
+  font: 700 clamp(var(--text-label), 2.8cqi, 1.25rem) / 1.2 var(--font-mono);
 }
 
 .long .payload b {
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
   font-size: var(--text-min);
+  line-height: 1.05;
+  white-space: normal;
+  word-break: break-all;
 }
 
 .bits {

@@ -204,7 +204,7 @@ $effect(() => {
 <style>
 .stage {
   display: grid;
-  grid-template: minmax(calc(9rem + var(--stage-spare) / 2), auto) auto 1.5rem / minmax(0, 1fr);
+  grid-template: minmax(calc(7rem + var(--stage-spare) / 4), auto) auto 1.5rem / minmax(0, 1fr);
   gap: var(--space-2);
 
   & > :global(:is(.close-up, .path)) {
@@ -224,7 +224,7 @@ $effect(() => {
   display: grid;
   grid-auto-flow: column;
   grid-auto-columns: minmax(max-content, 1fr);
-  grid-template-rows: calc(4.5rem + var(--stage-spare) / 4);
+  grid-template-rows: 4.5rem;
   gap: 3px;
   width: min-content;
   min-width: 100%;
@@ -316,6 +316,16 @@ button {
   font-size: min(1.125rem, 5.1cqi);
   font-weight: 700;
   line-height: 1.3;
+}
+
+@container figure (width >= 38rem) {
+  .row {
+    grid-template-rows: calc(6.25rem + var(--stage-spare) / 2);
+  }
+
+  .data {
+    font-size: 1.5em;
+  }
 }
 
 @container figure (width < 40rem) {
