@@ -113,7 +113,7 @@ $effect(() => {
 });
 </script>
 
-<div class="stage">
+<div class="stage" class:quiet={isQuiet && !showsFields}>
   {#if record}<RecordCloseUp
       {log}
       {record}
@@ -204,7 +204,7 @@ $effect(() => {
 <style>
 .stage {
   display: grid;
-  grid-template: minmax(calc(7rem + var(--stage-spare) / 4), auto) auto 1.5rem / minmax(0, 1fr);
+  grid-template: minmax(7rem, auto) auto 1.5rem / minmax(0, 1fr);
   gap: var(--space-2);
 
   & > :global(:is(.close-up, .path)) {
@@ -318,9 +318,36 @@ button {
   line-height: 1.3;
 }
 
+/* Before the first press, the disk extends over the row of the client and the memories. */
 @container figure (width >= 38rem) {
+  .stage {
+    --top: calc(7.25rem + var(--stage-spare) / 4);
+    --extension: 0rem;
+    grid-template-rows: var(--top) auto 1.5rem;
+
+    & > :global(.medium) {
+      z-index: 1;
+      margin-block-start: calc(-1 * var(--extension));
+      transition: margin var(--motion-step) var(--motion-ease);
+    }
+  }
+
+  .quiet {
+    --extension: calc(var(--top) + var(--space-2));
+
+    & > :global(.path) {
+      visibility: hidden;
+    }
+  }
+
   .row {
-    grid-template-rows: calc(6.25rem + var(--stage-spare) / 2);
+    grid-template-rows: 100%;
+    height: calc(6.75rem + var(--stage-spare) / 2 + var(--extension));
+    transition: height var(--motion-step) var(--motion-ease);
+  }
+
+  .quiet .row {
+    padding-block: var(--space-8);
   }
 
   .data {

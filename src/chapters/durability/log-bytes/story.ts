@@ -50,10 +50,13 @@ export function narrate(passage: LogPassage): StepDrafts {
   const cut = passage.find('log.cut');
   if (cut)
     return [...cutSteps(passage, cut), { ...result, caption: cutResultOf(passage, recovery) }];
+  const isSilent = action.do === 'set' && verdict === 'torn tail' && !after.isTorn;
+  const isLost = isSilent && keptWrites(recovery, after.log) < after.log.records.length;
+  const loss = isLost ? ' A synced write is lost.' : '';
   return [
     changeStep(passage),
     damageStep(passage, recovery),
-    { ...result, caption: resultOf(recovery, after.log), motionMs: RECOVERY_MS },
+    { ...result, caption: resultOf(recovery, after.log) + loss, motionMs: RECOVERY_MS },
   ];
 }
 
@@ -74,7 +77,7 @@ function appendSteps(passage: LogPassage): StepDrafts {
       at: passage.find('wal.append'),
       focus: 'cache',
       name: 'Write',
-      phrase: 'The record goes to the page cache',
+      phrase: sentence`It goes to the ${VOLATILE} page cache`,
       caption: sentence`The store writes the record, but only to the operating system’s page cache. It is ${VOLATILE} there, so the client still waits.`,
       motionMs: 2200,
     },
