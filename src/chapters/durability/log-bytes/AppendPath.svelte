@@ -16,7 +16,7 @@ interface Props {
   append: Append | undefined;
   /** See `AT`. It is 0 without an append. */
   position: number;
-  /** What the client will put next. */
+  /** The client's next put. */
   next: ClientOperation;
   /** Set after a power cut, and `off` until the store restarts. */
   power: 'off' | 'restored' | undefined;

@@ -302,6 +302,11 @@ button {
   white-space: pre;
 }
 
+/* A delete has no value. */
+.data:nth-child(2):last-child {
+  margin-block-end: 1lh;
+}
+
 .shape[data-concept] .changed {
   background: var(--c-corrupt);
   color: var(--on-solid);
