@@ -17,6 +17,7 @@ export async function answer(type: string, target: Element, stage: HTMLElement):
   const player = await startedPlayer<AnyPlayer>(figure);
   if (player.isPreloading) return; // an action would cancel the press that is waiting
   if (action) return player.act(JSON.parse(action));
+  const hint = player.playing ? [' Press Play to continue.'] : [];
   player.pause(); // a notice would otherwise skip the rest of the run
-  player.notify(referral ?? []);
+  player.notify([...(referral ?? []), ...hint]);
 }

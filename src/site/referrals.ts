@@ -8,7 +8,9 @@ function to(experiment: string, place: string, path?: string): Caption {
   return [`To ${experiment}, use the `, path ? { href: `../../${path}`, text: place } : place, '.'];
 }
 
-const RAFT = { '.server': to('crash or isolate any server', 'Raft lab', 'lab/world/') };
+const RAFT = {
+  '.server, .scene': to('crash any server or cut any link', 'Raft lab', 'lab/world/'),
+};
 const CLUSTER = {
   '.machine, .vacant': to('add or crash any server', 'live cluster', 'lab/database/'),
 };
@@ -27,6 +29,7 @@ export const REFERRALS: Readonly<Record<string, Readonly<Record<string, Caption>
     '[data-part=pages]': to('insert keys until a page splits', 'B-trees chapter', 'tree/pages/'),
   },
   'as-of': { '.bar': to('read and write your own keys', 'transaction lab', 'lab/transactions/') },
+  ranges: { '.servers': to('move or split any range', 'live cluster', 'lab/database/') },
   'replica-lag': RAFT,
   messages: RAFT,
   linearizability: { '.time': to('move an operation or change its result', 'Edit tab') },

@@ -13,6 +13,7 @@ const PAGES: Record<string, string> = {
   manifest: 'tree/manifest',
   'both-trees': 'tree/b-tree',
   'as-of': 'transactions/mvcc',
+  ranges: 'distribution/ranges',
   'replica-lag': 'distribution/replica-lag',
   messages: 'distribution/messages',
   linearizability: 'distribution/linearizability',
@@ -36,6 +37,9 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['tree/block-cache', '.disk > :nth-child(6)', { do: 'get', key: 'order 010' }],
   ['tree/block-cache', '.block > [data-action*="040"]', { do: 'get', key: 'order 040' }],
   ['tree/pages', '[data-part="key-63"]', { do: 'find', key: 63 }],
+  ['tree/memtable', '.card:has-text("lobster")', { do: 'get', key: 'lobster' }],
+  ['distribution/ranges', '.servers > div', { do: 'move', to: 11 }],
+  ['distribution/ranges', 'span:text-is("hen")', { do: 'read', key: 'hen' }],
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
   ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
@@ -64,7 +68,10 @@ for (const [id, referrals] of Object.entries(REFERRALS))
     await expect(figure).toHaveAttribute('data-figure', id);
     const heightPx = await heightOf(figure);
     for (const [selector, referral] of Object.entries(referrals)) {
-      await press(objectIn(figure, selector), hasTouch);
+      const object = objectIn(figure, selector);
+      // A drag from one server to another is a click on their row.
+      if (id === 'ranges') await object.dispatchEvent('click');
+      else await press(object, hasTouch);
       await expect(captionOf(figure)).toHaveText(captionText(referral));
       expect(await heightOf(figure)).toBe(heightPx);
       for (const link of await captionOf(figure).getByRole('link').all()) {

@@ -11,14 +11,13 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import RoutingStage from './RoutingStage.svelte';
-import { KEY } from './world.ts';
 
 const player = new Player(ranges);
-const read = (key: string) => player.act({ do: 'read', ...(key !== KEY && { key }) });
+const read = (key: string) => player.act({ do: 'read', key });
 </script>
 
 <Figure {player} question="How does a client find out that a range has moved?" stageHeight="21rem">
-  {#snippet stage()}<RoutingStage state={player.state} onkey={read} />{/snippet}
+  {#snippet stage()}<RoutingStage state={player.state} isPressable />{/snippet}
   {#snippet controls()}
     <KeyActions verbs={{ Read: read }} idleVerbs={0} maxlength={KEY_LENGTH_MAX} key={undefined} />
   {/snippet}

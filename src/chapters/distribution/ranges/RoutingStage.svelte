@@ -8,14 +8,16 @@ import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-range.t
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClientRequest, holderIn, joiningIn, type RangesState } from './projection.ts';
-import { KEY, KEYS } from './world.ts';
+import { KEY, KEYS, type RangesAction } from './world.ts';
 
 interface Props {
   state: RangesState;
-  /** If set, a press on a key reads it. The figure's field does the same for a keyboard. */
-  onkey?: (key: string) => void;
+  /** If set, a press on a key reads it, and a press on a server moves the range of `KEY` there. */
+  isPressable?: boolean;
 }
-let { state: now, onkey }: Props = $props();
+let { state: now, isPressable = false }: Props = $props();
+
+const actionOf = (action: RangesAction) => (isPressable ? JSON.stringify(action) : undefined);
 
 const COORDINATOR = 1;
 
@@ -40,11 +42,7 @@ function textOf({ response }: ClientRequest): string {
 
 {#snippet keys(range: KeyRange)}
   {#each KEYS.filter((key) => rangeAt([range], key)) as key (key)}
-    {#if onkey}
-      <button class="ui-pressable" type="button" tabindex="-1" onclick={() => onkey(key)}>
-        {#if key === now.key}<b>{key}</b>{:else}{key}{/if}
-      </button>
-    {:else if key === KEY}<b>{key}</b>{:else}<span>{key}</span>{/if}
+    <span class:followed={key === now.key} data-action={actionOf({ do: 'read', key })}>{key}</span>
   {/each}
 {/snippet}
 
@@ -90,7 +88,7 @@ function textOf({ response }: ClientRequest): string {
   </div>
   <div class="servers">
     {#each STORAGE as node (node)}
-      <div>
+      <div data-action={actionOf({ do: 'move', to: node })}>
         <Server {node} label={node === holder ? `${KEY} = ${now.value}` : undefined}>
           {#each now.ranges.filter((range) => range !== moving && range.copies[0]?.node === node) as range (range.start)}
             <p class="range own">{@render keys(range)}</p>
@@ -205,17 +203,12 @@ line {
   line-height: 1.65rem;
 }
 
-.range button {
+.range > span {
   flex: 1;
-  color: inherit;
-  line-height: inherit;
-
-  &:hover {
-    text-decoration: underline;
-  }
 }
 
-.range b {
+.followed {
+  font-weight: 700;
   text-decoration: underline;
 }
 

@@ -30,7 +30,7 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
       },
       write: `Client m writes ${KEY}`,
       move: {
-        label: ({ to }) => `Move its range to ${letterOf(to)}`,
+        label: ({ to }) => `Move ${KEY} to ${letterOf(to)}`,
         fields: { to: oneOf(STORAGE) },
       },
     },

@@ -14,7 +14,7 @@ import {
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterAction, Timed } from '../../../kit/worlds/raft/actions.ts';
 import {
   type ClusterPassage,
   eventSteps,
@@ -84,7 +84,12 @@ export function put(value: string, forTicks = ms(200)): ClusterAction {
 }
 
 /** Brief, so that the reader can crash several followers during one write. */
-export const crash = (node: number): ClusterAction => ({ do: 'crash', node, forTicks: ms(50) });
+const CRASH_TICKS = ms(50);
+export const crash = (node: number): ClusterAction => ({
+  do: 'crash',
+  node,
+  forTicks: CRASH_TICKS,
+});
 
 /** Longer than a write takes on the other disks, but shorter than an election timeout. */
 const SLOW_SYNC_TICKS = ms(60);
@@ -100,12 +105,18 @@ const SEARCH_TICKS = ms(3000);
 export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
   const name = letterOf(node);
   const { machine, role, diskSlowTicks } = state.nodes[node - 1] as NodeView;
+  const upCount = state.nodes.filter((one) => one.machine === 'up').length;
+  const keepsQuorum = upCount + (machine === 'down' ? 1 : -1) >= majority(state.nodes.length);
+  const isWaiting = state.operations.some(({ outcome }) => outcome === 'open');
+  const briefTicks = machine === 'down' || role === 'leader' ? SETTLE_TICKS : CRASH_TICKS;
+  const timing: Timed =
+    isWaiting && keepsQuorum
+      ? { until: 'answered', forTicks: SEARCH_TICKS }
+      : { forTicks: briefTicks };
   if (machine === 'down')
-    return [{ label: `Restart ${name}`, action: { do: 'restart', node, forTicks: SETTLE_TICKS } }];
-  const action: ClusterAction =
-    role === 'leader' ? { do: 'crash', node, forTicks: SETTLE_TICKS } : crash(node);
+    return [{ label: `Restart ${name}`, action: { do: 'restart', node, ...timing } }];
   return [
-    { label: `Crash ${name}`, action, kind: 'fault' },
+    { label: `Crash ${name}`, action: { do: 'crash', node, ...timing }, kind: 'fault' },
     diskSlowTicks > 0
       ? { label: 'Repair its disk', action: { do: 'disk', node, fault: 'well' } }
       : { label: 'Slow its disk', action: slowDisk(node), kind: 'fault' },

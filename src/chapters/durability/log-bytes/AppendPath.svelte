@@ -57,6 +57,10 @@ function travel(from?: HTMLElement, to?: HTMLElement, part = 0): Attachment<HTML
   };
 }
 
+/** A longer call is shown without its value. */
+const CALL_LENGTH_MAX = 10;
+const [key, value] = $derived(append?.record.operation ?? next);
+const assignment = $derived(`${visible(key)} = ${visible(value ?? '')}`);
 const isAnswered = $derived(position >= AT.acknowledged);
 const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply' : 'waiting…');
 </script>
@@ -73,7 +77,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
-      call="put {short((append?.record.operation ?? next).join(' = '), 9)}"
+      call="put {assignment.length > CALL_LENGTH_MAX ? short(key, CALL_LENGTH_MAX) : assignment}"
       {stage}
       tone={isAnswered ? 'success' : append && power ? 'trouble' : undefined}
     />

@@ -192,6 +192,9 @@ const describe = (shelf: Shelf) =>
         class:flying={part < 1}
         class:skipped={shelf === frozen && skipped.includes(row)}
         data-part={partOf(row)}
+        data-action={hasLogs && !now.isOff
+          ? JSON.stringify({ do: 'get', key: row.key })
+          : undefined}
         data-concept={shelf.concept}
         data-hidden={isHidden(now, row) ? '' : undefined}
         style={styleOf(box)}

@@ -62,8 +62,9 @@ type FigureAction =
  *
  *     started   every server that has power has loaded its log
  *     settled   one leader can commit, and the servers that it reaches have committed its log
+ *     answered  no client is waiting for a response
  */
-const CONDITIONS = ['started', 'settled'] as const;
+const CONDITIONS = ['started', 'settled', 'answered'] as const;
 
 export interface Timed {
   /** The virtual time to run after the action. */

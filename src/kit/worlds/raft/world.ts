@@ -221,6 +221,7 @@ export class ClusterWorld implements ClusterControls {
 
   #hasEnded({ do: verb, until }: ClusterAction): boolean {
     if (until === 'started') return this.servers.every((id) => this.#hasStarted(id));
+    if (until === 'answered') return this.#callsPending <= 0;
     const awaitsResponse = (verb === 'put' || verb === 'get') && this.#callsPending > 0;
     return until === 'settled' && !awaitsResponse && this.isSettled;
   }

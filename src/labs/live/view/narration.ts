@@ -67,8 +67,8 @@ export function narrate(
     isCut: (a, b) => severed.some((link) => link.includes(a) && link.includes(b)),
   };
   const rules = setup.hidesFaults
-    ? [noMajority, noLeader, unavailable, newLeader, copying]
-    : [noMajority, noLeader, unavailable, noClients, newLeader, copying, changed, degraded];
+    ? [noMajority, unavailable, noLeader, newLeader, copying]
+    : [noMajority, unavailable, noLeader, noClients, newLeader, copying, changed, degraded];
   for (const rule of rules) {
     const text = rule(situation);
     if (text !== undefined) return text;
@@ -112,8 +112,12 @@ function failover(formerId: number | undefined, situation: Situation): string {
 const unavailable: Rule = ({ ranges, storage, leader, isCut }) => {
   const isLive = (id: number): boolean =>
     storage.some((node) => node.id === id && !isDown(node) && !isCut(id, leader?.id ?? 0));
-  const lost = ranges.find(({ copies }) => !copies.some((one) => one.serves && isLive(one.node)));
+  const [lost, ...others] = ranges.filter(
+    ({ copies }) => !copies.some((one) => one.serves && isLive(one.node)),
+  );
   if (lost === undefined) return undefined;
+  if (others.length === ranges.length - 1 && others.length > 0)
+    return 'No account has a replica that is running and connected, so every transfer waits. The balances are still on disk, and return with their servers.';
   return `Every replica of ${lost.name} is off or cut off, so transfers that read those accounts wait. The balances are still on disk, and return with any one of those servers.`;
 };
 

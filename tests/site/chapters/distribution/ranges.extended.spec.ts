@@ -21,7 +21,8 @@ test('a drawn or a typed key is read', { tag: '@phone' }, async ({ page, hasTouc
     .getByRole('list', { name: 'Client k’s requests' })
     .getByRole('listitem')
     .last();
-  await press(figure.getByRole('button', { name: 'jay' }), hasTouch);
+  await press(figure.getByText('jay', { exact: true }), hasTouch);
+  await expect(figure.locator('.followed')).toHaveText('jay');
   await toTheEnd(figure);
   await expect(last).toHaveText(/S3\s*jay = 9/);
   await figure.getByLabel('Any key').fill('<b>');
@@ -40,7 +41,7 @@ test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page
   await expect(
     figure.getByRole('list', { name: 'Client k’s requests' }).getByRole('listitem'),
   ).toHaveText([/S1\s*moved/, /the coordinator\s*cod is on S2/, /S2\s*cod = 10/]);
-  await press(figure.getByRole('button', { name: 'Move its range to S3' }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Move cod to S3' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('[data-holder]')).toHaveAttribute('data-holder', 'S3');
   await expect(figure.getByText('stale', { exact: true })).toBeVisible();

@@ -161,6 +161,19 @@ describe('the menu of a server', () => {
     expect(putAfter(1, 1)).toContain('without waiting for D and E');
   });
 
+  test.for([6, 12, 18, 24])(
+    'a write that loses its leader after %i events is answered',
+    (events) => {
+      const given = [
+        ...replication.script.slice(0, replication.setupCount),
+        { ...put('1'), events },
+      ];
+      const { action } = serverButtons(resultOfRun(replication, given).state, 3)[0]!;
+      const { state } = resultOfRun(replication, [...given, action]);
+      expect(state.operations.map(({ outcome }) => outcome)).toEqual(['ok']);
+    },
+  );
+
   test.for([[3], [1, 3], [3, 3]])('the client finds the new leader after a crash: %j', (nodes) => {
     expect(putAfter(...nodes)).toContain('gets its acknowledgment');
   });

@@ -78,7 +78,8 @@ test('the reader reads any entry, and writes and merges keys of their own', {
     ).length;
   });
   expect(overlaps).toBe(0);
-  await act('Put', 'kiwi');
+  await merge.getByLabel('Key', { exact: true }).fill('kiwi');
+  await press(merge.getByRole('button', { name: 'Put', exact: true }), hasTouch);
   await expect(captionOf(merge)).toContainText('Compact them first');
   await act('Compact');
   await expect(merge.locator('.entry > b')).toHaveText(

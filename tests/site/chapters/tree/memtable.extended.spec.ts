@@ -185,6 +185,7 @@ test('the reader’s keys are legible in the field, on the shelves and in the ol
   await press(button(figure, 'Cut the power'), hasTouch);
   await expect(figure.locator('[data-part="old-log"] b')).toHaveText([
     'Log 3',
-    ...keys.slice(0, -1),
+    ...keys.slice(0, -2),
   ]);
+  await expect(figure.locator('[data-part="log"] .ui-cell b')).toHaveText(keys.slice(-2));
 });
