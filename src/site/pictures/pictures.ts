@@ -23,7 +23,7 @@ export const SUBJECTS: readonly Picture[] = [
     page: 'durability/log-bytes',
     title: 'A log append',
     text: 'A write becomes a record in the write-ahead log.',
-    step: 'syncs the log',
+    step: 'writes the record',
   },
   {
     name: 'skip-list',

@@ -50,6 +50,7 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
     const own = await moment(figure);
     await cue(page, 'Freeze.').press('Space');
     await expect(page.locator('[data-current-stage]')).toContainText('Freeze.');
+    await expect(figure.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     // The stage follows a detail for each of the memtable's six entries.
     await figure.getByRole('button', { name: 'Step forward' }).click({ clickCount: 7, delay: 50 });
     await expect(page.locator('[data-current-stage]')).toContainText('Copy.');
