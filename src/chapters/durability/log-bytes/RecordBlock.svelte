@@ -94,6 +94,7 @@ b {
   display: -webkit-box;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 2;
+  line-clamp: 2;
   font-size: var(--text-min);
   line-height: 1.05;
   white-space: normal;
