@@ -64,10 +64,13 @@ test('WebKit: after Back, a what-if figure shows the position of its slider', as
 test('WebKit: full screen enlarges a figure’s boxes as well as its text', async ({ baseURL }) => {
   await browser.goto(`${baseURL}lab/world/`);
   const measure = async () => {
+    const pause = () => new Promise((resolve) => setTimeout(resolve, 50));
     Reflect.set(document.documentElement, 'requestFullscreen', undefined);
-    document.querySelector<HTMLElement>('[data-label="Full screen"]')?.click();
-    while (!document.querySelector('[data-full-screen]'))
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    for (const selector of ['[data-state="ready"] [data-control="more"]', '.figure-enlarge']) {
+      while (!document.querySelector(selector)) await pause();
+      document.querySelector<HTMLElement>(selector)?.click();
+    }
+    while (!document.querySelector('[data-full-screen]')) await pause();
     return document.querySelector('[data-full-screen]')?.getBoundingClientRect().width;
   };
   const [width, height] = await browser.evaluate(() => [outerWidth, outerHeight] as const);

@@ -16,6 +16,7 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'durability/log-bytes/';
+const PHASES = ['Encode', 'Checksum', 'Write', 'Sync', 'Reply'];
 
 test('Enter appends the reader’s record, and damage is suggested next', { tag: '@phone' }, async ({
   page,
@@ -272,10 +273,13 @@ test('a drag through the append shows what a power cut leaves at each moment', {
     const slider = log.getByRole('slider');
     await slider.scrollIntoViewIfNeeded();
     const track = (await slider.boundingBox())!;
-    const name = (await log.locator('.transport').getByText(phase, { exact: true }).boundingBox())!;
+    const segment = (await log
+      .locator('.scrubber-segment')
+      .nth(PHASES.indexOf(phase))
+      .boundingBox())!;
     await page.mouse.move(track.x + track.width - 8, track.y + track.height / 3);
     await page.mouse.down();
-    await page.mouse.move(name.x + name.width / 2, track.y + track.height / 3, { steps: 4 });
+    await page.mouse.move(segment.x + segment.width / 2, track.y + track.height / 3, { steps: 4 });
     await page.mouse.up();
     await expect(forecast).toContainText(expected);
     await expect(forecast).toContainText('told nothing');
