@@ -9,8 +9,13 @@ import { captionFor } from '../../support/captions.ts';
 
 const SAMPLE = ['durability/acknowledged-writes/', 'distribution/election/', 'lab/storage/'];
 
-const englishOf = async (part: Locator) =>
-  (await part.textContent())?.replace(/[«»]/g, '').replace(/\s+/g, ' ');
+/** Omits the names of the other steps, for which longer labels may leave the slider no room. */
+const englishOf = (part: Locator) =>
+  part.evaluate((root) => {
+    const copy = root.cloneNode(true) as Element;
+    for (const name of copy.querySelectorAll('.scrubber-name:not([aria-current])')) name.remove();
+    return copy.textContent.replace(/[«»]/g, '').replace(/\s+/g, ' ');
+  });
 
 /** Returns the text of each figure at several positions after its suggested press. */
 async function statesOf(page: Page): Promise<unknown[]> {

@@ -71,7 +71,6 @@ const label = $derived(
     type="button"
     tabindex="-1"
     inert={!onread || isLeaving}
-    aria-label="Read {entry.key}"
     data-part={isFound && entry.key === now.key && versions[0] === entry ? 'found' : undefined}
     style:--column={columnOf(entry.key)}
     style:--below={isFalling ? progress ** 2 : (shelf.row - source.row) * (1 - eased)}
@@ -79,6 +78,7 @@ const label = $derived(
     style:opacity={isLeaving ? 1 - progress ** 3 : undefined}
     onclick={() => onread?.(entry.key)}
   >
+    {#if onread}<span class="sr-only">Read</span>{/if}
     <Card entry={{ ...entry, ...(isDropped && { record: 'lost' }) }} />
   </button>
   {#if isDropped && !before.dropped.includes(entry.sequence)}{@render cell(entry, shelf, true)}{/if}
