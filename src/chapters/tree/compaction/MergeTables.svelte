@@ -78,7 +78,7 @@ const label = $derived(
     style:opacity={isLeaving ? 1 - progress ** 3 : undefined}
     onclick={() => onread?.(entry.key)}
   >
-    {#if onread}<span class="sr-only">Read</span>{/if}
+    {#if onread}<span class="sr-only">Read {entry.key}:</span>{/if}
     <Card entry={{ ...entry, ...(isDropped && { record: 'lost' }) }} />
   </button>
   {#if isDropped && !before.dropped.includes(entry.sequence)}{@render cell(entry, shelf, true)}{/if}
