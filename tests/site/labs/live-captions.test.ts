@@ -157,6 +157,15 @@ describe('the captions are true and readable when', { tags: 'extended' }, () => 
 `);
   });
 
+  test('every storage server is off', () => {
+    const captions = captionsOf([...[11, 12, 13, 14].map(unplug), 10]);
+    expect(captions).toMatchInlineSnapshot(`
+      [
+        "No account has a replica that is running and connected, so every transfer waits. The balances are still on disk, and return with their servers.",
+      ]
+    `);
+  });
+
   test('a range is moved', () => {
     const captions = captionsOf([{ do: 'restart', node: 15 }, 7, move, 15]);
     expect(captions).toMatchInlineSnapshot(`
