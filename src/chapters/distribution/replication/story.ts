@@ -148,7 +148,20 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   ];
 }
 
+/** The phrases of the steps that have none of their own, by name. */
+const PHRASES: Readonly<Record<string, string>> = {
+  Crash: 'The server loses power',
+  Timeout: 'An election timer expires',
+  Count: 'The votes elect a leader',
+  Retry: 'The client sends its write again',
+  Commit: 'The leader commits the write',
+};
+
 export function narrate(passage: ClusterPassage): StepDrafts {
+  return stepsOf(passage).map((step) => ({ phrase: PHRASES[step.name ?? ''], ...step }));
+}
+
+function stepsOf(passage: ClusterPassage): StepDraft[] {
   const { action, before, after } = passage;
   const write = latestWrite(after);
   const earlier = latestWrite(before)?.operation;

@@ -21,6 +21,7 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
 import { captionFor } from '../../../support/captions.ts';
+import { FRAME_MS, framesOf } from '../frames.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
@@ -173,6 +174,15 @@ describe('the menu of a server', () => {
       expect(state.operations.map(({ outcome }) => outcome)).toEqual(['ok']);
     },
   );
+
+  test.for([0, 6, 12, 18, 24])('a failover after %i events plays within 15 seconds', (events) => {
+    const frames = framesOf(replication, (player) => {
+      if (events > 0) player.actInstead([put('1')]);
+      player.seek(player.run.spans.at(-1)!.first + events);
+      player.act(serverButtons(player.state, 3)[0]!.action);
+    });
+    expect(frames.length * FRAME_MS).toBeLessThan(15_000);
+  });
 
   test.for([[3], [1, 3], [3, 3]])('the client finds the new leader after a crash: %j', (nodes) => {
     expect(putAfter(...nodes)).toContain('gets its acknowledgment');
