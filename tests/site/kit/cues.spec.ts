@@ -45,7 +45,7 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
   test('keeps the reader’s run, and marks the stage that plays', async ({ page }) => {
     await page.goto('tree/memtable/');
     const figure = await startFigure(page, 'memtable');
-    await figure.getByRole('button', { name: 'Delete eel' }).click();
+    await figure.getByRole('button', { name: 'Put', exact: true }).click();
     await toTheEnd(figure);
     const own = await moment(figure);
     await cue(page, 'Freeze.').press('Space');

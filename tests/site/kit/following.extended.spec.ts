@@ -8,7 +8,7 @@ import { parse } from 'node-html-parser';
 import { outDir } from '../../../scripts/build/address.mjs';
 import { flushCrash } from '../../../src/chapters/durability/recovery/flush-scenario.ts';
 import { validation } from '../../../src/chapters/transactions/serializable/scenario.ts';
-import { DELETE, FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
+import { DELETE, FLUSH, memtable, put } from '../../../src/chapters/tree/memtable/scenario.ts';
 import type { CuePlan } from '../../../src/kit/cue/cue.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import { PAGES_WITH_CUES } from '../../support/browser/cues.ts';
@@ -120,8 +120,8 @@ test('scrolling back restores the picture, down to the opening, and nothing is a
 test('the reader’s run stays through its section, and is then one press away', async ({ page }) => {
   await page.goto('tree/memtable/');
   const figure = beside(page);
-  await figure.getByRole('button', { name: 'Delete eel' }).click();
-  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [DELETE] }));
+  await figure.getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(captionOf(figure)).toHaveText(captionFor(memtable, { play: [put('eel')] }));
   await toTheEnd(figure);
   const own = await moment(figure);
   await read(cue(page, 'memtable is full'));
@@ -139,7 +139,7 @@ test('a figure says that it has paused for the reader’s run, and resumes on re
   await page.goto('tree/memtable/');
   const figure = beside(page);
   const notice = figure.getByRole('button', { name: 'Follow the text' });
-  await figure.getByRole('button', { name: 'Delete eel' }).click();
+  await figure.getByRole('button', { name: 'Put', exact: true }).click();
   await toTheEnd(figure);
   await expect(notice).toHaveCount(0);
   const { height } = (await figure.boundingBox())!;

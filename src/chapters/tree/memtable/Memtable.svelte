@@ -27,6 +27,8 @@ const VERBS: Partial<Record<MemtableAction['do'], string>> = {
   get: 'Get',
 };
 
+const OPENING: readonly MemtableAction['do'][] = ['flush', 'restart', 'put'];
+
 let form: HTMLFormElement;
 const player = new Player(memtable);
 
@@ -56,10 +58,13 @@ const suggestion = new Steady(
 );
 const suggested = $derived(suggestion.value.button);
 const buttons = $derived(suggested ? offered.with(suggestion.value.place, suggested) : offered);
-/** The field and the power cut appear once the reader's first move has stopped, and then stay. */
-let hasBegun = $state(false);
+/** The other controls appear once the reader selects the field, or their first move has stopped. */
+let staysBegun = $state(false);
+const hasBegun = $derived(
+  staysBegun || !(player.isAtPrompt || player.isFollowing || player.playing),
+);
 $effect(() => {
-  if (!player.isAtPrompt && !player.isFollowing && !player.playing) hasBegun = true;
+  if (hasBegun) staysBegun = true;
 });
 
 const scene = $derived(sceneOf(player));
@@ -113,11 +118,12 @@ function act(action: MemtableAction): void {
       class:begun={hasBegun}
       bind:this={form}
       onsubmit={(event) => event.preventDefault()}
+      onfocusin={({ target }) => (staysBegun ||= target instanceof HTMLInputElement)}
     >
-      {#each buttons.filter(({ action }) => hasBegun || action.do !== 'put') as button (VERBS[button.action.do])}
+      {#each buttons.filter(({ action }) => hasBegun || OPENING.includes(action.do)) as button (VERBS[button.action.do])}
         {@const { action, unavailable } = button}
         {@const verb = VERBS[action.do]}
-        {@const label = button.label ?? ((hasBegun && verb) || memtable.label(action))}
+        {@const label = button.label ?? verb ?? memtable.label(action)}
         {#if action.do === 'put'}
           <TextField
             label="Key"

@@ -29,10 +29,14 @@ export function sceneOf(
 ): Scene {
   const motion = player.between;
   const { step = player.step, after = player.state, progress = 1 } = motion ?? {};
-  if (!step?.isContinuous) return { state: after, cursor: player.cursor };
+  // A table's entries are reported just after it is finished, and a power cut must not come between.
+  const isUnread = player.entries[player.cursor]?.event.type === 'client.contents';
+  const shown = player.cursor + (isUnread ? 1 : 0);
+  if (!step?.isContinuous)
+    return { state: isUnread ? player.stateAt(shown) : after, cursor: shown };
   const steps = player.stepsOf(step.action);
   const isPending = progress < (EFFECT_AT[step.name ?? ''] ?? 0);
-  const cursor = isPending ? (steps[step.index - 1]?.end ?? 0) : player.cursor;
+  const cursor = isPending ? (steps[step.index - 1]?.end ?? 0) : shown;
   const state = isPending ? player.stateAt(cursor) : after;
   const { tables } = player.stateAt(steps.at(-1)?.end ?? 0);
   const copied = tables.find(({ number }) => number === state.flushingTo)?.rows;

@@ -145,7 +145,7 @@ test('the controls hold still during the first flush, and the readout follows th
   await button(figure, 'Flush to a table').click();
   await expect(readout).toHaveText(mentioning(5, 'log 2'));
   await expect(figure.locator('.manifest')).toHaveCount(0);
-  await expect(button(figure, 'Delete eel')).toBeVisible();
+  await expect(button(figure, 'Delete')).toHaveCount(0);
   await toTheEnd(figure);
   await expect(readout).toHaveText(mentioning(5, 'table 4'));
 
@@ -161,6 +161,18 @@ test('the controls hold still during the first flush, and the readout follows th
   await button(figure, 'Restart').click();
   await toTheEnd(figure);
   await expect(captionOf(figure)).toHaveText(mentioning('ignores', 6));
+});
+
+test('the first press can put the reader’s own key', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  await figure.getByRole('textbox', { name: 'Key' }).fill('octopus');
+  await expect(button(figure, 'Delete')).toBeVisible();
+  await press(button(figure, 'Put'), hasTouch);
+  await expect(captionOf(figure)).toHaveText(mentioning('octopus'));
 });
 
 test('the reader’s keys are legible in the field, on the shelves and in the old log', {

@@ -179,3 +179,14 @@ describe('the layout', () => {
     }
   });
 });
+
+test('a finished table has its entries at every position, and after a power cut there', () => {
+  const { player } = playing([...FULL, put('octopus'), FLUSH]);
+  for (let position = 0; position <= player.length; position++) {
+    player.seek(position);
+    const { state, cursor } = sceneOf(player);
+    const before = actionsAt(player.run, cursor, CUT);
+    const cut = resultOfRun(memtable, before).state;
+    for (const { rows } of [...state.tables, ...cut.tables]) expect(rows).not.toEqual([]);
+  }
+});
