@@ -19,15 +19,21 @@ const until = $derived(copy?.until ?? 0);
 const rowsOf = ({ ids }: ArchiveEntry) => (ids.length === 1 ? `#${ids[0]}` : `${ids.length} rows`);
 const textOf = (entry?: ArchiveEntry) => entry && `${entry.time}, ${entry.verb} ${rowsOf(entry)}`;
 
+const isBeforeMistake = $derived(player.state.mistake === undefined);
+const hasCopy = $derived(copy !== undefined);
+
 const historyAt = (index: number) => ({
   ...player.run.history,
-  actions: [MISTAKE, restore(index)],
+  actions: isBeforeMistake ? [restore(index)] : [MISTAKE, restore(index)],
 });
 
+function moveMarker({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+  player.replace(historyAt(currentTarget.valueAsNumber), 'restore', EVENTS_MAX);
+}
+
 // Runs each restore in advance, so that the drawing keeps up with a drag on a phone.
-const isEnabled = $derived(copy !== undefined);
 $effect(() => {
-  if (isEnabled) void untrack(prepareAll);
+  if (hasCopy) void untrack(prepareAll);
 });
 
 async function prepareAll(): Promise<void> {
@@ -56,10 +62,10 @@ async function prepareAll(): Promise<void> {
     aria-valuetext={textOf(log[until])}
     max={Math.max(count - 1, 0)}
     value={until}
-    disabled={!isEnabled}
+    disabled={!hasCopy && !isBeforeMistake}
     onkeydown={(event) => event.stopPropagation()}
-    oninput={({ currentTarget }) =>
-      player.replace(historyAt(currentTarget.valueAsNumber), 'restore', EVENTS_MAX)}
+    oninput={moveMarker}
+    onpointerup={(event) => hasCopy || moveMarker(event)}
   />
   {#if copy}<div class="marker" data-moves aria-hidden="true"></div>{/if}
 </div>

@@ -42,7 +42,10 @@ export const repair: ShopScenario = shopScenario(BUSY_DAY, {
 function recoveryButtons(view: ShopView): ActionButton<ShopAction>[] {
   const { mistake, isRepaired } = view;
   const repaired = isRepaired ? 'The rows are copied. Drag the marker to try again.' : undefined;
-  const unavailable = missingFrom(view).length > 0 ? undefined : 'The copy has no lost order.';
+  const unavailable =
+    missingFrom(view).length > 0
+      ? undefined
+      : 'No restored copy has an order that the cluster lacks.';
   const copyBack = { action: COPY, unavailable: repaired ?? unavailable };
   if (mistake === undefined) return [{ action: MISTAKE, kind: 'fault' }, copyBack];
   const done =

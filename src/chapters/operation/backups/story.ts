@@ -10,19 +10,25 @@ import type { ShopAction, ShopEvent } from './world.ts';
 type ShopPassage = Passage<ShopAction, ShopView, ShopEvent>;
 
 export function narrateRecovery(passage: ShopPassage): StepDrafts {
-  if (passage.entries.length === 0) return [];
   if (passage.action.do === 'mistake') return mistakeSteps(passage);
+  if (passage.entries.length === 0) return [];
   return passage.action.do === 'restore' ? [restoreStep(passage.after)] : copySteps(passage);
 }
 
 function mistakeSteps(passage: ShopPassage): StepDrafts {
   const { after } = passage;
   const [sent, logged] = [passage.find('shop.statement'), passage.find('shop.archive')];
-  if (!sent || !logged) return [];
+  const [kept, placed] = [after.copy?.orders.length, placedIds(after).length];
+  const result = {
+    caption: `Last night’s backup restores only ${kept} of the ${placed} orders. Restore to a later time to recover more.`,
+    focus: 'copy',
+    code: 'restore',
+  };
+  // A second press skips to the end of the first, and must not replace its result.
+  if (!sent || !logged) return after.copy?.until === 0 ? [result] : [];
   const applied = passage.all('shop.apply').findLast(({ index }) => index < logged.index);
   const lagMs = Math.ceil((applied?.event.timeMs ?? 0) - sent.event.timeMs);
   const [mistake, ...later] = after.log.slice(after.mistake) as [ArchiveEntry, ...ArchiveEntry[]];
-  const [kept, placed] = [after.copy?.orders.length, placedIds(after).length];
   return [
     {
       caption: 'You meant to delete one order, but the statement has no WHERE clause.',
@@ -42,11 +48,7 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
       code: 'sql.row',
       focus: 'replica',
     },
-    {
-      caption: `Last night’s backup restores only ${kept} of the ${placed} orders. Restore to a later time to recover more.`,
-      focus: 'copy',
-      code: 'restore',
-    },
+    result,
   ];
 }
 

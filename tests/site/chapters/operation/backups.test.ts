@@ -67,3 +67,9 @@ test('actions in any order give a valid run', { tags: 'extended' }, () => {
   const actions = [COPY, restore(6), MISTAKE, MISTAKE, COPY, restore(3), COPY, restore(6)];
   checkRewind(badDelete, { ...scriptOf(badDelete), actions });
 });
+
+test('a second DELETE leaves the advice of the first on display', () => {
+  const last = (...actions: ShopAction[]) =>
+    sentencesAfter(badDelete, (player) => player.actInstead(actions)).at(-1);
+  expect(last(MISTAKE, MISTAKE)).toBe(last(MISTAKE));
+});

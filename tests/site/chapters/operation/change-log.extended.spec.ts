@@ -33,6 +33,25 @@ test('operation/backups: the marker follows the pointer and the keyboard, and th
   await expect(figure.getByText('8 orders', { exact: true })).toHaveCount(3);
 });
 
+test('operation/backups: the archive restores any moment before the mistake too', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto('operation/backups/');
+  const figure = await startFigure(page, 'bad-delete');
+  const marker = figure.getByRole('slider', { name: 'Restore up to' });
+  const { width, height } = (await marker.boundingBox())!;
+  for (const until of [0, 2]) {
+    const position = { x: (width * (until + 0.5)) / 4, y: height / 4 };
+    await (hasTouch ? marker.tap({ position }) : marker.click({ position }));
+    await expect(captionOf(figure)).toHaveText(
+      captionFor(badDelete, { play: [{ do: 'restore', until }] }),
+    );
+  }
+  await press(figure.getByRole('button', { name: 'DELETE FROM orders' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toHaveText(captionFor(badDelete, { play: [{ do: 'mistake' }] }));
+});
+
 test('operation/backups: only the figure, and not a still, offers to drag the marker', async ({
   page,
 }) => {
