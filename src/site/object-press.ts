@@ -20,4 +20,8 @@ export async function answer(type: string, target: Element, stage: HTMLElement):
   const hint = player.playing ? [' Press Play to continue.'] : [];
   player.pause(); // a notice would otherwise skip the rest of the run
   player.notify([...(referral ?? []), ...hint]);
+  // On a phone, the first screen can end above the caption.
+  const caption = figure.querySelector('.figure-caption');
+  if (caption && caption.getBoundingClientRect().bottom > innerHeight)
+    caption.scrollIntoView({ block: 'nearest' });
 }

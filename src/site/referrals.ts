@@ -17,6 +17,7 @@ const CLUSTER = {
 const SQL = to('run your own statements', 'SQL lab', 'lab/sql/');
 const LOG = 'durability/log-bytes/';
 const CORRUPTION = 'tree/manifest/#corruption-and-repair';
+const TRANSACTIONS = 'lab/transactions/';
 const OWN_SQL = 'sql/vacuum/#type-your-own-sql';
 
 /** The referrals by figure ID, and then by the CSS selector of the objects. */
@@ -28,7 +29,11 @@ export const REFERRALS: Readonly<Record<string, Readonly<Record<string, Caption>
     '.files': to('follow your own key through an LSM tree', 'storage lab', 'lab/storage/'),
     '[data-part=pages]': to('insert keys until a page splits', 'B-trees chapter', 'tree/pages/'),
   },
-  'as-of': { '.bar': to('read and write your own keys', 'transaction lab', 'lab/transactions/') },
+  'as-of': { '.bar': to('read and write your own keys', 'transaction lab', TRANSACTIONS) },
+  crowd: { '.chart': to('make two clients conflict by hand', 'transaction lab', TRANSACTIONS) },
+  'race-lost-update': {
+    '.machines': to('race two transactions on your own keys', 'transaction lab', TRANSACTIONS),
+  },
   ranges: { '.servers': to('move or split any range', 'live cluster', 'lab/database/') },
   'replica-lag': RAFT,
   messages: RAFT,
@@ -38,6 +43,8 @@ export const REFERRALS: Readonly<Record<string, Readonly<Record<string, Caption>
   'one-put': CLUSTER,
   rows: { '.statement, .indexed-table': SQL },
   'scattered-rows': { '.statement': SQL },
+  'query-limits': { '.text, .tables, .operator': SQL },
+  'page-load': { '.machines': SQL },
   pagination: { '.statement, .strip': SQL },
   'stale-statistics': { '.statement, .index': SQL },
   'heap-page': { '.page': to('update or delete any row', 'SQL editor', OWN_SQL) },

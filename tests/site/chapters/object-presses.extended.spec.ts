@@ -1,6 +1,7 @@
 // Presses the objects of the opening figures: each performs its action, or shows its referral.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { CRASH } from '../../../src/chapters/operation/change-streams/scenario.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
 import { captionOf, type Hooked, moment, press, toTheEnd } from '../../support/browser/figure.ts';
@@ -28,6 +29,10 @@ const PAGES: Record<string, string> = {
   'real-log': 'distribution/real-log',
   snapshots: 'distribution/snapshots',
   membership: 'distribution/membership',
+  crowd: 'transactions/retries',
+  'query-limits': 'sql/queries',
+  'page-load': 'sql/joins',
+  'race-lost-update': 'transactions/races',
 };
 
 /** A page, an object of its opening figure, and the action that a press on the object performs. */
@@ -42,6 +47,7 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['distribution/ranges', 'span:text-is("hen")', { do: 'read', key: 'hen' }],
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
+  ['operation/change-streams', '[data-part="application"]', CRASH],
   ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
 ];
 
@@ -106,6 +112,18 @@ test('operation/one-put: a referral pauses the put, and does not skip it', async
   await expect(captionOf(figure).getByRole('link')).toHaveText('live cluster');
   const { cursor, length } = await moment(figure);
   expect(cursor).toBeLessThan(length);
+});
+
+test('sql/pagination: a referral scrolls its caption into view', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  const figure = await open(page, 'sql/pagination');
+  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+  await expect(captionOf(figure)).not.toBeInViewport({ ratio: 1 });
+  await press(objectIn(figure, '.statement'), hasTouch);
+  await expect(captionOf(figure).getByRole('link')).toBeInViewport({ ratio: 1 });
 });
 
 test('memory/key-value-store: the Console tab does not refer to itself', async ({ page }) => {

@@ -6,7 +6,7 @@ import Table from '../../../kit/draw/Table.svelte';
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { AnyPlayer } from '../../../kit/play/player.svelte.ts';
 import { settingsOf } from '../../../kit/play/settings.ts';
-import type { TrialAction } from './scenario.ts';
+import { CRASH, type TrialAction } from './scenario.ts';
 import { emailsOf, isFault } from './trials.ts';
 import { type Price, priceText, type SyncView, staleIn } from './world.ts';
 
@@ -35,7 +35,8 @@ const commits = $derived(
 
 {#snippet process(part: string, name: string, note: string, isShown = true)}
   {@const isDown = view.down === part}
-  <div class:hidden={!isShown} style:grid-area={part}>
+  {@const action = part === 'application' ? JSON.stringify(CRASH) : undefined}
+  <div class:hidden={!isShown} style:grid-area={part} data-action={action}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown}>
       <p class="line">{note}</p>
     </Server>
