@@ -48,12 +48,15 @@ function unsyncedIn(store: StoreState): WriteState[] {
 }
 
 function erased(store: StoreState): StepDraft {
-  const unsynced = unsyncedIn(store);
+  const unlogged = clientWrites(store).filter(
+    (write) => !write.fate && !isRejected(write, store) && recordOf(write, store) === 'sent',
+  );
+  const exposed = [...unsyncedIn(store), ...unlogged];
   return {
     name: 'Power cut',
     caption:
-      unsynced.length > 0
-        ? `The power cut erases the server’s memory. The store had not synced ${namesOf(unsynced)}. Turn it on again.`
+      exposed.length > 0
+        ? `The power cut erases the server’s memory. The store had not synced ${namesOf(exposed)}. Turn it on again.`
         : 'The power cut erases the server’s memory, but the disk had confirmed the whole log. Turn it on again.',
     focus: 'memory',
     code: 'power.cut',

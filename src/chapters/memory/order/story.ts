@@ -48,7 +48,9 @@ function scanned(passage: OrderPassage): StepDrafts {
   const result = keys.length > 1 ? ` It returns ${keys[0]} first and ${keys.at(-1)} last.` : '';
   const outlook = begin
     ? `The hash table did ${Math.round(inHash / inSorted)} times the work.`
-    : 'The difference grows with the table.';
+    : inSorted < inHash
+      ? 'The difference grows with the table.'
+      : 'For this range of so small a table, order saves nothing.';
   return [
     begin && {
       caption: `Each strip stands for ${grouped(begin.event.scan.size)} keys, and is shaded where a key is checked. The range still holds the same ${found}.`,

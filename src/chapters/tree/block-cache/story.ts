@@ -94,5 +94,7 @@ function getText({ layout, reading }: ReadState, key: string): string {
   const isShadowed = layout.tables.some(({ number, blocks }) =>
     blocks.some(({ firstKey }, index) => firstKey === key && !isRead(`${number}:${index}`)),
   );
-  return isShadowed ? `A newer “${key}” is found elsewhere. ` : `The client gets “${key}”. `;
+  if (isShadowed) return `A newer “${key}” is found elsewhere. `;
+  const count = reading?.touched.length ?? 0;
+  return `The client gets “${key}”${count > 1 ? `, and has to check ${count} tables` : ''}. `;
 }

@@ -25,6 +25,7 @@ import type { OrdersAction } from '../../../../src/chapters/durability/acknowled
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const none: OrdersAction = { do: 'write', sync: 'none' };
 const normal: OrdersAction = { do: 'write', sync: 'normal' };
@@ -196,3 +197,8 @@ function proofOf(actions: readonly OrdersAction[]): Proof {
   while (!step.done) step = runs.next();
   return step.value;
 }
+
+test('a power cut accounts for an order that had not reached the log', () => {
+  const play = [normal, { ...cut, after: 1 }];
+  expect(captionFor(acknowledgedWrites, { given: [full], play })).toMatch(mentioning('order 2'));
+});

@@ -104,3 +104,12 @@ test('a get that costs the same in both structures reports no difference', () =>
     `"The sorted list has to search for ann, and checks 1 entry too."`,
   );
 });
+
+test.for([
+  ['b', 'l'],
+  ['x', 'z'],
+  ['z', 'a'],
+] as const)('a scan from %s to %s claims no saving that it did not make', ([from, to]) => {
+  const sentences = sentencesAfter(order, (player) => player.act({ do: 'scan', from, to }));
+  expect(sentences.at(-1)).not.toContain('The difference');
+});

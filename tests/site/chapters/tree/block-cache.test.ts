@@ -26,6 +26,7 @@ describe('the figure of the block cache', () => {
         "The client gets “order 010”. For 1 block request, LRU needed 1 disk read and S3-FIFO needed 1.",
       ]
     `);
+    expect(get('counter')).toEqual([expect.stringMatching(/check 5 tables.* 5 block requests/)]);
     expect(get('order 101')).toMatchInlineSnapshot(`
       [
         "A newer “order 101” is found elsewhere. For 0 block requests, LRU needed 0 disk reads and S3-FIFO needed 0.",
