@@ -41,8 +41,9 @@ const checksum = $derived(runningChecksum(log, record, count));
   </div>
   <div class="payload" data-part="payload">
     {#each ['key', 'value'] as name, nth (name)}
-      <span data-field={name}>
-        {name} <b class="ui-ellipsis">{visible(record.operation[nth] ?? '')}</b>
+      {@const text = visible(record.operation[nth] ?? '')}
+      <span data-field={name} style:flex-shrink={text.length > SHORT_MAX / 2 ? 1 : 0}>
+        {name} <b class="ui-ellipsis">{text}</b>
       </span>
     {/each}
     {#if summed > 0 && summed < 1}<i class="sweep ui-extent" style:width="{summed * 100}%"></i>{/if}
@@ -88,6 +89,10 @@ const checksum = $derived(runningChecksum(log, record, count));
 b {
   max-width: 100%;
   font: 700 clamp(var(--text-label), 2.8cqi, 1.25rem) / 1.2 var(--font-mono);
+}
+
+.long [data-field] {
+  padding-inline: 2px;
 }
 
 .long .payload b {
