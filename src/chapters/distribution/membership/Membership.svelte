@@ -7,8 +7,10 @@ await prepare(membership);
 </script>
 
 <script lang="ts">
+import ServerMenu from '../../../kit/draw/raft/ServerMenu.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import QuorumScene from './QuorumScene.svelte';
+import { serverButtons } from './scenario.ts';
 </script>
 
 <Figure
@@ -16,5 +18,11 @@ import QuorumScene from './QuorumScene.svelte';
   question="Three servers become five. Which majority counts?"
   stageHeight="20rem"
 >
-  {#snippet stage({ state, nowTicks })}<QuorumScene {state} {nowTicks} />{/snippet}
+  {#snippet stage(player)}
+    <ServerMenu {player} buttonsOf={serverButtons}>
+      {#snippet drawing(selecting)}
+        <QuorumScene state={player.state} nowTicks={player.nowTicks} {...selecting} />
+      {/snippet}
+    </ServerMenu>
+  {/snippet}
 </Figure>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws a membership change: an outline around the old voters and another around the new voters,
 // with the progress toward a majority of each.
+import type { ComponentProps } from 'svelte';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import Tally from '../../../kit/draw/raft/Tally.svelte';
 import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
@@ -11,13 +12,16 @@ import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { changeOf, currentOf, electionIn } from './quorums.ts';
 import { FIVE, THREE } from './scenario.ts';
 
-interface Props {
+interface Props extends Pick<
+  ComponentProps<typeof RaftCluster>,
+  'selected' | 'onselect' | 'children'
+> {
   state: ClusterState;
   nowTicks: number;
   /** Set if each server has its own configuration. The tallies then count votes. */
   isDirect?: boolean;
 }
-let { state: now, nowTicks, isDirect = false }: Props = $props();
+let { state: now, nowTicks, isDirect = false, children, ...selecting }: Props = $props();
 
 /** The spots form a convex polygon in ID order. */
 const SPOTS: Spots = { 1: [42, 23], 2: [16, 51], 3: [42, 79], 4: [84, 79], 5: [84, 23] };
@@ -53,7 +57,8 @@ const outlines = $derived(
       set,
       path: `M${FIVE.map((id) => (voters.includes(id) ? SPOTS[id] : CENTER)).join('L')}Z`,
       widthPx: 104 - 18 * depth,
-      isOuter: depth === 0 && voters.includes(5),
+      isOuter: depth === 0 && voters.includes(5) && voters.includes(1),
+      isCentered: !voters.includes(2),
     })),
 );
 
@@ -77,6 +82,7 @@ function statusOf({ id, role }: DrawnServer): string {
     layout={{ spots: SPOTS, links }}
     hasTimers={false}
     isCompact
+    {...selecting}
   >
     {#snippet ground()}
       {#each outlines as { set, path, widthPx } (set)}
@@ -86,11 +92,12 @@ function statusOf({ id, role }: DrawnServer): string {
         </g>
       {/each}
     {/snippet}
-    {#each outlines as { set, isOuter } (set)}
-      <b class="name" class:outer={isOuter} data-set={set}>
+    {#each outlines as { set, isOuter, isCentered } (set)}
+      <b class="name" class:outer={isOuter} class:centered={isCentered} data-set={set}>
         {old || !changeOf(now).isCommitted ? `${set} set` : 'voters'}
       </b>
     {/each}
+    {@render children?.()}
     {#snippet inside(server)}{statusOf(server)}{/snippet}
   </RaftCluster>
 </div>
@@ -153,6 +160,11 @@ function statusOf({ id, role }: DrawnServer): string {
   border-radius: var(--radius);
   color: var(--on-solid);
   white-space: nowrap;
+}
+
+/* The usual place is above B, and so outside a set that lacks B. */
+.centered {
+  inset: 48% auto auto 42%;
 }
 
 .outer {

@@ -3,8 +3,8 @@
 
 import { FIRST_CLIENT, type Founders, type ReplicaView } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import { lettersText } from '../../../kit/worlds/nodes.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
+import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
@@ -91,17 +91,44 @@ export const membership: ClusterScenario = {
     narrate: narrateChange,
     poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
     prompt:
-      'A, B and C are the voters, so any 2 of them are a majority. Add D and E to grow the cluster to five.',
+      'A, B and C are the voters, so any 2 of them are a majority. Add D and E to grow the cluster to five, or select a server.',
   }),
   label: (action) => (action.do === 'command' ? 'Change the members' : clusterLabel(action)),
   buttons: buttonsOf,
 };
 
+/** Returns the reason that the members cannot change now, if any. */
+function whyBusy(state: ClusterState): string | undefined {
+  const { old, isCommitted } = changeOf(state);
+  return isCommitted && !old ? undefined : 'A change needs a leader and no change in progress.';
+}
+
+/** Returns the actions on one server. */
+export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+  const name = letterOf(node);
+  const { voters } = changeOf(state).next;
+  const isVoter = voters.includes(node);
+  const wanted = FIVE.filter((id) => (id === node ? !isVoter : voters.includes(id)));
+  return [
+    {
+      label: `${isVoter ? 'Remove' : 'Add'} ${name}`,
+      action: configure({ voters: wanted }),
+      unavailable: wanted.length > 0 ? whyBusy(state) : `${name} is the only voter.`,
+    },
+    nodeOf(state, node)?.machine === 'down'
+      ? { label: `Restart ${name}`, action: { do: 'restart', node, forTicks: SETTLE_TICKS } }
+      : {
+          label: `Crash ${name}`,
+          action: { do: 'crash', node, forTicks: SETTLE_TICKS },
+          kind: 'fault',
+        },
+  ];
+}
+
 function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
-  const { old, next, isCommitted } = changeOf(state);
+  const { next } = changeOf(state);
   const missing = FIVE.filter((id) => !next.voters.includes(id));
-  const busy =
-    isCommitted && !old ? undefined : 'A change needs a leader and no change in progress.';
+  const busy = whyBusy(state);
   const restart = restartButton(state, SETTLE_TICKS);
   const isThree = `${next.voters}` === `${THREE}`;
   return [

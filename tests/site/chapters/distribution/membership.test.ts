@@ -6,11 +6,12 @@ import {
   configure,
   GROW_PARTITIONED,
   membership,
+  serverButtons,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import { type Founders, voteResult } from '../../../../src/kit/engine.ts';
+import { type Founders, Random, voteResult } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { checkRewind, checkRun } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
@@ -156,4 +157,17 @@ describe('the narration', () => {
       `"With C, D and E, a majority of the new set has the change. The change must also reach 2 of the 3 servers in the old set."`,
     );
   });
+});
+
+test('the servers’ menus give a valid run in any order', { tags: 'extended' }, () => {
+  for (let seed = 1; seed <= 6; seed++) {
+    const random = new Random(seed);
+    const actions = membership.script.slice(0, 1);
+    for (let press = 0; press < 6; press++) {
+      const buttons = serverButtons(resultOfRun(membership, actions).state, random.between(1, 5));
+      actions.push(random.pick(buttons.filter(({ unavailable }) => !unavailable)).action);
+    }
+    expect(resultOfRun(membership, actions).state.violation).toBeUndefined();
+    checkRun(membership, run(membership, { ...scriptOf(membership), actions }));
+  }
 });
