@@ -8,12 +8,9 @@ function to(experiment: string, place: string, path?: string): Caption {
   return [`To ${experiment}, use the `, path ? { href: `../../${path}`, text: place } : place, '.'];
 }
 
-const RAFT = {
-  '.server, .scene': to('crash any server or cut any link', 'Raft lab', 'lab/world/'),
-};
-const CLUSTER = {
-  '.machine, .vacant': to('add or crash any server', 'live cluster', 'lab/database/'),
-};
+const FAULTS = to('crash any server or cut any link', 'Raft lab', 'lab/world/');
+const RAFT = { '.server, .scene': FAULTS };
+const CLUSTER = { '.machine': to('crash any server', 'live cluster', 'lab/database/') };
 const SQL = to('run your own statements', 'SQL lab', 'lab/sql/');
 const LOG = 'durability/log-bytes/';
 const CORRUPTION = 'tree/manifest/#corruption-and-repair';
@@ -40,15 +37,17 @@ export const REFERRALS: Readonly<Record<string, Readonly<Record<string, Caption>
   linearizability: { '.time': to('move an operation or change its result', 'Edit tab') },
   'scaling-writes': CLUSTER,
   'bad-delete': { ...CLUSTER, '.statement': SQL },
-  'one-put': CLUSTER,
+  'one-put': {
+    '.machine': to('crash the leader during your own write', 'transaction lab', TRANSACTIONS),
+  },
+  twins: { '.run': FAULTS },
   rows: { '.statement, .indexed-table': SQL },
   'scattered-rows': { '.statement': SQL },
   'query-limits': { '.text, .tables, .operator': SQL },
-  'page-load': { '.machines': SQL },
+  'page-load': { '.query, .page': SQL },
   pagination: { '.statement, .strip': SQL },
   'stale-statistics': { '.statement, .index': SQL },
   'heap-page': { '.page': to('update or delete any row', 'SQL editor', OWN_SQL) },
   'real-log': RAFT,
   snapshots: RAFT,
-  membership: RAFT,
 };

@@ -1,11 +1,12 @@
 // Presses the objects of the opening figures: each performs its action, or shows its referral.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { CRASH } from '../../../src/chapters/operation/change-streams/scenario.ts';
+import { CHANGE, CRASH } from '../../../src/chapters/operation/change-streams/scenario.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
 import { captionOf, type Hooked, moment, press, toTheEnd } from '../../support/browser/figure.ts';
 import { start, watchForTrouble } from '../../support/browser/pages.ts';
+import { mentioning } from '../../support/captions.ts';
 
 /** The page of each figure that has referrals. */
 const PAGES: Record<string, string> = {
@@ -28,7 +29,7 @@ const PAGES: Record<string, string> = {
   'heap-page': 'sql/vacuum',
   'real-log': 'distribution/real-log',
   snapshots: 'distribution/snapshots',
-  membership: 'distribution/membership',
+  twins: 'operation/simulation',
   crowd: 'transactions/retries',
   'query-limits': 'sql/queries',
   'page-load': 'sql/joins',
@@ -48,6 +49,8 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
   ['operation/change-streams', '[data-part="application"]', CRASH],
+  ['operation/change-streams', '[data-part="database-pot"]', { ...CHANGE, product: 'pot' }],
+  ['distribution/scaling-writes', '.vacant', { do: 'measure', line: 0 }],
   ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
 ];
 
@@ -109,7 +112,7 @@ test('operation/one-put: a referral pauses the put, and does not skip it', async
   const figure = await open(page, 'operation/one-put');
   await figure.getByRole('button', { name: 'Put', exact: true }).click();
   await objectIn(figure, '.machine').click();
-  await expect(captionOf(figure).getByRole('link')).toHaveText('live cluster');
+  await expect(captionOf(figure).getByRole('link')).toHaveText('transaction lab');
   const { cursor, length } = await moment(figure);
   expect(cursor).toBeLessThan(length);
 });
@@ -124,6 +127,27 @@ test('sql/pagination: a referral scrolls its caption into view', { tag: '@phone'
   await expect(captionOf(figure)).not.toBeInViewport({ ratio: 1 });
   await press(objectIn(figure, '.statement'), hasTouch);
   await expect(captionOf(figure).getByRole('link')).toBeInViewport({ ratio: 1 });
+});
+
+test('distribution/membership: a server’s menu adds only that server', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'distribution/membership');
+  const heightPx = await heightOf(figure);
+  await press(objectIn(figure, '.server[data-node="4"]'), hasTouch);
+  await press(figure.getByRole('button', { name: 'Add D', exact: true }), hasTouch);
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toHaveText(mentioning('A, B, C and D'));
+  expect(await heightOf(figure)).toBe(heightPx);
+});
+
+test('tree/read-path: the runs that cannot hold a missing key say so', async ({ page }) => {
+  const figure = await open(page, 'tree/read-path');
+  await figure.getByRole('textbox').fill('zebra');
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  await expect(figure.getByText('key out of range')).toHaveCount(5);
 });
 
 test('memory/key-value-store: the Console tab does not refer to itself', async ({ page }) => {

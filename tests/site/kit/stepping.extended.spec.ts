@@ -248,7 +248,7 @@ test('a full figure says so, and a disabled action explains itself', { tag: '@ph
     await toTheEnd(figure);
   }
   await expect(figure.locator('.figure-full')).toHaveText(
-    'The figure has no more prices to change.',
+    'The figure has no more prices. Start over to change them again.',
   );
   await expect(control(figure, 'reset')).toBeInViewport();
 });

@@ -53,5 +53,5 @@ const { scenario, chart, question } = $derived(FIGURES[compares]);
   stageHeight="18rem"
   tabs={compares === 'paths' ? [{ id: 'profile', label: 'Busiest server', body: profile }] : []}
 >
-  {#snippet stage({ state })}<Throughput view={state} {chart} />{/snippet}
+  {#snippet stage({ state })}<Throughput view={state} {chart} grows />{/snippet}
 </Figure>

@@ -15,7 +15,10 @@ import { grouped } from '../../../kit/ui/format.ts';
 import { nodeOf, percentOf, type ScalingState } from './scenario.ts';
 import { type Chart, SIZES } from './series.ts';
 
-let { view, chart }: { view: ScalingState; chart: Chart } = $props();
+/** With `grows`, a press on a vacant slot adds servers. */
+let { view, chart, grows }: { view: ScalingState; chart: Chart; grows?: boolean } = $props();
+
+const growth = $derived(grows ? JSON.stringify({ do: 'measure', line: view.cluster.line }) : null);
 
 const SATURATED_PERCENT = 90;
 
@@ -94,7 +97,7 @@ const lines = $derived.by(() => {
             </Server>
           </li>
         {:else}
-          <li class="vacant" aria-hidden="true"></li>
+          <li class="vacant" aria-hidden="true" data-action={growth}></li>
         {/if}
       {/each}
     </ul>

@@ -57,8 +57,11 @@ export const comparingKeys = defineScenario<Trace, CompareAction, CompareState, 
       : { ...state, result: event.result };
   },
 
-  opening:
-    'This engine function decides which of two keys sorts first. Choose your language, and then press “Compare with crow”.',
+  opening: [
+    'This engine function decides which of two keys sorts first. Choose your language, and press “Compare with crow”, or ',
+    { href: '../order/#byte-order-and-key-design', text: 'sort your own keys' },
+    '.',
+  ],
   poster: () => 0,
   narrate,
   events: {

@@ -6,7 +6,7 @@ import Table from '../../../kit/draw/Table.svelte';
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { AnyPlayer } from '../../../kit/play/player.svelte.ts';
 import { settingsOf } from '../../../kit/play/settings.ts';
-import { CRASH, type TrialAction } from './scenario.ts';
+import { CHANGE, CRASH, type TrialAction } from './scenario.ts';
 import { emailsOf, isFault } from './trials.ts';
 import { type Price, priceText, type SyncView, staleIn } from './world.ts';
 
@@ -17,6 +17,9 @@ const view: SyncView = $derived(player.state);
 /** A trial starts with a cache that is behind, which is a fault only if it ends that way. */
 const stale = $derived(isTrial && player.cursor < player.length ? [] : staleIn(view));
 const hasKey = $derived(isTrial && (settingsOf(player) as TrialAction).key !== 'none');
+/** The objects answer a press for as long as the first button can change a price. */
+const actionOf = (action: object) =>
+  isTrial || player.buttons[0]?.unavailable ? undefined : JSON.stringify(action);
 const commits = $derived(
   view.log.map((prices, index) => ({
     key: `commit-${index + 1}`,
@@ -35,7 +38,7 @@ const commits = $derived(
 
 {#snippet process(part: string, name: string, note: string, isShown = true)}
   {@const isDown = view.down === part}
-  {@const action = part === 'application' ? JSON.stringify(CRASH) : undefined}
+  {@const action = part === 'application' ? actionOf(CRASH) : undefined}
   <div class:hidden={!isShown} style:grid-area={part} data-action={action}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown}>
       <p class="line">{note}</p>
@@ -48,7 +51,12 @@ const commits = $derived(
     <Table {name} {part}>
       {#each rows as row (row[0])}
         {@const isStale = stale.includes(row)}
-        <p class="line ui-spread" class:fault={isStale} data-part="{part}-{row[0]}">
+        <p
+          class="line ui-spread"
+          class:fault={isStale}
+          data-part="{part}-{row[0]}"
+          data-action={actionOf({ ...CHANGE, product: row[0] })}
+        >
           {priceText(row)}{#if isStale}<b>stale</b>{/if}
         </p>
       {/each}
@@ -119,6 +127,12 @@ const commits = $derived(
 .line {
   padding-inline: var(--space-1);
   line-height: calc(1.25rem + var(--stage-spare) / 12);
+}
+
+/* An outline around a row would cover its neighbors. */
+.systems p.line:global(:is([data-focus], [data-pointed])) {
+  outline-width: 2px;
+  outline-offset: -1px;
 }
 
 .fault {

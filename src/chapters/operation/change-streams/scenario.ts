@@ -1,7 +1,7 @@
 // Scenarios: an application that crashes between two writes, and a consumer that crashes between
 // applying a commit and saving its position.
 
-import { boolean, oneOf } from '../../../kit/play/action-schema.ts';
+import { boolean, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { narrateChange, narrateStream, narrateTrial, SYNC_EVENTS } from './story.ts';
 import { type Commits, firstFailure, runTrial, SALE } from './trials.ts';
@@ -16,7 +16,7 @@ import {
 } from './world.ts';
 
 export type WriteAction =
-  | { readonly do: 'change'; readonly crashes: boolean }
+  | { readonly do: 'change'; readonly crashes: boolean; readonly product?: string }
   | { readonly do: 'stream' };
 export type TrialAction = { readonly do: 'trial' } & Design;
 type TrialScenario = Scenario<Context<SyncEvent>, TrialAction, SyncView, SyncEvent>;
@@ -50,7 +50,7 @@ export const dualWrite = defineScenario<SyncWorld, WriteAction, SyncView, SyncEv
   actions: {
     change: {
       label: ({ crashes }) => (crashes ? 'Change a price and crash' : 'Change a price'),
-      fields: { crashes: boolean },
+      fields: { crashes: boolean, product: optional(oneOf(PRICES.map(([product]) => product))) },
     },
     stream: 'Use a change stream',
   },
@@ -58,11 +58,13 @@ export const dualWrite = defineScenario<SyncWorld, WriteAction, SyncView, SyncEv
   apply(world, action) {
     const price = PRICES[world.view.log.length];
     if (action.do === 'stream') world.startStream();
-    else if (price) world.changePrice(price, action.crashes);
+    else if (price) world.changePrice([action.product ?? price[0], price[1]], action.crashes);
   },
   buttons(view) {
     const unavailable =
-      view.log.length < PRICES.length ? undefined : 'The figure has no more prices to change.';
+      view.log.length < PRICES.length
+        ? undefined
+        : 'The figure has no more prices. Start over to change them again.';
     return [
       { action: CRASH, kind: 'fault', unavailable },
       { action: CHANGE, unavailable },

@@ -128,7 +128,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
         focus: 'run',
       },
       {
-        caption: `All ${after.count} events are identical, so the two runs have the same event hash.`,
+        caption: `No server reads the real clock. All ${after.count} events are identical, so the two runs have the same event hash.`,
         focus: 'hash',
         code: 'loop',
       },

@@ -52,7 +52,8 @@ function statusOf(row: LevelRow, index: number): string {
   if (parts.length > 0 || !isGet) return parts.join(', ');
   // Only an edited engine skips a source that may hold the key.
   if (index < depth) return row.coversKey ? 'skipped' : 'key out of range';
-  return now.reading?.value === undefined ? '' : 'not needed';
+  if (now.reading?.value === undefined) return '';
+  return now.reading.value === null && !row.coversKey ? 'key out of range' : 'not needed';
 }
 
 const request = $derived.by(() => {
