@@ -144,10 +144,6 @@ function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
             kind: 'fault',
             unavailable: isThree ? busy : 'The voters must be A, B and C.',
           },
-    {
-      action: REMOVE_LEADER,
-      unavailable: next.voters.length > 1 ? busy : 'The leader is the only voter.',
-    },
   ];
 }
 

@@ -35,7 +35,8 @@ test('a joint configuration completes, the leader is removed, and a link reprodu
   await expect(tallies).toHaveText([/Stored in old set/, /Stored in new set/]);
   await toTheEnd(root);
   await expect(tallies.locator('.node')).toHaveCount(5);
-  await press(root.getByRole('button', { name: 'Remove the leader' }), hasTouch);
+  await press(root.locator('.server[data-node="3"]'), hasTouch);
+  await press(root.getByRole('button', { name: 'Remove C', exact: true }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('.server[data-node="3"]')).toContainText('no vote');
   await (await sharesItsMoment(root, browser)).page().context().close();
