@@ -20,6 +20,15 @@ function crashPointOf({ run }: ManifestPlayer): CrashPoint {
   return run.history.actions.findLast((action) => action.do === 'crash')?.when ?? 'after';
 }
 
+/** Crashes a compaction of the reader's tables, in place of the crash that ends the run, if any. */
+function crashInstead(player: ManifestPlayer, when: CrashPoint): void {
+  const { actions } = player.run.history;
+  const before = actions.at(-1)?.do === 'crash' ? actions.slice(0, -1) : actions;
+  // The script and a link's run can end with nothing to compact.
+  const hasAdded = actions !== manifest.script && before.at(-1)?.do === 'fill';
+  player.actInstead([...(hasAdded ? before : THREE_TABLES), { do: 'crash', when }]);
+}
+
 /** Offers the chosen crash, or a restart if a link has opened a run that ends in a power cut. */
 function actions(player: ManifestPlayer) {
   const isOff = player.state.phase === 'off' && player.run.history.actions.at(-1)?.do === 'cut';
@@ -42,7 +51,7 @@ function actions(player: ManifestPlayer) {
       value={player.run.history.actions.some((action) => action.do === 'cut')
         ? undefined
         : crashPointOf(player)}
-      onchoose={(when) => player.actInstead([...THREE_TABLES, { do: 'crash', when }])}
+      onchoose={(when) => crashInstead(player, when)}
     />
   {/snippet}
 </Figure>

@@ -40,6 +40,21 @@ test('after a power cut, only the listed table is in the database', { tag: '@pho
   await expect(figure.locator('li[data-role="live"]')).toHaveCount(3);
 });
 
+test('choosing when to crash keeps the tables that the reader added', async ({ page }) => {
+  const figure = await open(page);
+  const live = figure.locator('li[data-role="live"]');
+  await button(figure, 'Add table').click();
+  await seek(figure);
+  await expect(live).toHaveCount(4);
+  await figure.getByRole('radio', { name: 'before the edit' }).click();
+  await seek(figure);
+  await expect(live).toHaveCount(4);
+  await figure.getByRole('radio', { name: 'after the edit' }).click();
+  await seek(figure);
+  await expect(live).toHaveCount(1);
+  await expect(figure.locator('li[data-role="garbage"]')).toHaveCount(4);
+});
+
 test('a shared cut is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
   await button(figure, 'Crash a compaction').click();
