@@ -52,6 +52,7 @@ const isUntouched = $derived(
 const isKnown = $derived(
   !isUntouched && (player.cursor <= cutCursor || phase === 'running' || phase === 'refused'),
 );
+const isPreview = $derived(player.cursor <= cutCursor && !isUntouched);
 const isOff = $derived(player.cursor > cutCursor && files.power === 'off');
 const replayed = $derived(
   player.cursor > cutCursor ? Math.max(0, ...memtable.map(({ sequence }) => sequence)) : 0,
@@ -104,7 +105,7 @@ const recovered = $derived(
   <Medium
     kind={isOff ? 'memory' : 'disk'}
     name={isOff ? 'Memory' : 'Recovered'}
-    note={player.cursor > cutCursor || isUntouched ? 'from the disk' : 'if the power fails here'}
+    note={isPreview ? 'if the power fails here' : 'from the disk'}
     part="after"
     {isOff}
   >
@@ -119,7 +120,7 @@ const recovered = $derived(
   <p class="verdict" data-verdict={isKnown ? verdict.verdict : 'open'} role="status">
     <span>
       {#if !isKnown}Which writes will recovery find?
-      {:else}<Prose text={verdict.message} />{/if}
+      {:else}{isPreview ? 'After a cut here: ' : ''}<Prose text={verdict.message} />{/if}
     </span>
   </p>
 </div>

@@ -156,9 +156,9 @@ export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
     return incorrect('The store detects that durable data is missing and refuses to open.');
   if (kept) return correct([...prefixOf(outcome, survived), ...promiseOf(outcome)]);
   const message: Caption = [
-    `Guarantee broken: the writes up to ${promised} were acknowledged as `,
+    `Guarantee broken: ${promised === 1 ? '1 write was' : `${promised} writes were`} acknowledged as `,
     DURABLE,
-    `, but ${survived === 0 ? 'none' : `only ${survived}`} of them survived.`,
+    `, but ${survived === 0 ? 'none' : `only ${survived}`} survived.`,
     disk.lies ? ' The disk lied.' : '',
   ];
   return incorrect(message);

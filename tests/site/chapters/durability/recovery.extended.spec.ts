@@ -43,7 +43,9 @@ test('moving the power cut changes the recovered prefix', { tag: '@phone' }, asy
   await expect(recovered).toHaveCount(5);
   await use('radio', 'kept');
   await expect(recovered).toHaveCount(6);
+  await expect(crash.locator('.verdict')).not.toContainText('After a cut here');
   await use('button', 'Undo the cut');
+  await expect(crash.locator('.verdict')).toContainText('After a cut here');
   await expect(recovered).toHaveCount(8);
   await expect(crash.locator('[data-kind="table"]')).toContainText('in a table on disk');
   await use('radio', 'lost');
