@@ -201,6 +201,10 @@ form :global(label) {
     gap: var(--space-1);
   }
 
+  form :global(input.control) {
+    padding-inline: var(--space-1);
+  }
+
   .rest,
   form :global(label > :first-child) {
     display: none;
