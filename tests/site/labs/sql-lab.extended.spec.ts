@@ -226,6 +226,7 @@ test('completions can be chosen in full screen', async ({ page }) => {
   await editorOf(lab).click();
   await lab.getByRole('button', { name: 'Share a link' }).click();
   await lab.getByRole('button', { name: 'Full screen' }).click();
+  await expect(lab).toHaveAttribute('data-full-screen'); // the figure then takes the focus
   await lab.locator('.cm-content').fill('');
   await page.keyboard.type('SELECT * FROM cust');
   await page.getByRole('option', { name: 'customers' }).click();

@@ -230,6 +230,7 @@ for (const [width, height, servers] of [
     await page.setViewportSize({ width, height });
     const figure = await openAfter(page, puts(12), servers);
     await (await openTools(figure)).getByRole('button', { name: 'Full screen' }).click();
+    await expect(figure).toHaveAttribute('data-full-screen');
     for (const tab of await figure.getByRole('tab').all()) {
       await tab.click();
       await expect(figure.getByText('Loading this view')).toHaveCount(0);
