@@ -7,7 +7,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import ManifestStage from './ManifestStage.svelte';
 import { manifest, THREE_TABLES } from './scenario.ts';
-import type { CrashPoint } from './world.ts';
+import type { CrashPoint, ManifestAction } from './world.ts';
 
 type ManifestPlayer = PlayerOf<typeof manifest>;
 
@@ -20,13 +20,12 @@ function crashPointOf({ run }: ManifestPlayer): CrashPoint {
   return run.history.actions.findLast((action) => action.do === 'crash')?.when ?? 'after';
 }
 
-/** Crashes a compaction of the reader's tables, in place of the crash that ends the run, if any. */
-function crashInstead(player: ManifestPlayer, when: CrashPoint): void {
-  const { actions } = player.run.history;
-  const before = actions.at(-1)?.do === 'crash' ? actions.slice(0, -1) : actions;
-  // The script and a link's run can end with nothing to compact.
-  const hasAdded = actions !== manifest.script && before.at(-1)?.do === 'fill';
-  player.actInstead([...(hasAdded ? before : THREE_TABLES), { do: 'crash', when }]);
+/** Returns the run up to the last table that the reader added, or else the opening's three tables. */
+function beforeCrash({ run }: ManifestPlayer): readonly ManifestAction[] {
+  const { actions } = run.history;
+  const count = actions.findLastIndex((action) => action.do === 'fill') + 1;
+  const hasAdded = actions !== manifest.script && count > THREE_TABLES.length;
+  return hasAdded ? actions.slice(0, count) : THREE_TABLES;
 }
 
 /** Offers the chosen crash, or a restart if a link has opened a run that ends in a power cut. */
@@ -51,7 +50,7 @@ function actions(player: ManifestPlayer) {
       value={player.run.history.actions.some((action) => action.do === 'cut')
         ? undefined
         : crashPointOf(player)}
-      onchoose={(when) => crashInstead(player, when)}
+      onchoose={(when) => player.actInstead([...beforeCrash(player), { do: 'crash', when }])}
     />
   {/snippet}
 </Figure>

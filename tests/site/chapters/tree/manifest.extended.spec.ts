@@ -49,6 +49,8 @@ test('choosing when to crash keeps the tables that the reader added', async ({ p
   await figure.getByRole('radio', { name: 'before the edit' }).click();
   await seek(figure);
   await expect(live).toHaveCount(4);
+  await button(figure, 'Crash a compaction').click();
+  await seek(figure);
   await figure.getByRole('radio', { name: 'after the edit' }).click();
   await seek(figure);
   await expect(live).toHaveCount(1);
