@@ -58,6 +58,11 @@ export class NodeFile implements StoredFile, Syncable {
     return isGone(this.path, ({ ino }) => ino !== fstatSync(descriptor, { bigint: true }).ino);
   }
 
+  /** True if the file is open, and some directory still has an entry for it. */
+  get hasName(): boolean {
+    return this.#descriptor !== undefined && fstatSync(this.#descriptor).nlink > 0;
+  }
+
   create(): void {
     this.#isReleased = false;
     this.#attempt('create', () => {

@@ -10,10 +10,12 @@
 //    directory, but NTFS journals directory entries itself.
 // 4. A read-only mount writes nothing, not even a directory or a lock file. It fails if the
 //    database is open, but it does not prevent another process from opening the database later.
-// 5. With `syncs: 'later'`, syncs are asynchronous, as on IndexedDB (sync-queue.ts).
+// 5. With `syncs: 'later'`, syncs are asynchronous, as on IndexedDB (sync-queue.ts). A marker
+//    tells the next mount if such a mount was interrupted (delay-marker.ts).
 // 6. Node can reach a file only by its path. A mount therefore checks that the path still leads to
 //    its own directory before it creates, opens or deletes a file, and about once a second during
 //    appends. After a loss, `failure` is set, and only the files that are open can still be read.
+//    A directory that has only been renamed loses no appends, so they continue.
 //
 // engine/node.ts exports this module. engine/index.ts does not, because browsers load it.
 
@@ -39,6 +41,7 @@ import type { DestroyOptions, Files, FilesSource, Volume } from '../files.ts';
 import { hasMagic } from '../header.ts';
 import { builtIn } from '../layers.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
+import { createDelayMarker, DELAY_MARKER, deleteDelayMarker } from './delay-marker.ts';
 import { DirectoryCheck, isGone } from './directory-check.ts';
 import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
 import { attempt, detachedError, failureOf, readOnlyError } from './errors.ts';
@@ -170,6 +173,7 @@ function destroy(path: string, wrap: DestroyOptions['wrap']): void {
     }
     for (const name of names) unlinkSync(join(path, name));
     finishDeletions(path);
+    deleteDelayMarker(path);
     syncDirectory(path);
   } finally {
     lock.release();
@@ -191,6 +195,8 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
   readonly #lock: DirectoryLock | undefined;
   /** Opened at mount, so the directory can be synced even if descriptors run out. */
   readonly #descriptor: number | undefined;
+  /** True if an earlier mount had delayed syncs, and was not closed. */
+  readonly #wasInterrupted: boolean;
   #check: DirectoryCheck | undefined;
   #checkedMs = performance.now();
   #lastWritten: NodeFile | undefined;
@@ -202,10 +208,10 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
     this.readOnly = lock === undefined;
     this.#lock = lock;
     if (syncs === 'later') this.syncs = new SyncQueue(() => this.#hasSynced());
-    this.syncIsBarrier = this.syncs === undefined;
-    this.hasForeignFiles = hasForeignFiles(
-      attempt(`list the directory ${path}`, {}, () => this.#load()),
-    );
+    const entries = attempt(`list the directory ${path}`, {}, () => this.#load());
+    this.#wasInterrupted = entries.includes(DELAY_MARKER);
+    this.syncIsBarrier = this.syncs === undefined && !this.#wasInterrupted;
+    this.hasForeignFiles = hasForeignFiles(entries);
     if (lock === undefined) {
       this.failure = readOnlyError(path);
       return;
@@ -214,6 +220,7 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
     const needed = (): string[] => (isGone(lock.path) ? this.list().filter(isDataName) : []);
     this.#check = new DirectoryCheck(path, this, needed);
     this.#descriptor = attempt(`open the directory ${path}`, {}, () => openDirectory(path));
+    if (this.syncs !== undefined) createDelayMarker(path);
   }
 
   /** Fills `stored`, and returns the names of all entries. */
@@ -243,7 +250,11 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
 
   beforeAppend(file: NodeFile): void {
     this.#lastWritten = file;
-    if (performance.now() - this.#checkedMs >= CHECK_INTERVAL_MS) this.check();
+    if (performance.now() - this.#checkedMs >= CHECK_INTERVAL_MS) {
+      const isRenamed = isGone(this.path) && file.hasName;
+      if (isRenamed) this.#checkedMs = performance.now();
+      else this.check();
+    }
     if (this.failure !== undefined) throw this.failure;
   }
 
@@ -264,6 +275,9 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
   unmount(): void {
     this.check();
     const hasMoved = this.#check?.hasMoved;
+    // The store needs a log that an interruption has torn only until it writes the next one.
+    const isSettled = !this.#wasInterrupted || this.#lastWritten !== undefined;
+    if (isSettled && this.failure === undefined) deleteDelayMarker(this.path);
     this.shut();
     this.#lock?.release(hasMoved);
   }

@@ -39,6 +39,10 @@ function deleteFiles(path: string, pattern: RegExp): void {
 const LOSSES: Record<string, (data: string) => void> = {
   deleted: (data) => rmSync(data, { recursive: true }),
   moved: (data) => renameSync(data, `${data}.old`),
+  'moved and then deleted': (data) => {
+    renameSync(data, `${data}.old`);
+    rmSync(`${data}.old`, { recursive: true });
+  },
   emptied: (data) => deleteFiles(data, /./),
   'stripped of its logs': (data) => deleteFiles(data, /\.wal$/),
   'replaced with a copy': (data) => {
@@ -47,9 +51,25 @@ const LOSSES: Record<string, (data: string) => void> = {
   },
 };
 
+const LOST_AT_ONCE = Object.keys(LOSSES).filter((loss) => loss !== 'moved');
+
 // Windows does not let a program move or delete a directory that has open files.
 describe.skipIf(process.platform === 'win32').each(['now', 'later'])('syncs: %s', (syncs) => {
-  test.each(Object.keys(LOSSES))('writes fail once the directory is %s', async (loss) => {
+  test('a renamed directory takes writes until it needs a new file', async () => {
+    captureWarnings();
+    const data = join(scratch(), 'data');
+    const db = await openAt(data, { syncs });
+    await db.put('order', 'one coffee');
+    renameSync(data, `${data}.old`);
+    skipOneSecond();
+    await db.put('order', 'two coffees');
+    await expect(db.flush()).rejects.toThrow(/FERRIS_IO.*moved/);
+    await db.close();
+    expect(existsSync(data)).toBe(false);
+    expect(await read(`${data}.old`)).toBe('two coffees');
+  });
+
+  test.each(LOST_AT_ONCE)('writes fail once the directory is %s', async (loss) => {
     const warnings = captureWarnings();
     const data = join(scratch(), 'data');
     const db = await openAt(data, { syncs });

@@ -1,9 +1,12 @@
 // Data that the engine cannot read is never reported as empty or sound, and never deleted.
 
 import {
+  cpSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
@@ -167,6 +170,33 @@ test.each(['at-once', 'manual'] as const)(
     expect(warnings.length > 0).toBe(durability === 'manual');
   },
 );
+
+test.each([['000002.wal'], ['000001.man', '000002.wal']])(
+  'what a power cut garbles under delayed syncs opens with immediate syncs: %s',
+  async (...garbled) => {
+    const warnings = captureWarnings();
+    const [running, image, unwanted] = [scratch(), scratch(), scratch()];
+    await using db = await openIn(nodeFiles(running, { syncs: 'later' }));
+    await db.put('order', 'never durable');
+    cpSync(running, image, { recursive: true, filter: (path) => !path.includes('=lock') });
+    for (const name of garbled) writeFileSync(join(image, name), new Random(1).bytes(200));
+    if (garbled.length > 1) rmSync(join(image, 'superblock-0'));
+    for (const readOnly of [true, false, false])
+      expect(await read(nodeFiles(image, { readOnly }))).toBeUndefined();
+    expect(warnings).toEqual([expect.stringContaining('000002.wal cannot be read')]);
+    cpSync(image, unwanted, { recursive: true });
+    await nodeFiles(unwanted).destroy();
+    expect(existsSync(unwanted)).toBe(false);
+    await write(nodeFiles(image), 'two coffees');
+    expect(await read(nodeFiles(image))).toBe('two coffees');
+  },
+);
+
+test('after a clean close with delayed syncs, immediate syncs refuse the wrong key', async () => {
+  const directory = scratch();
+  await write(scrambled(nodeFiles(directory, { syncs: 'later' })), 'two coffees');
+  await expect(openIn(scrambled(nodeFiles(directory), WRONG_KEY))).rejects.toThrow(CAUSES);
+});
 
 test('a log that a power cut has garbled beside a readable manifest is not damage', async () => {
   captureWarnings();
