@@ -12,7 +12,8 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   const opener = document.activeElement as HTMLElement | null;
   const { scrollX, scrollY } = window;
   // Without this API, as on an iPhone, the figure still fills the window.
-  await document.documentElement.requestFullscreen?.().catch(() => {});
+  if (!document.fullscreenElement)
+    await document.documentElement.requestFullscreen?.().catch(() => {});
 
   const exitButton = Object.assign(document.createElement('button'), {
     type: 'button',
@@ -22,12 +23,25 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   const uncover = coverPage(figure);
   const listening = new AbortController();
   const panels = new MutationObserver(() => fitToWindow(figure));
-  const exit = () => {
+  // A page may replace its figure, as the tour does at each stop.
+  const island = figure.closest('astro-island');
+  const removals = new MutationObserver(() => {
+    if (figure.isConnected) return;
+    const successor = island?.querySelector<HTMLElement>('.figure');
+    if (!successor) return exit();
+    release();
+    void showFullScreen(successor);
+  });
+  const release = () => {
     panels.disconnect();
+    removals.disconnect();
     listening.abort();
     exitButton.remove();
     uncover();
     delete figure.dataset.fullScreen;
+  };
+  const exit = () => {
+    release();
     if (document.fullscreenElement) void document.exitFullscreen();
     (opener?.isConnected ? opener : figure).focus({ preventScroll: true });
     scrollTo(scrollX, scrollY);
@@ -39,6 +53,7 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   figure.focus({ preventScroll: true });
 
   panels.observe(figure, { attributeFilter: ['data-tools'] });
+  removals.observe(island ?? document.body, { childList: true, subtree: true });
   const { signal } = listening;
   exitButton.addEventListener('click', exit);
   addEventListener('resize', () => fitToWindow(figure), { signal });

@@ -99,6 +99,8 @@ function ignoreDoubleClick(event: MouseEvent): void {
 function advance(event: SubmitEvent): void {
   event.preventDefault();
   if (!press) {
+    // The recap is outside the figure.
+    if (index === stops.length - 1) root.querySelector<HTMLElement>('.figure-exit')?.click();
     location.hash = anchorOf(index + 1);
     return;
   }

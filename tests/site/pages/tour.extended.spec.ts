@@ -226,3 +226,25 @@ test('a link to the recap leaves the last stop above it', async ({ page }) => {
   await arriveAt(page, stops.length);
   await expect(page.locator('#recap')).toBeInViewport();
 });
+
+test('full screen continues at the next stop, and ends at the recap', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`tour/#stop-${stops.length - 1}`);
+  const figure = page.locator('.tour .figure');
+  await arriveAt(page, stops.length - 1);
+  await figure.getByRole('button', { name: 'More' }).click();
+  await figure.getByRole('button', { name: 'Full screen' }).click();
+  for (const number of [stops.length - 1, stops.length]) {
+    await arriveAt(page, number);
+    await expect(figure).toHaveAttribute('data-full-screen');
+    const button = figure.locator('form .action');
+    while (!(await button.innerText()).startsWith('Next')) {
+      await button.click();
+      await toTheEnd(figure);
+    }
+    await button.click();
+  }
+  await expect(figure).not.toHaveAttribute('data-full-screen');
+  await expect(page.locator('#recap')).toBeInViewport();
+  await page.locator('a.tour-end').first().click({ trial: true });
+});
