@@ -67,6 +67,9 @@ $effect(() => {
   if (hasBegun) staysBegun = true;
 });
 
+/** The text beside the figure discusses gets and deletes once there is a table. */
+const offersAll = $derived(hasBegun || (player.isFollowing && player.state.tables.length > 0));
+
 const scene = $derived(sceneOf(player));
 const { cursor, state: drawn } = $derived(scene);
 const copies = $derived(copiesOf(player.run.history));
@@ -115,12 +118,12 @@ function act(action: MemtableAction): void {
   {#snippet controls()}
     <form
       class="ui-row"
-      class:begun={hasBegun}
+      class:begun={offersAll}
       bind:this={form}
       onsubmit={(event) => event.preventDefault()}
       onfocusin={({ target }) => (staysBegun ||= target instanceof HTMLInputElement)}
     >
-      {#each buttons.filter(({ action }) => hasBegun || OPENING.includes(action.do)) as button (VERBS[button.action.do])}
+      {#each buttons.filter(({ action }) => offersAll || OPENING.includes(action.do)) as button (VERBS[button.action.do])}
         {@const { action, unavailable } = button}
         {@const verb = VERBS[action.do]}
         {@const label = button.label ?? verb ?? memtable.label(action)}
@@ -135,7 +138,7 @@ function act(action: MemtableAction): void {
         <button
           class="action"
           type={action.do === 'put' ? 'submit' : 'button'}
-          aria-label={hasBegun && action.do === 'flush' ? label : undefined}
+          aria-label={offersAll && action.do === 'flush' ? label : undefined}
           data-label={label}
           data-unlisted={verb ? '' : undefined}
           data-primary={button === suggested ? '' : undefined}
@@ -143,7 +146,7 @@ function act(action: MemtableAction): void {
           title={unavailable}
           onclick={() => act(action)}
         >
-          {#if hasBegun && action.do === 'flush'}
+          {#if offersAll && action.do === 'flush'}
             <span>
               <Prose text="Flush" /><span class="rest"><Prose text=" to a table" /></span>
             </span>

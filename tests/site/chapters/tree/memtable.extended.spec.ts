@@ -203,3 +203,11 @@ test('the reader’s keys are legible in the field, on the shelves and in the ol
   ]);
   await expect(figure.locator('[data-part="log"] .ui-cell b')).toHaveText(keys.slice(-2));
 });
+
+test('a reader who only scrolls to the deletes can delete a key', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  await expect(button(figure, 'Delete')).toHaveCount(0);
+  await page.locator('#deletes-and-tombstones').evaluate((heading) => heading.scrollIntoView());
+  await expect(button(figure, 'Delete')).toBeInViewport();
+});
