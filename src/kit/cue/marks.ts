@@ -21,7 +21,9 @@ export function isSameCue(one: HTMLElement, other: HTMLElement): boolean {
 export function markOnly(marked: readonly HTMLElement[]): void {
   for (const cue of document.querySelectorAll<HTMLElement>('.cue')) {
     const isMarked = marked.some((one) => isSameCue(one, cue));
-    cue.setAttribute('aria-current', isMarked ? 'step' : 'false');
+    // Setting the same value again would still restyle the cue.
+    const current = isMarked ? 'step' : 'false';
+    if (cue.ariaCurrent !== current) cue.setAttribute('aria-current', current);
     const stage = cue.closest('ol > li');
     stage?.toggleAttribute(
       'data-current-stage',

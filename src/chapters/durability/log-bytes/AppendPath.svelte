@@ -58,7 +58,7 @@ function travel(
     const boxAt = interpolateObject(boxOf(from), boxOf(to));
     $effect(() => {
       const { x, y, width, height } = boxAt(easeCubicInOut(phase(...span)));
-      style.translate = `${x}px ${y}px`;
+      style.transform = `translate(${x}px, ${y}px)`;
       style.width = `${width}px`;
       style.height = `${height}px`;
     });
@@ -214,6 +214,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   top: 0;
   left: 0;
   contain: size layout;
+  will-change: transform;
   pointer-events: none;
 }
 

@@ -46,7 +46,7 @@ const checksum = $derived(runningChecksum(log, record, count));
         {name} <b class="ui-ellipsis">{text}</b>
       </span>
     {/each}
-    {#if summed > 0 && summed < 1}<i class="sweep ui-extent" style:width="{summed * 100}%"></i>{/if}
+    {#if summed > 0 && summed < 1}<i class="sweep" style:--summed="{summed * 100}%"></i>{/if}
   </div>
 </div>
 
@@ -118,12 +118,19 @@ b {
   background: var(--tint-ink);
 
   &:not(.set) {
-    opacity: 0.15;
+    background: color-mix(in srgb, var(--tint-ink) 15%, transparent);
   }
 }
 
+/* A changing width would need a layout on each frame. */
 .sweep {
-  background: color-mix(in srgb, var(--highlight) 35%, transparent);
-  border-inline-end: 3px solid var(--highlight);
+  position: absolute;
+  inset: 0;
+  background: linear-gradient(
+    to right,
+    color-mix(in srgb, var(--highlight) 35%, transparent) calc(var(--summed) - 3px),
+    var(--highlight) 0 var(--summed),
+    transparent 0
+  );
 }
 </style>

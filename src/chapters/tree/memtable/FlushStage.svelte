@@ -213,6 +213,7 @@ const describe = (shelf: Shelf) =>
 <style>
 .shelves {
   container-type: size;
+  contain: size layout; /* a moving entry then needs no layout of the page */
   line-height: 1.15;
   position: relative;
   height: min(21.25rem + var(--stage-spare) / 2, var(--stage-room, 100rem) - 1.125rem);
