@@ -11,8 +11,8 @@
 //    pending commits at once; they may still commit, and the session deduplicates the retry.
 // 3. One confirmation by a majority serves all pending `begin` requests (raft/read-index.ts). Without
 //    it, a deposed leader would hide commits from read-only transactions.
-// 4. While the tail is over its limit, new commits are refused. Reads are not, and neither are the
-//    records that let the tail shrink.
+// 4. While the tail is over its limit, new commits are rejected. Reads are not, and neither are
+//    the records that let the tail shrink.
 // 5. A read judges expiry by the log's time, which stands still during an outage. While values are
 //    waiting to expire, `begin` therefore also waits until that time is recent (leader-tasks.ts).
 //    The wait is limited, so that reads continue while the log cannot commit.

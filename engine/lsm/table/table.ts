@@ -10,7 +10,7 @@
 // a lookup reads at most one. Four optimizations can be skipped on a first reading:
 //
 // 1. The block cache (`#cached`) keeps blocks that were read.
-// 2. A cached block that is searched often gets an index of its own (`buildIndex`).
+// 2. A cached block that is searched often gets an in-memory index (`buildIndex`).
 // 3. A cache miss may read just one section of a block (sub-block-index.ts).
 // 4. A long streak of successful lookups bypasses the filter (`#hitStreak`).
 //

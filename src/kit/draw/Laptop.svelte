@@ -13,7 +13,10 @@ let { name, call, stage, tone, part = 'client' }: Props = $props();
 
 <div class="client" data-part={part} data-stage={stage} data-tone={tone}>
   <div class="screen ui-center">
-    <b>{call}</b>
+    <!-- A right-to-left key would otherwise change places with its value. -->
+    <b>
+      {#each call.split(/( = )/) as text}<bdi>{text}</bdi>{/each}
+    </b>
     <span class="ui-soft">{stage}</span>
   </div>
   <div class="keyboard ui-small">{name}</div>

@@ -16,7 +16,7 @@ export interface CorePart {
 }
 
 export interface PathStep extends SymbolName {
-  /** What to see in the function and what to skip, with code in backticks. */
+  /** A guide to the function's important and skippable parts, with code in backticks. */
   readonly note: string;
 }
 

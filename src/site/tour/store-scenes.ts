@@ -99,7 +99,7 @@ export function loseWrite(): Scene {
   return storeScene({
     script: [...OTHERS, { do: 'sync', isOn: false }],
     prompt:
-      'This is a real key-value store with four entries. Type a write of your own, such as your name, or keep ours. The tour follows it from here to a cluster.',
+      'This is a real key-value store with four entries. Type a key and a value, such as your name, or keep ours. The tour follows that write from here to a cluster.',
     presses: [putPress('Put it in the store'), CUT],
     steps: {
       put: (passage) => [

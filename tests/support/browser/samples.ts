@@ -16,7 +16,7 @@ export async function sample(page: Page, title: string): Promise<string> {
     .trim();
 }
 
-/** What the page's console says while `run` runs, one entry a call. */
+/** Returns the page's console output during `run`, with one entry per call. */
 export async function consoleOf(page: Page, run: () => Promise<unknown>): Promise<string[]> {
   const said: string[] = [];
   const listen = (message: { text(): string }) => said.push(message.text());

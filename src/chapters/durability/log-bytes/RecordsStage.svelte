@@ -97,7 +97,7 @@ const witness = $derived.by(() => {
 const isCut = $derived(figure.latest === 'cut');
 const [outcome, outcomeClass] = $derived(
   {
-    waiting: [isCut ? 'The power is off' : 'The store has not read this log yet', ''],
+    waiting: [isCut ? 'The power is off' : 'Recovery has not run yet', ''],
     opening: ['Recovery is reading the log', ''],
     opened:
       accepted.length > 0

@@ -105,7 +105,7 @@ export function noteOf(
   const { role, votes, votesNeeded } = node;
   if (role.endsWith('candidate') && votesNeeded > 0)
     return {
-      text: `${plural(votes, role === 'candidate' ? 'vote' : 'pre-vote')}, needs ${votesNeeded}`,
+      text: `${plural(votes, role === 'candidate' ? 'vote' : 'pre-vote')}, needs\u00a0${votesNeeded}`,
     };
   const verdict = recentVerdict(node, nowTicks);
   if (verdict?.type !== 'raft.vote')

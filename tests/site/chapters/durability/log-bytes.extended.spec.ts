@@ -176,7 +176,7 @@ test('a torn record looks torn before recovery has read it', async ({ page }) =>
   const log = await startFigure(page, 'log-bytes');
   await page.locator('.cue', { hasText: 'a bit flips in record 5' }).click();
   await expect(log.locator('[data-part="record-6"] [data-concept="corrupt"]')).toBeVisible();
-  await expect(log).toContainText('The store has not read this log yet');
+  await expect(log).toContainText('Recovery has not run yet');
 });
 
 test('a prediction is answered by the figure', async ({ page, hasTouch }) => {
