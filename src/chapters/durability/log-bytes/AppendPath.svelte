@@ -47,17 +47,24 @@ function boxOf(element: HTMLElement): Record<'x' | 'y' | 'width' | 'height', num
   };
 }
 
-/** The two ends are measured once, because measuring on each frame would force a second layout. */
+/**
+ * The two ends are measured once, because measuring on each frame would force a second layout. A
+ * copy that keeps the size of its destination needs no layout at all.
+ */
 function travel(
   from: HTMLElement | undefined,
   to: HTMLElement | undefined,
   span: [number, number],
+  resizes = false,
 ): Attachment<HTMLElement> {
   return ({ style }) => {
     if (!from || !to || widthPx === 0) return;
-    const boxAt = interpolateObject(boxOf(from), boxOf(to));
+    const end = boxOf(to);
+    const boxAt = interpolateObject(boxOf(from), end);
     $effect(() => {
-      const { x, y, width, height } = boxAt(easeCubicInOut(phase(...span)));
+      const box = boxAt(easeCubicInOut(phase(...span)));
+      const { width, height } = resizes ? box : end;
+      const [x, y] = [box.x + (box.width - width) / 2, box.y + (box.height - height) / 2];
       style.transform = `translate(${x}px, ${y}px)`;
       style.width = `${width}px`;
       style.height = `${height}px`;
@@ -127,7 +134,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
         class="moving shape ui-center ui-mono"
         data-concept="volatile"
         style:opacity={phase(3, 3.1) - phase(3.85, 4)}
-        {@attach travel(cache, target, [3, 3.85])}
+        {@attach travel(cache, target, [3, 3.85], true)}
       >
         {#each append.record.operation as text}<b>{visible(text ?? '')}</b>{/each}
       </div>
