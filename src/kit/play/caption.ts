@@ -60,10 +60,16 @@ function partHtml(part: CaptionPart): string {
   const escaped = (text: string) => text.replace(/[&<"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
   const text = escaped(partText(part));
   if (typeof part === 'string') return text;
-  if ('code' in part) return `<code translate="no">${text}</code>`;
+  if ('code' in part) return `<code translate="no">${withSidesIsolated(text)}</code>`;
   if ('href' in part) return `<a href="${escaped(part.href)}">${text}</a>`;
   const [kind, name] = 'field' in part ? ['field', part.field] : ['concept', part.concept];
   return `<span class="${kind}" data-${kind}="${escaped(name)}">${text}</span>`;
+}
+
+/** A right-to-left key would otherwise change places with its value. */
+function withSidesIsolated(html: string): string {
+  const isRightToLeft = /[\p{Script=Arabic}\p{Script=Hebrew}]/u.test(html);
+  return isRightToLeft ? `<bdi>${html.replaceAll(' = ', '</bdi> = <bdi>')}</bdi>` : html;
 }
 
 /** Converts plain text to a caption with a single part. */

@@ -37,6 +37,10 @@ const starts = $derived(pressStarts(scene, write));
 const reached = $derived(Math.min(player.cursor + Number(player.playing), player.length));
 const pressCount = $derived(starts.filter((start) => start < reached).length);
 const press = $derived(presses[pressCount]);
+/** The next press is not suggested while the previous one has steps left. */
+const isInsidePress = $derived(
+  pressCount > 0 && !player.isAtEnd && reached < (starts[pressCount] ?? player.length),
+);
 const label = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
 
 // A linked stop downloads while the first one hydrates.
@@ -150,7 +154,7 @@ function advance(event: SubmitEvent): void {
               onclick={ignoreDoubleClick}
               data-kind={press?.kind}
               data-manual={press ? undefined : ''}
-              data-primary={player.playing ? undefined : ''}
+              data-primary={player.playing || isInsidePress ? undefined : ''}
             >
               <Prose text={label} />
             </button>
@@ -242,7 +246,8 @@ h2 > span:first-child {
   }
 
   /* The tour does not explain the manifest. */
-  :is(.figure-head, .manifest) {
+  .manifest,
+  .figure:not([data-full-screen]) .figure-head {
     display: none;
   }
 

@@ -187,7 +187,7 @@ function searchStep({ entries }: Place): StepDraft {
 }
 
 export function sortWrite(write: Write): Scene {
-  const prompt = sentence`With the original code, ${word(write.key)} is safe in the log, where its put is paused. But the log is in order of arrival, so a search would have to read all of it.`;
+  const prompt = sentence`With the original code, the put of ${word(write.key)} is replayed as far as the log. But the log is in order of arrival, so a search would have to read all of it.`;
   return storeScene({
     script: [...OTHERS, put(write), { do: 'get', key: SOUGHT }],
     setupCount: OTHERS.length,

@@ -181,7 +181,7 @@ test('distribution/election: a leader survives two crashed followers, and two se
   const crash = (node: number) => serverButtons(election.initial, node)[0]!.action;
   const actions = [election.script[0]!, crash(1), crash(2)];
   expect(lastCaptions(after(election, actions)).at(-1)).toMatchInlineSnapshot(
-    `"D leads with 3 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election."`,
+    `"D leads, and reaches 3 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election."`,
   );
   expect(lastCaptions(after(election, [...actions, crash(4)])).at(-1)).toMatchInlineSnapshot(
     `"No candidate can reach more than 2 of the 5 servers, but a leader needs 3 votes. Each new term fails until a majority is up and connected."`,

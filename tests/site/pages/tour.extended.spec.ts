@@ -238,7 +238,7 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
     await arriveAt(page, number);
     await expect(figure).toHaveAttribute('data-full-screen');
     const button = figure.locator('form .action');
-    while (!(await button.innerText()).startsWith('Next')) {
+    while (!(await button.getAttribute('data-label')).startsWith('Next')) {
       await button.click();
       await toTheEnd(figure);
     }
@@ -247,4 +247,17 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
   await expect(figure).not.toHaveAttribute('data-full-screen');
   await expect(page.locator('#recap')).toBeInViewport();
   await page.locator('a.tour-end').first().click({ trial: true });
+});
+
+test('the next stop is suggested only after the last step of a press', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('tour/#stop-7');
+  const figure = await arriveAt(page, 7);
+  const step = figure.getByRole('button', { name: 'Step', exact: true });
+  await step.click();
+  await expect(captionOf(figure)).toContainText(mentioning('crab'));
+  await expect(figure.locator('[data-primary]')).toHaveCount(0);
+  await step.click();
+  await step.click();
+  await expect(figure.locator('[data-primary]')).toContainText('Next');
 });

@@ -115,7 +115,7 @@ export function resultOf(state: ClusterState): StepDraft {
   }
   const caption =
     reached < voters
-      ? `${letterOf(id)} leads with ${reached} of the ${voters} servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.`
+      ? `${letterOf(id)} leads, and reaches ${reached} of the ${voters} servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.`
       : `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`;
   return { name: 'Lead', caption, focus: partsOf([id]) };
 }

@@ -88,5 +88,5 @@ function mistakeOf(key: string, named: readonly string[]): Caption {
   const wrong = named[at];
   return wrong === undefined
     ? sentence`For ${code(key)}, the lookup continues, because it has no result after ${plural(at, 'source')}.`
-    : sentence`For ${code(key)}, source ${at + 1} is not ${wrong}. The figure shows the lookup.`;
+    : sentence`For ${code(key)}, the lookup does not ${at === 0 ? 'start at' : 'continue to'} ${wrong}. The figure shows the lookup.`;
 }

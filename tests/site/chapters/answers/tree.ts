@@ -92,7 +92,7 @@ export const probes = answers<Orders>({
     ],
     'the oldest first': [
       { ...probed, shrimp: placesOf('shrimp').toReversed() },
-      'For shrimp, source 1 is not',
+      'For shrimp, the lookup does not start at',
     ],
     'on past a tombstone': [
       { ...probed, ray: [...placesOf('ray'), 'table 1'] },

@@ -65,7 +65,7 @@ describe('the first press', () => {
         "A times out first, and requests votes",
         "Each server votes once per term",
         "Three of five votes elect a leader",
-        "A leads with 4 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.",
+        "A leads, and reaches 4 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.",
       ]
     `);
   });
@@ -97,7 +97,7 @@ describe('the clock', () => {
       [
         "Server A restarts and recovers from its disk.",
         "There is no leader. A server that times out starts a new term, and needs 3 of the 5 votes to win.",
-        "E leads with 3 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.",
+        "E leads, and reaches 3 of the 5 servers, a majority. Its heartbeats keep resetting its followers’ timers, so they start no election.",
       ]
     `);
   });

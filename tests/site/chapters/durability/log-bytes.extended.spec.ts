@@ -363,3 +363,16 @@ test('the client shows a long key within its screen', { tag: '@phone' }, async (
   const call = (await log.locator('.client .screen b').boundingBox())!;
   expect(call.width).toBeLessThanOrEqual(screen.width);
 });
+
+test('a right-to-left key stays to the left of its value', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  await log.getByLabel('Key', { exact: true }).fill('שלום');
+  await log.getByRole('button', { name: 'Step', exact: true }).click();
+  for (const selector of ['.figure-caption', '[data-part="client"]']) {
+    const leftOf = async (hasText) =>
+      (await log.locator(`${selector} bdi`, { hasText }).boundingBox()).x;
+    expect(await leftOf('שלום')).toBeLessThan(await leftOf('12'));
+  }
+});
