@@ -253,7 +253,7 @@ test('the next stop is suggested only after the last step of a press', async ({ 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('tour/#stop-7');
   const figure = await arriveAt(page, 7);
-  const step = figure.getByRole('button', { name: 'Step', exact: true });
+  const step = figure.getByRole('button', { name: 'Step forward' });
   await step.click();
   await expect(captionOf(figure)).toContainText(mentioning('crab'));
   await expect(figure.locator('[data-primary]')).toHaveCount(0);

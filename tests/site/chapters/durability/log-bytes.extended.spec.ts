@@ -369,7 +369,7 @@ test('a right-to-left key stays to the left of its value', async ({ page }) => {
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
   await log.getByLabel('Key', { exact: true }).fill('שלום');
-  await log.getByRole('button', { name: 'Step', exact: true }).click();
+  await log.getByRole('button', { name: 'Step forward' }).click();
   for (const selector of ['.figure-caption', '[data-part="client"]']) {
     const leftOf = async (hasText) =>
       (await log.locator(`${selector} bdi`, { hasText }).boundingBox()).x;
