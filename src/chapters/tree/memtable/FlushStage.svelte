@@ -41,14 +41,10 @@ const phase = $derived(motion?.step.name as Phase | undefined);
 const during = (one: Phase | undefined, span: number[], ease = easeCubicInOut) =>
   motion && phase === one ? ease(ramp(motion.progress, span)) : 1;
 const moved = $derived(during(phase, MOVES[phase ?? ''] ?? [0, 0.4]));
-/** A moving part is laid out at its goal and shifted from there, which needs no new layout. */
-type Placed = Box & { goal?: Box };
-const mix = (start: Box, { goal, ...end }: Placed, part: number): Placed => ({
-  ...(part === 1 ? end : interpolateObject(start, end)(part)),
-  goal: goal ?? end,
-});
+const mix = (start: Box, end: Box, part: number): Box =>
+  part === 1 ? end : interpolateObject(start, end)(part);
 
-function boxOf(id: string): Placed {
+function boxOf(id: string): Box {
   const box = boxes.get(id) as Box;
   return mix(from.get(id) ?? box, to.get(id) ?? box, moved);
 }
@@ -68,7 +64,7 @@ function turnOf({ sequence }: Row): number {
 }
 
 /** An entry travels to a table from the frozen memtable, and to the memtable from the log. */
-function travelOf(shelf: Shelf, row: Row): { box: Placed; part: number } {
+function travelOf(shelf: Shelf, row: Row): { box: Box; part: number } {
   const box = boxOf(tileId(shelf, row));
   if (shelf === written && frozen && !isFolded(frozen))
     return { box: mix(boxOf(tileId(frozen, row)), box, turnOf(row)), part: turnOf(row) };
@@ -129,16 +125,9 @@ const open = $derived(shelves.filter((shelf) => !isFolded(shelf)));
 const hasLinks = $derived(hasLogs && !now.lookup && phase !== 'Delete');
 const links = $derived(hasLinks ? linksOf(open.filter((shelf) => shelf !== written)) : []);
 
-function styleOf(box: Placed): string {
-  const { x, y } = box.goal ?? box;
-  const [across, down] = [100 / width, 100 / HEIGHT];
-  const shift = `translate: ${(box.x - x) * across}cqw ${(box.y - y) * down}cqh; `;
-  return (
-    (box.x === x && box.y === y ? '' : shift) +
-    `left: ${x * across}%; width: ${box.width * across}%; ` +
-    `top: ${y * down}%; height: ${box.height * down}%`
-  );
-}
+const styleOf = (box: Box) =>
+  `left: ${(100 * box.x) / width}%; width: ${(100 * box.width) / width}%; ` +
+  `top: ${(100 * box.y) / HEIGHT}%; height: ${(100 * box.height) / HEIGHT}%`;
 const describe = (shelf: Shelf) =>
   `${capitalize(shelf.id)}: ${rowsOf(shelf).map(rowText).join(', ') || 'empty'}.`;
 </script>
@@ -224,7 +213,6 @@ const describe = (shelf: Shelf) =>
 <style>
 .shelves {
   container-type: size;
-  contain: size layout; /* a moving entry then needs no layout of the page */
   line-height: 1.15;
   position: relative;
   height: min(21.25rem + var(--stage-spare) / 2, var(--stage-room, 100rem) - 1.125rem);
