@@ -206,10 +206,10 @@ test('a former stop shows its figure with a link to its chapter', async ({ page 
 test('Back at stop 5 does not say that the write is in the log', async ({ page }) => {
   await page.goto('tour/#stop-5');
   const figure = await arriveAt(page, 5);
-  await expect(captionOf(figure)).toContainText('safe');
+  await expect(captionOf(figure)).toContainText('as far as the log');
   await figure.locator('[data-control="back"]').click();
   await expect(figure.locator('.log .entry[title^="crab"]')).toHaveCount(0);
-  await expect(captionOf(figure)).not.toContainText('safe');
+  await expect(captionOf(figure)).not.toContainText('as far as the log');
 });
 
 test('closing More returns to the whole stop', { tag: '@phone' }, async ({ page, hasTouch }) => {
@@ -238,7 +238,7 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
     await arriveAt(page, number);
     await expect(figure).toHaveAttribute('data-full-screen');
     const button = figure.locator('form .action');
-    while (!(await button.getAttribute('data-label')).startsWith('Next')) {
+    while (!(await button.getAttribute('data-label'))?.startsWith('Next')) {
       await button.click();
       await toTheEnd(figure);
     }

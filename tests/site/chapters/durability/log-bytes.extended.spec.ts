@@ -371,8 +371,8 @@ test('a right-to-left key stays to the left of its value', async ({ page }) => {
   await log.getByLabel('Key', { exact: true }).fill('שלום');
   await log.getByRole('button', { name: 'Step forward' }).click();
   for (const selector of ['.figure-caption', '[data-part="client"]']) {
-    const leftOf = async (hasText) =>
-      (await log.locator(`${selector} bdi`, { hasText }).boundingBox()).x;
+    const leftOf = async (hasText: string) =>
+      (await log.locator(`${selector} bdi`, { hasText }).boundingBox())!.x;
     expect(await leftOf('שלום')).toBeLessThan(await leftOf('12'));
   }
 });
