@@ -23,6 +23,6 @@ export function deleteDelayMarker(directory: string): void {
   try {
     rmSync(join(directory, DELAY_MARKER), { force: true });
   } catch {
-    // A marker that remains turns a refusal into a warning, and loses no data.
+    // A marker that remains only makes the next mount judge the files as with delayed syncs.
   }
 }

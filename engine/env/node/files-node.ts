@@ -275,7 +275,7 @@ class NodeFiles extends Directory<NodeFile> implements Mount {
   unmount(): void {
     this.check();
     const hasMoved = this.#check?.hasMoved;
-    // The store needs a log that an interruption has torn only until it writes the next one.
+    // An inherited marker must outlast a torn log, which the store needs until its next write.
     const isSettled = !this.#wasInterrupted || this.#lastWritten !== undefined;
     if (isSettled && this.failure === undefined) deleteDelayMarker(this.path);
     this.shut();
