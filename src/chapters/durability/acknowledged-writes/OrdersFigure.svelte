@@ -26,7 +26,15 @@ let {
 }: Props = $props();
 
 const writes = $derived(player.run.history.actions.filter((action) => action.do === 'write'));
-let sync = $derived(writes.at(-1)?.sync ?? firstSync);
+/** The reader's selection applies to one run. Any other, such as a cue's, shows its last write's mode. */
+let chosen: { run: object; mode: SyncMode } | undefined = $state.raw();
+const sync = $derived(
+  chosen?.run === player.run ? chosen.mode : (writes.at(-1)?.sync ?? firstSync),
+);
+
+function choose(mode: SyncMode): void {
+  chosen = { run: player.run, mode };
+}
 
 const isFull = $derived(clientWrites(player.stateAfterBegun.store).length >= WRITES_MAX);
 
@@ -51,17 +59,30 @@ function cancelTimer(): void {
   player.amend(run.history.actions.with(-1, { do: 'write', sync: 'normal' }));
 }
 
+/** A press that writes nothing carries the selection over to its run. */
+const keepingSync = (action: OrdersAction) => (): void => {
+  const mode = sync;
+  player.act(action);
+  choose(mode);
+};
+
 const buttons: Button<OrdersAction>[] = $derived([
   isOff
-    ? { action: () => player.act({ do: 'restart', survive: 'nothing' }), label: 'Turn it on again' }
-    : { action: () => player.act({ do: 'cut' }), label: 'Cut the power', kind: 'fault' },
+    ? { action: keepingSync({ do: 'restart', survive: 'nothing' }), label: 'Turn it on again' }
+    : { action: keepingSync({ do: 'cut' }), label: 'Cut the power', kind: 'fault' },
   {
     action: write,
     label: 'Write an order',
     unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
     isSuggested: !isOff && clientWrites(player.state.store).every(({ fate }) => fate),
   },
-  ...player.buttons.filter(({ action }) => offersLie && action.do === 'lie'),
+  ...player.buttons
+    .filter(({ action }) => offersLie && action.do === 'lie')
+    .map(({ action, ...button }) => ({
+      ...button,
+      action: keepingSync(action),
+      label: player.scenario.label(action),
+    })),
 ]);
 </script>
 
@@ -74,7 +95,7 @@ const buttons: Button<OrdersAction>[] = $derived([
       label="Next sync mode"
       options={SYNCS.map((mode) => [mode, mode] as const)}
       value={sync}
-      onchoose={(mode) => (sync = mode)}
+      onchoose={choose}
     />
   {/snippet}
 </Figure>

@@ -71,6 +71,21 @@ test('writes with sync normal restart the timer, until they reach the size limit
   await expect(captionOf(figure)).toContainText('order 3 brings the unsynced data to 512 bytes');
 });
 
+for (const [id, presses] of [
+  ['promise', ['Cut the power', 'Turn it on again']],
+  ['lose-promised', ['Let the disk lie']],
+] as const)
+  test(`${id}: a press that writes nothing keeps the selected sync mode`, async ({ page }) => {
+    const figure = await open(page, id);
+    const normal = figure.getByRole('radio', { name: 'normal' });
+    await normal.check();
+    for (const name of presses) {
+      await button(figure, name).click();
+      await toTheEnd(figure);
+      await expect(normal).toBeChecked();
+    }
+  });
+
 test('the reader cuts the power while the race runs', { tag: '@phone' }, async ({
   page,
   hasTouch,
