@@ -1,5 +1,12 @@
-<script lang="ts">
+<script lang="ts" module>
 // The log bytes figure, in which the reader appends to a log, damages it, and sees what recovery does.
+import { prepare } from '../../../kit/play/history.ts';
+import { logBytes } from './scenario.ts';
+
+await prepare(logBytes);
+</script>
+
+<script lang="ts">
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
@@ -10,7 +17,7 @@ import { AT, interruptionOf, placeAt, positionOf } from './journey.ts';
 import ModesStage from './ModesStage.svelte';
 import RecordsStage from './RecordsStage.svelte';
 import { withCopy } from './record-view.ts';
-import { APPEND, flipOf, logBytes, SCRIPT, TEXT_LENGTH_MAX } from './scenario.ts';
+import { APPEND, flipOf, SCRIPT, TEXT_LENGTH_MAX } from './scenario.ts';
 import { WRITES } from './world.ts';
 
 /** The last byte of the last record, which is selected until the reader changes a byte. */

@@ -39,7 +39,7 @@ const boxes = $derived(place(now));
 const phase = $derived(motion?.step.name as Phase | undefined);
 /** Returns the eased progress through a span of one phase, which is 1 in any other phase. */
 const during = (one: Phase | undefined, span: number[], ease = easeCubicInOut) =>
-  motion && phase === one ? ease(ramp(motion.progress, span)) : 1;
+  phase === one && motion ? ease(ramp(motion.progress, span)) : 1;
 const moved = $derived(during(phase, MOVES[phase ?? ''] ?? [0, 0.4]));
 const mix = (start: Box, end: Box, part: number): Box =>
   part === 1 ? end : interpolateObject(start, end)(part);
@@ -57,11 +57,13 @@ function opacityOf(id: string): number {
   return during('Freeze', id.startsWith('log') ? [0.65, 1] : [0.35, 0.7]);
 }
 
+const placeOf = ({ sequence }: Row) =>
+  frozen?.rows.findIndex((row) => row.sequence === sequence) ?? 0;
 /** Returns the progress of the copy through one entry of the frozen memtable. */
-function turnOf({ sequence }: Row): number {
-  const nth = frozen?.rows.findIndex((row) => row.sequence === sequence) ?? 0;
-  return easeCubicInOut(ramp(passed, [nth, nth + 1]));
-}
+const turnOf = (row: Row) => easeCubicInOut(ramp(passed - placeOf(row), [0, 1]));
+/** Unlike `passed`, it does not change on every frame, so the lists and notes use it. */
+const reached = $derived(Math.ceil(passed));
+const isReached = (row: Row) => placeOf(row) < reached;
 
 /** An entry travels to a table from the frozen memtable, and to the memtable from the log. */
 function travelOf(shelf: Shelf, row: Row): { box: Box; part: number } {
@@ -73,14 +75,14 @@ function travelOf(shelf: Shelf, row: Row): { box: Box; part: number } {
   return { box: mix({ ...log, x: log.x + 50, width: box.width }, box, part), part };
 }
 
-const rowsOf = (shelf: Shelf) => shelf.rows.filter((row) => shelf !== written || turnOf(row) > 0);
+const rowsOf = (shelf: Shelf) => shelf.rows.filter((row) => shelf !== written || isReached(row));
 const isFolded = (shelf: Shelf) => shelf.rows.some((row) => !boxes.has(tileId(shelf, row)));
 const partOf = ({ sequence }: Row) => `entry-${sequence}`;
 
 const isKept = ({ sequence }: Row) => written?.rows.some((row) => row.sequence === sequence);
 /** The frozen entries that the flush has passed without copying them. */
 const skipped = $derived(
-  (written?.rows[0] && frozen?.rows.filter((row) => !isKept(row) && turnOf(row) > 0)) ?? [],
+  (written?.rows[0] && frozen?.rows.filter((row) => !isKept(row) && isReached(row))) ?? [],
 );
 
 function noteOf(shelf: Shelf): string {

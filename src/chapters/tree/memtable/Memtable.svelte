@@ -7,7 +7,7 @@ await prepare(memtable);
 </script>
 
 <script lang="ts">
-import { tick } from 'svelte';
+import { onMount, tick } from 'svelte';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
@@ -16,7 +16,7 @@ import Prose from '../../../kit/ui/Prose.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import FlushStage from './FlushStage.svelte';
-import { copiesOf, recover } from './recoveries.ts';
+import { copiesOf, prepareRecoveries, recover } from './recoveries.ts';
 import { buttonsFor, DELETED_KEY, KEY_LENGTH_MAX, limitOf } from './scenario.ts';
 import { sceneOf } from './scene.ts';
 import type { MemtableAction } from './world.ts';
@@ -74,6 +74,7 @@ const scene = $derived(sceneOf(player));
 const { cursor, state: drawn } = $derived(scene);
 const copies = $derived(copiesOf(player.run.history));
 const found = $derived(recover(copies[cursor]));
+onMount(() => void prepareRecoveries());
 
 /** The button disappears with the power, so a reader at the keyboard continues at Restart. */
 function cutPower({ detail }: MouseEvent): void {

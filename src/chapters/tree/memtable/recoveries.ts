@@ -3,16 +3,29 @@
 // opened on a copy. None of this enters the figure's trace, whose events published links count.
 
 import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
-import { type History, run } from '../../../kit/play/history.ts';
+import { nextTask } from '../../../kit/page/idle.ts';
+import { type History, isSame, run, scriptOf } from '../../../kit/play/history.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { memtable } from './scenario.ts';
+import { FLUSH, FULL, memtable } from './scenario.ts';
 import { filesText } from './words.ts';
 import { type MemtableAction, MemtableWorld } from './world.ts';
 
 type DiskCopy = ReturnType<FaultyFiles['durableCopy']> | undefined;
 
+const FIRST_FLUSH = { ...scriptOf(memtable), actions: [...FULL, FLUSH] };
+let firstCopies: DiskCopy[] | undefined;
+
+/** Copies the first flush in advance, and compiles recovery. Both would delay the first press. */
+export async function prepareRecoveries(): Promise<void> {
+  await nextTask();
+  firstCopies = copiesOf(FIRST_FLUSH);
+  await nextTask();
+  recover(firstCopies.at(-1));
+}
+
 /** Returns the files that would survive a power cut, by cursor position. */
 export function copiesOf(history: History<MemtableAction>): DiskCopy[] {
+  if (firstCopies && isSame(history, FIRST_FLUSH)) return firstCopies;
   const copies: DiskCopy[] = [undefined];
   let world: MemtableWorld | undefined;
   const create: typeof memtable.create = (context) => {

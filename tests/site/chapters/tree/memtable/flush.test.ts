@@ -2,7 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { type Box, HEIGHT, layoutOf } from '../../../../../src/chapters/tree/memtable/layout.ts';
-import { copiesOf, recover } from '../../../../../src/chapters/tree/memtable/recoveries.ts';
+import {
+  copiesOf,
+  prepareRecoveries,
+  recover,
+} from '../../../../../src/chapters/tree/memtable/recoveries.ts';
 import {
   DELETE,
   FLUSH,
@@ -112,6 +116,14 @@ describe('the readout', () => {
         "Delete log: 5 keys in table 4",
       ]
     `);
+  });
+
+  test('of the first press is prepared in advance', async () => {
+    const player = new Player(memtable);
+    await prepareRecoveries();
+    player.act(FLUSH);
+    expect(copiesOf(player.run.history)).toBe(copiesOf(player.run.history));
+    expect(copiesOf(player.run.history)).toHaveLength(player.length + 1);
   });
 
   test('agrees with a power cut and a restart at every event', { tags: 'extended' }, () => {
