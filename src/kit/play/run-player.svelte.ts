@@ -106,6 +106,8 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
       this.edited?.narrate(this.#run, stateAt) ?? new Narration(this.scenario, this.#run, stateAt)
     );
   });
+  /** The controls depend on this, because `#partway` itself changes on every frame. */
+  readonly #isPartway = $derived.by(() => this.#partway !== undefined);
   readonly #isAtPrompt = $derived.by(
     () => this.#narrated === 'cursor' && this.#cursor === this.openedAt && this.hasPrompt,
   );
@@ -267,7 +269,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get nextStep(): Step | undefined {
     const position = this.#position;
     const isUnfinished =
-      typeof position === 'object' && (this.#cursor < position.end || !!this.#partway);
+      typeof position === 'object' && (this.#cursor < position.end || this.#isPartway);
     return isUnfinished ? position : this.#narration.after(position);
   }
   /** True if Step has nothing more to show, so that Play replays. */

@@ -71,6 +71,7 @@ const marks = $derived(
 );
 const nameOf = ({ steps }: Segment): string | undefined => steps.at(-1)?.name;
 const marked = $derived(segmentOf(segments, current?.step));
+const passedCount = $derived(segments.filter(({ to }) => to * max <= value).length);
 const showsNames = $derived(
   linePx >= NAMES_PX_MIN &&
     segments.length > 0 &&
@@ -124,7 +125,7 @@ function release(): void {
         style:left="{from * 100}%"
         style:width="{(to - from) * 100}%"
         data-current={segments[nth] === marked ? '' : undefined}
-        data-ahead={segments[nth] !== marked && to * max > value ? '' : undefined}
+        data-ahead={segments[nth] !== marked && nth >= passedCount ? '' : undefined}
       ></span>
     {/each}
     {#each drawnMarks(marks, max - min, linePx) as { kind, cursor }, place (place)}
