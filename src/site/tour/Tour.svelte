@@ -32,6 +32,8 @@ const write = $derived({
 });
 const { player, presses, Drawing, props: drawingProps } = $derived(scene);
 const title = $derived(stops[index]?.title ?? '');
+/** In full screen, the figure's own title replaces the stop's. */
+const question = $derived(`Stop ${index + 1} of ${stops.length}: ${title}`);
 const starts = $derived(pressStarts(scene, write));
 /** The button follows the cursor. During playback, the next event counts as shown. */
 const reached = $derived(Math.min(player.cursor + Number(player.playing), player.length));
@@ -138,7 +140,7 @@ function advance(event: SubmitEvent): void {
       <a href="#{anchorOf(index + 1)}" aria-label="Next stop"><Icon name="next" size={20} /></a>
     </nav>
     {#key scene}
-      <Figure {player} question={title} actions="none" isRecording storyPresses={Infinity}>
+      <Figure {player} {question} actions="none" isRecording storyPresses={Infinity}>
         {#snippet stage()}<Drawing {player} {...drawingProps} />{/snippet}
         {#snippet controls()}
           <form class="ui-row" onsubmit={advance}>

@@ -237,6 +237,7 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
   for (const number of [stops.length - 1, stops.length]) {
     await arriveAt(page, number);
     await expect(figure).toHaveAttribute('data-full-screen');
+    await expect(figure.getByText(`Stop ${number} of ${stops.length}`)).toBeVisible();
     const button = figure.locator('form .action');
     while (!(await button.getAttribute('data-label'))?.startsWith('Next')) {
       await button.click();
@@ -247,6 +248,20 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
   await expect(figure).not.toHaveAttribute('data-full-screen');
   await expect(page.locator('#recap')).toBeInViewport();
   await page.locator('a.tour-end').first().click({ trial: true });
+});
+
+test('a message passes in front of a server’s note, and rests behind it', async ({ page }) => {
+  await page.goto('tour/#stop-8');
+  const figure = await arriveAt(page, 8);
+  const isInFront = () =>
+    figure.evaluate((root) => {
+      const [traffic, note] = ['.traffic', '.note'].map((one) => root.querySelector(one));
+      return note && getComputedStyle(traffic!).zIndex > getComputedStyle(note).zIndex;
+    });
+  await figure.locator('form .action').click();
+  await expect.poll(isInFront, { timeout: 20_000 }).toBe(true);
+  await toTheEnd(figure);
+  await expect.poll(isInFront).toBe(false);
 });
 
 test('the next stop is suggested only after the last step of a press', async ({ page }) => {

@@ -117,7 +117,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
         {:else}is idle{/if}
       </p>
     {/if}
-    <div class="servers">
+    <div class="servers" class:moving={player.isMoving && !isStill}>
       <p class="heading">Log index</p>
       {#each nodes as node, at (node.id)}
         {@const { id, machine, role, term } = node}
@@ -332,6 +332,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   font-weight: 600;
   color: var(--r-candidate);
   pointer-events: none;
+}
+
+/* A traveling message stays in sight, and one at rest does not cover a note. */
+.moving .note {
+  z-index: 2;
 }
 
 .refusal {

@@ -28,12 +28,14 @@ const isCut = ([a, b]: Link): boolean =>
   now.network.severed.some((link) => link.includes(a) && link.includes(b));
 </script>
 
-<div class="traffic">
+<div class="links">
   <svg class="ui-overlay" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
     {#each linksOf(now, parcels) as link (link.join())}
       <path class:cut={isCut(link)} d={pathOf(link, length)} />
     {/each}
   </svg>
+</div>
+<div class="traffic">
   {#each parcels as parcel (parcel.message.id)}
     {@const { message, contents, moreCount, isRefusal, lostAtTicks } = parcel}
     {@const atTicks = message.fate === 'dropped' && !isMoving ? lostAtTicks : nowTicks}
@@ -71,13 +73,18 @@ const isCut = ([a, b]: Link): boolean =>
 </div>
 
 <style>
+/* The servers' notes can lie between the two. */
+.links,
 .traffic {
   position: absolute;
   inset: 0 auto 0 0;
-  z-index: 3;
   width: var(--network-width);
-  container-type: size;
   pointer-events: none;
+}
+
+.traffic {
+  z-index: 3;
+  container-type: size;
 }
 
 path {
