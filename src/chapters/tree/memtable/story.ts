@@ -105,9 +105,11 @@ function restartSteps(passage: MemtablePassage): StepDrafts {
   const dropped = before.tables.find(({ number }) =>
     after.tables.every((one) => one.number !== number),
   );
-  const start = dropped
-    ? `The manifest never listed table ${dropped.number}, so recovery ignores it and`
-    : 'Recovery';
+  const obsolete = after.logs.findLast(({ number }) => number < after.firstLog);
+  const unlisted = dropped
+    ? `never listed table ${dropped.number}`
+    : obsolete && `no longer lists log ${obsolete.number}`;
+  const start = unlisted ? `The manifest ${unlisted}, so recovery ignores it and` : 'Recovery';
   const caption =
     count > 0
       ? `${start} replays ${plural(count, 'write')} from the log into memory. No acknowledged write is lost.`
