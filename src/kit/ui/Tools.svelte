@@ -1,6 +1,7 @@
 <script lang="ts">
 // The panel that More opens: single events, speed, sharing on a phone, full screen, branches and the list of events.
 // Its place depends on the layout of the figure (src/kit/styles/tools.css).
+import { flushSync } from 'svelte';
 import EventList from '../draw/EventList.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
@@ -24,7 +25,7 @@ function close(): void {
 }
 
 function enlarge(): void {
-  close();
+  flushSync(close); // scrolls back to the position that full screen must restore
   void showFullScreen(figure);
 }
 

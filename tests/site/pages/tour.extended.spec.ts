@@ -250,6 +250,18 @@ test('full screen continues at the next stop, and ends at the recap', async ({ p
   await page.locator('a.tour-end').first().click({ trial: true });
 });
 
+test('leaving full screen returns to the position from before More', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await page.goto('tour/');
+  const figure = await arriveAt(page, 1);
+  await figure.getByRole('button', { name: 'More' }).click();
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  for (const name of ['Full screen', 'Exit full screen'])
+    await figure.getByRole('button', { name, exact: true }).click();
+  await expect(figure).not.toHaveAttribute('data-full-screen');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
+});
+
 test('a message passes in front of a server’s note, and rests behind it', async ({ page }) => {
   await page.goto('tour/#stop-8');
   const figure = await arriveAt(page, 8);
