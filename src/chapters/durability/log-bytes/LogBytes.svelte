@@ -138,8 +138,8 @@ function onsubmit(event: SubmitEvent): void {
     {#if tab === 'stage'}
       <form class="ui-row" style:flex-grow="1" {onsubmit}>
         <fieldset class="ui-row" disabled={isDamaged}>
-          <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
-          <TextField label="Value" maxlength={TEXT_LENGTH_MAX} characters={4} bind:value />
+          <TextField label="Key" maxlength={TEXT_LENGTH_MAX} characters={8} bind:value={key} />
+          <TextField label="Value" maxlength={TEXT_LENGTH_MAX} characters={5} bind:value />
         </fieldset>
         <button
           class="action"
@@ -175,6 +175,11 @@ function onsubmit(event: SubmitEvent): void {
 {#snippet modes()}<ModesStage {player} />{/snippet}
 
 <style>
+/* A proportional font fits a longer word in the same room. */
+fieldset :global(input.control) {
+  font-family: var(--font-ui);
+}
+
 /* The label changes, and must not move the other buttons. */
 [type='submit'] {
   justify-content: center;
