@@ -114,7 +114,9 @@ export class Operator {
 
   async waitFor(node: string, state: string): Promise<void> {
     const text = async () => (await this.attempt('status')).stdout;
-    await expect.poll(text, POLL).toMatch(new RegExp(`^${node} .*\\b${state}\\b`, 'm'));
+    // A new server is listed as unreachable until the leader has heard from it.
+    const health = state === 'non-voter' ? '.* healthy' : '';
+    await expect.poll(text, POLL).toMatch(new RegExp(`^${node} .*\\b${state}\\b${health}`, 'm'));
   }
 
   async status(): Promise<ClusterStatus> {
