@@ -153,6 +153,7 @@ describe('tree/memtable', () => {
       [
         "0 tables: Recovery replays 6 writes from the log into memory. No acknowledged write is lost.",
         "0 tables: The manifest never listed table 4, so recovery ignores it and replays 6 writes from the log into memory. No acknowledged write is lost.",
+        "1 tables: The manifest no longer lists log 2, so recovery ignores it and finds nothing to replay, because every acknowledged write is in a table.",
         "1 tables: Recovery finds nothing to replay, because every acknowledged write is in a table.",
       ]
     `);

@@ -93,14 +93,6 @@ describe('the flush', () => {
   });
 });
 
-test('a restart explains an old log that the flush had not deleted yet', () => {
-  const { player, steps } = playing([...FULL, FLUSH]);
-  player.restInside(steps.at(-1)!, 0.1);
-  player.seek(sceneOf(player).cursor);
-  for (const action of [CUT, RESTART]) player.act(action);
-  expect(watch(player).captions.at(-1)).toContain('no longer lists log 2');
-});
-
 describe('the readout', () => {
   test('changes from the log to the table when the drawn manifest does', () => {
     const { player, steps } = playing([...FULL, FLUSH]);
