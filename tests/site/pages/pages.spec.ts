@@ -91,6 +91,19 @@ function smallFields(page: Page): Promise<string[]> {
     );
 }
 
+/** Returns the text of the links that have the browser's default color. */
+function unstyledLinks(page: Page): Promise<string[]> {
+  return page.locator('main p > a[href]').evaluateAll((links) => {
+    const probe = document.body.appendChild(document.createElement('span'));
+    probe.style.color = 'LinkText';
+    const { color } = getComputedStyle(probe);
+    probe.remove();
+    return links
+      .filter((link) => getComputedStyle(link).color === color)
+      .map((link) => link.textContent);
+  });
+}
+
 async function checkFigure(figure: Locator, id: string, hasTouch: boolean): Promise<void> {
   await unfold(figure);
   expect((await figure.boundingBox())?.height, 'the height of the poster').toBeGreaterThan(80);
@@ -151,6 +164,7 @@ function testPage(
       expect.soft(totalBytes, list).toBeLessThan(limitBytes);
     });
     expect.soft(await overflowPx(page), 'nothing scrolls sideways').toBe(0);
+    expect.soft(await unstyledLinks(page), 'links without a style').toEqual([]);
     if (!hasTouch) await test.step('the opening figure', () => checkOpeningFigure(page, path));
     if (hasTouch) {
       await test.step('a small phone', () => fitsSmallPhone(page));
