@@ -50,7 +50,7 @@ const NUMBER_OR_SPACE = /[-\d][-+.\deE]*|\s+/y;
 export function compact(json: string, mapString?: (text: string) => string): string {
   let result = '';
   let copied = 0;
-  for (let at = 0; at < json.length; ) {
+  for (let at = 0; at < json.length;) {
     const char = json[at]!;
     if (char > '9' || char === ',') {
       at++; // punctuation, or a letter of true, false or null

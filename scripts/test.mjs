@@ -1,7 +1,7 @@
 // `npm test`: runs the stages, continues after a failure, and ends with one summary.
 // `npm test -- --help` lists the options, and docs/testing.md explains the tiers.
 
-import { existsSync, globSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { hasChromium } from './chromium.mjs';
 import { chromiumRemedy } from './install/system.mjs';
 import { limitNativeHeaps, memoryPlan } from './memory.ts';
@@ -80,13 +80,6 @@ async function install(/** @type {Step[]} */ steps) {
     browserRemedy = await chromiumRemedy();
 }
 
-/** svelte-check keeps checking its copy of a component that has since been moved or deleted. */
-function dropStaleTypeCache() {
-  const copies = globSync('**/++*.svelte.ts', { cwd: '.svelte-check/svelte' });
-  const isStale = copies.some((copy) => !existsSync(copy.replace('++', '').slice(0, -3)));
-  if (isStale) rmSync('.svelte-check', { recursive: true });
-}
-
 /** @param {Step} step */
 function besideBuild(step) {
   return { ...step, env: { ...step.env, VITEST_MAX_WORKERS: `${memory.workersBesideBuild}` } };
@@ -128,7 +121,6 @@ const scope = run.others === 'rotation' ? 'The rotation' : `The ${run.tier} tier
 const slice = run.slice ? `, slice ${run.slice}` : '';
 console.log(`${scope}${slice}. Each step writes its output to .reports/.\n`);
 limitNativeHeaps();
-dropStaleTypeCache();
 await (stages.length > 0 ? runNamedStages() : runAllStages());
 console.log(summary(results, process.uptime(), browserRemedy));
 process.exitCode = results.some(({ outcomes }) => count(outcomes, 'failed') > 0) ? 1 : 0;

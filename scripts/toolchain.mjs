@@ -29,9 +29,9 @@ async function findNode() {
   for (const suffix of ['', '.cmd', '.ps1']) rmSync(command + suffix, { force: true });
   if (['strip', 'transform'].includes(String(process.features.typescript))) return process.execPath;
   if (missingOptionalPackages().some(isNodePackage))
-    fail('The pinned Node is missing. Run the command again, or install Node 22.18 or newer.');
+    fail('The pinned Node is missing. Run the command again, or install Node 26 or newer.');
   return fail(
-    `The pinned Node does not run on this system (${problem}).\nInstall Node 22.18 or newer, and run the command again; this is ${process.version}.`,
+    `The pinned Node does not run on this system (${problem}).\nInstall Node 26 or newer, and run the command again; this is ${process.version}.`,
   );
 }
 

@@ -34,7 +34,7 @@ jobs:
           fetch-depth: 0 # the upgrade tests run earlier releases
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - name: Allow the user namespaces that the full-disk test and WebKit use
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -55,7 +55,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - name: Install MySQL
         run: >-

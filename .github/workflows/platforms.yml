@@ -1,4 +1,4 @@
-# Runs the tests on the systems that site.yml does not cover, and on the oldest supported Node.
+# Runs the tests on the systems that site.yml does not cover, and on the oldest Node that a release supported.
 # Publishing the site does not depend on these jobs.
 # In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: platforms
@@ -32,7 +32,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm test
       - run: npm run check
@@ -60,7 +60,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --memory 4g --memory-swap 4g
     steps:
       - uses: actions/checkout@v7

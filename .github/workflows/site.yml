@@ -22,7 +22,7 @@ concurrency:
 
 env:
   # The pinned Node of package.json takes over once the packages are installed.
-  NODE_VERSION: 24
+  NODE_VERSION: 26
 
 jobs:
   test:

@@ -31,7 +31,7 @@ export async function scanAfterDeletedUs(row: string): Promise<number> {
     }
     if (deleted > 0) await db.clear({ lt: keyOf(deleted) });
     const tookMs: number[] = [];
-    for (const endMs = performance.now() + TIMED_MS; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + TIMED_MS; performance.now() < endMs;) {
       const startMs = performance.now();
       const entries = await db.iterator({ limit: 10 }).all();
       tookMs.push(performance.now() - startMs);

@@ -41,7 +41,7 @@ export abstract class AbstractLevelPeer implements Peer {
 
   async scan(start: Bytes | undefined, limit: number, visit: Visit): Promise<void> {
     const iterator = this.db.iterator(start ? { gte: start, limit } : { limit });
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const entries = await iterator.nextv(Math.min(left, PAGE_RECORDS));
       if (entries.length === 0) break;
       for (const [key, value] of entries) visit(key, value);

@@ -84,7 +84,7 @@ export class BetterSqlite implements Peer {
   scan(start: Uint8Array | undefined, limit: number, visit: Visit): void {
     let count = Math.min(limit, PAGE_RECORDS);
     let rows = (start ? this.#from.all(start, count) : this.#first.all(count)) as Row[];
-    for (let left = limit; ; ) {
+    for (let left = limit; ;) {
       for (const [key, value] of rows) visit(key, value);
       left -= rows.length;
       const last = rows.at(-1);

@@ -68,7 +68,7 @@ export class Level implements Peer {
   async scan(start: Uint8Array | undefined, limit: number, visit: Visit): Promise<void> {
     const range = start ? { gte: start, limit } : { limit };
     const iterator = this.#db.iterator({ ...range, highWaterMarkBytes });
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const entries = await iterator.nextv(Math.min(left, PAGE_RECORDS));
       if (entries.length === 0) break;
       for (const [key, value] of entries) visit(key, value);

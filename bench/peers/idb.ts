@@ -82,7 +82,7 @@ export class Idb implements Peer {
     visit: Visit,
   ): Promise<void> {
     let range = start && IDBKeyRange.lowerBound(start);
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const count = Math.min(left, PAGE_RECORDS);
       const rows = await this.#rows(range, count);
       for (const { key, value } of rows) visit(new Uint8Array(key), value);

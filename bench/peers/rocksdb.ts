@@ -70,7 +70,7 @@ export class Rocks implements Peer {
     const encoding = { keyEncoding: 'buffer', valueEncoding: 'buffer', keys: true, values: true };
     const range = start ? { ...encoding, gte: start, limit } : { ...encoding, limit };
     const iterator = this.#db._iterator(range);
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const { rows, finished } = iterator._nextvSync(Math.min(left, PAGE_RECORDS), {});
       for (let i = 0; i < rows.length; i += 2) visit(rows[i] as Buffer, rows[i + 1] as Buffer);
       left -= rows.length / 2;

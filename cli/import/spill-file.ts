@@ -25,7 +25,7 @@ export class SpillFile {
   write(offset: number, bytes: Uint8Array): void {
     try {
       this.#descriptor ??= this.#create();
-      for (let done = 0; done < bytes.length; )
+      for (let done = 0; done < bytes.length;)
         done += writeSync(this.#descriptor, bytes, done, bytes.length - done, offset + done);
     } catch (error) {
       const { code, message } = failureOf(error);
@@ -42,7 +42,7 @@ export class SpillFile {
 
   read(offset: number, length: number): Buffer {
     const bytes = Buffer.allocUnsafe(length);
-    for (let filled = 0; filled < length; ) {
+    for (let filled = 0; filled < length;) {
       const count = readSync(this.#descriptor!, bytes, filled, length - filled, offset + filled);
       if (count === 0) throw new FerrisError('FERRIS_IO', 'a temporary file was truncated; retry');
       filled += count;

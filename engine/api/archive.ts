@@ -164,7 +164,7 @@ async function copyCommits(
   let markDueMs = 0;
   /** The newest commit after the signal was aborted. Later writes cannot postpone the end. */
   let last: Position | undefined;
-  for (let waitMs = 0; ; ) {
+  for (let waitMs = 0; ;) {
     const isAborted = signal?.aborted === true;
     const askedMs = SYSTEM_CLOCK.nowMs();
     const { commits, more } = await retrying(() => {

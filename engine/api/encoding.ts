@@ -56,12 +56,7 @@ export type ValueEncoding = KeyEncoding | 'json';
 
 /** A value that `JSON.parse` can return. */
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | JsonValue[]
-  | { [key: string]: JsonValue };
+  null | boolean | number | string | JsonValue[] | { [key: string]: JsonValue };
 
 interface Inputs {
   bytes: BytesLike;

@@ -17,9 +17,7 @@ import { boundsOf, type KeyRange } from './operations.ts';
 
 /** The input of `import` and `restore`: a stream or any iterable of byte arrays. */
 export type ByteStream =
-  | ReadableStream<Uint8Array>
-  | AsyncIterable<Uint8Array>
-  | Iterable<Uint8Array>;
+  ReadableStream<Uint8Array> | AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 /** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
 export function scanRangeOf(range: KeyRange<unknown>, encodings: EncodingPair): ScanRange {

@@ -48,7 +48,7 @@ export function shrink(operations: readonly Operation[], judge: Judge): Shrunk {
     sizeMax = (sizeMax + 1) >>> 1;
     core = withoutChunks(core, sizeMax, isWrong);
   }
-  for (let length = Number.POSITIVE_INFINITY; core.length < length; ) {
+  for (let length = Number.POSITIVE_INFINITY; core.length < length;) {
     length = core.length;
     core = withoutChunks(core, 1, isWrong);
   }
@@ -62,7 +62,7 @@ export function without(
 ): Operation[] {
   const writers = writersByValue(operations);
   let left = operations.filter((operation) => !removed.has(operation));
-  for (let count = -1; left.length !== count; ) {
+  for (let count = -1; left.length !== count;) {
     count = left.length;
     const kept = new Set(left);
     const since = overwrites(left);

@@ -9,7 +9,7 @@ const CLOSING_MS = 200;
 /** Blocks the calling thread. */
 export function holdPage(visibility: DocumentVisibilityState): void {
   const blockMs = visibility === 'hidden' ? CLOSING_MS : NAVIGATING_MS;
-  for (const endMs = performance.now() + blockMs; performance.now() < endMs; );
+  for (const endMs = performance.now() + blockMs; performance.now() < endMs;);
 }
 
 /** Blocks a leaving page once, after its own listeners, if `isWriting` then returns true. */

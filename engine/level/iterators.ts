@@ -61,7 +61,7 @@ class RangeReader<T> {
 
   async all(): Promise<T[]> {
     const items = await this.take(ALL_ITEMS);
-    for (let more = items; more.length > 0; ) {
+    for (let more = items; more.length > 0;) {
       more = await this.take(ALL_ITEMS);
       for (const item of more) items.push(item);
     }

@@ -236,7 +236,7 @@ function* copyTable(from: Files, to: Files, name: string): Generator<void, void,
     const copy = to.create(name);
     try {
       const chunk = new Uint8Array(Math.min(SLICE_BYTES, source.size));
-      for (let at = 0; at < source.size; ) {
+      for (let at = 0; at < source.size;) {
         const read = source.read(at, chunk);
         copy.append(chunk.subarray(0, read));
         at += read;

@@ -30,7 +30,7 @@ export function* partsOf(
   describe: typeof describeFile = describeFile,
 ): Generator<FilePart> {
   const isTable = fileKind(name, bytes) === 'table';
-  for (let from = 0; from < bytes.length; ) {
+  for (let from = 0; from < bytes.length;) {
     const window = { from, to: Math.min(from + WINDOW_BYTES, bytes.length) };
     const whole = describe(name, bytes, { window, ...(from > 0 && { near: from }) });
     for (const span of whole.children?.length ? whole.children : [whole]) {

@@ -15,10 +15,7 @@ export const KIND_MERGE = 2;
 export const KIND_EXPIRING = 3;
 /** The kinds of point entries, which memtables and tables store in key order. */
 export type PointKind =
-  | typeof KIND_DELETE
-  | typeof KIND_PUT
-  | typeof KIND_MERGE
-  | typeof KIND_EXPIRING;
+  typeof KIND_DELETE | typeof KIND_PUT | typeof KIND_MERGE | typeof KIND_EXPIRING;
 /** The names of the point kinds in trace events, indexed by kind. */
 export const KIND_NAMES = ['delete', 'put', 'merge', 'expiring'] as const;
 /** Deletes from its key up to its value (exclusive). Stored separately from point entries. */

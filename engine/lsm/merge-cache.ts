@@ -128,7 +128,7 @@ export class MergeCache {
     let value: Uint8Array | undefined = checkpoint ? copyOf(checkpoint.value) : base;
     if (merges.length < SPACING_MIN) return fold(key, value, oldestFirst(merges), this.#merge);
     const origin = checkpoint ?? { key: copyOf(key), oldest, base: base && copyOf(base) };
-    for (let end = merges.length; end > 0; ) {
+    for (let end = merges.length; end > 0;) {
       // Checkpoints of a large value are further apart, so that one fold does not fill the cache.
       const spacing = Math.ceil(Math.max(merges.length, value?.length ?? 0) / FOLD_CHECKPOINTS_MAX);
       const part = merges.slice(Math.max(0, end - Math.max(spacing, SPACING_MIN)), end);

@@ -86,7 +86,7 @@ function salvageFromFront(files: Files, number: number, into: Memtable): void {
   const file = files.open(name);
   try {
     let last: Uint8Array | undefined;
-    for (let at = HEADER_BYTES; at < file.size; ) {
+    for (let at = HEADER_BYTES; at < file.size;) {
       const size = blockSizeAt(file, number, at);
       if (size === undefined) return;
       const bytes = new Uint8Array(size);

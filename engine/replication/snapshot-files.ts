@@ -283,7 +283,7 @@ function checkTrailer(file: File, machine: number | undefined): void {
 function crcOf(file: File, from: number, to: number): number {
   const piece = new Uint8Array(Math.min(PIECE_BYTES, to - from));
   let crc = 0;
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const read = file.read(at, piece.subarray(0, Math.min(piece.length, to - at)));
     crc = crc32(piece, 0, read, crc);
     at += read;

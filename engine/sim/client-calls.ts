@@ -23,7 +23,7 @@ export function drawCalls(
   const reads = random.pick([2, 5, 8]);
   for (const node of targets.clients) {
     const own = random.fork(`client ${node}`);
-    for (let atTicks = 0; ; ) {
+    for (let atTicks = 0; ;) {
       atTicks += own.between(1, pauseTicksMax);
       if (atTicks >= endTicks) break;
       const command = drawCall(own, scenario, reads, values);
@@ -74,7 +74,7 @@ function drawAdmin(
   draw: (random: Random, servers: readonly number[]) => ClientCall,
 ): TimedAction[] {
   const actions: TimedAction[] = [];
-  for (let atTicks = 0; ; ) {
+  for (let atTicks = 0; ;) {
     atTicks += random.between(1, pauseMsMax * TICKS_PER_MS);
     if (atTicks >= endTicks) return actions;
     const command = draw(random, servers);

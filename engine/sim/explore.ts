@@ -25,8 +25,7 @@ import type { PendingEvent, Violation, World } from './world.ts';
 
 /** One step of a path: firing a pending event, or applying an action. */
 export type Choice =
-  | { readonly fire: number; readonly event: PendingEvent }
-  | { readonly act: WorldAction };
+  { readonly fire: number; readonly event: PendingEvent } | { readonly act: WorldAction };
 
 export interface ExploreOptions {
   /** Creates the initial world, which must be the same each time and have `hashes` set. */

@@ -229,7 +229,7 @@ export function drawEpisodes(
   endTicks: number,
 ): TimedAction[] {
   const actions: TimedAction[] = [];
-  for (let atTicks = 0; ; ) {
+  for (let atTicks = 0; ;) {
     atTicks += random.between(1, plan.pauseTicksMax);
     if (atTicks >= endTicks) return actions;
     const { begin, end } = drawEpisode(random, plan.kind, targets);

@@ -114,7 +114,7 @@ class Shrinker {
   /** Dropping a message changes later messages, so the list is refreshed after each drop. */
   dropMessages(): void {
     let failure = this.#try(this.run);
-    for (let after = 0; failure !== undefined; ) {
+    for (let after = 0; failure !== undefined;) {
       const next = failure.delivered.find(({ message }) => message > after);
       if (next === undefined || this.runs >= this.#runsMax) return;
       after = next.message;

@@ -152,11 +152,7 @@ export type RoleReason =
   | 'pre-vote refused';
 
 export type VoteReason =
-  | 'granted'
-  | 'old term'
-  | 'voted already'
-  | 'log is behind'
-  | 'heard from leader';
+  'granted' | 'old term' | 'voted already' | 'log is behind' | 'heard from leader';
 
 /** An event of a replicated server, or of a client of the key-value store. */
 export type ReplicaEvent =

@@ -10,9 +10,7 @@ export type RefusalReason = 'no such account' | 'account is locked' | 'not enoug
 
 /** The reason for a commit or abort decision. */
 export type DecisionReason =
-  | 'all have voted yes'
-  | 'a participant has voted no'
-  | 'a vote is missing';
+  'all have voted yes' | 'a participant has voted no' | 'a vote is missing';
 
 interface TransferView {
   readonly from: number;

@@ -358,12 +358,6 @@ export type Trace = (event: EngineEvent) => void;
 
 /** Any event of a multi-node simulation: each node's engine events, and those between nodes. */
 export type WorldEvent =
-  | EngineEvent
-  | RaftEvent
-  | ReplicaEvent
-  | DatabaseEvent
-  | SqlEvent
-  | TwoPhaseEvent
-  | SimEvent;
+  EngineEvent | RaftEvent | ReplicaEvent | DatabaseEvent | SqlEvent | TwoPhaseEvent | SimEvent;
 /** A listener for all events of a simulation. It can be used wherever a `Trace` is expected. */
 export type WorldTrace = (event: WorldEvent) => void;

@@ -100,7 +100,7 @@ export class OwnWrites {
     const covered = run.rangeDeletes.covering(key, upTo);
     const found = this.#found;
     const merges: MergeChain[] = [];
-    for (let isFound = run.find(key, upTo, found); isFound && found.sequence > covered; ) {
+    for (let isFound = run.find(key, upTo, found); isFound && found.sequence > covered;) {
       if (found.kind !== KIND_MERGE)
         return { hidesStored: true, base: visibleValue(found), merges };
       isFound = this.#mergeCache.collect(run, key, found, covered, merges);

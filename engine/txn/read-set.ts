@@ -91,7 +91,7 @@ export function someRead(
   bytes: Uint8Array,
   visit: (key: Uint8Array, span: KeySpan | undefined) => boolean,
 ): boolean {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = readVarint(bytes, at);
     at += varintSize(length);
     const start = bytes.subarray(at, at + length);

@@ -1,12 +1,12 @@
 // Derives the completions of the Code panel's editor from the types of an editable function.
 
-import * as ts from '@typescript/native/unstable/ast';
+import * as ts from '@typescript/native/ast';
 import {
   type Checker,
   SignatureKind,
   type Type,
   type Symbol as TypedName,
-} from '@typescript/native/unstable/sync';
+} from '@typescript/native/sync';
 import { findDeclaration, type SymbolName } from '../kit/code/symbols.ts';
 import type { KnownName } from '../kit/runner/known-names.ts';
 import { type CheckedFiles, descendantsOf } from './type-checker.ts';

@@ -21,7 +21,7 @@ async function judgeText(entryPoint) {
     build: {
       ssr: fileURLToPath(new URL(entryPoint, import.meta.url)),
       write: false,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
         output: { codeSplitting: false },
         treeshake: { moduleSideEffects: [{ test: /[\\/]engine[\\/]/, sideEffects: false }] },

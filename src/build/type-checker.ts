@@ -1,11 +1,9 @@
 // Opens source files in the TypeScript checker, for the links of listings and the completions of the
 // Code panel. It uses the native compiler, because version 6 takes over twice as long.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import type { Node, SourceFile } from '@typescript/native/unstable/ast';
-import { API, type Checker } from '@typescript/native/unstable/sync';
+import { resolve } from 'node:path';
+import type { Node, SourceFile } from '@typescript/native/ast';
+import { API, type Checker } from '@typescript/native/sync';
 
 export interface CheckedFiles {
   readonly checker: Checker;
@@ -17,14 +15,9 @@ export interface CheckedFiles {
 /** Loads the files and their imports. Later changes to them are not seen. */
 export function checkFiles(paths: readonly string[]): CheckedFiles {
   // The project's own configuration would load every file and package.
-  const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
-  const config = join(directory, 'tsconfig.json');
   const files = paths.map((path) => resolve(path));
-  writeFileSync(config, JSON.stringify({ files, compilerOptions: { lib: ['es2023'], types: [] } }));
   const api = new API();
-  const [project] = api.updateSnapshot({ openProjects: [config] }).getProjects();
-  rmSync(directory, { recursive: true });
-  if (!project) throw new Error('TypeScript could not load the source files');
+  const project = api.createProgram(files, { lib: ['es2023'], types: [] }).getProject();
   return {
     checker: project.checker,
     treeOf(path) {

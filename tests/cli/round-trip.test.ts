@@ -1,7 +1,7 @@
 // Export followed by import is the identity, in every format.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fixturePath, releasesWith } from '../compatibility/fixtures.ts';
 import { oneIn, sampleSize } from '../support/tiers.ts';
@@ -106,19 +106,19 @@ describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
   test('arbitrary entries are unchanged', { tags: 'extended' }, async () => {
     const data = format.endsWith('sv') ? text : fc.oneof(text, fc.uint8Array());
     const entries = fc.array(fc.tuple(data, data), { minLength: 1, maxLength: 40, size: 'max' });
-    await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
+    await fc.assert(fc.property(entries, expectIdentity), RUNS);
   });
 
   test('imported tables are unchanged', { tags: 'extended' }, async () => {
     const cells = cleanText.map((cell) => JSON.stringify(cell));
     const entries = tables(cleanText.filter(Boolean), cells);
-    await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
+    await fc.assert(fc.property(entries, expectIdentity), RUNS);
   });
 
   test('other rows are unchanged, or export names the layout that preserves them', {
     tags: 'extended',
   }, async () => {
-    const property = fc.asyncProperty(tables(text, jsonValue), async (entries) => {
+    const property = fc.property(tables(text, jsonValue), async (entries) => {
       let result = await roundTrip(entries, format);
       if (result.isWarned) result = await roundTrip(entries, format, '--layout', 'entries');
       expect(result.after).toEqual(result.before);

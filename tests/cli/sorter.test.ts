@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Sorter } from '../../cli/import/sorter.ts';
 import { SpillFile } from '../../cli/import/spill-file.ts';
@@ -7,7 +7,7 @@ import { hex, text } from '../../engine/base/bytes.ts';
 import { sampleSize } from '../support/tiers.ts';
 import { scratch } from './ferrisdb.ts';
 
-test('sorts by bytes across runs and keeps the last value of each key', () => {
+test('sorts by bytes across runs and keeps the last value of each key', async () => {
   const directory = scratch();
   // UTF-16 and UTF-8 order the last two characters differently.
   const keys = fc.string({ unit: fc.constantFrom('\0', 'a', '\uffff', '\u{10000}'), maxLength: 3 });
@@ -26,6 +26,6 @@ test('sorts by bytes across runs and keeps the last value of each key', () => {
     file.close();
     expect(sorted).toEqual([...model].sort(([a], [b]) => (a < b ? -1 : 1)));
   });
-  fc.assert(property, { seed: 27, numRuns: sampleSize(40, 500) });
+  await fc.assert(property, { seed: 27, numRuns: sampleSize(40, 500) });
   expect(readdirSync(directory)).toEqual([]);
 });

@@ -10,7 +10,7 @@
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { concatBytes, hex } from '../../engine/base/bytes.ts';
 import type { Database } from '../../engine/index.ts';
@@ -90,8 +90,10 @@ async function wireSamples(checkout: string, directory: string) {
   const { encodeRecord, stampRecord } = await load('distributed/records.ts');
   const { frameHeader } = await load('drivers/tcp/frames.ts');
   const { PROTOCOL, wordBytes, encodeControl = wordBytes } = await load('drivers/tcp/greeting.ts');
-  const samples = (kinds: readonly unknown[]) =>
-    kinds.flatMap((kind) => fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 }));
+  const sample = (kind: unknown) =>
+    fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 });
+  const samples = async (kinds: readonly unknown[]) =>
+    (await Promise.all(kinds.map(sample))).flat();
   const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
   const coordinators = { version: 7, nodes: [1] };
   const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
@@ -111,11 +113,11 @@ async function wireSamples(checkout: string, directory: string) {
     { refused: 'a reason', isReplaced: true },
   ];
   return {
-    messages: samples(MESSAGES).map((value) => ({
+    messages: (await samples(MESSAGES)).map((value) => ({
       value,
       bytes: hex(DATABASE_CODEC.encode(1, 2, value)),
     })),
-    records: [...samples(RECORDS), roster].map((record, timeMs) => ({
+    records: [...(await samples(RECORDS)), roster].map((record, timeMs) => ({
       value: { record, timeMs },
       bytes: hex(stampRecord(encodeRecord(record), timeMs)),
     })),

@@ -101,7 +101,7 @@ describe.skipIf(process.platform === 'win32')('in a fresh clone', () => {
     const { root, node } = createProject();
     writeFileSync(join(root, 'pinned'), BROKEN_NODE);
     const { status, stderr } = node('--no-experimental-strip-types', 'scripts/run.mjs', '-v');
-    expect(stderr).toMatch(/libatomic.*\nInstall Node 22\.18 or newer/);
+    expect(stderr).toMatch(/libatomic.*\nInstall Node 26 or newer/);
     expect(status).toBe(1);
   });
 

@@ -202,7 +202,7 @@ export async function verifyCluster(
   { onProgress }: ClusterVerifyOptions = {},
 ): Promise<ClusterVerifyReport> {
   const ranges: RangeComparison[] = [];
-  for (let start: Uint8Array | undefined = EMPTY_BYTES; start !== undefined; ) {
+  for (let start: Uint8Array | undefined = EMPTY_BYTES; start !== undefined;) {
     const response = await client.request({ type: 'compare', start });
     const range: RangeComparison = accepted(response, noResponse);
     ranges.push(range);

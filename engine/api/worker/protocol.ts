@@ -43,14 +43,7 @@ type RemoteOptions = Omit<LocalOptions, 'clock' | 'trace' | 'merge' | 'compactio
 
 /** The members of `Backend` that the calling side implements by itself or omits. */
 type Unsent =
-  | 'facts'
-  | 'admin'
-  | 'getNow'
-  | 'direct'
-  | 'markBackground'
-  | 'begun'
-  | 'isLost'
-  | 'crash';
+  'facts' | 'admin' | 'getNow' | 'direct' | 'markBackground' | 'begun' | 'isLost' | 'crash';
 
 /** The methods whose arguments and results are sent as they are. */
 export type Methods = Required<Omit<Backend, Unsent | keyof CustomCalls>> & Administration;
@@ -201,7 +194,7 @@ export function joinValues(values: readonly (Uint8Array | undefined)[]): Uint8Ar
 export function splitValues(joined: Uint8Array): (Uint8Array | undefined)[] {
   const view = viewOf(joined);
   const values: (Uint8Array | undefined)[] = [];
-  for (let at = 0; at < joined.length; ) {
+  for (let at = 0; at < joined.length;) {
     const length = view.getUint32(at, true);
     const end = at + 4 + (length === ABSENT ? 0 : length);
     values.push(length === ABSENT ? undefined : copyOf(joined.subarray(at + 4, end)));
@@ -214,7 +207,7 @@ export function splitValues(joined: Uint8Array): (Uint8Array | undefined)[] {
 export function splitGroup(group: Uint8Array): Uint8Array[] {
   const view = viewOf(group);
   const payloads: Uint8Array[] = [];
-  for (let at = 0; at < group.length; ) {
+  for (let at = 0; at < group.length;) {
     const end = at + 4 + view.getUint32(at, true);
     payloads.push(group.subarray(at + 4, end));
     at = end;

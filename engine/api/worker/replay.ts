@@ -105,7 +105,7 @@ function batchAt({ batch, stamps = [] }: SavedWrite, sequence: number): Uint8Arr
 
 function* batchesOf(files: Files, logs: readonly LogReport[]): Generator<Uint8Array> {
   for (const [reader, { endBytes }] of readersOf(files, logs))
-    for (let offset = RECORDS_AT; offset < endBytes; ) {
+    for (let offset = RECORDS_AT; offset < endBytes;) {
       const record = reader.at(offset);
       if (!record?.valid) return;
       if (!isTimeRecord(record.payload)) yield record.payload;

@@ -31,7 +31,7 @@ export interface FigureDatabase {
 
 export function entriesOf(store: Store): Entry[] {
   const entries: Entry[] = [];
-  for (const scan = store.scan(); scan.next(); )
+  for (const scan = store.scan(); scan.next();)
     entries.push([copyOf(scan.key), copyOf(scan.value)]);
   return entries;
 }

@@ -92,7 +92,7 @@ export function* readChanges(
   const unread = yield* unreadRange(client, after);
   if (unread.outcome !== 'ok') return unread;
   const assembler = new CommitAssembler(after.log);
-  for (let { range } = unread; ; ) {
+  for (let { range } = unread; ;) {
     const page = yield* readLatest(client, range);
     if (page.outcome !== 'ok') return page;
     const failure = checkPosition(after, page.header);

@@ -217,7 +217,7 @@ function* storageNodes(client: HoldContext, isFirst: boolean): Steps<readonly No
 
 /** Reports whether the parts together contain every key of the span. */
 function isCovered({ start, end }: KeySpan, parts: readonly KeySpan[]): boolean {
-  for (let at = start; isBefore(at, end); ) {
+  for (let at = start; isBefore(at, end);) {
     const next = parts.filter((part) => holds(part, at)).map((part) => part.end);
     if (next.length === 0) return false;
     if (next.includes(undefined)) return true;

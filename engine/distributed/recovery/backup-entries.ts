@@ -55,7 +55,7 @@ export class BackupEntries {
 
   /** Yields the entries from `start` on, including expired ones. @throws FERRIS_CORRUPTION */
   *from(start: Uint8Array): Generator<BackupEntry, void, void> {
-    for (const scan = this.#store.scan({ gte: start }); scan.next(); ) {
+    for (const scan = this.#store.scan({ gte: start }); scan.next();) {
       const { key, value, expiresMs, parts } = scan;
       const unsupported = this.#needsMerge ? 'custom merge' : exceededLimit(key, value);
       this.#needsMerge = false;

@@ -102,7 +102,7 @@ export class Replica {
     this.#nowMs = timeMs;
     let batch = new Batch();
     for (const part of outsideLog(span))
-      for (const scan = this.#scan(part, false); scan.next(); ) {
+      for (const scan = this.#scan(part, false); scan.next();) {
         const { key, value, expiresMs } = scan;
         if (expiresMs === undefined) batch.put(keyOfUser(key), value);
         else batch.putExpiring(keyOfUser(key), value, expiresMs);
@@ -136,7 +136,7 @@ export class Replica {
   ): { error?: FerrisError; lastKey?: Uint8Array | undefined } {
     let lastKey: Uint8Array | undefined;
     try {
-      for (const scan = this.#scan(span, reverse); scan.next(); )
+      for (const scan = this.#scan(span, reverse); scan.next();)
         lastKey = copyOf(keyOfUser(scan.key));
       return {};
     } catch (error) {

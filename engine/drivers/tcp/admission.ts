@@ -75,7 +75,7 @@ export class Admission {
   /** Repeats the rounds until the gate has decided or `cancel` is called. */
   async finish(): Promise<void> {
     const { signal } = this.#canceled;
-    for (let ms = PAUSE_MS.first; this.#options.gate.state === 'waiting' && !signal.aborted; ) {
+    for (let ms = PAUSE_MS.first; this.#options.gate.state === 'waiting' && !signal.aborted;) {
       await sleep(ms);
       ms = Math.min(2 * ms, PAUSE_MS.max);
       if (!signal.aborted) await this.round();

@@ -78,7 +78,7 @@ export class Connection {
     });
     this.#greetingTimer = setTimeout(() => this.refuse('handshake timed out'), GREETING_TIMEOUT_MS);
     this.#ticker = setInterval(() => this.#tick(), TICK_MS).unref();
-    socket.on('data', (chunk) => this.#receive(chunk));
+    socket.on('data', (chunk: Uint8Array) => this.#receive(chunk));
     socket.on('error', (error) => (this.#reason ??= explainSocketError(error)));
     socket.on('close', () => {
       clearTimeout(this.#greetingTimer);

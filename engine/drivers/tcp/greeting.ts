@@ -87,11 +87,7 @@ export interface CloseMessage {
 }
 
 export type ControlMessage =
-  | DiscoveryRequest
-  | DiscoveryResponse
-  | Greeting
-  | MetadataUpdate
-  | CloseMessage;
+  DiscoveryRequest | DiscoveryResponse | Greeting | MetadataUpdate | CloseMessage;
 
 /** The limit for a first message, which is enough for about 2,000 servers. */
 export const CONTROL_BYTES_MAX = 1 << 20;

@@ -10,7 +10,7 @@ type Entry = FileSystemFileHandle | FileSystemDirectoryHandle;
 
 export async function entriesOf(directory: FileSystemDirectoryHandle): Promise<Entry[]> {
   const entries: Entry[] = [];
-  for (const iterator = directory.values(); ; ) {
+  for (const iterator = directory.values(); ;) {
     const { done, value } = await limitWait('OPFS', iterator.next());
     if (done) return entries;
     entries.push(value);

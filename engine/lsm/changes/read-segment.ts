@@ -55,7 +55,7 @@ function* readBatches(files: Files, segment: Segment, from: Bookmark): Generator
     const reader = new LogReader(file, segment.number);
     const limit = Math.min(segment.endBytes, reader.sizeBytes);
     let { log, timeMs } = from.position;
-    for (let offset = from.offset ?? segment.startBytes; offset < segment.endBytes; ) {
+    for (let offset = from.offset ?? segment.startBytes; offset < segment.endBytes;) {
       const record = reader.at(offset, limit);
       if (!record?.valid) throw damaged(segment, `has an invalid record at byte ${offset}`, offset);
       offset += record.size;

@@ -113,7 +113,7 @@ export class LogReader {
   get zerosAt(): number {
     if (this.#zerosAt !== undefined) return this.#zerosAt;
     let end = this.sizeBytes;
-    for (let from = end; end === from && from > 0; ) {
+    for (let from = end; end === from && from > 0;) {
       from = Math.max(0, end - WINDOW_BYTES);
       const start = this.#load(from, end - from) - from;
       while (end > from && this.#window[start + end - 1] === 0) end--;

@@ -188,7 +188,7 @@ export class LogWriter {
   /** Emits one event per record, using the frames that are still in the scratch buffer. */
   #traceRecords(trace: Trace, offset: number): void {
     const log = this.fileNumber;
-    for (let at = 0; at < this.#filledBytes; ) {
+    for (let at = 0; at < this.#filledBytes;) {
       const size = FRAME_BYTES + this.#view.getUint32(at + RecordFrame.at.length, true);
       const durableBytes = this.#view.getUint32(at + RecordFrame.at.durableBytes, true);
       trace({ type: 'wal.append', log, offset: offset + at, size, durableBytes });

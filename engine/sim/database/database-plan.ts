@@ -164,7 +164,7 @@ export function drawCalls(
   actions.push({ atTicks: 0, action: { do: 'command', node: first as NodeId, command: open } });
   for (const node of clients) {
     const own = random.fork(`client ${node}`);
-    for (let atTicks = own.between(1, pauseTicksMax); atTicks < endTicks; ) {
+    for (let atTicks = own.between(1, pauseTicksMax); atTicks < endTicks;) {
       actions.push({ atTicks, action: { do: 'command', node, command: drawCall(own) } });
       atTicks += own.between(1, pauseTicksMax);
     }
@@ -182,7 +182,7 @@ function drawAdmin(
   const actions: TimedAction[] = [];
   const pauseTicksMax = random.pick([100, 400, 2_000]) * TICKS_PER_MS;
   if (random.chance(1, 3)) return actions;
-  for (let atTicks = random.between(1, pauseTicksMax); atTicks < endTicks; ) {
+  for (let atTicks = random.between(1, pauseTicksMax); atTicks < endTicks;) {
     const key = random.pick(['account/0002', 'account/0004', 'list/1', 'ring/2', 'scratch/10']);
     const from = random.pick(storage);
     const to = random.pick(storage);

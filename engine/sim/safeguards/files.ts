@@ -81,7 +81,7 @@ function resealed(log: File, fileNumber: number): Uint8Array {
   const bytes = new Uint8Array(log.size);
   log.read(0, bytes);
   const view = viewOf(bytes);
-  for (let at = RECORDS_AT; at + FRAME_BYTES <= bytes.length; ) {
+  for (let at = RECORDS_AT; at + FRAME_BYTES <= bytes.length;) {
     const start = at + FRAME_BYTES;
     const end = start + view.getUint32(at + RecordFrame.at.length, true);
     if (end === start || end > bytes.length) break;

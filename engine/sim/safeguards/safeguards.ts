@@ -22,12 +22,7 @@ import {
 } from './messages.ts';
 
 export type Safeguard =
-  | 'conflict detection'
-  | 'sync'
-  | 'majority'
-  | 'deduplication'
-  | 'leadership check'
-  | 'checksums';
+  'conflict detection' | 'sync' | 'majority' | 'deduplication' | 'leadership check' | 'checksums';
 
 type Steps = Partial<Record<Safeguard, Step>>;
 

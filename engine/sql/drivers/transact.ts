@@ -246,7 +246,7 @@ export class TransactDriver {
     const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
     try {
       const steps = start(this.#readContext);
-      for (let step = steps.next(); !step.done; ) {
+      for (let step = steps.next(); !step.done;) {
         const request = step.value;
         if (request === PAUSE) this.#backend.direct?.assertOpen();
         else if (request.kind === 'rows') yield request;

@@ -15,10 +15,7 @@ const ANY_CHARACTER = Symbol('_');
 
 /** A wildcard, a character, or the test for a set of characters. */
 type Element =
-  | typeof ANY_SEQUENCE
-  | typeof ANY_CHARACTER
-  | string
-  | ((character: string) => boolean);
+  typeof ANY_SEQUENCE | typeof ANY_CHARACTER | string | ((character: string) => boolean);
 
 /** Returns a function that reports whether text matches `pattern`. */
 export function compileLike(

@@ -92,7 +92,7 @@ function* scanIndex(index: Index, run: Run, visit?: (entry: Entry) => void): Ste
   if (last === undefined) return 0;
   const end = rangeAfter(whole, last[0]).start;
   let count = 0;
-  for (let range: KeyRange | undefined = { ...whole, end }; range !== undefined; ) {
+  for (let range: KeyRange | undefined = { ...whole, end }; range !== undefined;) {
     const rest: KeyRange = range;
     const page = yield* run((failures) => readPage(index, rest, PAGE_ROWS_MAX >> failures || 1));
     for (const entry of page) visit?.(entry);

@@ -259,6 +259,6 @@ export function encodeValues(values: readonly SqlValue[], prefix?: Uint8Array): 
 export function decodeValues(bytes: Uint8Array, at = 0): SqlValue[] {
   const reader = new ValueReader();
   const values: SqlValue[] = [];
-  for (reader.reset(bytes, at); !reader.isAtEnd; ) values.push(reader.value());
+  for (reader.reset(bytes, at); !reader.isAtEnd;) values.push(reader.value());
   return values;
 }

@@ -77,7 +77,7 @@ function* summarize(
   const replay = yield* Replay.begin(archive, reader.oldest, scratch, () => EMPTY_BYTES);
   try {
     const decoder = new ChangeDecoder();
-    for (const scan = replay.store.scan({ prefix: decoder.catalogPrefix }); scan.next(); )
+    for (const scan = replay.store.scan({ prefix: decoder.catalogPrefix }); scan.next();)
       decoder.load(scan.key, scan.value);
     let before: Position = reader.oldest;
     let changes: Tally[] = [];
@@ -138,6 +138,6 @@ function tallyOf(tallies: Tally[], table: string | null): Tally {
 
 function countKeys(store: Store, range: ScanRange): number {
   let count = 0;
-  for (const scan = store.scan(range); scan.next(); ) count++;
+  for (const scan = store.scan(range); scan.next();) count++;
   return count;
 }

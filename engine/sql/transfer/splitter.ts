@@ -52,7 +52,7 @@ export class Splitter {
       return [{ kind: 'command', text: line.trim(), line: this.#line, column: 1 }];
     const pieces: Piece[] = [];
     let start = 0;
-    for (let at = 0; at < line.length; ) {
+    for (let at = 0; at < line.length;) {
       if (this.#closer !== undefined) {
         const end = line.indexOf(this.#closer, at);
         if (end < 0) break;

@@ -60,7 +60,7 @@ interface Common {
 function commonStretches(a: readonly string[], b: readonly string[]): Common[] {
   const left = commonLeft(a, b);
   const found: { atA: number; atB: number; count: number }[] = [];
-  for (let [i, j] = [0, 0]; i < a.length && j < b.length; ) {
+  for (let [i, j] = [0, 0]; i < a.length && j < b.length;) {
     const last = found.at(-1);
     if (a[i] !== b[j]) {
       if (left(i + 1, j) >= left(i, j + 1)) i++;

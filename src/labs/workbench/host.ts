@@ -239,7 +239,7 @@ export class Host {
 function clockStepUs(): number {
   let least = Number.POSITIVE_INFINITY;
   let lastMs = performance.now();
-  for (let steps = 0; steps < 4; ) {
+  for (let steps = 0; steps < 4;) {
     const nowMs = performance.now();
     if (nowMs === lastMs) continue;
     if (steps++ > 0) least = Math.min(least, nowMs - lastMs);

@@ -2,8 +2,8 @@
 
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import * as ts from '@typescript/native/unstable/ast';
-import { SymbolFlags, type Symbol as TypedName } from '@typescript/native/unstable/sync';
+import * as ts from '@typescript/native/ast';
+import { SymbolFlags, type Symbol as TypedName } from '@typescript/native/sync';
 import { type CheckedFiles, checkFiles, descendantsOf } from '../../build/type-checker.ts';
 import { sourceUrl } from '../../kit/code/source-url.ts';
 import { type Declaration, declarationsIn } from '../../kit/code/symbols.ts';

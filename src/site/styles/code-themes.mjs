@@ -68,6 +68,8 @@ function theme(type) {
  */
 export const codeBlocks = {
   themes: [theme('light'), theme('dark')],
+  // Markdown's grammar refers to a language that Shiki does not list, which would cause a warning.
+  shiki: { langAlias: { 'elixir-heex': 'text' } },
   useStarlightUiThemeColors: false,
   defaultProps: { wrap: true }, // only the hex grid may scroll horizontally
   styleOverrides: {

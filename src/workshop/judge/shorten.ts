@@ -20,11 +20,11 @@ const CALLS_MAX = 20_000;
 export function shortened(run: Run, passes: readonly Pass[], fails: (run: Run) => boolean): Run {
   let best = run;
   let callsLeft = CALLS_MAX;
-  for (let previous: Run | undefined; previous !== best; ) {
+  for (let previous: Run | undefined; previous !== best;) {
     previous = best;
     for (const pass of passes) {
       let edits = pass(best);
-      for (let at = 0; at < edits.length && callsLeft > 0; ) {
+      for (let at = 0; at < edits.length && callsLeft > 0;) {
         const simpler = (edits[at] as Edit)();
         callsLeft -= simpler.length + callsOf(simpler).length;
         if (fails(simpler)) {

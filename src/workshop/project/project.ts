@@ -23,7 +23,7 @@ export async function zipOf(kind: ProjectKind, code: string, step: number): Prom
       private: true,
       type: 'module',
       step,
-      engines: { node: '>=22.18' },
+      engines: { node: '>=26' },
     }),
     // Used only by editors. Nothing is compiled.
     'tsconfig.json': json({

@@ -37,7 +37,7 @@ function encode(key: string, value: string): Uint8Array {
 function* decode(bytes: Uint8Array): Generator<[key: string, value: string]> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   const text = (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to));
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const key = at + 8;
     const value = key + view.getUint32(at);
     const end = value + view.getUint32(at + 4);

@@ -123,7 +123,7 @@ function encode(key: string, value: string): Uint8Array {
 function* decode(bytes: Uint8Array): Generator<[key: string, value: string]> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   const text = (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to));
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const key = at + 8;
     const value = key + view.getUint32(at);
     const end = value + view.getUint32(at + 4);
@@ -145,7 +145,7 @@ function frame(bytes: Uint8Array): Uint8Array {
 /** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
-  for (let at = 0; at + 8 <= bytes.length; ) {
+  for (let at = 0; at + 8 <= bytes.length;) {
     const end = at + 8 + view.getUint32(at + 4);
     const inside = bytes.subarray(at + 8, end);
     if (end > bytes.length || view.getUint32(at) !== checksum(inside)) return;

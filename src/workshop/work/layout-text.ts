@@ -28,8 +28,7 @@ interface Field {
 export type Layout = ReadonlyMap<string, readonly Field[]>;
 
 export type ReadLayout =
-  | { readonly layout: Layout }
-  | { readonly line: number; readonly message: string };
+  { readonly layout: Layout } | { readonly line: number; readonly message: string };
 
 const FIELD = /^(?:([\w-]+):)?(?:([1248])(le)?|([\w-]+)\*([\w-]*))$/;
 const PLAIN: ReadonlySet<string> = new Set(['text', 'bytes']);
@@ -142,7 +141,7 @@ class Reader {
     const found: Span[] = [];
     if (this.#depth === DEPTH_MAX) return found;
     this.#depth++;
-    for (let at = from; at < end; ) {
+    for (let at = from; at < end;) {
       const children = this.fields(fields, at, end);
       const last = children.at(-1);
       const size = last ? last.offset + last.size - at : 0;

@@ -38,7 +38,7 @@ function put(backend: Backend, key: string): Promise<void> {
 
 async function keysAfter({ admin }: Backend, start: Position): Promise<string[]> {
   const keys: string[] = [];
-  for (let after = start, more = true; more; ) {
+  for (let after = start, more = true; more;) {
     const page = await admin.readChanges(after, 0);
     keys.push(...page.commits.flatMap(keysOf));
     after = page.commits.at(-1)?.position ?? after;

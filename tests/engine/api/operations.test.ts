@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
 import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
@@ -255,8 +255,8 @@ test('errors name the invalid argument of an advanced operation', async () => {
   expect((await db.stats()).lastSequence).toBe(0);
 });
 
-test('numbers convert to and from eight bytes', () => {
-  fc.assert(
+test('numbers convert to and from eight bytes', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), (number) => {
       expect(numberOf(operandBytes('max', number))).toBe(number);
     }),
@@ -283,7 +283,7 @@ test('random batches of operations agree with a map', { tags: 'extended' }, asyn
   const lender = new Lender();
   const batches = fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(batches, fc.nat(3), async (all, flushEvery) => {
+    fc.property(batches, fc.nat(3), async (all, flushEvery) => {
       await using db = await open({ files: memoryFiles() });
       const model = new Map<string, Uint8Array>();
       for (const [index, batch] of all.entries()) {

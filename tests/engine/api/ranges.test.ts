@@ -1,6 +1,6 @@
 // Ranges that combine a prefix with bounds, and bounds that follow the extensions of a tuple.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compareBytes, sharedPrefixBytes } from '../../../engine/base/bytes.ts';
 import { Subspace, tuple } from '../../../engine/index.ts';
@@ -13,9 +13,10 @@ const KEYS = BYTES.flatMap((a) => [[a], ...BYTES.map((b) => [a, b])]).map((key) 
 const key = fc.constantFrom(new Uint8Array(0), ...KEYS);
 const bound = (...names: string[]) =>
   fc.oneof(fc.constant({}), ...names.map((name) => key.map((bytes) => ({ [name]: bytes }))));
-const RANGES = fc
-  .sample(fc.tuple(key, bound('gt', 'gte'), bound('lt', 'lte')), { numRuns: 60, seed: 1 })
+const range = fc
+  .tuple(key, bound('gt', 'gte'), bound('lt', 'lte'))
   .map(([prefix, lower, upper]): Record<string, Uint8Array> => ({ prefix, ...lower, ...upper }));
+const RANGES = await fc.sample(range, { numRuns: 60, seed: 1 });
 
 function isInside(key: Uint8Array, { prefix, gt, gte, lt, lte }: Record<string, Uint8Array>) {
   if (sharedPrefixBytes(key, prefix!) < prefix!.length) return false;

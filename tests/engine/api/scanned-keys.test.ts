@@ -2,7 +2,7 @@
 
 import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, hex } from '../../../engine/base/bytes.ts';
 import { json, Subspace, tuple } from '../../../engine/index.ts';
@@ -121,7 +121,7 @@ const text = fc.array(fc.integer({ min: 1, max: 255 })).map((body) => Uint8Array
 const nested = foreign.map((bytes) => Uint8Array.of(5, 0, 0xff, ...bytes, 0));
 const packed = element.map((item) => pack([item]));
 
-test('every decoded key packs to the same bytes, and so does each part of its exact form', () => {
+test('every decoded key packs to the same bytes, and so does each part of its exact form', async () => {
   const space = new Subspace(['space']);
   const parts = fc.array(fc.oneof(packed, foreign, text, nested), { maxLength: 4 });
   const roundTrip = fc.property(parts, (elements) => {
@@ -131,7 +131,7 @@ test('every decoded key packs to the same bytes, and so does each part of its ex
     const inSpace = concatBytes(space.prefix, key);
     expect(hex(space.pack(space.unpack(inSpace)))).toBe(hex(inSpace));
   });
-  fc.assert(roundTrip, { numRuns, seed: 1 });
+  await fc.assert(roundTrip, { numRuns, seed: 1 });
 });
 
 test('a key that is stored as a tuple value identifies its entry', async () => {
@@ -143,7 +143,8 @@ test('a key that is stored as a tuple value identifies its entry', async () => {
 
 test('scanned JSON keys identify their entries', async () => {
   const db = await openWith('local', json<unknown>(), 'json');
-  for (const key of fc.sample(fc.jsonValue(), { numRuns: 200, seed: 1 })) await db.put(key, 0);
+  for (const key of await fc.sample(fc.jsonValue(), { numRuns: 200, seed: 1 }))
+    await db.put(key, 0);
   for (const key of await keysOf(db.scan())) await db.delete(key);
   expect(await db.scan().all()).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // `getSync`, `scanSync` and `transactSync`, and the ownership of the bytes that reads return.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   memoryFiles,
@@ -28,7 +28,7 @@ test('synchronous calls agree with asynchronous ones on random transactions', {
   const range = fc.record({ gte: key, lt: key }, { requiredKeys: ['gte'] });
   const step = fc.record({ kind: fc.nat(4), key, range, reverse: fc.boolean(), limit: fc.nat(8) });
   const [left, right] = [await openText(SMALL), await openText(SMALL)];
-  for (const steps of fc.sample(fc.array(step), { numRuns: 80, seed: 1 })) {
+  for (const steps of await fc.sample(fc.array(step), { numRuns: 80, seed: 1 })) {
     const write = (
       tx: SyncTransaction<'utf8'>,
       { kind, key, range, limit }: (typeof steps)[number],

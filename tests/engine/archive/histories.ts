@@ -89,7 +89,7 @@ export function restored(archive: Files, until?: Until, nowMs = 0): Store {
 
 export function entriesOf(store: Store): string[] {
   const entries: string[] = [];
-  for (const scan = store.scan(); scan.next(); )
+  for (const scan = store.scan(); scan.next();)
     entries.push(`${text(scan.key)}=${hex(scan.value)}`);
   return entries;
 }

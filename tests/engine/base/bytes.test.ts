@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   compareBytes,
@@ -15,10 +15,10 @@ import {
 
 const bytes = fc.uint8Array({ maxLength: 12 });
 
-test('bytes sort as in Buffer.compare, with a prefix first', () => {
+test('bytes sort as in Buffer.compare, with a prefix first', async () => {
   expect(compareBytes(Uint8Array.of(0x7f), Uint8Array.of(0x80))).toBeLessThan(0);
   expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0);
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       expect(Math.sign(compareBytes(a, b))).toBe(Buffer.compare(a, b));
       expect(equalBytes(a, b)).toBe(Buffer.compare(a, b) === 0);
@@ -37,13 +37,13 @@ test('concatenation returns a new array with the parts in order', () => {
   expect(concatBytes(utf8('ab'), utf8(''), utf8('c'))).toEqual(utf8('abc'));
 });
 
-test('the end of a prefix sorts after all keys with that prefix and before all later keys', () => {
+test('the end of a prefix sorts after all keys with that prefix and before all later keys', async () => {
   expect(prefixEnd(utf8('ab'))).toEqual(utf8('ac'));
   expect(prefixEnd(Uint8Array.of(1, 0xff, 0xff))).toEqual(Uint8Array.of(2));
   expect(prefixEnd(Uint8Array.of(0xff, 0xff))).toBeUndefined();
   expect(prefixEnd(utf8(''))).toBeUndefined();
   const small = fc.uint8Array({ maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(small, bytes, (prefix, key) => {
       const end = prefixEnd(prefix);
       const isInRange =
@@ -55,8 +55,8 @@ test('the end of a prefix sorts after all keys with that prefix and before all l
   );
 });
 
-test('text survives a round trip through UTF-8', () => {
-  fc.assert(
+test('text survives a round trip through UTF-8', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (s) => {
       expect(text(utf8(s))).toBe(s.toWellFormed());
     }),

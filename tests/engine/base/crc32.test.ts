@@ -1,5 +1,5 @@
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { crc32, setNativeCrc32 } from '../../../engine/base/crc32.ts';
@@ -12,9 +12,9 @@ test('known values', () => {
   expect(crc32(new Uint8Array(32).fill(0xff))).toBe(0xff6cab0b);
 });
 
-test('matches zlib for any range and seed', () => {
+test('matches zlib for any range and seed', async () => {
   const input = fc.tuple(fc.uint8Array({ maxLength: 200 }), fc.nat(200), fc.nat(200), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(input, ([bytes, a, b, seed]) => {
       const start = Math.min(a, b, bytes.length);
       const end = Math.min(Math.max(a, b), bytes.length);
@@ -32,8 +32,8 @@ test('matches zlib at every length, including those that are copied in chunks', 
     expect(crc32(bytes, 3, end, 7)).toBe(zlibCrc32(bytes.subarray(3, end), 7));
 });
 
-test('a checksum can be continued from an earlier one', () => {
-  fc.assert(
+test('a checksum can be continued from an earlier one', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.nat(), (bytes, at) => {
       const cut = at % (bytes.length + 1);
       const first = crc32(bytes, 0, cut);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Histogram } from '../../../engine/base/histogram.ts';
 
@@ -41,8 +41,8 @@ test('buckets match the diagram in the source', () => {
   ).toBe(2 ** 32 - 1);
 });
 
-test('a bucket contains its value and is at most 1/32 of that value wide', () => {
-  fc.assert(
+test('a bucket contains its value and is at most 1/32 of that value wide', async () => {
+  await fc.assert(
     fc.property(anyValue, (value) => {
       const [bucket] = of(value).buckets();
       expect(bucket?.lowest).toBeLessThanOrEqual(value);
@@ -52,8 +52,8 @@ test('a bucket contains its value and is at most 1/32 of that value wide', () =>
   );
 });
 
-test('percentiles exceed the exact ones by at most 1/32', () => {
-  fc.assert(
+test('percentiles exceed the exact ones by at most 1/32', async () => {
+  await fc.assert(
     fc.property(
       fc.array(anyValue, { minLength: 1, maxLength: 300 }),
       fc.integer({ min: 0, max: 1000 }),
@@ -82,8 +82,8 @@ test('out-of-range values are clamped', () => {
   expect([histogram.min, histogram.percentile(50), histogram.max]).toEqual([0, 1, 2 ** 32 - 1]);
 });
 
-test('merging equals recording all values in one histogram', () => {
-  fc.assert(
+test('merging equals recording all values in one histogram', async () => {
+  await fc.assert(
     fc.property(fc.array(anyValue), fc.array(anyValue), (some, others) => {
       const merged = of(...some);
       merged.merge(of(...others));

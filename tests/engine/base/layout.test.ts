@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   layout,
@@ -72,9 +72,9 @@ test('spans tile the layout and hold the values that it reads', () => {
   ]);
 });
 
-test('a u64 holds any safe integer', () => {
+test('a u64 holds any safe integer', async () => {
   const view = viewOf(new Uint8Array(8));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeNat(), (number) => {
       writeU64(view, 0, number);
       expect(readU64(view, 0)).toBe(number);

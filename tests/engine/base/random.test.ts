@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
@@ -35,8 +35,8 @@ test('a fork depends only on its name and the number of draws from its parent', 
   expect(again.u32()).toBe(next);
 });
 
-test('numbers stay in their bounds, and reach them', () => {
-  fc.assert(
+test('numbers stay in their bounds, and reach them', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, limit) => {
       const number = new Random(seed).below(limit);
       expect(Number.isInteger(number) && number >= 0 && number < limit).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -36,9 +36,9 @@ test('known encodings', () => {
   }
 });
 
-test('any u32 survives a round trip at any offset and has the predicted size', () => {
+test('any u32 survives a round trip at any offset and has the predicted size', async () => {
   const u32 = fc.oneof(fc.nat(300), fc.integer({ min: 0, max: 0xffffffff }));
-  fc.assert(
+  await fc.assert(
     fc.property(u32, fc.nat(20), (value, offset) => {
       const bytes = new Uint8Array(32).fill(0xee);
       const end = writeVarint(bytes, offset, value);
@@ -66,8 +66,8 @@ test('a malformed varint is reported as corruption with its location', () => {
   }
 });
 
-test('any bytes are either the canonical encoding of a number or corruption', () => {
-  fc.assert(
+test('any bytes are either the canonical encoding of a number or corruption', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 7 }), (bytes) => {
       try {
         const value = readVarint(bytes, 0);

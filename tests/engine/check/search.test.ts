@@ -1,6 +1,6 @@
 // The linearizability search: models other than a register, budgets, and random register histories.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { drawHistory } from '../../../engine/check/draw.ts';
@@ -123,8 +123,8 @@ describe('a real register', () => {
     failedPercent: fc.constantFrom(0, 10),
   });
 
-  test('is linearizable, however its clients interleave', { tags: 'extended' }, () => {
-    fc.assert(
+  test('is linearizable, however its clients interleave', { tags: 'extended' }, async () => {
+    await fc.assert(
       fc.property(fc.integer(), shape, (seed, given) => {
         const history = realHistory(new Random(seed), given);
         const verdict = checkLinearizable(history);

@@ -1,6 +1,6 @@
 // fast-check generators for every message and log record of the distributed database.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DatabaseMessage } from '../../../engine/distributed/messages.ts';
 import { COMMIT_PATHS, encodeRecord, type LogRecord } from '../../../engine/distributed/records.ts';
 

@@ -1,7 +1,7 @@
 // The codec for the distributed database's messages and records: all survive a round trip, every
 // byte is labeled, and corruption is detected.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Span } from '../../../engine/base/layout.ts';
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
@@ -24,8 +24,8 @@ function expectTiled(span: Span, offset: number, size: number): void {
   if (span.children !== undefined) expect(at, `the end of ${span.name}`).toBe(offset + size);
 }
 
-test('messages survive a round trip, and every byte is labeled', { tags: 'extended' }, () => {
-  fc.assert(
+test('messages survive a round trip, and every byte is labeled', { tags: 'extended' }, async () => {
+  await fc.assert(
     fc.property(message, node, node, (sent, from, to) => {
       const wire = DATABASE_CODEC.encode(from, to, sent);
       expect(DATABASE_CODEC.decode(wire, from, to)).toEqual(sent);
@@ -36,8 +36,8 @@ test('messages survive a round trip, and every byte is labeled', { tags: 'extend
   );
 });
 
-test('a message with any bit flip or truncation is rejected', { tags: 'extended' }, () => {
-  fc.assert(
+test('a message with any bit flip or truncation is rejected', { tags: 'extended' }, async () => {
+  await fc.assert(
     fc.property(message, fc.nat(), (sent, place) => {
       const wire = DATABASE_CODEC.encode(1, 2, sent);
       const damaged = wire.slice();
@@ -53,8 +53,8 @@ test('a message with any bit flip or truncation is rejected', { tags: 'extended'
 
 test('log records survive a round trip with the timestamp that the leader added', {
   tags: 'extended',
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(record, number, (given, timeMs) => {
       const encoded = encodeRecord(given);
       const stamped = stampRecord(encoded, timeMs);
@@ -72,8 +72,8 @@ test('log records survive a round trip with the timestamp that the leader added'
   );
 });
 
-test('invalid records fail only with FERRIS_CORRUPTION', () => {
-  fc.assert(
+test('invalid records fail only with FERRIS_CORRUPTION', async () => {
+  await fc.assert(
     fc.property(record, fc.nat(), fc.nat(255), (given, place, value) => {
       const damaged = encodeRecord(given);
       damaged[place % damaged.length] = value;

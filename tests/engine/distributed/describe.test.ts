@@ -1,6 +1,6 @@
 // Byte-level descriptions of a coordinator's files: its Raft log records and its snapshot.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import type { Span } from '../../../engine/base/layout.ts';
@@ -91,7 +91,7 @@ test('golden: the snapshot, byte by byte', () => {
 
 test('every byte is labeled, and corruption is reported at its location', {
   tags: 'extended',
-}, () => {
+}, async () => {
   for (const name of [LOG, SNAPSHOT]) {
     const bytes = DISK.bytesOf(name);
     const whole = describeDatabaseFile(name, bytes);
@@ -103,7 +103,7 @@ test('every byte is labeled, and corruption is reported at its location', {
     fc.nat(),
     fc.integer({ min: 1, max: 255 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(damaged, ([name, at, mask]) => {
       const bytes = DISK.bytesOf(name);
       bytes[at % bytes.length]! ^= mask;

@@ -74,7 +74,7 @@ export class LoggingCluster extends TestCluster {
   keys(reverse = false, limit = 1000): string[] {
     const readPoint = this.begin();
     const keys: string[] = [];
-    for (let rest: object | undefined = { ...ALL, limit }; rest !== undefined; ) {
+    for (let rest: object | undefined = { ...ALL, limit }; rest !== undefined;) {
       const span = rest as typeof ALL & { limit: number };
       const page = ok(this.ask({ type: 'read', span, reverse, limit: span.limit, readPoint }));
       readBatch(page.entries, (_kind, key) => void keys.push(hex(key)));

@@ -27,7 +27,7 @@ test('a logged commit with an overlong key or bound does not stop a storage serv
     applyWrites({ batch: bytes, openEnded: [] }, ALL, stored);
     store.write(stored);
     let count = 0;
-    for (const scan = store.scan(); scan.next(); ) count++;
+    for (const scan = store.scan(); scan.next();) count++;
     return count;
   };
   const overlong = keyOf(KEY_BYTES_MAX);

@@ -1,7 +1,7 @@
 // After any sequence of disk operations, the state that a power failure leaves satisfies the file
 // contract.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { SECTOR_BYTES } from '../../../engine/env/files.ts';
@@ -77,8 +77,8 @@ function contents(disk: FaultyFiles): [string, string][] {
 
 test.each(['random', 'lose-all', 'keep-all'] as const)(
   '%s: durable bytes intact, size within bounds, names as allowed',
-  (policy) => {
-    fc.assert(
+  async (policy) => {
+    await fc.assert(
       fc.property(steps, fc.nat(), (list, seed) => {
         const { disk, model } = run(list, seed);
         disk.powerCut();
@@ -96,8 +96,8 @@ test.each(['random', 'lose-all', 'keep-all'] as const)(
   },
 );
 
-test('lose-all leaves exactly the durable state, and keep-all exactly the current state', () => {
-  fc.assert(
+test('lose-all leaves exactly the durable state, and keep-all exactly the current state', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat(), (list, seed) => {
       const { disk, model } = run(list, seed);
       disk.powerCut();
@@ -116,8 +116,8 @@ test('lose-all leaves exactly the durable state, and keep-all exactly the curren
   );
 });
 
-test('the same seed gives the same disk and the same events', () => {
-  fc.assert(
+test('the same seed gives the same disk and the same events', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat(), (list, seed) => {
       const both = [0, 1].map(() => {
         const events: EngineEvent[] = [];
@@ -131,8 +131,8 @@ test('the same seed gives the same disk and the same events', () => {
   );
 });
 
-test('events describe what survived: sectors cover the volatile bytes, and the tail is the rest of the file', () => {
-  fc.assert(
+test('events describe what survived: sectors cover the volatile bytes, and the tail is the rest of the file', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat(), (list, seed) => {
       const events: EngineEvent[] = [];
       const { disk } = run(list, seed, (event) => events.push(event));

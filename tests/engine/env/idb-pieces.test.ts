@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CHUNK_BYTES_MAX, ChunkPlanner } from '../../../engine/env/idb/chunks.ts';
 
@@ -29,12 +29,12 @@ function store(start: number, ends: readonly number[]) {
   return { records, writtenBytes };
 }
 
-test('records tile the file after every write, whatever the sizes', () => {
+test('records tile the file after every write, whatever the sizes', async () => {
   const sizes = fc.array(
     fc.oneof(fc.integer({ min: 0, max: 400 }), fc.integer({ min: 0, max: 200_000 })),
     { maxLength: 200 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 100_000 }), sizes, (start, list) => {
       let end = start;
       const { records } = store(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { FILE_NAME_BYTES_MAX } from '../../../engine/env/files.ts';
@@ -29,8 +29,8 @@ test('a string that is not a valid escape decodes to no name', () => {
   }
 });
 
-test('every escaped name survives a round trip, fits the length limit and has no capital letters', () => {
-  fc.assert(
+test('every escaped name survives a round trip, fits the length limit and has no capital letters', async () => {
+  await fc.assert(
     fc.property(anyName, (name) => {
       const escaped = escapeName(name);
       expect(unescapeName(escaped)).toBe(name);

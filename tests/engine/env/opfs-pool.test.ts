@@ -1,6 +1,6 @@
 // The file pool on a simulated OPFS that can lose power, which a real browser cannot be made to do.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { OpfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
@@ -55,7 +55,7 @@ test('a power cut at any call leaves every file whole, or as it was before or af
 }, async () => {
   let cuts = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 260 }), fc.nat(), async (callsLeft, seed) => {
+    fc.property(fc.integer({ min: 0, max: 260 }), fc.nat(), async (callsLeft, seed) => {
       const disk = new Disk();
       const random = new Random(seed);
       const pool = new OpfsPool(disk.directory);

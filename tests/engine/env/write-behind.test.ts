@@ -152,7 +152,7 @@ test('no job follows one that was interrupted while it was being issued', {
   let jobs = 0;
   // A timeout of `vm` ends the script without running `catch` or `finally`, as Firefox does.
   const queue = new WriteBehind(async () => {
-    for (jobs++; jobs === 1; );
+    for (jobs++; jobs === 1;);
   }, toError);
   queue.append(fileOf(1, 10));
   expect(() => runInNewContext('queue.leave()', { queue }, { timeout: 500 })).toThrow('timed out');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -85,8 +85,8 @@ const plain = (operations: readonly Operation[]) =>
     value: 'value' in one ? [...one.value] : undefined,
   }));
 
-test('a batch with every kind of operation survives a round trip', () => {
-  fc.assert(
+test('a batch with every kind of operation survives a round trip', async () => {
+  await fc.assert(
     fc.property(operations, fc.nat(), (written, sequence) => {
       const { bytes, count } = batchOf(written);
       expect(stampBatch(bytes, sequence)).toBe(written.length);
@@ -113,8 +113,8 @@ test('sequence numbers up to the highest safe one are kept', () => {
   expect(outcome(() => checkBatch(bytes))).toBe('FERRIS_CORRUPTION');
 });
 
-test('validation and decoding agree on corrupt input', () => {
-  fc.assert(
+test('validation and decoding agree on corrupt input', async () => {
+  await fc.assert(
     fc.property(operations, fc.nat(), fc.nat(255), fc.nat(), (written, where, byte, cut) => {
       const whole = batchOf(written).bytes;
       const bytes = whole.slice(0, 1 + (cut % whole.length));
@@ -126,7 +126,7 @@ test('validation and decoding agree on corrupt input', () => {
   );
 });
 
-test('spans of a batch tile it, down to the parts of values', () => {
+test('spans of a batch tile it, down to the parts of values', async () => {
   const tile = (spans: readonly Span[], from: number) => {
     let at = from;
     for (const { offset, size, children } of spans) {
@@ -136,7 +136,7 @@ test('spans of a batch tile it, down to the parts of values', () => {
     }
     return at;
   };
-  fc.assert(
+  await fc.assert(
     fc.property(operations, (written) => {
       const { bytes } = batchOf(written);
       expect(tile(describeBatch(bytes, 7), 7)).toBe(7 + bytes.length);

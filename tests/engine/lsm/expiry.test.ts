@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../engine/base/bytes.ts';
 import { viewOf } from '../../../engine/base/layout.ts';
@@ -18,9 +18,9 @@ function stored(expiresMs: number, value: Uint8Array): Uint8Array {
   return concatBytes(header, value);
 }
 
-test('a value and its expiry time survive a round trip and match the layout table', () => {
+test('a value and its expiry time survive a round trip and match the layout table', async () => {
   expect(ExpiryHeader.size).toBe(EXPIRY_BYTES);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeNat(), fc.uint8Array(), (expiresMs, value) => {
       const bytes = stored(expiresMs, value);
       expect(expiresMsOf(bytes)).toBe(expiresMs);

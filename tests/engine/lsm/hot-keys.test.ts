@@ -58,7 +58,7 @@ function operationsOf(read: () => unknown) {
 
 function scanKeys(store: Store, reverse: boolean, sequence: number) {
   const keys = [];
-  for (const scan = store.scan({ reverse }, { sequence }); scan.next(); ) keys.push(text(scan.key));
+  for (const scan = store.scan({ reverse }, { sequence }); scan.next();) keys.push(text(scan.key));
   return keys;
 }
 
@@ -174,7 +174,7 @@ function checkReads(store: Store, sequence: number, states: readonly State[], no
   );
   for (const reverse of [false, true]) {
     const entries = [];
-    for (const scan = store.scan({ reverse }, { sequence }); scan.next(); ) {
+    for (const scan = store.scan({ reverse }, { sequence }); scan.next();) {
       const { key, value, parts, expiresMs } = scan;
       entries.push([key.slice(), value, scan.baseExpiresMs]);
       expect(expiresMs ?? parts?.expiresMs).toBe(scan.baseExpiresMs);

@@ -66,12 +66,12 @@ test.each([false, true])("other operations preserve a scan's entry (reverse: %s)
   store.flush();
   // The first scan reads one table, and the second merges several runs.
   for (let round = 0; round < 2; round++) {
-    for (const scan = store.scan({ reverse }); scan.next(); ) {
+    for (const scan = store.scan({ reverse }); scan.next();) {
       const { key, value } = scan;
       const before = [key.join(), value.join()];
       put(random.below(100));
       store.get(keyOf(random.below(100)));
-      for (const other = store.scan({ gte: key, limit: 3 }); other.next(); );
+      for (const other = store.scan({ gte: key, limit: 3 }); other.next(););
       if (key[1] === 50) store.compactRange();
       store.work();
       expect([key.join(), value.join()]).toEqual(before);

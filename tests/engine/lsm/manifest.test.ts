@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { fixedClock } from '../../../engine/env/clock.ts';
@@ -45,16 +45,16 @@ const refusal = (run: () => unknown) => {
   return undefined;
 };
 
-test('an edit survives a round trip', () => {
-  fc.assert(
+test('an edit survives a round trip', async () => {
+  await fc.assert(
     fc.property(edit, (written) => {
       expect(decodeEdit(encodeEdit(written))).toEqual(written);
     }),
   );
 });
 
-test('spans of an edit tile it', () => {
-  fc.assert(
+test('spans of an edit tile it', async () => {
+  await fc.assert(
     fc.property(edit, fc.nat(1000), (written, offset) => {
       const bytes = encodeEdit(written);
       let at = offset;
@@ -73,8 +73,8 @@ test('spans of an edit tile it', () => {
   );
 });
 
-test('a corrupt edit is either rejected or decodes as another valid edit', () => {
-  fc.assert(
+test('a corrupt edit is either rejected or decodes as another valid edit', async () => {
+  await fc.assert(
     fc.property(edit, fc.nat(), fc.nat(255), fc.nat(), (written, where, byte, cut) => {
       const bytes = encodeEdit(written);
       const damaged = bytes.slice(0, 1 + (cut % bytes.length));

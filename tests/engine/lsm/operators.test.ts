@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -42,8 +42,8 @@ const codeOf = (run: () => unknown) => {
   return 'nothing thrown';
 };
 
-test('each operator matches its definition on big integers', () => {
-  fc.assert(
+test('each operator matches its definition on big integers', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...BUILT_IN), fc.option(bytes), bytes, (name, base, operand) => {
       const width = operand.length;
       const below =
@@ -59,7 +59,7 @@ test('each operator matches its definition on big integers', () => {
   );
 });
 
-test('combining adjacent operands does not change the result', () => {
+test('combining adjacent operands does not change the result', async () => {
   const operands = fc
     .integer({ min: 0, max: 4 })
     .chain((width) =>
@@ -71,7 +71,7 @@ test('combining adjacent operands does not change the result', () => {
         { minLength: 2, maxLength: 6 },
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.option(bytes), operands, fc.nat(4), (base, written, where) => {
       const chain = written.map(([name, operand]) => merge(name, operand));
       const at = where % (chain.length - 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
@@ -21,8 +21,8 @@ function naive(list: readonly RangeDelete[], asked: Uint8Array, upTo: number): n
   return Math.max(0, ...covering.map(({ sequence }) => sequence));
 }
 
-test('coverage matches a linear search of all range deletes', () => {
-  fc.assert(
+test('coverage matches a linear search of all range deletes', async () => {
+  await fc.assert(
     fc.property(ranges, fc.array(fc.tuple(key, fc.nat(13))), (list, questions) => {
       const built = new RangeDeletes(list);
       for (const [asked, upTo] of questions) {
@@ -33,8 +33,8 @@ test('coverage matches a linear search of all range deletes', () => {
   );
 });
 
-test('range deletes may be added in any order, between lookups', { tags: 'extended' }, () => {
-  fc.assert(
+test('range deletes may be added in any order, between lookups', { tags: 'extended' }, async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(range, key), { maxLength: 20 }), (steps) => {
       const built = new RangeDeletes([]);
       const list: RangeDelete[] = [];
@@ -49,8 +49,8 @@ test('range deletes may be added in any order, between lookups', { tags: 'extend
   );
 });
 
-test('fragments are disjoint, sorted, nonempty, and merged where they are equal', () => {
-  fc.assert(
+test('fragments are disjoint, sorted, nonempty, and merged where they are equal', async () => {
+  await fc.assert(
     fc.property(ranges, (list) => {
       const pieces = new Map<string, RangeDelete[]>();
       for (const piece of new RangeDeletes(list)) {
@@ -74,8 +74,8 @@ test('fragments are disjoint, sorted, nonempty, and merged where they are equal'
   );
 });
 
-test('clipping at a boundary and recombining both sides loses nothing', () => {
-  fc.assert(
+test('clipping at a boundary and recombining both sides loses nothing', async () => {
+  await fc.assert(
     fc.property(ranges, key, (list, border) => {
       const left = clip(list, undefined, border);
       const right = clip(list, border, undefined);
@@ -157,9 +157,9 @@ test('the fragments that earlier releases stored are joined again', () => {
 
 test('every snapshot reads the same after many range deletes are flushed and compacted', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const step = fc.tuple(fc.nat(60), fc.nat(60), fc.integer({ min: 1, max: 8 }), fc.nat(20));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 200 }), (steps) => {
       const store = Store.open({ files: new MemoryFiles(), tableBytes: 256 });
       const keys = new Set<number>();
@@ -177,7 +177,7 @@ test('every snapshot reads the same after many range deletes are flushed and com
         while (store.work());
         for (const { snapshot, expected } of views) {
           const found = [];
-          for (const scan = store.scan({}, snapshot); scan.next(); ) found.push(scan.key[1]);
+          for (const scan = store.scan({}, snapshot); scan.next();) found.push(scan.key[1]);
           expect(found).toEqual(expected);
         }
       }

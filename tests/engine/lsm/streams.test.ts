@@ -1,6 +1,6 @@
 // The export and backup stream formats: data survives a round trip, and all corruption is detected.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareBytes, concatBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -48,12 +48,12 @@ const small = () =>
     new Batch().put(utf8('c'), utf8('')),
   ]);
 
-test('an export survives a round trip however the stream is split', () => {
+test('an export survives a round trip however the stream is split', async () => {
   const entries = fc.array(
     fc.tuple(fc.uint8Array({ maxLength: 4 }), fc.uint8Array(), fc.option(fc.nat())),
     { maxLength: 30 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(entries, fc.array(fc.nat(), { maxLength: 8 }), fc.nat(5), (all, cuts, per) => {
       const byKey = new Map(all.map((entry) => [String(entry[0]), entry]));
       const sorted = [...byKey.values()].sort((a, b) => compareBytes(a[0], b[0]));
@@ -151,7 +151,7 @@ const contents = (store: Store) => {
 
 test('a backup restores however the stream is split, and any corruption is detected and leaves no files', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const store = Store.open({ files: new MemoryFiles() });
   store.write(new Batch().put(utf8('a'), utf8('1')).merge(utf8('n'), 'add', Uint8Array.of(5)));
   store.flush();
@@ -159,7 +159,7 @@ test('a backup restores however the stream is split, and any corruption is detec
   store.flush();
   const whole = backupOf(store);
   store.write(new Batch().put(utf8('later'), utf8('x')));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { maxLength: 6 }), (cuts) => {
       const copy = Store.open({ files: restored(cut(whole, cuts)) });
       expect(contents(copy)).toEqual(

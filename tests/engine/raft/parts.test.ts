@@ -1,7 +1,7 @@
 // The components of the Raft core in isolation: log, progress, in-flight window, persistence,
 // configurations and options.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
@@ -36,8 +36,8 @@ function plain(voters: readonly number[], rest: Partial<Configuration> = {}): Co
 }
 
 describe('log', () => {
-  test('the first conflict is the first entry whose term differs, or that is missing', () => {
-    fc.assert(
+  test('the first conflict is the first entry whose term differs, or that is missing', async () => {
+    await fc.assert(
       fc.property(terms, terms, (mine, theirs) => {
         const entries = theirs.map((term, i) => entryOf(i + 1, term));
         const expected = theirs.findIndex((term, i) => mine[i] !== term);
@@ -46,8 +46,8 @@ describe('log', () => {
     );
   });
 
-  test('the hint skips no index at which the two logs could agree', () => {
-    fc.assert(
+  test('the hint skips no index at which the two logs could agree', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(14), fc.integer({ min: 0, max: 5 }), (list, index, term) => {
         const hint = logOf(list).lastAtOrBelow(index, term);
         const fits = [0, ...list.keys()].map((i) => (i === 0 ? 0 : i)).concat(list.length);
@@ -201,8 +201,8 @@ function persistAtRandom(random: Random): void {
 describe('configuration', () => {
   const ids = fc.uniqueArray(fc.integer({ min: 1, max: 0xffffffff }));
 
-  test('survives a round trip through its encoding', () => {
-    fc.assert(
+  test('survives a round trip through its encoding', async () => {
+    await fc.assert(
       fc.property(
         ids,
         ids,
@@ -233,9 +233,9 @@ describe('configuration', () => {
     expect(applyChange(before, { voters: [1, 2], learners: [] })).toEqual(plain([1, 2]));
   });
 
-  test('any two consecutive configurations have overlapping quorums', () => {
+  test('any two consecutive configurations have overlapping quorums', async () => {
     const some = fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, (voters, wanted) => {
         const before = plain([...voters].sort());
         const after = applyChange(before, { voters: wanted });

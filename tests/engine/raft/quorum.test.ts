@@ -1,7 +1,7 @@
 // Compares quorum calculations with a brute-force count of the servers that have reached each
 // value.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   majority,
@@ -21,16 +21,16 @@ function bruteForce(values: readonly number[]): number {
   return Math.max(...reachedByMajority);
 }
 
-test('the majority value is the largest one that more than half of the servers have reached', () => {
-  fc.assert(
+test('the majority value is the largest one that more than half of the servers have reached', async () => {
+  await fc.assert(
     fc.property(numbers, (values) => {
       expect(majorityReached(values, self)).toBe(bruteForce(values));
     }),
   );
 });
 
-test('the quorum value of a joint configuration is one that both majorities have reached', () => {
-  fc.assert(
+test('the quorum value of a joint configuration is one that both majorities have reached', async () => {
+  await fc.assert(
     fc.property(numbers, numbers, (voters, outgoing) => {
       const both = Math.min(bruteForce(voters), bruteForce(outgoing));
       expect(quorumReached(voters, outgoing, self)).toBe(both);
@@ -60,8 +60,8 @@ function outcomes(half: readonly number[], votes: readonly (boolean | undefined)
   return { isWon: granted >= needed, canBeWon: granted + open >= needed };
 }
 
-test('an election is decided when the remaining votes cannot change the result', () => {
-  fc.assert(
+test('an election is decided when the remaining votes cannot change the result', async () => {
+  await fc.assert(
     fc.property(election, ({ votes, voters, outgoing }) => {
       const configuration: Configuration = {
         voters,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseWorldAction, World, type WorldAction } from '../../../engine/index.ts';
 import { gossip } from './programs.ts';
@@ -75,7 +75,7 @@ test('invalid actions are rejected', () => {
 
 test('any parsed actions can be applied in any order without stopping the simulation', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const node = fc.integer({ min: 1, max: 5 });
   const any = fc.oneof(
     fc.constantFrom(...VALID),
@@ -100,7 +100,7 @@ test('any parsed actions can be applied in any order without stopping the simula
     }),
   );
   const peers = [1, 2, 3, 4];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer(), fc.array(any, { maxLength: 40 }), (seed, list) => {
       const nodes = peers.map((id) => ({ id, program: gossip(peers) }));
       const world = new World({ seed, nodes, trace: () => {}, hashes: true });

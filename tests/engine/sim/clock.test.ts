@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NodeClock, RATE_PPM_MAX } from '../../../engine/sim/clock.ts';
 
@@ -34,8 +34,10 @@ const changes = fc.array(
   { maxLength: 6 },
 );
 
-test('a clock never goes backward under any sequence of changes', { tags: 'extended' }, () => {
-  fc.assert(
+test('a clock never goes backward under any sequence of changes', {
+  tags: 'extended',
+}, async () => {
+  await fc.assert(
     fc.property(rate, changes, (ratePpm, list) => {
       const clock = new NodeClock({ ratePpm });
       let world = 0;
@@ -55,8 +57,8 @@ test('a clock never goes backward under any sequence of changes', { tags: 'exten
   );
 });
 
-test('converting a clock reading gives the first simulation tick with that reading, even years ahead', () => {
-  fc.assert(
+test('converting a clock reading gives the first simulation tick with that reading, even years ahead', async () => {
+  await fc.assert(
     fc.property(
       rate,
       fc.nat({ max: 1e14 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Heap } from '../../../engine/sim/heap.ts';
 
@@ -47,8 +47,8 @@ interface Entry {
   order: number;
 }
 
-test('the heap agrees with a sorted list under random pushes, pops, moves and cancellations', () => {
-  fc.assert(
+test('the heap agrees with a sorted list under random pushes, pops, moves and cancellations', async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 300 }), (operations) => {
       const heap = new Heap();
       const model: Entry[] = [];

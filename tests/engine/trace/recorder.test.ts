@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
@@ -54,7 +54,7 @@ test('an event is recorded even if a listener throws', () => {
   expect(recorder.entries).toHaveLength(1);
 });
 
-test('a fold gives the same state from any starting position', () => {
+test('a fold gives the same state from any starting position', async () => {
   const entries: number[] = [];
   const fold = new Fold<readonly number[], number>(
     [],
@@ -63,7 +63,7 @@ test('a fold gives the same state from any starting position', () => {
   );
   const jumps = fc.array(fc.nat(300), { maxLength: 30 });
   for (let i = 0; i < 300; i++) entries.push(i);
-  fc.assert(
+  await fc.assert(
     fc.property(jumps, (counts) => {
       for (const count of counts) expect(fold.at(count)).toEqual(entries.slice(0, count));
     }),

@@ -1,5 +1,5 @@
-// Installs the packed package and runs scenarios.ts on the oldest supported Node: once on this
-// system, and once as a Windows program under Wine. Node 24 and later do not start under Wine 8.
+// Installs the packed package and runs scenarios.ts on the oldest Node that a release supported:
+// once on this system, and once as a Windows program under Wine 8, which cannot start Node 24.
 
 import { execSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';

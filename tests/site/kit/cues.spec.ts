@@ -227,3 +227,9 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
       expect((await slot.boundingBox())?.height).toBeGreaterThan(200);
   });
 });
+
+test('on a laptop, the prose takes the room of the hidden sidebar', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await page.goto(SAMPLE);
+  await expect(page.locator('.main-frame')).toHaveCSS('padding-inline-start', '0px');
+});

@@ -189,7 +189,6 @@ test('every panel keeps the line breaks of SQL text', async ({ page }) => {
   const query = "SELECT id FROM orders -- by address\nWHERE email = 'a\n--  b'";
   const index = 'CREATE INDEX by_email -- for the lookup\nON orders (email)';
   const expectShown = (title: string, text: string) =>
-    // biome-ignore lint/performance/useDomNodeTextContent: the test is about the rendered text
     expect.poll(() => panelOf(lab, title).innerText(), { message: title }).toContain(text);
   await pickerOf(lab).setInputFiles(
     fileOf('app.sql', `${scriptWith(500)} CREATE VIEW ids AS ${view};`),

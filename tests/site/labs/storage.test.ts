@@ -152,7 +152,7 @@ function expectSameLosses({ store, result }: Played): void {
     }
   }
   const found = new Map();
-  for (const scan = store!.scan(); scan.next(); ) found.set(text(scan.key), text(scan.value));
+  for (const scan = store!.scan(); scan.next();) found.set(text(scan.key), text(scan.value));
   expect(found).toEqual(expectedAfter(writes.flatMap(({ operations }) => operations)));
 }
 

@@ -1,7 +1,7 @@
 // Tests parsing files with a layout that the reader wrote. Any layout must produce a result or an
 // error, and terminate.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MemoryFiles, type Span } from '../../../engine/index.ts';
 import { leavesOf } from '../../../src/kit/draw/hex-grid.ts';
@@ -62,7 +62,7 @@ describe('a layout error is reported with its line', () => {
   });
 });
 
-test('any bytes under any layout are tiled', () => {
+test('any bytes under any layout are tiled', async () => {
   const field = fc.constantFrom(
     'n:1',
     'n:4',
@@ -76,7 +76,7 @@ test('any bytes under any layout are tiled', () => {
   );
   const line = (name: string) =>
     fc.array(field, { minLength: 1 }).map((words) => `${name} ${words.join(' ')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(
       line('*'),
       line('a'),

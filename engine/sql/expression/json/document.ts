@@ -130,7 +130,7 @@ export function isContainer(json: Json): boolean {
 
 /** Yields the members of an array or an object. */
 export function* membersOf(container: Json): Generator<Member> {
-  for (let start = 1; start < container.length - 1; ) {
+  for (let start = 1; start < container.length - 1;) {
     const label = container[0] === '{' ? container.slice(start, endOfString(container, start)) : '';
     const valueStart = label ? start + label.length + 1 : start;
     const end = endOfValue(container, valueStart);

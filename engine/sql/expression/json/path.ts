@@ -52,7 +52,7 @@ export class JsonPath {
   follow(json: Json, creates = false): Step[] {
     const steps: Step[] = [];
     let container = json;
-    for (let index = 1; index < this.text.length; ) {
+    for (let index = 1; index < this.text.length;) {
       const step =
         this.text[index] === '[' ? this.#element(container, index) : this.#member(container, index);
       if (steps.push(step) >= DEPTH_MAX) throw invalid('the JSON path is too deep', this.#at);

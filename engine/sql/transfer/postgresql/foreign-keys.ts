@@ -53,7 +53,7 @@ function canRefer(child: SurveyedColumn, parent: SurveyedColumn): boolean {
 function* hasRows(context: SqlContext, query: string): Steps<boolean> {
   const steps = executeStatement(parse(query), [], context);
   let count = 0;
-  for (let step = steps.next(); !step.done; ) {
+  for (let step = steps.next(); !step.done;) {
     const request = step.value;
     if (request.kind === 'rows') count += request.rows.length;
     step = steps.next(request.kind === 'rows' ? undefined : yield request);

@@ -19,8 +19,7 @@ import {
 export type LoadAction = { readonly do: 'run' } & LoadSetup;
 
 export type LoadEvent =
-  | ({ readonly type: 'load.begin' } & LoadSetup)
-  | ({ readonly type: 'load.slice' } & Slice);
+  ({ readonly type: 'load.begin' } & LoadSetup) | ({ readonly type: 'load.slice' } & Slice);
 
 export interface LoadState {
   readonly setup: LoadSetup;

@@ -21,8 +21,7 @@ export type TransferAction =
   | { readonly do: 'step'; readonly transaction: number };
 
 type TransferEvent =
-  | { readonly type: 'lock.begin'; readonly order: LockOrder; readonly view: LockView }
-  | StepEvent;
+  { readonly type: 'lock.begin'; readonly order: LockOrder; readonly view: LockView } | StepEvent;
 
 export interface TransferState extends LockView {
   readonly order: LockOrder;

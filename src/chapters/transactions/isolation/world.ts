@@ -45,8 +45,7 @@ export type ScheduleEvent =
   | { readonly type: 'check.verdict'; readonly verdict: SerializableVerdict };
 
 export type IsolationEvent =
-  | ScheduleEvent
-  | Extract<EngineEvent, { type: 'transaction.commit' | 'transaction.conflict' }>;
+  ScheduleEvent | Extract<EngineEvent, { type: 'transaction.commit' | 'transaction.conflict' }>;
 
 export type End = 'committed' | 'refused' | 'rolled back';
 

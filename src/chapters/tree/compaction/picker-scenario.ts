@@ -69,7 +69,7 @@ function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerSt
 export function withOverlapping(tree: LevelsState, picked: readonly number[]): number[] {
   const all = liveTables(tree);
   const taken = new Set(picked);
-  for (let before = -1; before !== taken.size; ) {
+  for (let before = -1; before !== taken.size;) {
     before = taken.size;
     const inputs = all.filter(({ number }) => taken.has(number));
     for (const table of all) {

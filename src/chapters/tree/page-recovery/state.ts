@@ -93,12 +93,7 @@ export type BankEvent =
   | ({ readonly type: 'bank.audit'; readonly memory: readonly Page[] } & Audit);
 
 export type Outcome =
-  | 'corrupt'
-  | 'wrong total'
-  | 'lost'
-  | 'rolled back'
-  | 'committed'
-  | 'unchanged';
+  'corrupt' | 'wrong total' | 'lost' | 'rolled back' | 'committed' | 'unchanged';
 
 export interface BankState {
   readonly mode: Mode;

@@ -11,12 +11,9 @@ export const CACHE_PAGES = 100;
 export const SAMPLE_LOOKUPS = 1_000;
 
 export type Request =
-  | { readonly do: 'find'; readonly key: number }
-  | { readonly do: 'insert'; readonly key: number };
+  { readonly do: 'find'; readonly key: number } | { readonly do: 'insert'; readonly key: number };
 export type Action =
-  | Request
-  | { readonly do: 'open'; readonly table: Table }
-  | { readonly do: 'sample' };
+  Request | { readonly do: 'open'; readonly table: Table } | { readonly do: 'sample' };
 
 /** The part of a page that is near the requested key. */
 export interface Excerpt {

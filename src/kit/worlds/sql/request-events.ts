@@ -43,7 +43,7 @@ export function showKey(key: Uint8Array): ShownKey {
 export function literalsOf(bytes: Uint8Array, at = 0): string[] {
   const reader = new ValueReader();
   const literals: string[] = [];
-  for (reader.reset(bytes, at); !reader.isAtEnd; ) {
+  for (reader.reset(bytes, at); !reader.isAtEnd;) {
     const isDescending = (bytes[reader.at] as number) >= DESCENDING_CODE_MIN;
     literals.push(formatLiteral(reader.value(isDescending)));
   }

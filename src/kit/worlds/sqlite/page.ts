@@ -124,7 +124,7 @@ class Reader {
 
   /** Seven bits per byte, most significant first. The high bit is set if another byte follows. */
   varint(): number {
-    for (let value = 0; ; ) {
+    for (let value = 0; ;) {
       const byte = this.unsigned(1);
       value = value * 128 + (byte & 127);
       if (byte < 128) return value;

@@ -111,7 +111,7 @@ export class PagedFile implements ScratchFile {
     length: number,
     visit: (part: Uint8Array, done: number, index: number) => void,
   ): void {
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       const index = Math.floor((offset + done) / PAGE_BYTES);
       const start = (offset + done) % PAGE_BYTES;
       const part = this.#page(index).subarray(start, start + length - done);

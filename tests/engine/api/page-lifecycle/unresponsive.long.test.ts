@@ -23,7 +23,7 @@ function installFaults(): void {
       prototype[method] = function (...args: unknown[]) {
         if (method === 'postMessage') Object.assign(args[0]!, { fault: scope.fault });
         if (scope.fault === `${thread} slow ${method}`)
-          for (const endMs = Date.now() + 1000; Date.now() < endMs; );
+          for (const endMs = Date.now() + 1000; Date.now() < endMs;);
         const fault = `${thread} ${method}`;
         const isFaulty =
           scope.fault === fault ||

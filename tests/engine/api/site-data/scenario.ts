@@ -93,5 +93,5 @@ export async function reopen(scenario: Scenario): Promise<string[]> {
 }
 
 async function writeUntilFailure(db: Database<'utf8'>): Promise<void> {
-  for (let i = 0; (await outcomeOf(db.put(`busy ${i % 500}`, 'x'.repeat(2000)))) === 'ok'; ) i++;
+  for (let i = 0; (await outcomeOf(db.put(`busy ${i % 500}`, 'x'.repeat(2000)))) === 'ok';) i++;
 }

@@ -278,7 +278,7 @@ test('a tab joins an owner that is busy, while other tabs keep pinging it', asyn
   });
   await owner.evaluate(() => {
     setInterval(() => {
-      for (const endMs = Date.now() + 200; Date.now() < endMs; );
+      for (const endMs = Date.now() + 200; Date.now() < endMs;);
     });
   });
   expect(await openBank(newcomer, 'opfs')).toBe('another tab');

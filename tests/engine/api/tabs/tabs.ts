@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type BrowserContext, chromium, type Page } from 'playwright';
+import { type BrowserContext, type ConnectOverCDPTransport, chromium, type Page } from 'playwright';
 import { build, type Rolldown } from 'vite';
 import { testLaunchOptions } from '../../../../scripts/chromium.mjs';
 import type { Bank, BankOptions, Storage } from './bank.ts';
@@ -36,9 +36,25 @@ export interface TestBrowser {
 const pageFor = (script: string) =>
   `<!doctype html><script type="module" src="${script}"></script>`;
 
+/** Connects without Playwright's emulation of focus, under which Chromium never freezes a page. */
+async function withoutFocus(endpoint: string): Promise<ConnectOverCDPTransport> {
+  const socket = new WebSocket(endpoint);
+  await once(socket, 'open');
+  const transport: ConnectOverCDPTransport = {
+    send(message) {
+      const isFocus =
+        'method' in message && message.method === 'Emulation.setFocusEmulationEnabled';
+      socket.send(JSON.stringify(isFocus ? { ...message, params: { enabled: false } } : message));
+    },
+    close: () => socket.close(),
+  };
+  socket.onmessage = ({ data }) => transport.onmessage?.(JSON.parse(data));
+  socket.onclose = () => transport.onclose?.();
+  return transport;
+}
+
 /**
- * Starts Chromium and attaches to it. A browser that Playwright launches treats every page as
- * focused, and therefore never freezes one.
+ * Starts Chromium and attaches to it.
  * @param oldCheckout the source of an earlier release, for tabs that run it
  */
 export async function startBrowser(oldCheckout?: string): Promise<TestBrowser> {
@@ -63,7 +79,7 @@ export async function startBrowser(oldCheckout?: string): Promise<TestBrowser> {
     });
     exited.then(() => reject(new Error('Chromium exited')), reject);
   });
-  const browser = await chromium.connectOverCDP(endpoint, { noDefaults: true });
+  const browser = await chromium.connectOverCDP(await withoutFocus(endpoint), { noDefaults: true });
   return {
     newSite: () => serve(bundle, browser.contexts()[0]!),
     async close() {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
@@ -75,9 +75,9 @@ function sorted(keys: readonly Uint8Array[]) {
     .sort((a, b) => compareEntries(a.key, a.sequence, b.key, b.sequence));
 }
 
-test('keys with identical codes are sorted and found correctly', { tags: 'extended' }, () => {
+test('keys with identical codes are sorted and found correctly', { tags: 'extended' }, async () => {
   const heights = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(hardEntries, heights, fc.array(hardKey), (keys, dictated, probes) => {
       const memtable = new Memtable({
         number: 1,
@@ -111,13 +111,13 @@ test('zero bytes after a common prefix are distinguished from the end of a key',
 
 test('ascending and descending runs are inserted between existing keys', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const run = fc.record({
     from: fc.integer({ min: 0, max: 5000 }),
     step: fc.constantFrom(1, 3, -1, -2),
     count: fc.integer({ min: 1, max: 150 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { minLength: 1, maxLength: 8 }), (runs) => {
       const keys = runs.flatMap(({ from, step, count }) =>
         Array.from({ length: count }, (_, i) => utf8(`key ${10_000 + from + i * step}`)),

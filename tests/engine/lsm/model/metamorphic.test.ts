@@ -8,7 +8,7 @@
 //     METAMORPHIC_RUNS=20000 npx vitest run --project node tests/engine/lsm/model/metamorphic
 //     METAMORPHIC_SEED=17 npx vitest run --project node tests/engine/lsm/model/metamorphic
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { StoreOptions } from '../../../../engine/lsm/options.ts';
 import { Recorder } from '../../../../engine/trace/recorder.ts';
@@ -62,7 +62,7 @@ test('the same program gives the same answers under all options', {
     variantAt('slow disk'),
     variantAt('memory', 'disk', 'slow disk'),
   );
-  const alike = fc.asyncProperty(variants, commands, expectAlike);
+  const alike = fc.property(variants, commands, expectAlike);
   await fc.assert(alike, { numRuns: Math.ceil(RUNS / 4), ...PARAMETERS });
 });
 
@@ -71,7 +71,7 @@ test(
   async () => {
     const variants = fc.tuple(variantAt('memory'), variantAt('node'));
     const program = fc.array(command, { maxLength: 40, size: 'max' });
-    const alike = fc.asyncProperty(variants, program, expectAlike);
+    const alike = fc.property(variants, program, expectAlike);
     await fc.assert(alike, { numRuns: Math.ceil(RUNS / 50), ...PARAMETERS });
   },
   TIMEOUT_MS,
@@ -87,7 +87,7 @@ test(
       await new Pair(home, { ...options, restless, trace }).run(program);
       return { hash: rest.hash(), events: entries.length };
     };
-    const same = fc.asyncProperty(variant, commands, async (variant, program) => {
+    const same = fc.property(variant, commands, async (variant, program) => {
       expect(await traced(variant, program)).toEqual(await traced(variant, program));
     });
     await fc.assert(same, { numRuns: Math.ceil(RUNS / 20), ...PARAMETERS });

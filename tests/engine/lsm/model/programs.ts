@@ -3,7 +3,7 @@
 // Keys come from a small set so that operations collide. This produces versions of one key under
 // snapshots, covered by range deletes and merges, in several tables.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { utf8 } from '../../../../engine/base/bytes.ts';
 import { OPERATORS, type OperatorName } from '../../../../engine/lsm/operators.ts';
 import type { StoreOptions, TuningOptions } from '../../../../engine/lsm/options.ts';

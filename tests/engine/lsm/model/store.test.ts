@@ -8,7 +8,7 @@
 //     MODEL_RUNS=20000 npx vitest run --project node tests/engine/lsm/model/store
 //     MODEL_SEED=17 npx vitest run --project node tests/engine/lsm/model/store      the programs of a seed
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { sampleSize } from '../../../support/tiers.ts';
 import { Pair } from './pair.ts';
@@ -28,7 +28,7 @@ test(
   async () => {
     const commands = fc.array(command, { maxLength: 60, size: 'max' });
     await fc.assert(
-      fc.asyncProperty(options, commands, async (options, commands) => {
+      fc.property(options, commands, async (options, commands) => {
         await new Pair(await placeOf('memory', 1), options).run(commands);
       }),
       { numRuns: RUNS, endOnFailure: !SHRINKS, ...(SEED !== undefined && { seed: Number(SEED) }) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../../engine/base/random.ts';
 import { Block } from '../../../../engine/lsm/table/block.ts';
@@ -221,11 +221,11 @@ const namesOf = (queue: readonly CachedBlock[]) =>
 
 test('matches the model in contents and events, and stays within its capacity', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const sizeOf = (block: number) => SIZES[block % SIZES.length] as number;
   const costs = new Map(SIZES.map((size) => [size, costOf(size)]));
   const cost = (name: string) => costs.get(sizeOf(Number(name.slice(2)))) as number;
-  fc.assert(
+  await fc.assert(
     fc.property(actions, fc.integer({ min: 0, max: 8000 }), (all, capacity) => {
       let told = EMPTY_CACHE;
       const cache = new BlockCache(capacity, (event) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex, utf8 } from '../../../../engine/base/bytes.ts';
 import { viewOf } from '../../../../engine/base/layout.ts';
@@ -62,13 +62,13 @@ function entriesOf(table: Table): (Entry | undefined)[] {
 
 test('compressed data survives a round trip and takes at most 7/8 of its original size', {
   tags: 'extended',
-}, () => {
+}, async () => {
   const words = fc.array(fc.constantFrom('ab', 'abc', 'x'.repeat(90)), { maxLength: 300 });
   const contents = fc.oneof(
     fc.uint8Array({ maxLength: 5000 }),
     words.map((all) => utf8(all.join(''))),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(contents, (bytes) => {
       const { codec, stored } = encodeContents(bytes, 'deflate');
       if (codec === 0) return stored === bytes;
@@ -96,8 +96,8 @@ test('an incorrect uncompressed size is corruption and allocates no memory', () 
   }
 });
 
-test('decompressing arbitrary bytes never throws', () => {
-  fc.assert(
+test('decompressing arbitrary bytes never throws', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(5000), (bytes, size) => {
       if (bytes.length >= 4) viewOf(bytes).setUint32(0, size, true);
       const contents = inflateContents(bytes);

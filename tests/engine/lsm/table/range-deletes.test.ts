@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, hex, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
@@ -121,7 +121,7 @@ test('unsorted or empty range deletes are corruption', () => {
   expect(() => decodeRangeDeletes(EMPTY_BYTES, NAME, 0)).toThrow(/FERRIS_CORRUPTION/);
 });
 
-test('arbitrary bytes either decode as range deletes or are reported as corruption', () => {
+test('arbitrary bytes either decode as range deletes or are reported as corruption', async () => {
   const valid = encodeRangeDeletes(
     [rangeDelete('a', 'c', 3), rangeDelete('a', 'd', 300)].reverse(),
   );
@@ -129,7 +129,7 @@ test('arbitrary bytes either decode as range deletes or are reported as corrupti
     fc.uint8Array({ maxLength: 40 }),
     fc.tuple(fc.nat(valid.length - 1), fc.nat(255)).map(([at, byte]) => valid.with(at, byte)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (contents) => {
       try {
         const all = decodeRangeDeletes(contents, NAME, 64);

@@ -1,7 +1,7 @@
 // Random logs under repeated power failures. Recovery yields a prefix of the written records that
 // includes every durable record, and writing then continues.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { text } from '../../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
@@ -142,8 +142,8 @@ class Machine {
 }
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`a prefix with all durable records survives any power failure (${durability})`, () => {
-    fc.assert(
+  test(`a prefix with all durable records survives any power failure (${durability})`, async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const machine = new Machine(seed, durability);
         for (let life = 0; life < 6; life++) machine.live();

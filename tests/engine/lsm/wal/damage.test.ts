@@ -1,7 +1,7 @@
 // Corrupts every byte of a small set of logs and truncates them to every length, in every recovery
 // mode. The result is a typed error or a reported loss, never a wrong payload or a crash.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes } from '../../../../engine/base/bytes.ts';
 import { crc32 } from '../../../../engine/base/crc32.ts';
@@ -108,8 +108,8 @@ describe.each(oneIn(4, MODES))('%s', (mode) => {
     }
   });
 
-  test('trailing bytes are treated as debris', () => {
-    fc.assert(
+  test('trailing bytes are treated as debris', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (debris) => {
         fc.pre(debris.some((byte) => byte !== 0)); // zeros alone are no debris: reserve.test.ts
         const bytes = IMAGE.get(walName(4)) as Uint8Array;
@@ -125,8 +125,8 @@ describe.each(oneIn(4, MODES))('%s', (mode) => {
 
   test('random corruption at many offsets never gives a wrong payload', {
     tags: 'extended',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const random = new Random(seed);
         let image = IMAGE;
@@ -146,8 +146,8 @@ describe.each(oneIn(4, MODES))('%s', (mode) => {
     );
   });
 
-  test('files of random bytes', () => {
-    fc.assert(
+  test('files of random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.uint8Array({ maxLength: 300 }), (a, b) => {
         const result = recover(
           filesOf(new Map([[FILES[0] as string, a]]).set(FILES[1] as string, b)),

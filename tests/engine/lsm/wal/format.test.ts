@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatBytes, hex, utf8 } from '../../../../engine/base/bytes.ts';
 import { crc32 } from '../../../../engine/base/crc32.ts';
@@ -141,13 +141,13 @@ function readFrom(bytes: Uint8Array) {
   };
 }
 
-test('spans cover arbitrary bytes', { tags: 'extended' }, () => {
+test('spans cover arbitrary bytes', { tags: 'extended' }, async () => {
   const log = exampleLog();
   const cut = fc.nat(log.length).map((size) => log.slice(0, size));
   const damaged = fc
     .tuple(fc.nat(log.length - 1), fc.integer({ min: 1, max: 255 }), fc.uint8Array())
     .map(([at, mask, more]) => concatBytes(flipped(log, at, mask), more));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(cut, damaged, fc.uint8Array({ maxLength: 300 })), (bytes) => {
       const span = describeLog(WAL_FORMAT, bytes, describeBatch);
       if (bytes.length > 0) expectTiled(span, 0, bytes.length);

@@ -56,7 +56,7 @@ test('the reader finds the next record after any corruption, even across a windo
   const bytes = manyRecords();
   const reader = new LogReader(new CountingSource(bytes), 3);
   const frames: number[] = [];
-  for (let frame = reader.findFrame(64); frame !== undefined; ) {
+  for (let frame = reader.findFrame(64); frame !== undefined;) {
     frames.push(frame.offset);
     frame = reader.findFrame(frame.offset + 1);
   }

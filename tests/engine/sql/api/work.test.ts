@@ -140,7 +140,7 @@ test.each([
   const running = sql.query(statement).finally(() => {
     isRunning = false;
   });
-  for (let before = 0; isRunning; ) {
+  for (let before = 0; isRunning;) {
     expect(decode.mock.calls.length - before).toBeLessThanOrEqual(4);
     before = decode.mock.calls.length;
     await new Promise(setImmediate);

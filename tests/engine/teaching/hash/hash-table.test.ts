@@ -1,6 +1,6 @@
 // The hash table: results compared with a JavaScript Map, bucket placement, and events.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hex, text, utf8 } from '../../../../engine/base/bytes.ts';
 import { Murmur3 } from '../../../../engine/base/murmur3.ts';
@@ -10,8 +10,7 @@ import { printEvent } from '../../../../engine/trace/print.ts';
 import { expectGolden } from '../../../support/golden.ts';
 
 type Operation =
-  | { do: 'put'; key: Uint8Array; value: Uint8Array }
-  | { do: 'get' | 'delete'; key: Uint8Array };
+  { do: 'put'; key: Uint8Array; value: Uint8Array } | { do: 'get' | 'delete'; key: Uint8Array };
 
 const smallKey = fc.uint8Array({ maxLength: 2 }).map((bytes) => bytes.map((byte) => byte % 8));
 const operation: fc.Arbitrary<Operation> = fc.oneof(
@@ -45,8 +44,8 @@ function expectValid(table: HashTable, model: ReadonlyMap<string, Uint8Array>): 
 }
 
 describe('contents', () => {
-  test('agree with a Map after random operations', () => {
-    fc.assert(
+  test('agree with a Map after random operations', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 120 }), options, (operations, given) => {
         const table = new HashTable(given);
         const model = new Map<string, Uint8Array>();
@@ -66,8 +65,8 @@ describe('contents', () => {
     );
   });
 
-  test('can be reconstructed from the events alone', () => {
-    fc.assert(
+  test('can be reconstructed from the events alone', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), options, (operations, given) => {
         const events: EngineEvent[] = [];
         const table = new HashTable({ ...given, trace: (event) => events.push(event) });

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex, utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
@@ -120,8 +120,8 @@ function expectTiled(span: Span, offset: number, size: number): void {
   expect(at, `the end of ${span.name}`).toBe(offset + size);
 }
 
-test('a message decodes only for its original sender and recipient', () => {
-  fc.assert(
+test('a message decodes only for its original sender and recipient', async () => {
+  await fc.assert(
     fc.property(message, id, id, (sent, from, to) => {
       const wire = CLUSTER_CODEC.encode(from, to, sent);
       expect(decodeMessage(wire, from, to)).toEqual(sent);
@@ -132,8 +132,8 @@ test('a message decodes only for its original sender and recipient', () => {
   );
 });
 
-test('every bit flip and truncation is detected', () => {
-  fc.assert(
+test('every bit flip and truncation is detected', async () => {
+  await fc.assert(
     fc.property(message, (sent) => {
       const wire = CLUSTER_CODEC.encode(1, 2, sent);
       for (let bit = 0; bit < wire.length * 8; bit++) {
@@ -148,7 +148,7 @@ test('every bit flip and truncation is detected', () => {
   );
 });
 
-test('arbitrary input never throws, and every byte is labeled', { tags: 'extended' }, () => {
+test('arbitrary input never throws, and every byte is labeled', { tags: 'extended' }, async () => {
   const damaged = fc
     .tuple(message, fc.nat(), fc.nat(255), fc.nat(80))
     .map(([sent, at, mask, cut]) => {
@@ -156,7 +156,7 @@ test('arbitrary input never throws, and every byte is labeled', { tags: 'extende
       wire[at % wire.length]! ^= mask;
       return cut < wire.length ? wire.slice(0, wire.length - (cut % 7)) : wire;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 90 })), (wire) => {
       decodeMessage(wire, 1, 2);
       expect(nameMessage(wire).name).not.toBe('');
@@ -168,8 +168,8 @@ test('arbitrary input never throws, and every byte is labeled', { tags: 'extende
   );
 });
 
-test('a layout table names each encoded and decoded field', () => {
-  fc.assert(
+test('a layout table names each encoded and decoded field', async () => {
+  await fc.assert(
     fc.property(message, (sent) => {
       const wire = CLUSTER_CODEC.encode(1, 2, sent);
       const [, body] = describeMessage(wire).children ?? [];
@@ -264,7 +264,7 @@ test('an outgoing message gets the same label without being decoded', () => {
   expect(nameSent(new Uint8Array(3)).name).toBe('damaged');
 });
 
-test('a cached label is not reused for a message with different numbers', () => {
+test('a cached label is not reused for a message with different numbers', async () => {
   // Few numbers, 64 apart: names meet in one place, and differ in one number alone.
   const number = fc.constantFrom(1, 65);
   const named = fc.property(number, number, number, number, (term, first, more, commitIndex) => {
@@ -274,7 +274,7 @@ test('a cached label is not reused for a message with different numbers', () => 
     const { note } = nameSent(CLUSTER_CODEC.encode(1, 2, { type: 'append', ...head, entries }));
     expect(note).toBe(`term ${term}, entries ${first}..${first + more}, commit ${commitIndex}`);
   });
-  fc.assert(named, { seed: 7, numRuns: 300 });
+  await fc.assert(named, { seed: 7, numRuns: 300 });
 });
 
 test('golden: a message with a flipped bit', () => {

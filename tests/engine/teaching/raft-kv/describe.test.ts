@@ -1,6 +1,6 @@
 // Byte-level descriptions of a server's files, intact or corrupt.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
@@ -73,8 +73,10 @@ test('every byte of every file is labeled', () => {
   }
 });
 
-test('every byte of a corrupt file is labeled, and nothing throws', { tags: 'extended' }, () => {
-  fc.assert(
+test('every byte of a corrupt file is labeled, and nothing throws', {
+  tags: 'extended',
+}, async () => {
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.nat(),

@@ -1,7 +1,7 @@
 // The Raft log on a disk that can lose power during any call. Recovery yields the result of a
 // prefix of the requests, including every request that was reported durable.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { Random } from '../../../../engine/base/random.ts';
@@ -113,8 +113,8 @@ const NOTHING = stateOf(new RaftImage());
 for (const durability of ['at-once', 'manual'] as const) {
   test(`a prefix with all persisted requests survives any power failure (${durability})`, {
     tags: 'extended',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const random = new Random(seed);
         let files = new FaultyFiles({ random: random.fork('disk'), durability });

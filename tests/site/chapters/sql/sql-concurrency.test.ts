@@ -107,7 +107,7 @@ describe('sql/joins', () => {
     const [loop = [], join, batch] = METHOD_NAMES.map((name) => {
       const page: Page = new Map();
       const queries = METHODS[name](page);
-      for (let next = queries.next(); !next.done; )
+      for (let next = queries.next(); !next.done;)
         next = queries.next(shop.query(next.value).result.rows);
       return [...page];
     });

@@ -1,6 +1,6 @@
 // Tests saved progress, including storage that holds arbitrary data or cannot be written.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   countOf,
@@ -75,8 +75,8 @@ function expectValid(progress: Progress): void {
 }
 
 describe('text', () => {
-  test('any text is tolerated and parses to valid progress', { tags: 'extended' }, () => {
-    fc.assert(
+  test('any text is tolerated and parses to valid progress', { tags: 'extended' }, async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const parsed = parseProgress(text);
         if (parsed.kind === 'progress') {
@@ -175,8 +175,8 @@ const solve = (progress: Progress) => withAttempt(progress, ID, true, '2026-03-1
 const hint = (progress: Progress) => withHints(progress, 'a/b', 1);
 
 describe('persistence', () => {
-  test('reads and updates work with any stored value', { tags: 'extended' }, () => {
-    fc.assert(
+  test('reads and updates work with any stored value', { tags: 'extended' }, async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const storage = new FakeStorage();
         storage.texts.set(PROGRESS_KEY, text);

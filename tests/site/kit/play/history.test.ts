@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, EVENTS_MAX, run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -62,8 +62,8 @@ describe('run', () => {
     expect(types({ do: 'cut' })).toEqual(['power.cut']);
   });
 
-  test('a cut at any event n yields n events of the action, then the cut', () => {
-    fc.assert(
+  test('a cut at any event n yields n events of the action, then the cut', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 9 }),
         fc.integer({ min: 1, max: 14 }),

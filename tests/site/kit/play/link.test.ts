@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isFerrisError, LINK_ACTIONS_MAX, LINK_CHARACTERS_MAX } from '../../../../engine/index.ts';
 import { figureOfLink } from '../../../../src/kit/page/link-figure.ts';
@@ -20,8 +20,8 @@ const action: fc.Arbitrary<LedgerAction> = fc.oneof(
   fc.constantFrom({ do: 'cut' as const }, { do: 'restart' as const }),
 );
 
-test('a history survives the round trip', () => {
-  fc.assert(
+test('a history survives the round trip', async () => {
+  await fc.assert(
     fc.property(
       fc.array(action, { maxLength: 50 }),
       fc.nat(),
@@ -83,16 +83,16 @@ describe('hostile links', () => {
     }
   });
 
-  test('parsing never throws for any text or JSON', () => {
-    fc.assert(
+  test('parsing never throws for any text or JSON', async () => {
+    await fc.assert(
       fc.property(fc.string(), (tail) => void decodeLink(`#f=ledger.${tail}`, ledger)),
       { numRuns: 500 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), (json) => void decodeLink(link(json), ledger)),
       { numRuns: 500 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.jsonValue()), (actions) => {
         const opened = decodeLink(link([1, 3, 7, actions, 0]), ledger);
         expect(opened.ok || opened.refusal.message.length > 20).toBe(true);

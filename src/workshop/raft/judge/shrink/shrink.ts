@@ -104,7 +104,7 @@ class Search {
     this.#keepCausalPast();
     this.#removeQuietPeriod();
     this.#try(withMergedTicks(this.#best.steps));
-    for (let before: Trial | undefined; before !== this.#best && this.#hasBudget; ) {
+    for (let before: Trial | undefined; before !== this.#best && this.#hasBudget;) {
       before = this.#best;
       this.#removeGroups();
       this.#removeServers();

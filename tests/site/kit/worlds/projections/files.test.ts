@@ -1,7 +1,7 @@
 // Tests that the file lanes match the disk. A faulty disk runs random calls, and the state folded
 // from its events is compared with the disk itself after every step.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   FaultyFiles,
@@ -108,8 +108,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('the state folded from events matches the disk', () => {
-  test.each(['at-once', 'manual'] as const)('durability %s', (durability) => {
-    fc.assert(
+  test.each(['at-once', 'manual'] as const)('durability %s', async (durability) => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.array(step, { maxLength: 40 }), (seed, steps) => {
         const bench = new Bench(seed, durability);
         for (const one of steps) {
