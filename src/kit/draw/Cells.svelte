@@ -7,7 +7,7 @@ let { cells, label }: { cells: readonly Cell[]; label: string } = $props();
 
 <ol class="ui-cells" aria-label={label}>
   {#each cells as { key, label: text, detail, concept } (key)}
-    <li class="ui-cell" class:shape={concept} data-concept={concept} data-part={key}>
+    <li class={['ui-cell', { shape: concept }]} data-concept={concept} data-part={key}>
       <b>{text}</b>
       {#if detail}<span>{detail}</span>{/if}
     </li>

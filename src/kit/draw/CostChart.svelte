@@ -22,7 +22,7 @@ function barOf([name, extent]: [string, Extent]) {
 
 <div class="cost-chart not-content ui-stack ui-text" style:--name-width="7.5rem">
   {#each Object.entries(groups) as [unit, extents] (unit)}
-    {@const bars = Object.entries(extents).map(barOf)}
+    {const bars = $derived(Object.entries(extents).map(barOf))}
     <div><CostBars {bars} {unit} {max} {decimals} /></div>
   {/each}
 </div>

@@ -55,7 +55,7 @@ function onkeydown(event: KeyboardEvent): void {
 >
   <div class="all" style:height="{rows * ROW_PX}px" role="presentation">
     {#each indices(shown) as cursor (cursor)}
-      {@const type = player.entries[cursor - 1]?.event.type}
+      {const type = $derived(player.entries[cursor - 1]?.event.type)}
       <!-- svelte-ignore a11y_click_events_have_key_events (the list handles the keys of all its options) -->
       <div
         class="row"

@@ -179,7 +179,7 @@ const inCurrent = (offset: number) =>
       {#if bytes.length === 0}<p>No bytes to show.</p>{/if}
       <div class="all" role="presentation" style:--halves={halves} style:--row="{ROW_PX}px">
         {#each indices(shown) as half (half)}
-          {@const from = half * HALF_BYTES}
+          {const from = $derived(half * HALF_BYTES)}
           <div
             class="half"
             role="presentation"
@@ -189,8 +189,8 @@ const inCurrent = (offset: number) =>
             <span class="offset" aria-hidden="true">{hexOffset(base + from)}</span>
             <span class="bytes" aria-hidden="true">
               {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
-                {@const offset = from + place}
-                {@const leaf = leafAt(leaves, offset)}
+                {const offset = $derived(from + place)}
+                {const leaf = $derived(leafAt(leaves, offset))}
                 <span
                   class="byte"
                   data-selected={offset === at ? '' : undefined}
@@ -206,7 +206,7 @@ const inCurrent = (offset: number) =>
             </span>
             <span class="characters" aria-hidden="true">
               {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
-                {@const leaf = leafAt(leaves, from + place)}
+                {const leaf = $derived(leafAt(leaves, from + place))}
                 <span
                   data-offset={from + place}
                   data-field={leaf < 0 ? undefined : tintOf(leaves[leaf]!.span.kind)}

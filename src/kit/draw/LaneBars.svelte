@@ -42,12 +42,12 @@ const visibleFrom = $derived((nowTicks - sheet.pastTicks) * sheet.scale);
 </script>
 
 {#each bars as { node, fromTicks, toTicks = nowTicks, label, track = 0, isDashed, color }}
-  {@const from = fromTicks * sheet.scale}
-  {@const to = Math.max(toTicks * sheet.scale, from + LENGTH_MIN)}
-  {@const lane = lanePlace(sheet, node) + BELOW_LANE + TRACK_GAP * track}
-  {@const labelAt = Math.max(from, visibleFrom) + INDENT + STAGGER * track}
+  {const from = $derived(fromTicks * sheet.scale)}
+  {const to = $derived(Math.max(toTicks * sheet.scale, from + LENGTH_MIN))}
+  {const lane = $derived(lanePlace(sheet, node) + BELOW_LANE + TRACK_GAP * track)}
+  {const labelAt = $derived(Math.max(from, visibleFrom) + INDENT + STAGGER * track)}
   {#if to > visibleFrom}
-    <g class="lane-bar" class:dashed={isDashed} {...color}>
+    <g class={['lane-bar', { dashed: isDashed }]} {...color}>
       {#if sheet.direction === 'across'}
         <path d="M{from} {lane}H{to}" />
         <text x={labelAt} y={lane + 13}>{label}</text>

@@ -62,7 +62,7 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
 {/if}
 <div class="levels" data-slim={slim ? '' : undefined} style:--rows={rows}>
   {#each lanes as { level, rows: span, bytes } (level)}
-    {@const target = targetBytes?.(level)}
+    {const target = $derived(targetBytes?.(level))}
     <p class="level" style:--span={span}>
       <b>level {level}</b>
       <span class="ui-note">
@@ -78,7 +78,7 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
   {/each}
   <div class="keys">
     {#each boxes as box (box.number)}
-      {@const left = Math.min(place(box.smallestKey), 1 - WIDTH_MIN)}
+      {const left = $derived(Math.min(place(box.smallestKey), 1 - WIDTH_MIN))}
       <svelte:element
         this={onpick ? 'button' : 'div'}
         class="shape box"

@@ -17,7 +17,7 @@ const boxes = $derived(layoutLog(records));
 
 <ol class="log ui-mono ui-list" aria-label="Records of {label}">
   {#each boxes as box (box.key)}
-    {@const title = `${box.concept}: bytes ${box.offset} to ${box.offset + box.size - 1}`}
+    {const title = $derived(`${box.concept}: bytes ${box.offset} to ${box.offset + box.size - 1}`)}
     <li style:--grow={box.grow}>
       <button type="button" class="record ui-pressable" {title} onclick={() => onselect(box)}>
         <span

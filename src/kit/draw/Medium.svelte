@@ -24,7 +24,7 @@ const ICONS = {
 const isLost = $derived(isOff && kind === 'memory');
 </script>
 
-<div class="medium" class:lost={isLost} data-medium={kind} data-part={part}>
+<div class={['medium', { lost: isLost }]} data-medium={kind} data-part={part}>
   <p>
     <svg viewBox="0 0 16 16" aria-hidden="true"><path d={ICONS[kind]} /></svg>
     <b>{name ?? (kind === 'disk' ? 'Disk' : 'Memory')}</b>

@@ -140,10 +140,10 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 </script>
 
 <div
-  class="scene"
-  class:ring={layout.ring}
-  class:crowded={layout.ring === 'crowded'}
-  class:tall={layout.ring === 'tall'}
+  class={[
+    'scene',
+    { ring: layout.ring, crowded: layout.ring === 'crowded', tall: layout.ring === 'tall' },
+  ]}
   role="group"
   aria-label="Servers and messages in flight"
   style:--clients={clientIds.length}
@@ -169,7 +169,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
     </div>
   {/each}
   {#each view.servers.filter(isPlaced) as server (server.id)}
-    {@const { id, name, label, machine, role, warning, description } = server}
+    {const { id, name, label, machine, role, warning, description } = $derived(server)}
     <div
       class="server"
       data-node={id}
@@ -203,10 +203,9 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   {/each}
   <div>
     {#each flying as message (message.id)}
-      {@const { id, kind, label, isReply, description } = message}
+      {const { id, kind, label, isReply, description } = $derived(message)}
       <span
-        class="message"
-        class:dot={label === ''}
+        class={['message', { dot: label === '' }]}
         data-kind={kind}
         data-reply={isReply ? '' : undefined}
         style:transform={placeOf(message)}
@@ -221,7 +220,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 
 {#snippet termAndStatus({ term, status, isVolatile }: DrawnServer)}
   {#if term !== undefined}<span class="ui-soft">term {term}</span>{/if}
-  <span class:volatile={isVolatile}>{status}</span>
+  <span class={{ volatile: isVolatile }}>{status}</span>
 {/snippet}
 
 <style>

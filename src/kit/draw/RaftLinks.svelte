@@ -48,8 +48,7 @@ function endDrag(): void {
 </script>
 
 <svg
-  class="ui-overlay"
-  class:draggable={onpartition}
+  class={['ui-overlay', { draggable: onpartition }]}
   viewBox="0 0 100 100"
   preserveAspectRatio="none"
   aria-hidden="true"
@@ -60,13 +59,13 @@ function endDrag(): void {
 >
   {@render ground?.()}
   {#each layout.links as link (link.join())}
-    {@const d = `M${ports[link[0]]}L${ports[link[1]]}`}
-    {@const count = cutCount(link)}
+    {const d = $derived(`M${ports[link[0]]}L${ports[link[1]]}`)}
+    {const count = $derived(cutCount(link))}
     {#if onlink}
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
       <path class="grip" {d} data-link={link.join('-')} onclick={() => onlink(link, count === 0)} />
     {/if}
-    <path class="link" class:cut={count > 0} class:one-way={count === 1} {d} />
+    <path class={['link', { cut: count > 0, 'one-way': count === 1 }]} {d} />
   {/each}
   {#if wall}<path class="wall" d="M{wall[0]}L{wall[1]}" />{/if}
   {#if drag}<path class="wall dragged" d="M{drag[0]}L{drag[1]}" />{/if}

@@ -57,13 +57,17 @@ const HUED_NODE_MAX = 7;
 </script>
 
 <div
-  class="machine"
-  class:down={isDown}
-  class:killed={isKilled}
-  class:leader={isLeader}
-  class:learner={isLearner}
-  class:compact={isCompact}
-  class:selected={isSelected}
+  class={[
+    'machine',
+    {
+      down: isDown,
+      killed: isKilled,
+      leader: isLeader,
+      learner: isLearner,
+      compact: isCompact,
+      selected: isSelected,
+    },
+  ]}
   data-node={node}
   data-part={part}
 >
@@ -86,7 +90,7 @@ const HUED_NODE_MAX = 7;
     <span class="question" aria-hidden="true">?</span>
   {/if}
   <div class="panel">
-    <b class:hued={node <= HUED_NODE_MAX && !isDown}>{name}</b>
+    <b class={{ hued: node <= HUED_NODE_MAX && !isDown }}>{name}</b>
     {#if label}<span>{label}</span>{/if}
     <i class="vents"></i>
     <i class="light"></i>

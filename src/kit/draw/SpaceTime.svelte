@@ -114,10 +114,9 @@ $effect(() =>
     >
       <div class="names" style:--size="{sheetSize(sheet)}px">
         {#each lanes as id (id)}
-          {@const node = cluster.nodes.find((one) => one.id === id)}
+          {const node = $derived(cluster.nodes.find((one) => one.id === id))}
           <span
-            class:node={!isClient(id)}
-            class:client={isClient(id)}
+            class={{ node: !isClient(id), client: isClient(id) }}
             data-node={isClient(id) ? undefined : id}
             data-part="node-{id}"
             data-down={node?.machine === 'down' ? '' : undefined}

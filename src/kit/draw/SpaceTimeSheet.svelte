@@ -125,7 +125,7 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
   bind:this={root}
 >
   {#each ticksOf(sheet, fromTicks, toTicks) as tick (tick)}
-    {@const along = tick * sheet.scale}
+    {const along = $derived(tick * sheet.scale)}
     {#if isAcross}
       <path class="tick" d="M{along} 0V{sheetSize(sheet)}" />
       <text class="mono time" x={along + 3} y={sheetSize(sheet) - 3}>{tick / 1000} ms</text>
@@ -137,8 +137,8 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
     {/if}
   {/each}
   {#each lanes as id (id)}
-    {@const lane = lanePlace(sheet, id)}
-    {@const [from, to] = [fromTicks * sheet.scale, toTicks * sheet.scale]}
+    {const lane = $derived(lanePlace(sheet, id))}
+    {const [from, to] = $derived([fromTicks * sheet.scale, toTicks * sheet.scale])}
     <path class="lane" d={isAcross ? `M${from} ${lane}H${to}` : `M${lane} ${from}V${to}`} />
   {/each}
   {#each cluster.nodes as node (node.id)}
@@ -162,7 +162,7 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
   {#each layout.groups(messages, fromTicks, toTicks) as group (group.key)}
     <g>
       {#each group.shapes as shape (shape.key)}
-        {@const { message } = shape}
+        {const { message } = $derived(shape)}
         <!-- Without a tabindex, an SVG element that listens for focus becomes a tab stop. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (an image unless it can be picked) -->
         <g

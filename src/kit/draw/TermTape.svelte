@@ -43,7 +43,7 @@ function outcome(term: TermView): string {
 }
 </script>
 
-<ol class="tape" class:short={shown <= 4} aria-label="Terms">
+<ol class={['tape', { short: shown <= 4 }]} aria-label="Terms">
   {#each tape as term (term.term)}
     <li data-node={term.leader || undefined} data-led={term.leader ? '' : undefined}>
       <span class="number ui-small">term {term.term}</span>

@@ -57,7 +57,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
       {/if}
       {@render output(result)}
       {#if result.run || result.replay}
-        {@const isOpened = result === opened}
+        {const isOpened = $derived(result === opened)}
         <button
           class="action"
           type="button"

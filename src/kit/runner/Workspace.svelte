@@ -169,7 +169,7 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
   {/if}
   {@render pane('task', true)}
   {@render pane('code')}
-  <div class="controls ui-row not-content" class:pinned={isExpandable && !isFull}>
+  <div class={['controls ui-row not-content', { pinned: isExpandable && !isFull }]}>
     {@render controls()}
     {#if isExpandable && !isFull}
       <button class="action" type="button" bind:this={opener} onclick={() => expand()}>

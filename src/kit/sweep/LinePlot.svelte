@@ -75,7 +75,7 @@ function describe(index: number): string {
         {onkeydown}
       >
         {#each sweep.measures as measure, line (measure.id)}
-          {@const at = run.values[index]?.[measure.id]}
+          {const at = $derived(run.values[index]?.[measure.id])}
           {#if at !== undefined}
             <span class="point" data-line={line} style:bottom="{scale.place(at) * 100}%"></span>
           {/if}
@@ -85,8 +85,7 @@ function describe(index: number): string {
     {#if run.values[labeledAt]}
       {#each heights as height, line (line)}
         <b
-          class="label ui-label"
-          class:above={line === heights.indexOf(Math.max(...heights))}
+          class={['label ui-label', { above: line === heights.indexOf(Math.max(...heights)) }]}
           data-line={line}
           aria-hidden="true"
           style:left="{((labeledAt + 0.5) / count) * 100}%"

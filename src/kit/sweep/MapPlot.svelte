@@ -66,8 +66,8 @@ const tintOf = (value: number | undefined) =>
         <tr>
           <th scope="row">{formatValue(y, row)}</th>
           {#each sweep.x.values as column, columnIndex (column)}
-            {@const index = rowIndex * columns + columnIndex}
-            {@const value = run.values[index]?.[measure.id]}
+            {const index = $derived(rowIndex * columns + columnIndex)}
+            {const value = $derived(run.values[index]?.[measure.id])}
             <td>
               <a
                 class="place"

@@ -81,6 +81,7 @@ $effect(() => {
 });
 </script>
 
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it only observes the clicks of its buttons, which keys also cause) -->
 <div
   class="figure-actions"
   role="group"
@@ -90,8 +91,8 @@ $effect(() => {
 >
   <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
   {#each shown as button, nth (nth)}
-    {@const { action, kind, key, isManual } = button}
-    {@const label = labelOf(button)}
+    {const { action, kind, key, isManual } = $derived(button)}
+    {const label = $derived(labelOf(button))}
     <button
       class="action"
       type="button"

@@ -113,8 +113,7 @@ function onpointerdown({ target }: PointerEvent): void {
 <svelte:window {onpointerdown} />
 
 <div
-  class="menu"
-  class:above={isAbove}
+  class={['menu', { above: isAbove }]}
   role="group"
   aria-label={title}
   style:--x="{place.x}cqw"

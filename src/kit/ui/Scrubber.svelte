@@ -147,8 +147,9 @@ function release(): void {
         </button>
       {/each}
     {:else if current}
-      {@const at =
-        segments.length === 1 ? 0.5 : marked ? (marked.from + marked.to) / 2 : fractionOf(value)}
+      {const at = $derived(
+        segments.length === 1 ? 0.5 : marked ? (marked.from + marked.to) / 2 : fractionOf(value),
+      )}
       <span class="scrubber-label" aria-hidden="true" style:--at="{at * 100}%">
         <Prose text={current.label} />
       </span>

@@ -31,8 +31,8 @@ const source = $derived(sourceUrl({ path: `src/chapters/${chapter}/what-if.ts` }
   <figcaption><Prose text={question} /></figcaption>
   <div class="positions" data-pagefind-ignore>
     {#each runs as run, index (index)}
-      {@const { answer, outcomes } = describe(run)}
-      {@const fails = Object.values(outcomes).some(({ isGood }) => isGood === false)}
+      {const { answer, outcomes } = $derived(describe(run))}
+      {const fails = $derived(Object.values(outcomes).some(({ isGood }) => isGood === false))}
       <div data-position style:visibility={index === opensOn ? 'inherit' : 'hidden'}>
         <p class={['answer', { 'ui-bad': fails }]}><Prose text={answer} /></p>
         <div class="drawing" aria-hidden="true">{@render drawing(run)}</div>

@@ -30,7 +30,7 @@ const x = $derived(scaleLog([1 / extent, extent], [0, 100]));
                   style:width="{Math.abs(x(ratio) - x(1))}%"
                 ></span>
                 <span class="dot" style:left="{x(ratio)}%"></span>
-                <span class="label" class:behind={ratio < 1}><b>{times(ratio)}</b> {peer}</span>
+                <span class={['label', { behind: ratio < 1 }]}><b>{times(ratio)}</b> {peer}</span>
               </span>
               <span class="sr-only">{verdict}</span>
             </a>

@@ -21,8 +21,10 @@ let { win }: { win: Finding } = $props();
     <tr>
       <th scope="row">Actual</th>
       {#each win.expected as expected, account (account)}
-        {@const balance = win.balances[account]}
-        <td class:wrong={balance !== expected}>{balance === undefined ? 'none' : `$${balance}`}</td>
+        {const balance = $derived(win.balances[account])}
+        <td class={{ wrong: balance !== expected }}>
+          {balance === undefined ? 'none' : `$${balance}`}
+        </td>
       {/each}
     </tr>
   </tbody>

@@ -31,7 +31,7 @@ const dollars = (balance: number | undefined): string =>
         <tr>
           <th>{OWNERS[account]}</th>
           <td>{dollars(inMemory)}</td>
-          <td class:flipped={isFlipped} title={isFlipped ? 'One bit is flipped' : undefined}>
+          <td class={{ flipped: isFlipped }} title={isFlipped ? 'One bit is flipped' : undefined}>
             {dollars(onDisk)}
           </td>
         </tr>
@@ -45,8 +45,8 @@ const dollars = (balance: number | undefined): string =>
       </span>{/if}
     <div class="log">
       {#each transfers as transfer, place (place)}
-        {@const { payer, storage, isVoid } = transfer}
-        <span data-storage={storage} class:void={isVoid} title={loggedText(transfer)}>
+        {const { payer, storage, isVoid } = $derived(transfer)}
+        <span data-storage={storage} class={{ void: isVoid }} title={loggedText(transfer)}>
           ${AMOUNTS.get(payer)}
         </span>
       {:else}

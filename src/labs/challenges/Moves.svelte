@@ -40,7 +40,7 @@ function showHint(): void {
 }
 </script>
 
-<div class="moves" class:hidden={isHidden}>
+<div class={['moves', { hidden: isHidden }]}>
   {#each buttons as { label, onpress, kind, unavailable, isSuggested }, place (place)}
     <button
       class="action"

@@ -103,7 +103,7 @@ function drop(event: DragEvent): void {
     bind:this={picker}
     onchange={() => take(picker.files?.[0])}
   />
-  <p class:sr-only={!status} role="status">{status}</p>
+  <p class={{ 'sr-only': !status }} role="status">{status}</p>
   {#if shown}
     {#key shown}
       <Lazy

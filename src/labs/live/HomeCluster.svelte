@@ -114,7 +114,7 @@ function killOrRestart(node: number | undefined): void {
   >
     {#snippet menu(place)}
       {#each selected ? [selected] : [] as node (node)}
-        {@const label = `${isDown(node) ? 'Restart' : 'Kill'} ${machineName(node)}`}
+        {const label = $derived(`${isDown(node) ? 'Restart' : 'Kill'} ${machineName(node)}`)}
         <Menu
           title="{place.tier === 'storage' ? 'Storage server' : 'Coordinator'} {machineName(node)}"
           {node}

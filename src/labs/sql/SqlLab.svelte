@@ -162,7 +162,7 @@ function showLinked(): void {
 {/snippet}
 
 {#snippet result()}
-  {@const count = outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
+  {const count = $derived(outcome?.columns.length ? counted(outcome.rowCount, 'row') : '')}
   <Panel title="Result" note={isBusy ? '' : count} isOutdated={isBusy} subject={outcome}>
     {#if problem && !isFileTask}
       <p class="problem" role="alert">{problem}</p>
@@ -173,9 +173,9 @@ function showLinked(): void {
 {/snippet}
 
 {#snippet keys()}
-  {@const ended = endedTransactionReads(lab)}
-  {@const reads = ended ?? latest?.reads ?? []}
-  {@const count = reads.reduce((sum, { keyCount }) => sum + keyCount, 0)}
+  {const ended = $derived(endedTransactionReads(lab))}
+  {const reads = $derived(ended ?? latest?.reads ?? [])}
+  {const count = $derived(reads.reduce((sum, { keyCount }) => sum + keyCount, 0))}
   <Panel
     title="Keys read"
     note={latest && !isBusy ? counted(count, 'key') + (ended ? ' in the transaction' : '') : ''}
@@ -263,7 +263,7 @@ function showLinked(): void {
   </div>
 {/snippet}
 
-<div class="lab" class:busy={isBusy} bind:this={root}>
+<div class={['lab', { busy: isBusy }]} bind:this={root}>
   <Figure
     {player}
     question="What does a SQL statement do?"

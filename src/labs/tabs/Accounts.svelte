@@ -17,7 +17,7 @@ const full = $derived(Math.max(FULL_MIN, ...(bank?.accounts ?? [])));
 <dl class="sums">
   <div>
     <dt>total balance</dt>
-    <dd class="sum" class:wrong={sum !== undefined && sum !== ALL_MONEY}>{sum ?? '–'}</dd>
+    <dd class={['sum', { wrong: sum !== undefined && sum !== ALL_MONEY }]}>{sum ?? '–'}</dd>
   </div>
   <div>
     <dt>transfers</dt>

@@ -77,7 +77,7 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   data-phase={phase}
   data-slot={tab.slot}
 >
-  <p class="situation" class:ui-bad={tab.failed} role="status"><Prose text={situation} /></p>
+  <p class={['situation', { 'ui-bad': tab.failed }]} role="status"><Prose text={situation} /></p>
   <div class="ui-row full-rows">
     {#if phase === 'out'}
       <button class="action first" type="button" data-primary onclick={() => tab.start()}>

@@ -40,12 +40,12 @@ function showNewest(list: HTMLElement): void {
     {@attach showNewest}
   >
     {#each tx?.accesses ?? [] as access (access.number)}
-      {@const { number, operation } = access}
-      {@const text =
-        operationText(operation) + (isRead(operation) ? ` → ${resultText(access)}` : '')}
+      {const { number, operation } = $derived(access)}
+      {const text = $derived(
+        operationText(operation) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
+      )}
       <li
-        class="ui-break"
-        class:entry-card={!isRead(operation)}
+        class={['ui-break', { 'entry-card': !isRead(operation) }]}
         style:--hue={hueOf(operation.key)}
         data-part="operation-{number}"
       >

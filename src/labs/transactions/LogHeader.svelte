@@ -45,11 +45,10 @@ const LABELS: Record<LogEntry['kind'], string> = {
     {/if}
   </div>
   {#each { length: columns }, column}
-    {@const entry = lab.log[column]}
+    {const entry = $derived(lab.log[column])}
     {#if entry}
       <div
-        class="entry ui-center"
-        class:blamed={entry === blamed}
+        class={['entry ui-center', { blamed: entry === blamed }]}
         data-moves
         data-kind={entry.kind}
         data-part="entry-{entry.version}"

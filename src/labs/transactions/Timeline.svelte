@@ -89,7 +89,7 @@ function follow(view: HTMLElement): void {
     <LogHeader {lab} {blamed} columns={columns.length} {onserver} />
     <div class="margin"></div>
     {#each SERVERS as node, index (node)}
-      {@const own = rows.flatMap(({ key }, row) => (serverOf(key) === node ? [row] : []))}
+      {const own = $derived(rows.flatMap(({ key }, row) => (serverOf(key) === node ? [row] : [])))}
       <div class="server" style:grid-row="{rowLine(own[0] ?? 0)} / span {own.length}">
         <Server
           {node}
@@ -102,8 +102,8 @@ function follow(view: HTMLElement): void {
       </div>
     {/each}
     {#each rows as { key, placeholder }, row (key)}
-      {@const isFirst = row === 0 || serverOf(rows[row - 1]!.key) !== serverOf(key)}
-      <div class="key" class:first={isFirst} style:grid-row={rowLine(row)}>
+      {const isFirst = $derived(row === 0 || serverOf(rows[row - 1]!.key) !== serverOf(key))}
+      <div class={['key', { first: isFirst }]} style:grid-row={rowLine(row)}>
         {#if placeholder}
           <span class="ui-soft">{placeholder}</span>
         {:else}
@@ -121,15 +121,13 @@ function follow(view: HTMLElement): void {
       </div>
       <i class="track" style:grid-row={rowLine(row)}></i>
       {#each bars.filter((bar) => bar.row === row) as bar (bar.version)}
-        {@const isLost = bar === missed && anomaly?.isLost}
-        {@const text = bar.value === undefined ? 'deleted' : visible(bar.value)}
+        {const isLost = $derived(bar === missed && anomaly?.isLost)}
+        {const text = $derived(bar.value === undefined ? 'deleted' : visible(bar.value))}
         <span
-          class="shape version-bar"
+          class={['shape version-bar', { lost: isLost, deleted: bar.value === undefined }]}
           data-moves
-          class:lost={isLost}
           role="img"
           aria-label="{isLost ? 'lost: ' : ''}{text} from version {bar.version}"
-          class:deleted={bar.value === undefined}
           data-concept={isSolid(bar) ? 'version' : 'aborted'}
           data-part="version-{bar.version}"
           title="version {bar.version}: {text}"
@@ -148,11 +146,13 @@ function follow(view: HTMLElement): void {
       </span>
     {/each}
     {#each overlays as { tx, bands, conflicts, marks } (tx.name)}
-      {@const entry = entryOf(lab, tx)}
-      {@const cause = conflicts.findLast(({ key }) => key === entry?.conflictKey)}
-      <div class="overlay" class:alone={overlays.length === 1} data-client={tx.client}>
+      {const entry = $derived(entryOf(lab, tx))}
+      {const cause = $derived(conflicts.findLast(({ key }) => key === entry?.conflictKey))}
+      <div class={['overlay', { alone: overlays.length === 1 }]} data-client={tx.client}>
         {#each bands as band}
-          <i class="band" class:read-only={!hasWrites(tx)} style:grid-area={areaOf(band, readLine)}
+          <i
+            class={['band', { 'read-only': !hasWrites(tx) }]}
+            style:grid-area={areaOf(band, readLine)}
           ></i>
         {/each}
         {#each marks as { row, column, accesses }}
@@ -168,8 +168,7 @@ function follow(view: HTMLElement): void {
         {#if cause}{@render link(cause, entry?.version, 'conflict')}{/if}
         {#each conflicts as bar}
           <b
-            class="conflict ui-center"
-            class:found={cause}
+            class={['conflict ui-center', { found: cause }]}
             role="img"
             aria-label="Version {bar.version} of {bar.key} changes a key in {tx.client}’s band"
             style:grid-area={areaOf(bar)}
@@ -180,11 +179,11 @@ function follow(view: HTMLElement): void {
       </div>
     {/each}
     {#if anomaly && missed}
-      {@const read = {
+      {const read = $derived({
         ...missed,
         column: columnOf(lab, anomaly.readVersion),
         columnEnd: missed.column,
-      }}
+      })}
       <span class="stale" style:grid-area={areaOf(read, readLine)}></span>
       {#if blamed}{@render link(missed, blamed.version, 'anomaly')}{/if}
       <b class="missed" style:grid-area={areaOf(missed)}>{anomaly.tx.client} missed this</b>

@@ -19,7 +19,7 @@ interface Props {
 let { player, onkey, onclient, onserver, children }: Props = $props();
 </script>
 
-<div class="transaction-map" class:moving={player.isMoving}>
+<div class={['transaction-map', { moving: player.isMoving }]}>
   <div class="clients ui-equal">
     {#each CLIENTS as client (client)}<ClientCard
         lab={player.state}

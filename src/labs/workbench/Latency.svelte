@@ -74,7 +74,7 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
   </div>
   <div class="ui-stack">
     {#each drawn as name (name)}
-      {@const bars = latencyBars(reading.totals[name].buckets, clockStepUs)}
+      {const bars = $derived(latencyBars(reading.totals[name].buckets, clockStepUs))}
       <div
         role="img"
         aria-label="Latency histogram for each {CLIENT[name]}: most took {bars.find(

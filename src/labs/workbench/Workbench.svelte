@@ -73,7 +73,7 @@ const heldScans = $derived(bench.reading?.heldScans ?? 0);
       <b>{bench.doing || activity}</b><br />
       level 0: {plural(bench.reading?.properties.levels[0]?.tables ?? 0, 'table')}
     </p>
-    <p class="status ui-break" class:ui-bad={bench.failed} role="status">
+    <p class={['status ui-break', { 'ui-bad': bench.failed }]} role="status">
       {bench.status}{bench.opened?.notice && isOpen ? ` ${bench.opened.notice}` : ''}
     </p>
   </div>

@@ -19,7 +19,7 @@ const skipped = $derived(Math.max(0, ...nodes.map(({ log }) => lastIndex(log) - 
       <span class="node" data-node={id}>{letterOf(id)}</span>
       {#each log.entries.filter(({ index }) => index > skipped) as { index, term } (index)}
         <b
-          class:committed={index <= log.commitIndex}
+          class={{ committed: index <= log.commitIndex }}
           style:grid-column={index - skipped + 1}
           style:--term={colorOfTerm(term)}
         >

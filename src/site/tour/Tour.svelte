@@ -125,7 +125,7 @@ function advance(event: SubmitEvent): void {
 <div class="tour not-content ui-text" data-stop={index + 1} bind:this={root}>
   <!-- The target of the URL covers the previous stop until its own has loaded, even before hydration. -->
   {#each stops as stop, at (at)}
-    <p id={anchorOf(at)} class="target" class:absent={at !== index} data-pagefind-ignore>
+    <p id={anchorOf(at)} class={['target', { absent: at !== index }]} data-pagefind-ignore>
       <span>Loading stop {at + 1}: {stop.title}…</span>
     </p>
   {/each}

@@ -128,10 +128,12 @@ function onkeydown(event: KeyboardEvent): void {
   </div>
   <div class="ui-stack" role="group" aria-label="Files">
     {#each files.slice(0, FILES_MAX) as file (file.name)}
-      <details class:volatile={file.unsyncedBytes > 0 || !file.isNameDurable}>
+      <details class={{ volatile: file.unsyncedBytes > 0 || !file.isNameDurable }}>
         <summary class="ui-break"><b class="ui-mono">{file.name}</b> {statusOf(file)}</summary>
         <p class="bytes ui-mono">
-          {#each piecesOf(file.head) as { text, isHex }}<span class:hex={isHex}>{text}</span>{/each}
+          {#each piecesOf(file.head) as { text, isHex }}<span class={{ hex: isHex }}>
+              {text}
+            </span>{/each}
           {#if file.sizeBytes > file.head.length}…{:else if file.sizeBytes === 0}(empty){/if}
         </p>
       </details>

@@ -75,12 +75,12 @@ function shown({ perSecond }: Measured): string {
   </div>
   <dl class="ui-columns">
     {#each Object.entries(WORKLOADS) as [workload, description] (workload)}
-      {@const results = measured.filter((one) => one.workload === workload)}
-      {@const max = Math.max(...results.map(({ perSecond }) => perSecond))}
+      {const results = $derived(measured.filter((one) => one.workload === workload))}
+      {const max = $derived(Math.max(...results.map(({ perSecond }) => perSecond)))}
       <div>
         <dt class="ui-note"><b class="ui-mono">{workload}</b> {description}</dt>
         {#each Object.entries(NAMES) as [contender, name] (contender)}
-          {@const one = results.find((each) => each.contender === contender)}
+          {const one = $derived(results.find((each) => each.contender === contender))}
           <dd data-contender={contender}>
             {name}
             <i style:width={one ? cssPercent(one.perSecond, max) : 0}></i>

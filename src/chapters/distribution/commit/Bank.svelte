@@ -56,7 +56,7 @@ const terms = $derived(ACCOUNTS.map(({ key }) => `$${committedBalance(key)}`).jo
         {#if isDown(database, node)}
           crashed
         {:else if hasEntry(database, node, entry)}
-          <span class="entry" class:committed={isCommitted} data-part="entry">
+          <span class={['entry', { committed: isCommitted }]} data-part="entry">
             {WRITES_TEXT}
             <span class="sr-only">{isCommitted ? 'committed' : 'not committed'}</span>
           </span>
@@ -68,9 +68,9 @@ const terms = $derived(ACCOUNTS.map(({ key }) => `$${committedBalance(key)}`).jo
     {#snippet inside(node)}
       <div class="accounts" data-part="accounts">
         {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
-          {@const balance = balanceOn(database, node, key)}
+          {const balance = $derived(balanceOn(database, node, key))}
           {#if balance !== committedBalance(key)}<span class="behind ui-label">behind</span>{/if}
-          <p data-account={name} class:changed={balance !== OPENING_BALANCE}>
+          <p data-account={name} class={{ changed: balance !== OPENING_BALANCE }}>
             {name} <b>${balance}</b>
           </p>
         {/each}

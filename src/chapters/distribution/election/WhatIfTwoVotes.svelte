@@ -35,13 +35,13 @@ function describe({ needed, leaders }: (typeof RUNS)[number]): Position {
   {#snippet drawing({ needed, votes, leaders })}
     <div class="sides">
       {#each SIDES as side, index (index)}
-        {@const voters = side.filter((id) => votes[id - 1] === votes[side[0]! - 1])}
+        {const voters = $derived(side.filter((id) => votes[id - 1] === votes[side[0]! - 1]))}
         {#if index > 0}<p class="partition ui-bad"><b class="ui-label">partition</b></p>{/if}
         <div style:flex={side.length}>
           <ServerRow label="Side {index + 1}">
             {#each side as id (id)}
-              {@const isLeader = leaders.includes(id)}
-              {@const isCandidate = votes[id - 1] === id}
+              {const isLeader = $derived(leaders.includes(id))}
+              {const isCandidate = $derived(votes[id - 1] === id)}
               <Server node={0} name={serverName(id)} {isLeader} {isCandidate}>
                 {#if isLeader}<b>leader</b>{:else if isCandidate}too few votes{:else}voted for&nbsp;{serverName(
                     votes[id - 1]!,

@@ -25,7 +25,7 @@ function act(action: EditorAction): void {
   <div class="ui-field">
     {name}
     {#each [-1, 1] as byMs (byMs)}
-      {@const isPossible = moved(calls, index, end, byMs) !== undefined}
+      {const isPossible = $derived(moved(calls, index, end, byMs) !== undefined)}
       <button
         class="action"
         type="button"

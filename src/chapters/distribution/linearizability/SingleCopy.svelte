@@ -45,12 +45,17 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
     {/each}
     {#each bars as bar (bar.id)}
       <p
-        class="bar"
+        class={[
+          'bar',
+          {
+            blamed: bar.mark === 'stuck',
+            selected:
+              lanes[bar.lane] === selected?.client &&
+              bar.fromTicks === (selected?.fromMs ?? 0) * 1000,
+            open: bar.toTicks === undefined,
+          },
+        ]}
         data-part="operation-{bar.id}"
-        class:blamed={bar.mark === 'stuck'}
-        class:selected={lanes[bar.lane] === selected?.client &&
-          bar.fromTicks === (selected?.fromMs ?? 0) * 1000}
-        class:open={bar.toTicks === undefined}
         style:--lane={bar.lane}
         style:left={percent(bar.fromTicks)}
         style:width={percent((bar.toTicks ?? endTicks) - bar.fromTicks)}
@@ -61,7 +66,7 @@ const percent = (ticks: number) => cssPercent(ticks, endTicks);
         <span class="sr-only">Client {lanes[bar.lane]}, {barText(bar)}</span>
       </p>
     {/each}
-    <div class="copy" data-part="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
+    <div class={['copy', { blamed: now.verdict?.verdict === 'not linearizable' }]} data-part="copy">
       {#each values as { value, fromTicks, toTicks }, at (at)}
         <b
           class="value ui-extent"

@@ -93,7 +93,7 @@ function statusOf({ id, role }: DrawnServer): string {
       {/each}
     {/snippet}
     {#each outlines as { set, isOuter, isCentered } (set)}
-      <b class="name" class:outer={isOuter} class:centered={isCentered} data-set={set}>
+      <b class={['name', { outer: isOuter, centered: isCentered }]} data-set={set}>
         {old || !changeOf(now).isCommitted ? `${set} set` : 'voters'}
       </b>
     {/each}

@@ -38,9 +38,9 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
         hasTimers={false}
       >
         {#snippet inside({ id })}
-          {@const node = now.cluster.nodes[id - 1]}
+          {const node = $derived(now.cluster.nodes[id - 1])}
           {#if node?.id === C}
-            {@const suspects = suspectsOf(now, C)}
+            {const suspects = $derived(suspectsOf(now, C))}
             <span>Actually <b>{conditionOf(node)}</b></span>
             {#if suspects.length > 0}<b class="ui-bad">Suspects {lettersText(suspects)}</b>{/if}
           {:else}

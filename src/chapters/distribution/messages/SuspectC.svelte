@@ -112,10 +112,10 @@ const barsOf = ({ suspicions }: MessagesState) =>
 
 <FigureExercise {...EXERCISES[target]} {label} {actions} stageHeight="13rem" {children}>
   {#snippet stage(player)}
-    {@const onselect = (selection: Selection | undefined) => {
+    {const onselect = $derived((selection: Selection | undefined) => {
       player.pause();
       selected = selection;
-    }}
+    })}
     <p class="ui-note">Each arrow is a heartbeat from C.</p>
     <SpaceTime
       state={clusterAroundC(player.state)}

@@ -42,7 +42,9 @@ function textOf({ response }: ClientRequest): string {
 
 {#snippet keys(range: KeyRange)}
   {#each KEYS.filter((key) => rangeAt([range], key)) as key (key)}
-    <span class:followed={key === now.key} data-action={actionOf({ do: 'read', key })}>{key}</span>
+    <span class={{ followed: key === now.key }} data-action={actionOf({ do: 'read', key })}>
+      {key}
+    </span>
   {/each}
 {/snippet}
 
@@ -52,18 +54,17 @@ function textOf({ response }: ClientRequest): string {
       x1="50%"
       x2="50%"
       y2="100%"
-      class:used={now.requests.some(({ node }) => node === undefined)}
+      class={{ used: now.requests.some(({ node }) => node === undefined) }}
     />
   </svg>
   <svg class="down" aria-hidden="true">
     {#each STORAGE as node (node)}
-      {@const isUsed = now.requests.some((one) => one.node === node)}
+      {const isUsed = $derived(now.requests.some((one) => one.node === node))}
       <line
         x1="50%"
         x2="{centerOf(node)}%"
         y2="100%"
-        class:used={isUsed}
-        class:cached={!isUsed && node === cached}
+        class={{ used: isUsed, cached: !isUsed && node === cached }}
       />
     {/each}
   </svg>

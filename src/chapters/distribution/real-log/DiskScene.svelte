@@ -65,13 +65,13 @@ const held = $derived(heldBy(voter));
               )}
             {/if}
           </Medium>
-          <p class="sync" class:running={held}>sync<b>→</b>{held ? 'running' : 'idle'}</p>
+          <p class={['sync', { running: held }]}>sync<b>→</b>{held ? 'running' : 'idle'}</p>
           <Medium kind="disk">{@render record(voter.saved, 'durable')}</Medium>
         </div>
       {:else if machine === 'down'}
         down
       {:else}
-        {@const vote = role === 'follower' && now.nodes[id - 1]?.vote}
+        {const vote = $derived(role === 'follower' && now.nodes[id - 1]?.vote)}
         {vote ? `voted for ${letterOf(vote)}` : role}
       {/if}
     {/snippet}

@@ -40,8 +40,8 @@ const MOVES = [
           partPrefix="side-{side}-"
         >
           {#snippet inside({ id, term, status })}
-            {@const hasWrite = cluster.nodes[id - 1]?.log.entries.some(
-              ({ kind }) => kind === 'command',
+            {const hasWrite = $derived(
+              cluster.nodes[id - 1]?.log.entries.some(({ kind }) => kind === 'command'),
             )}
             {#if term === undefined}
               {status}

@@ -41,9 +41,13 @@ const READS = {
 >
   {#snippet stage({ state, nowTicks })}<Replicas view={state} {nowTicks} />{/snippet}
   {#snippet controls(player)}
-    {@const { actions } = player.run.history}
-    {@const settings = actions.findLast((action) => action.do === 'set') ?? player.state.trial}
-    {@const change = (to: Partial<Settings>) => showWith(player, set({ ...settings, ...to }))}
+    {const { actions } = $derived(player.run.history)}
+    {const settings = $derived(
+      actions.findLast((action) => action.do === 'set') ?? player.state.trial,
+    )}
+    {const change = $derived((to: Partial<Settings>) =>
+      showWith(player, set({ ...settings, ...to })),
+    )}
     <SelectField
       label="Read from"
       options={['follower', 'leader', 'position', 'latest'] as const}

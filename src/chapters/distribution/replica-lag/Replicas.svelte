@@ -68,14 +68,14 @@ function screenOf(call: Call | undefined) {
 }
 </script>
 
-<div class="replicas ui-narrow" class:tall={hasBob}>
+<div class={['replicas ui-narrow', { tall: hasBob }]}>
   <RaftCluster view={cluster} {nowTicks} layout={{ spots, links, clearance: 31 }}>
     {#snippet ground()}
       {#if isCut}<path class="wall" d="M100 35H56V100" />{/if}
     {/snippet}
     {#if isCut}<b class="ui-bad">network partition</b>{/if}
     {#snippet inside({ id })}
-      {@const log = view.logs[id] ?? []}
+      {const log = $derived(view.logs[id] ?? [])}
       <div class="log ui-note">
         log
         <Cells

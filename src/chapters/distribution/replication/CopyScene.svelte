@@ -56,19 +56,20 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
     {...selecting}
   >
     {#snippet inside({ id })}
-      {@const node = now.nodes[id - 1] as NodeView}
-      {@const copy = copyOn(node, write?.entry)}
-      {@const applied = appliedOn(now, node)}
-      {@const value = typeof applied === 'object' && node.machine !== 'down' ? applied.value : ''}
+      {const node = $derived(now.nodes[id - 1] as NodeView)}
+      {const copy = $derived(copyOn(node, write?.entry))}
+      {const applied = $derived(appliedOn(now, node))}
+      {const value = $derived(
+        typeof applied === 'object' && node.machine !== 'down' ? applied.value : '',
+      )}
       <span
-        class="ui-cell"
-        class:shape={copy !== 'none'}
+        class={['ui-cell', { shape: copy !== 'none' }]}
         data-concept={isCommitted && copy === 'durable' ? 'committed' : copy}
       >
         {copy === 'none' ? '' : write?.text}
       </span>
       {WHERE[copy]}
-      <span class="data">store <b class:filled={value}>{value}</b></span>
+      <span class="data">store <b class={{ filled: value }}>{value}</b></span>
     {/snippet}
   </RaftCluster>
 </div>

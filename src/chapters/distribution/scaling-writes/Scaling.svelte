@@ -28,7 +28,7 @@ const { scenario, chart, question } = $derived(FIGURES[compares]);
 </script>
 
 {#snippet profile({ state: { cluster } }: { state: ScalingState })}
-  {@const busiest = cluster.result && busiestOf(cluster.result)}
+  {const busiest = $derived(cluster.result && busiestOf(cluster.result))}
   <div class="ui-stack">
     <CostBars
       unit={busiest

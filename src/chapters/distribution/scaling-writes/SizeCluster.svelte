@@ -32,11 +32,11 @@ let { label, children }: { label: string; children?: Snippet } = $props();
 >
   {#snippet stage({ state })}<Throughput view={state} chart={PATHS_CHART} />{/snippet}
   {#snippet controls(player)}
-    {@const { line, servers } = player.state.cluster}
-    {@const change = (to: { line?: number; servers?: number }) => {
+    {const { line, servers } = $derived(player.state.cluster)}
+    {const change = $derived((to: { line?: number; servers?: number }) => {
       player.act({ do: 'set', line, servers, ...to });
       player.seek(player.length);
-    }}
+    })}
     <div class="ui-row" style:flex-wrap="nowrap" style:min-width="min(100%, 20rem)">
       <SelectField
         label="Path"

@@ -59,13 +59,13 @@ const lines = $derived.by(() => {
       {#snippet marks()}
         {#each lines as { line, points } (line)}
           <path
-            class:current={line === current}
+            class={{ current: line === current }}
             d={linePath()(points.map(({ left, top }) => [left, top]))}
           />
         {/each}
       {/snippet}
       {#each lines as { line, points, labelTop } (line)}
-        <div class:current={line === current}>
+        <div class={{ current: line === current }}>
           <span class="name" style:top={labelTop}>{chart.series[line]?.name}</span>
           {#each points as { size, value, left, top } (size)}
             <span class="point" style:left="{left}%" style:top="{top}%">
@@ -87,13 +87,13 @@ const lines = $derived.by(() => {
     <p class="ui-note">CPU usage of each server</p>
     <ul data-part="servers">
       {#each { length: Math.max(...SIZES) }, index (index)}
-        {@const load = result?.servers[index]}
-        {@const percent = percentOf(load?.busy ?? 0)}
+        {const load = $derived(result?.servers[index])}
+        {const percent = $derived(percentOf(load?.busy ?? 0))}
         {#if index < servers}
           <li>
             <Server node={nodeOf(index)} isLeader={load?.role === 'leader'} isCompact>
               <p class="ui-mono">{percent}%</p>
-              <i class:saturated={percent >= SATURATED_PERCENT} style:width="{percent}%"></i>
+              <i class={{ saturated: percent >= SATURATED_PERCENT }} style:width="{percent}%"></i>
             </Server>
           </li>
         {:else}

@@ -61,7 +61,7 @@ function travel(start: number, end: number, part = progress): number {
 <li data-told={to.response} data-outcome={to.verdict} data-part="order-{write.id}">
   <Laptop name="sync: {write.sync}" call="Order {write.id}" {...RESPONSES[from.response]} />
   {#if to.isInMemory && isAtRisk}
-    {@const note = to.response === 'error' ? 'sync failed' : purchase}
+    {const note = $derived(to.response === 'error' ? 'sync failed' : purchase)}
     {@render card(travel(from.isInMemory ? MEMORY : CLIENT, MEMORY), 'volatile', order, note)}
   {:else if to.isInMemory && to.verdict}
     {@render card(travel(from.isInMemory ? MEMORY : DISK, MEMORY), 'copy', 'Recovered', purchase)}

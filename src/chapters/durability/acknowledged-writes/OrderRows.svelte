@@ -43,8 +43,7 @@ function progressOf(id: number): number {
 </script>
 
 <div
-  class="orders"
-  class:compact={isCompact}
+  class={['orders', { compact: isCompact }]}
   style:--rows={Math.max(writes.length, isCompact ? 3 : 4)}
 >
   <div class="clients">

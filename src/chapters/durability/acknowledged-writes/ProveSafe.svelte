@@ -113,7 +113,9 @@ function playSolution(): void {
         {#each TOTALS as [name, text] (name)}
           <div>
             <dt>{text}</dt>
-            <dd class:ui-bad={name === 'lost' && proof?.lost}>{grouped(proof?.[name] ?? 0)}</dd>
+            <dd class={{ 'ui-bad': name === 'lost' && proof?.lost }}>
+              {grouped(proof?.[name] ?? 0)}
+            </dd>
           </div>
         {/each}
       </dl>

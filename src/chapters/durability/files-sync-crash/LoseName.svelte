@@ -28,11 +28,11 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    {@const crash = {
+    {const crash = $derived({
       action: () => cutAndRestart(player, { do: 'restart', luck: 'worst' }),
       label: 'Cut the power',
       kind: 'fault',
-    } as const}
+    } as const)}
     <Disk
       {player}
       id="lose-name"

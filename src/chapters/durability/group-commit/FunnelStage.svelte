@@ -67,8 +67,7 @@ function partOf(writes: number, index: number): string | undefined {
   {load.isImport ? 'of one client' : 'arrive and wait while the disk is busy'}
 </p>
 <div
-  class="funnel"
-  class:crowded={final.clients.length >= 100}
+  class={['funnel', { crowded: final.clients.length >= 100 }]}
   role="img"
   aria-label="Writes per sync: {boxes.map(({ writes }) => writes).join(', ') || 'none yet'}"
   style:--floor="{FLOOR_Y}px"

@@ -82,13 +82,13 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
 
 {#snippet record(isShown: boolean, framed: number | null = 1, summed = 1)}
   {#if append}
-    <div class="fill" class:absent={!isShown || power}>
+    <div class={['fill', { absent: !isShown || power }]}>
       <RecordBlock {append} {framed} {summed} />
     </div>
   {/if}
 {/snippet}
 
-<div class="path" class:idle={!append && !power} bind:this={root} bind:clientWidth={widthPx}>
+<div class={['path', { idle: !append && !power }]} bind:this={root} bind:clientWidth={widthPx}>
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
@@ -121,7 +121,9 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   </div>
   {#if append && !power}
     {#if isBetween(0, 0.65)}
-      {@const payload = buffer?.querySelector<HTMLElement>('[data-part="payload"]') ?? undefined}
+      {const payload = $derived(
+        buffer?.querySelector<HTMLElement>('[data-part="payload"]') ?? undefined,
+      )}
       <div class="moving" {@attach travel(client, payload, [0, 0.65])}>
         {@render record(true, null, 0)}
       </div>

@@ -32,7 +32,7 @@ const isAnswered = $derived(position >= AT.acknowledged);
     <b>{least < most ? `${least} or ` : ''}{plural(most, 'write')}</b>: write {number}
     <b class="ui-bad">{most >= number ? 'may be lost' : 'is lost'}</b>.
   {/if}
-  The client was told <b class:ui-good={isAnswered}>{isAnswered ? 'OK' : 'nothing'}</b>.
+  The client was told <b class={{ 'ui-good': isAnswered }}>{isAnswered ? 'OK' : 'nothing'}</b>.
 </p>
 
 <style>

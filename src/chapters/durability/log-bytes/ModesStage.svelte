@@ -36,8 +36,8 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
 
 <ul class="ui-stack" style:--gap="var(--space-3)">
   {#each recoveries.toReversed() as recovery (recovery.mode)}
-    {@const { mode } = recovery}
-    {@const [result, isGood] = resultOf(recovery)}
+    {const { mode } = $derived(recovery)}
+    {const [result, isGood] = $derived(resultOf(recovery))}
     <li data-part={mode === DEFAULT_MODE ? 'outcome' : mode} data-bare>
       <p class="ui-spread">
         <span class="ui-mono"><b>{mode}</b>{mode === DEFAULT_MODE ? ' (default)' : ''}</span>
@@ -45,7 +45,7 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
       </p>
       <div class="ui-cells">
         {#each rowsOf(log) as row, index (row.offset)}
-          {@const fate = fateOf(recovery, log, row)}
+          {const fate = $derived(fateOf(recovery, log, row))}
           <div class="shape ui-cell" data-concept={fate && FATE_CONCEPTS[fate]}>
             <b>
               {#if row.key.startsWith('record')}{index}<span class="write">

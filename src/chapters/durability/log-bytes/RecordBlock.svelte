@@ -24,7 +24,7 @@ const count = $derived(Math.ceil(summed * length));
 const checksum = $derived(runningChecksum(log, record, count));
 </script>
 
-<div class="block" class:long={record.operation.join().length > SHORT_MAX}>
+<div class={['block', { long: record.operation.join().length > SHORT_MAX }]}>
   <div
     class="frame"
     data-part="frame"
@@ -35,13 +35,14 @@ const checksum = $derived(runningChecksum(log, record, count));
     <span data-field="checksum" data-part="checksum">
       checksum
       <span class="bits" aria-hidden="true">
-        {#each range(32) as bit (bit)}<i class:set={count > 0 && (checksum >>> bit) & 1}></i>{/each}
+        {#each range(32) as bit (bit)}<i class={{ set: count > 0 && (checksum >>> bit) & 1 }}
+          ></i>{/each}
       </span>
     </span>
   </div>
   <div class="payload" data-part="payload">
     {#each ['key', 'value'] as name, nth (name)}
-      {@const text = visible(record.operation[nth] ?? '')}
+      {const text = $derived(visible(record.operation[nth] ?? ''))}
       <span data-field={name} style:flex-shrink={text.length > SHORT_MAX / 2 ? 1 : 0}>
         {name} <b class="ui-ellipsis">{text}</b>
       </span>

@@ -33,16 +33,15 @@ const hexOf = (bytes: FieldView['bytes']) =>
 </script>
 
 {#snippet field({ name, kind, text, bytes: own }: FieldView)}
-  {@const isLong = (kind === 'key' || kind === 'value') && text.length > ONE_LINE_MAX}
+  {const isLong = $derived((kind === 'key' || kind === 'value') && text.length > ONE_LINE_MAX)}
   <div
-    class="part"
-    class:long={isLong}
+    class={['part', { long: isLong }]}
     style:--characters={isLong ? Math.ceil(text.length / 2) : undefined}
     data-field={kind}
     data-part={part(kind === 'checksum' ? kind : name)}
   >
     <span class="ui-small">{name}</span>
-    <span class="box" class:changed={own.some(isChanged)} class:missing={own.some(isMissing)}>
+    <span class={['box', { changed: own.some(isChanged), missing: own.some(isMissing) }]}>
       <b class={isLong ? 'ui-break' : 'ui-ellipsis'}>{text}</b>
       {#if !isLong}<span class="ui-ellipsis">{hexOf(own)}</span>{/if}
     </span>
@@ -50,8 +49,7 @@ const hexOf = (bytes: FieldView['bytes']) =>
 {/snippet}
 
 <div
-  class="close-up ui-stack"
-  class:hidden={isHidden}
+  class={['close-up ui-stack', { hidden: isHidden }]}
   role="group"
   aria-label="Record {number} in detail"
 >

@@ -114,7 +114,7 @@ $effect(() => {
 });
 </script>
 
-<div class="stage" class:quiet={isQuiet && !showsFields}>
+<div class={['stage', { quiet: isQuiet && !showsFields }]}>
   {#if record}<RecordCloseUp
       {log}
       {record}
@@ -145,7 +145,7 @@ $effect(() => {
         bind:this={tape}
         bind:clientWidth={tapePx}
       >
-        <div class="row" class:unlabeled={isQuiet || append} bind:offsetWidth={rowPx}>
+        <div class={['row', { unlabeled: isQuiet || append }]} bind:offsetWidth={rowPx}>
           {#each records as { offset, operation, copyOf, fields, fate, label, isAwaited, concept, isAccepted }, index (offset)}
             <button
               class="ui-pressable"
@@ -171,10 +171,10 @@ $effect(() => {
                   {copyOf !== undefined ? 'copy' : operation[1] === null ? 'delete' : 'put'}
                 </span>
                 {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
-                  <b class="data" class:changed={bytes.some(isChanged)}>{text}</b>
+                  <b class={['data', { changed: bytes.some(isChanged) }]}>{text}</b>
                 {/each}
               </span>
-              <span class="fate" class:ui-bad={fate === 'bad' || isAccepted}>
+              <span class={['fate', { 'ui-bad': fate === 'bad' || isAccepted }]}>
                 {index === witness ? 'evidence' : isAccepted ? 'replayed' : label}
               </span>
             </button>

@@ -18,14 +18,17 @@ import { recoverySteps } from './scenario.ts';
   stageHeight="21.5rem"
 >
   {#snippet stage({ state, cursor })}
-    {@const { store, manifest, tableWrites } = state}
-    {@const logs = store.logs.map((log) => ({
-      name: `Log ${log.number}`,
-      records: logCells(state, log),
-    }))}
-    {@const isCached =
+    {const { store, manifest, tableWrites } = $derived(state)}
+    {const logs = $derived(
+      store.logs.map((log) => ({
+        name: `Log ${log.number}`,
+        records: logCells(state, log),
+      })),
+    )}
+    {const isCached = $derived(
       store.phase !== 'off' &&
-      logs.some(({ records }) => records.some(({ concept }) => concept === 'volatile'))}
+        logs.some(({ records }) => records.some(({ concept }) => concept === 'volatile')),
+    )}
     <div class="media ui-stack">
       <Medium kind="memory" isOff={store.phase === 'off' && cursor > 0}>
         <Cells cells={memoryCells(state)} label="Writes in memory" />

@@ -21,7 +21,7 @@ const bits = $derived(bitsOf(count));
 const hash = $derived(lookup && bitText(lookup.hash, HASH_BITS));
 </script>
 
-<div class="stage" class:large={count > 8} style:--depth={depth}>
+<div class={['stage', { large: count > 8 }]} style:--depth={depth}>
   <div class="client">
     <Laptop
       name="Client"
@@ -55,8 +55,7 @@ const hash = $derived(lookup && bitText(lookup.hash, HASH_BITS));
     <BucketBins table={isLost ? { ...table, at: undefined } : table} depthMin={depth} isBinary>
       {#snippet entry({ key, value }, isCurrent)}
         <span
-          class="ui-cell shape entry"
-          class:checked={checked?.includes(key)}
+          class={['ui-cell shape entry', { checked: checked?.includes(key) }]}
           data-part="key-{key}"
           data-action={JSON.stringify({ do: 'get', key })}
           data-concept={isLost ? 'lost' : 'volatile'}

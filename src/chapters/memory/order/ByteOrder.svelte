@@ -17,7 +17,7 @@ const spacedHex = (key: Uint8Array) => hex(key).replace(/..\B/g, '$& ');
 </script>
 
 {#snippet sorted(label: string, names: readonly string[])}
-  {@const keys = names.map((name) => utf8(name)).sort(compareBytes)}
+  {const keys = $derived(names.map((name) => utf8(name)).sort(compareBytes))}
   <b>{label}</b>
   <Cells
     {label}

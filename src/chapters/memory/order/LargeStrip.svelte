@@ -24,7 +24,7 @@ const labels = $derived(side === 'hash' ? names : [`← ${names.toSorted().join(
     ></i>
   {/each}
   {#each labels as label, index (label)}
-    {@const left = cssPercent(scan.matches[side][index] ?? 0, scan.size)}
+    {const left = $derived(cssPercent(scan.matches[side][index] ?? 0, scan.size))}
     <b
       class="ui-mono"
       style:left

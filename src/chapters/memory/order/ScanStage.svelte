@@ -17,15 +17,17 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 </script>
 
 {#snippet name(side: Side, key: string, isCurrent: boolean)}
-  {@const isChecked = costs[side].checked.has(key)}
-  {@const isWanted = range ? isInRange(key, range) : costs[side].answer?.includes(key)}
+  {const isChecked = $derived(costs[side].checked.has(key))}
+  {const isWanted = $derived(range ? isInRange(key, range) : costs[side].answer?.includes(key))}
   <span
-    class="ui-cell shape name ui-break"
+    class={[
+      'ui-cell shape name ui-break',
+      { followed: side === 'sorted' && result.slice(0, -1).includes(key) },
+    ]}
     data-part="key-{key}"
     data-action={JSON.stringify({ do: 'get', key })}
     data-wanted={isWanted ? '' : undefined}
     data-checked={isChecked ? '' : undefined}
-    class:followed={side === 'sorted' && result.slice(0, -1).includes(key)}
     data-current={isCurrent ? '' : undefined}
   >
     {key}<span class="sr-only">{isWanted ? ', requested' : ''}{isChecked ? ', checked' : ''}</span>
@@ -36,7 +38,7 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
   <div class="structure">
     <Medium kind="memory" name={title} part={side}>
       <div class="keys">
-        <div class:hidden={large}>{@render keys()}</div>
+        <div class={{ hidden: large }}>{@render keys()}</div>
         {#if large}<LargeStrip scan={large} {side} checked={checkedIn(state, side)} />{/if}
       </div>
     </Medium>
@@ -53,7 +55,7 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 {/snippet}
 
 {#snippet list()}
-  <div class="list" class:back={isBack}>
+  <div class={['list', { back: isBack }]}>
     {#each sorted as key (key)}{@render name('sorted', key, at === key)}{/each}
   </div>
 {/snippet}

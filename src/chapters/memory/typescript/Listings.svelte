@@ -20,18 +20,17 @@ let pointed: readonly number[] | undefined = $derived(current && undefined);
 </script>
 
 {#snippet listing({ name, lines, counterparts }: Listing, note: string, output: Props['result'])}
-  <div class="listing" class:port={name === port.name}>
+  <div class={['listing', { port: name === port.name }]}>
     <p class="ui-spread">
       <span><b>{name}</b> <span class="ui-note">{note}</span></span>
       {#if result !== undefined}<b class="ui-mono result" data-part="result">→ {output}</b>{/if}
     </p>
     <ol class="ui-panel ui-mono" translate="no">
       {#each lines as line, index (index)}
-        {@const counterpart = counterparts[index] as number}
+        {const counterpart = $derived(counterparts[index] as number)}
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keyboard steps through the same lines) -->
         <li
-          class="ui-break"
-          class:lit={(pointed ?? current).includes(counterpart)}
+          class={['ui-break', { lit: (pointed ?? current).includes(counterpart) }]}
           data-part={current.includes(counterpart) ? 'code' : undefined}
           style:--indent="{line.search(/\S/)}ch"
           onpointerenter={() => (pointed = [counterpart])}

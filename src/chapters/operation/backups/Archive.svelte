@@ -45,10 +45,9 @@ async function prepareAll(): Promise<void> {
   <Log name={isRepaired ? 'Archive before the repair' : 'Archive'}>
     <ol aria-label="Archive">
       {#each log as entry, index (index)}
-        {@const isSkipped = copy && index > until}
+        {const isSkipped = $derived(copy && index > until)}
         <li
-          class="shape"
-          class:mistake={index === mistake}
+          class={['shape', { mistake: index === mistake }]}
           data-concept={isSkipped ? 'aborted' : 'committed'}
         >
           <span>{entry.time}</span><span>{entry.verb}</span><span>{rowsOf(entry)}</span>

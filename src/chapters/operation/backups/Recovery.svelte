@@ -33,7 +33,7 @@ function cellsOf(orders: readonly Order[]): Cell[] {
 }
 </script>
 
-<div class="recovery ui-stack ui-narrow" class:detailed={choices}>
+<div class={['recovery ui-stack ui-narrow', { detailed: choices }]}>
   {#if !choices}
     <div class="sent" data-part="statement">
       <Statement label={statement?.[0]} text={statement?.[1] ?? ' '} />
@@ -41,8 +41,8 @@ function cellsOf(orders: readonly Order[]): Cell[] {
   {/if}
   <div class="replicas ui-equal" role="group" aria-label="Replicas">
     {#each choices ? SERVERS.slice(0, 1) : SERVERS as node, index (node)}
-      {@const orders = replicas[index] ?? []}
-      {@const label = plural(orders.length, 'order')}
+      {const orders = $derived(replicas[index] ?? [])}
+      {const label = $derived(plural(orders.length, 'order'))}
       <Server {node} {label} part="replica" {...choices && { name: 'Cluster' }}>
         <div class="orders"><Cells label="Orders" cells={cellsOf(orders)} /></div>
       </Server>

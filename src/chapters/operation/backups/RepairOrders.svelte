@@ -9,6 +9,7 @@ await prepare(repair);
 // Exercise: choose the point of a restore and the rows to copy back, so that no valid change is lost.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import { checkRepair } from './check.ts';
 import Recovery from './Recovery.svelte';
 
@@ -52,9 +53,20 @@ function actions(player: ShopPlayer) {
   {#snippet stage(player)}
     <Recovery {player}>
       {#snippet choices()}
-        {#each player.state.copy?.orders ?? [] as { id, status } (id)}
+        {const orders = $derived(player.state.copy?.orders ?? [])}
+        {const ids = $derived(orders.map(({ id }) => id))}
+        {#each orders as { id, status } (id)}
           <label class="ui-cell shape" data-concept="durable">
-            <b><input type="checkbox" value={id} bind:group={chosen} />#{id}</b>
+            <b>
+              <input
+                type="checkbox"
+                value={id}
+                bind:checked={
+                  () => chosen.includes(id),
+                  (isChecked) => (chosen = withChecked(ids, chosen, id, isChecked))
+                }
+              />#{id}
+            </b>
             {status}
           </label>
         {/each}

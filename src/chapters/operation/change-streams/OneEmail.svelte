@@ -35,7 +35,7 @@ let { label, children }: { label: string; children?: Snippet } = $props();
 >
   {#snippet stage(player)}<Systems {player} isTrial />{/snippet}
   {#snippet controls(player)}
-    {@const { saves, key } = settingsOf(player)}
+    {const { saves, key } = $derived(settingsOf(player))}
     <SelectField
       label="Save the position"
       options={['before', 'after'] as const}

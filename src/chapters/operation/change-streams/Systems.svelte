@@ -31,15 +31,15 @@ const commits = $derived(
 </script>
 
 {#snippet arrow(area: string, label: string, isShown = true)}
-  <p class="arrow {area} ui-note" class:hidden={!isShown} style:grid-area={area}>
+  <p class={['arrow', area, 'ui-note', { hidden: !isShown }]} style:grid-area={area}>
     <svg viewBox="0 0 12 20" aria-hidden="true"><path d="M6 0v19M1 13l5 6 5-6" /></svg>{label}
   </p>
 {/snippet}
 
 {#snippet process(part: string, name: string, note: string, isShown = true)}
-  {@const isDown = view.down === part}
-  {@const action = part === 'application' ? actionOf(CRASH) : undefined}
-  <div class:hidden={!isShown} style:grid-area={part} data-action={action}>
+  {const isDown = $derived(view.down === part)}
+  {const action = $derived(part === 'application' ? actionOf(CRASH) : undefined)}
+  <div class={{ hidden: !isShown }} style:grid-area={part} data-action={action}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown}>
       <p class="line">{note}</p>
     </Server>
@@ -50,10 +50,9 @@ const commits = $derived(
   <div style:grid-area={part}>
     <Table {name} {part}>
       {#each rows as row (row[0])}
-        {@const isStale = stale.includes(row)}
+        {const isStale = $derived(stale.includes(row))}
         <p
-          class="line ui-spread"
-          class:fault={isStale}
+          class={['line ui-spread', { fault: isStale }]}
           data-part="{part}-{row[0]}"
           data-action={actionOf({ ...CHANGE, product: row[0] })}
         >
@@ -64,9 +63,9 @@ const commits = $derived(
   </div>
 {/snippet}
 
-<div class="systems ui-narrow" class:trial={isTrial}>
+<div class={['systems ui-narrow', { trial: isTrial }]}>
   {#if !isTrial}
-    {@const job = view.isStreaming ? 'writes to the database' : 'writes to both systems'}
+    {const job = $derived(view.isStreaming ? 'writes to the database' : 'writes to both systems')}
     {@render process('application', 'Application', job)}
     {@render arrow('commit', view.isStreaming ? 'commit' : '1. commit')}
     {@render arrow('write', view.down ? 'never sent' : '2. write', !view.isStreaming)}
@@ -83,7 +82,7 @@ const commits = $derived(
     <div style:grid-area="inbox">
       <Table name="Emails to Ann" part="inbox">
         {#each emailsOf(player.entries.slice(0, player.cursor)) as email}
-          <p class="line ui-spread" class:fault={isFault(email)}>
+          <p class={['line ui-spread', { fault: isFault(email) }]}>
             {email.price}<b class="ui-note">{email.fate}</b>
           </p>
         {:else}

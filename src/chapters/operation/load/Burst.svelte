@@ -44,7 +44,7 @@ const UNBOUNDED = 'unbounded';
     <BurstStage state={player.state} />
   {/snippet}
   {#snippet controls(player)}
-    {@const { connections, queueMax } = settingsOf(player)}
+    {const { connections, queueMax } = $derived(settingsOf(player))}
     <SelectField
       label="Connections"
       options={CONNECTIONS}

@@ -55,7 +55,7 @@ function isFailure(outcome: Outcome): boolean {
       <p class="ui-note">Result of each request</p>
       <ol class="requests ui-cells" aria-label="Requests">
         {#each state.outcomes as outcome, index (index)}
-          <li class="ui-cell ui-center" class:ui-bad={isFailure(outcome)}>
+          <li class={['ui-cell ui-center', { 'ui-bad': isFailure(outcome) }]}>
             <b>{outcome}</b>
           </li>
         {/each}

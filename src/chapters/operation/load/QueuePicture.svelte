@@ -26,13 +26,13 @@ const p99 = $derived(p99Of(now));
     </div>
     <div>
       <dt>p99</dt>
-      <dd class:ui-bad={p99 > (limitMs ?? p99)}>{p99 > 0 ? shortMs(p99) : '–'}</dd>
+      <dd class={{ 'ui-bad': p99 > (limitMs ?? p99) }}>{p99 > 0 ? shortMs(p99) : '–'}</dd>
     </div>
   </dl>
   <div class="ui-spread" data-part="connections">
     <p><b>{now.sent}</b> of {now.setup.connections} connections busy</p>
     <div class="squares" aria-hidden="true">
-      {#each { length: now.setup.connections }, i}<i class:idle={i >= now.sent}></i>{/each}
+      {#each { length: now.setup.connections }, i}<i class={{ idle: i >= now.sent }}></i>{/each}
     </div>
   </div>
   <div data-part="queue">

@@ -42,7 +42,7 @@ function conceptOf({ layer, status }: Copy): string {
     {#each nodes as node (node)}
       <Server {node} label={statusOf(node)} isLeader={node === leader} isCompact>
         {#each rows as [layer, label] (layer)}
-          {@const copy = copies.find((one) => one.node === node && one.layer === layer)}
+          {const copy = $derived(copies.find((one) => one.node === node && one.layer === layer))}
           <div class="row" role="group" aria-label={label}>
             {#if copy}
               <b class="shape" data-concept={conceptOf(copy)} data-part={layer.replace(' ', '-')}>

@@ -37,7 +37,7 @@ const answerAt = (phase: Phase) => [{ do: 'answer', key: FIRST_KEY, piece: phase
       <table class="ui-table">
         <tbody>
           {#each PLACES as { phase, label: place } (phase)}
-            {@const at = player.state.began[phase]}
+            {const at = $derived(player.state.began[phase])}
             <tr data-part="place-{phase}">
               <td>{place}</td>
               <td class="number" style:width="4.5rem">{at === undefined ? '' : msText(at)}</td>

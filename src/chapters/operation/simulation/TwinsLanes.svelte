@@ -51,10 +51,10 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
 </script>
 
 {#each SIDES as side (side)}
-  {@const lines = linesOf(side, now.count - 1)}
-  {@const { messages, timeouts, elections, nowX } = lanesOf(lines)}
-  {@const other = whole[1 - side]}
-  {@const leader = now.leaders[side]}
+  {const lines = $derived(linesOf(side, now.count - 1))}
+  {const { messages, timeouts, elections, nowX } = $derived(lanesOf(lines))}
+  {const other = $derived(whole[1 - side])}
+  {const leader = $derived(now.leaders[side])}
   <p class="ui-spread title">
     <span>
       <b>{RUN_NAMES[side]}</b> <span class="ui-note">seed {seed}</span>
@@ -117,7 +117,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
 {/each}
 <p class="ui-spread ui-note axis">
   <span>0 ms</span>
-  <span class:ui-bad={!isSame}>
+  <span class={{ 'ui-bad': !isSame }}>
     {isSame ? 'each line is a message' : 'colored messages differ'}
   </span>
   <span>{RUN_MS} ms</span>

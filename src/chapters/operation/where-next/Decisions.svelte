@@ -20,10 +20,10 @@ import { closest } from './products.ts';
   hasCode={false}
 >
   {#snippet stage(player)}
-    {@const { choices } = player.state}
+    {const { choices } = $derived(player.state)}
     <p data-part="closest">
       {#if isComplete(choices)}
-        {@const { product, differs } = closest(choices)}
+        {const { product, differs } = $derived(closest(choices))}
         {differs.length === 0
           ? 'You have designed'
           : `${plural(differs.length, 'more change')} would give`}

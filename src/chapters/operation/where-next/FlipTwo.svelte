@@ -2,11 +2,15 @@
 // Exercise: choose a product, change two of FerrisDB's decisions to match it, and say what breaks.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
+import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import { type Flips, flipsRight, PROMISES } from './flips.ts';
 import { DECISIONS, type DecisionId, PRODUCTS, type Product } from './products.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const DECISION_IDS = DECISIONS.map(({ id }) => id);
+const PROMISE_IDS = PROMISES.map(({ id }) => id);
 
 let name = $state('PostgreSQL');
 let flips: DecisionId[] = $state([]);
@@ -52,7 +56,14 @@ function made(): Flips {
           <legend>Two decisions to change</legend>
           {#each DECISIONS as { id, name: decision } (id)}
             <label class="ui-field">
-              <input type="checkbox" value={id} bind:group={flips} />
+              <input
+                type="checkbox"
+                value={id}
+                bind:checked={
+                  () => flips.includes(id),
+                  (isChecked) => (flips = withChecked(DECISION_IDS, flips, id, isChecked))
+                }
+              />
               {decision}
             </label>
           {/each}
@@ -61,7 +72,14 @@ function made(): Flips {
           <legend>Two guarantees that you lose</legend>
           {#each PROMISES as { id, text } (id)}
             <label class="ui-field">
-              <input type="checkbox" value={id} bind:group={broken} />
+              <input
+                type="checkbox"
+                value={id}
+                bind:checked={
+                  () => broken.includes(id),
+                  (isChecked) => (broken = withChecked(PROMISE_IDS, broken, id, isChecked))
+                }
+              />
               {text}
             </label>
           {/each}

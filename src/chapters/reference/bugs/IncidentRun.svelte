@@ -37,7 +37,7 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
     {/each}
   </ServerRow>
   {#if frame.tail}
-    {@const { bytes, bytesMax } = frame.tail}
+    {const { bytes, bytesMax } = $derived(frame.tail)}
     <div class="row tail" data-verdict={bytes >= bytesMax ? 'wrong' : undefined}>
       <span>Tail</span>
       {@render bar(bytes / bytesMax)}

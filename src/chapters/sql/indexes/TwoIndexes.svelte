@@ -26,7 +26,7 @@ let attempt: IndexAttempt | undefined = $state.raw();
     <div class="ui-columns" style:--column="26rem">
       <ol class="ui-stack ui-list">
         {#each QUERIES as query, position (query)}
-          {@const cost = attempt?.costs?.[position]}
+          {const cost = $derived(attempt?.costs?.[position])}
           <li>
             <Statement label={String(position + 1)} text={query} />
             {#if cost}

@@ -23,7 +23,7 @@ const served = $derived(Math.ceil(now.traffic[now.method].arrivalTicks.length / 
         {#each page.lines as { id, name }, place (id)}
           <li class="ui-spread" data-part={place === 0 ? 'first-line' : undefined}>
             <span>Order {id}</span>
-            <b class:ui-soft={!name}>{name || '?'}</b>
+            <b class={{ 'ui-soft': !name }}>{name || '?'}</b>
           </li>
         {:else}
           <li class="ui-soft">No orders yet</li>
@@ -38,8 +38,10 @@ const served = $derived(Math.ceil(now.traffic[now.method].arrivalTicks.length / 
   <div class="network">
     <div class="cable">
       {#if flight}
-        {@const crossed = Math.min((nowTicks - flight.sentTicks) / LATENCY_TICKS, 1)}
-        {@const position = cssPercent(flight.rowCount === undefined ? crossed : 1 - crossed)}
+        {const crossed = $derived(Math.min((nowTicks - flight.sentTicks) / LATENCY_TICKS, 1))}
+        {const position = $derived(
+          cssPercent(flight.rowCount === undefined ? crossed : 1 - crossed),
+        )}
         <b
           class="ui-label"
           data-part="message"

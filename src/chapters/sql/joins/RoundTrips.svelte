@@ -28,7 +28,7 @@ const pointsOf = ({ arrivalTicks }: Traffic): string =>
     <div class="ui-stack" style:--gap="var(--space-1)">
       <Machines now={state} {nowTicks} />
       {#each METHOD_NAMES as name (name)}
-        {@const traffic = state.traffic[name]}
+        {const traffic = $derived(state.traffic[name])}
         <div data-method={name} data-part={name}>
           <p class="ui-spread">
             <b>{capitalize(name)}</b>
@@ -42,7 +42,7 @@ const pointsOf = ({ arrivalTicks }: Traffic): string =>
             <div class="rails ui-small"><span>app</span><span>server</span></div>
             <svg viewBox="0 0 1 1" preserveAspectRatio="none">
               <path d="M0 0H1M0 1H1" />
-              <polyline points={pointsOf(traffic)} class:slow={name === 'loop'} />
+              <polyline points={pointsOf(traffic)} class={{ slow: name === 'loop' }} />
             </svg>
           </div>
         </div>

@@ -48,7 +48,7 @@ function buttonLabel(state: TransferState, transaction: number): string {
   {#snippet stage()}
     <TwoTransactions view={player.state} ring={RING_OF_TWO}>
       {#snippet card(transaction)}
-        {@const isUnavailable = player.buttons[transaction]?.unavailable !== undefined}
+        {const isUnavailable = $derived(player.buttons[transaction]?.unavailable !== undefined)}
         <TransactionCard view={player.state} {transaction} title={TITLES[transaction]}>
           <button
             class="action"

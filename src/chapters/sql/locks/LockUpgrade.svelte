@@ -28,8 +28,8 @@ const buttons = $derived([
   actions={() => buttons}
 >
   {#snippet stage()}
-    {@const view = player.state}
-    {@const end = view.setup.object === 'file' ? 'release locks' : 'COMMIT'}
+    {const view = $derived(player.state)}
+    {const end = $derived(view.setup.object === 'file' ? 'release locks' : 'COMMIT')}
     <TwoTransactions {view} ring={ringOf(view.programs)}>
       {#snippet card(transaction)}
         <div class="tallest"><TransactionCard {view} {transaction} {end} /></div>

@@ -36,8 +36,12 @@ const HINTS = [
   {#snippet stage(player)}
     <div class="stage">
       {#each TITLES as title, transaction (title)}
-        {@const read = player.state.programs[transaction]?.find(({ verb }) => verb === 'SELECT')}
-        {@const onmove = (at: number) => player.act(swap(transaction, Math.max(at - 1, 0)))}
+        {const read = $derived(
+          player.state.programs[transaction]?.find(({ verb }) => verb === 'SELECT'),
+        )}
+        {const onmove = $derived((at: number) =>
+          player.act(swap(transaction, Math.max(at - 1, 0))),
+        )}
         <TransactionCard view={player.state} {transaction} {title} {onmove}>
           {#if read}
             <button

@@ -40,7 +40,7 @@ function stateOf(position: number): keyof typeof SIGNS {
   <p><b>{nameOf(transaction)}</b> {title}</p>
   <ol>
     {#each statements as statement, position (statement.text ?? statement.verb + statement.row)}
-      {@const text = statement.text ?? `${statement.verb} ${statement.row}`}
+      {const text = $derived(statement.text ?? `${statement.verb} ${statement.row}`)}
       <li data-state={stateOf(position)}>
         {#if onmove}
           <button

@@ -24,11 +24,11 @@ const STATES = [
 
 <Figure scenario={indexBuild} question="Can a write corrupt a new index?" storyPresses={4}>
   {#snippet stage({ state: now })}
-    {@const update = updateOf(now)}
+    {const update = $derived(updateOf(now))}
     <div class="stage ui-stack ui-narrow">
       <ol aria-label="State of the index">
         {#each STATES as [state, meaning], place (state)}
-          {@const isCurrent = state === now.state}
+          {const isCurrent = $derived(state === now.state)}
           <li
             class="ui-note"
             aria-current={isCurrent ? 'step' : undefined}
@@ -36,7 +36,10 @@ const STATES = [
           >
             <b>{state}</b>
             {#if state === update?.stateRead}
-              <span class="read" class:ui-bad={update.isStale} style:--span={STATES.length - place}>
+              <span
+                class={['read', { 'ui-bad': update.isStale }]}
+                style:--span={STATES.length - place}
+              >
                 {update.isStale ? 'writer’s stale read' : 'writer’s read'}
               </span>
             {:else}<span>{meaning}</span>{/if}

@@ -21,8 +21,8 @@ const LABELS: Record<Status, string> = {
   {#snippet stage({ state })}
     <ol class="ui-stack" aria-label="Sessions, in order of arrival">
       {#each SESSIONS as { name, sql, mode }, session (name)}
-        {@const status = state.statuses[session] ?? 'idle'}
-        {@const blockers = state.blockers[session]?.map((other) => SESSIONS[other]?.name)}
+        {const status = $derived(state.statuses[session] ?? 'idle')}
+        {const blockers = $derived(state.blockers[session]?.map((other) => SESSIONS[other]?.name))}
         <li data-part={name} data-status={status}>
           <div class="ui-spread">
             <span><b>{name}</b> <span class="ui-note">{mode} lock</span></span>

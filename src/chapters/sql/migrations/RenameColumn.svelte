@@ -40,7 +40,7 @@ function isStale(order: OrderView, column: (typeof COLUMNS)[number]): boolean {
   {children}
 >
   {#snippet stage(player)}
-    {@const { release, orders } = player.state.last}
+    {const { release, orders } = $derived(player.state.last)}
     <div class="ui-stack" style:--gap="var(--space-3)">
       <div class="ui-columns" style:--column="8rem">
         {#each release.writes as columns, server (server)}
@@ -52,8 +52,8 @@ function isStale(order: OrderView, column: (typeof COLUMNS)[number]): boolean {
         {/each}
       </div>
       {#each COLUMNS as column (column)}
-        {@const exists = orders[0]?.[column] !== undefined}
-        {@const staleCount = orders.filter((order) => isStale(order, column)).length}
+        {const exists = $derived(orders[0]?.[column] !== undefined)}
+        {const staleCount = $derived(orders.filter((order) => isStale(order, column)).length)}
         <Table
           name="Column {column}"
           note={exists ? (staleCount > 0 ? `${staleCount} out of date` : '') : 'does not exist'}

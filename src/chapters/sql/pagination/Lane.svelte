@@ -48,8 +48,8 @@ function stateOf({ values: [id = ''] }: ShownKey): KeyState | undefined {
   </div>
   <ol aria-label="Pages received" style:--pages={PAGES_MAX}>
     {#each pages as { number, ids }, place (number)}
-      {@const repeated = repeatedIds(pages.slice(0, place + 1))}
-      {@const missed = number === page?.number ? skipped : []}
+      {const repeated = $derived(repeatedIds(pages.slice(0, place + 1)))}
+      {const missed = $derived(number === page?.number ? skipped : [])}
       <li class="ui-cell" data-part={repeated.length > 0 ? 'duplicate' : 'page'}>
         {#if repeated.length > 0}<b class="ui-bad">duplicate</b>{:else if missed.length > 0}<b
             class="ui-bad"

@@ -24,11 +24,11 @@ const PHASES = [
 
 <Figure scenario={staleStatistics} question="Which index does the planner choose?" storyPresses={3}>
   {#snippet stage({ state })}
-    {@const countMax = state.actual.by_status}
+    {const countMax = $derived(state.actual.by_status)}
     <div class="ui-stack" style:--gap="var(--space-1)">
       <Statement text={QUERY} />
       {#each INDEXES as index (index)}
-        {@const scan = state.scan?.index === index ? state.scan : undefined}
+        {const scan = $derived(state.scan?.index === index ? state.scan : undefined)}
         <div class="index">
           <Table name="Index {index}" note={CONDITIONS[index]}>
             <div class="sides ui-equal">
@@ -47,10 +47,10 @@ const PHASES = [
       {/each}
       <div class="costs ui-equal">
         {#each PHASES as [phase, label] (phase)}
-          {@const keys = state.costs[phase]}
+          {const keys = $derived(state.costs[phase])}
           <p data-part={phase}>
             <span class="ui-note">{label}</span>
-            <b class:ui-bad={phase === 'stale' && keys}>
+            <b class={{ 'ui-bad': phase === 'stale' && keys }}>
               {keys ? `${grouped(keys)} keys read` : '–'}
             </b>
           </p>

@@ -37,7 +37,7 @@ let attempt: KeyAttempt | undefined = $state.raw();
       </div>
       <div>
         {#if attempt?.strip}
-          {@const { keys, reads, customers } = attempt.strip}
+          {const { keys, reads, customers } = $derived(attempt.strip)}
           <KeyStrip
             name="Table orders"
             note="the customer of each row, in key order"

@@ -28,10 +28,9 @@ function conceptOf(id: number, { ids, next, duplicate }: SequenceState): string 
     >
       <p class="ui-note">IDs in the table</p>
       {#each IDS as id (id)}
-        {@const concept = conceptOf(id, state)}
+        {const concept = $derived(conceptOf(id, state))}
         <div
-          class="id ui-center ui-mono"
-          class:shape={concept}
+          class={['id ui-center ui-mono', { shape: concept }]}
           data-concept={concept}
           data-part="ID {id}"
         >

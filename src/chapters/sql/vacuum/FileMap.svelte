@@ -23,7 +23,7 @@ const drawn = $derived(heap.liveEighths.length);
     <span class="ui-note">
       <i class="key" style:--live="8"></i>
       {grouped(live)} live
-      <i class="key" class:held={held > 0} style:--dead="8"></i>
+      <i class={['key', { held: held > 0 }]} style:--dead="8"></i>
       {grouped(dead + held)} dead{#if pending}, {grouped(pending)} pending{/if}
       {#if drawn < heap.pages}in the first {drawn} pages{/if}
     </span>
@@ -31,9 +31,7 @@ const drawn = $derived(heap.liveEighths.length);
   <div class="pages" aria-hidden="true">
     {#each { length: Math.max(room, drawn) } as _, page (page)}
       <i
-        class:absent={page >= drawn}
-        class:marked={page === marked}
-        class:held={held > 0}
+        class={{ absent: page >= drawn, marked: page === marked, held: held > 0 }}
         style="--live: {heap.liveEighths[page] ?? 0}; --dead: {heap.deadEighths[page] ?? 0}"
       ></i>
     {/each}

@@ -3,6 +3,7 @@
 import type { Snippet } from 'svelte';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
+import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { BEST, checkDesign, START } from './check.ts';
 import { COLUMNS, FILLFACTORS, JOB, LOGIN } from './designs.ts';
@@ -28,7 +29,14 @@ let indexed = $state([...START.indexed]);
       <div class="ui-row">
         {#each COLUMNS as column (column)}
           <label class="ui-field">
-            <input type="checkbox" value={column} bind:group={indexed} />
+            <input
+              type="checkbox"
+              value={column}
+              bind:checked={
+                () => indexed.includes(column),
+                (isChecked) => (indexed = withChecked(COLUMNS, indexed, column, isChecked))
+              }
+            />
             Index on {column}
           </label>
         {/each}

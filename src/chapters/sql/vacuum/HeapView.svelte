@@ -18,7 +18,7 @@ let { heap, room = 0, written = [], children }: Props = $props();
 <div class="ui-stack">
   <p class="ui-spread">
     {#if children}{@render children()}{:else}<b>Page {heap.page.number}</b>{/if}
-    <span class="old ui-note" class:open={heap.oldXid > 0} data-part="old">
+    <span class={['old ui-note', { open: heap.oldXid > 0 }]} data-part="old">
       {heap.oldXid > 0 ? `Transaction ${heap.oldXid} is open` : 'No old transaction'}
     </span>
   </p>

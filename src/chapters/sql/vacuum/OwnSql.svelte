@@ -125,8 +125,7 @@ function showPage({ valueAsNumber }: HTMLInputElement): void {
 
 <!-- The margin stays empty beside a `.figure`, so it cannot show another state of the table. -->
 <div
-  class="own-sql not-content ui-text"
-  class:figure={phase !== 'off'}
+  class={['own-sql not-content ui-text', { figure: phase !== 'off' }]}
   role="group"
   aria-label={label}
   data-state={isHydrated ? 'ready' : 'loading'}
@@ -200,7 +199,7 @@ function showPage({ valueAsNumber }: HTMLInputElement): void {
         {#if typeof heap === 'string'}
           <p class="ui-panel">{heap}</p>
         {:else}
-          {@const { number } = heap.page}
+          {const { number } = $derived(heap.page)}
           <HeapView {heap} written={changes?.find((change) => change.page === number)?.items}>
             <label>
               <b>Page</b>

@@ -42,8 +42,7 @@ const arrows = $derived(
     <span class="ui-small">Line pointers</span>
     {#each page.pointers as pointer, index (index)}
       <span
-        class="pointer ui-mono"
-        class:unused={pointer === 'unused' || pointer === 'dead'}
+        class={['pointer ui-mono', { unused: pointer === 'unused' || pointer === 'dead' }]}
         data-part="pointer-{index + 1}"
         role="img"
         aria-label="Line pointer {index + 1}: {pointerLabel(pointer)}"
@@ -72,8 +71,7 @@ const arrows = $derived(
     </p>
     {#each page.versions as { item, xmin, xmax, ctid, text, status }, place (`${item} ${xmin}`)}
       <p
-        class="version columns"
-        class:written={written.includes(item)}
+        class={['version columns', { written: written.includes(item) }]}
         data-status={status}
         data-part="item-{item} {status}"
         data-moves

@@ -15,7 +15,7 @@ import { anomalies, LEVELS } from './scenario.ts';
 >
   {#snippet stage(player)}<Stage {player} />{/snippet}
   {#snippet controls(player)}
-    {@const plan = settingsOf(player)}
+    {const plan = $derived(settingsOf(player))}
     <SelectField
       label="Anomaly"
       options={EXAMPLE_NAMES}

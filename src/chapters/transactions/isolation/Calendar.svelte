@@ -36,7 +36,7 @@ function lineOf(key: string): number {
     </b>
   {/each}
   {#each bookings as { key, name, status } (key)}
-    {@const line = lineOf(key)}
+    {const line = $derived(lineOf(key))}
     <b
       class="shape"
       data-concept={CONCEPTS[status]}

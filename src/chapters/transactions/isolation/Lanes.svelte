@@ -71,9 +71,9 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
 </script>
 
 {#snippet card(client: number, step: number)}
-  {@const place = placeOf(client, step)}
-  {@const key = partOf({ client, step })}
-  {@const end = step === programs[client]?.length ? ends[client] : undefined}
+  {const place = $derived(placeOf(client, step))}
+  {const key = $derived(partOf({ client, step }))}
+  {const end = $derived(step === programs[client]?.length ? ends[client] : undefined)}
   <button
     class="card"
     type="button"

@@ -31,7 +31,7 @@ const status = $derived(finding === undefined ? 'pending' : finding.holds ? 'hol
           {finding?.found}&nbsp;
         </p>{/if}
     </div>
-    {#if !hasWard && verdict?.anomaly}<div class:wide-only={hasCalendar}>
+    {#if !hasWard && verdict?.anomaly}<div class={{ 'wide-only': hasCalendar }}>
         <Cycle cycle={verdict.anomaly.cycle} />
       </div>{/if}
   </div>

@@ -77,7 +77,7 @@ function moveReader(to: number): void {
       {:else}
         <p>
           <span class="ui-note">This reader sees</span>
-          <output for="{uid}-as-of" class:wrong={isWrong}>{pricesAt(player.state, at)}</output>
+          <output for="{uid}-as-of" class={{ wrong: isWrong }}>{pricesAt(player.state, at)}</output>
         </p>
         <p><span class="ui-note">A new reader sees</span> {pricesAt(player.state, newest)}</p>
       {/if}

@@ -17,20 +17,20 @@ const TITLES = { none: 'For comparison', exact: 'FerrisDB’s rule', oldest: 'Po
   {#snippet stage({ state: { versions, bytes, isHeld, isBehind } })}
     <div class="stores" style:--keys={KEYS_WRITTEN}>
       {#each RULES as rule (rule)}
-        {@const hasReader = isHeld && rule !== 'none'}
-        {@const held = hasReader && isBehind ? KEYS_WRITTEN : 0}
-        {@const invisible = versions[rule] - held - KEYS_WRITTEN}
+        {const hasReader = $derived(isHeld && rule !== 'none')}
+        {const held = $derived(hasReader && isBehind ? KEYS_WRITTEN : 0)}
+        {const invisible = $derived(versions[rule] - held - KEYS_WRITTEN)}
         <div data-part={rule}>
           <p><b>{versions[rule]} versions</b></p>
           {#if invisible > 0}<p class="ui-note">{invisible} invisible</p>{/if}
           <p class="ui-note bytes">{shortBytes(bytes[rule])}</p>
           <div class="versions">
             {#each { length: Math.min(versions[rule], KEPT_MAX) }, nth}
-              <i class:held={nth < held} class:newest={nth >= held + invisible}></i>
+              <i class={{ held: nth < held, newest: nth >= held + invisible }}></i>
             {/each}
           </div>
           <p><b>{TITLES[rule]}</b></p>
-          <p class:reader={hasReader}>{hasReader ? 'one open reader' : 'no reader'}</p>
+          <p class={{ reader: hasReader }}>{hasReader ? 'one open reader' : 'no reader'}</p>
         </div>
       {/each}
     </div>

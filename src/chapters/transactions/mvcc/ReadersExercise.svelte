@@ -66,7 +66,7 @@ function buttons(player: PlayerOf<typeof readers>) {
   {children}
 >
   {#snippet stage({ state: now })}
-    {@const marked = markedIn(now)}
+    {const marked = $derived(markedIn(now))}
     <VersionGrid
       versions={now.versions}
       keys={WRITTEN}

@@ -67,8 +67,7 @@ function describe(version: Version): string {
   <span class="number" style:grid-column={1} aria-hidden="true">write</span>
   {#each { length: columns }, index}
     <span
-      class="number"
-      class:ui-note={index >= versions.length}
+      class={['number', { 'ui-note': index >= versions.length }]}
       style:grid-column={index + 2}
       aria-hidden="true"
     >

@@ -19,12 +19,11 @@ import { PAGES_MAX, walGrowth } from './wal-scenario.ts';
       </p>
       <div class="pages" aria-hidden="true">
         {#each { length: pages }, page}
-          <i class:is-pending={page >= copied && page < used}></i>
+          <i class={{ 'is-pending': page >= copied && page < used }}></i>
         {/each}
       </div>
       <p
-        class="reader"
-        class:is-open={reader !== undefined}
+        class={['reader', { 'is-open': reader !== undefined }]}
         style:margin-inline-start="calc({reader ?? 0} * 100% / var(--count))"
       >
         reader

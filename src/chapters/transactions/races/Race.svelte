@@ -36,9 +36,11 @@ function noteOf(view: RaceView): string {
 </script>
 
 {#snippet laptop({ clients }: RaceView, client: 0 | 1)}
-  {@const { status, hasLock } = clients[client]!}
-  {@const showsLock = hasLock && (!isDuplicate || clients[1 - client]!.status === 'waiting')}
-  {@const call = isDuplicate ? 'sign up' : `add ${AMOUNTS[client]}`}
+  {const { status, hasLock } = $derived(clients[client]!)}
+  {const showsLock = $derived(
+    hasLock && (!isDuplicate || clients[1 - client]!.status === 'waiting'),
+  )}
+  {const call = $derived(isDuplicate ? 'sign up' : `add ${AMOUNTS[client]}`)}
   <Laptop
     name={NAMES[client]}
     {call}
@@ -49,8 +51,11 @@ function noteOf(view: RaceView): string {
 
 <Figure scenario={isDuplicate ? duplicateRace : lostUpdateRace} {question} {actions}>
   {#snippet stage({ state: view })}
-    {@const statements = [...programOf(race, view.repair).lines.map(({ sql }) => sql), 'COMMIT']}
-    {@const tone = isOver(view) && (isCorrect(race, view) ? 'ui-good' : 'ui-bad')}
+    {const statements = $derived([
+      ...programOf(race, view.repair).lines.map(({ sql }) => sql),
+      'COMMIT',
+    ])}
+    {const tone = $derived(isOver(view) && (isCorrect(race, view) ? 'ui-good' : 'ui-bad'))}
     <div class="machines">
       {@render laptop(view, 0)}
       <Table name={TABLES[race]} note={noteOf(view)} part="table">
@@ -66,10 +71,10 @@ function noteOf(view: RaceView): string {
           <Statement text={sql} />
           <div class="results">
             {#each view.clients as { phrases, position, status }, client (client)}
-              {@const showsRead = line === 0 && phrases[0]}
-              {@const isNext = position === line && status !== 'waiting' && !showsRead}
-              {@const phrase = isNext ? 'runs this next ▴' : phrases[line]}
-              <p data-part="{NAMES[client]}-{line}" class:ui-soft={isNext}>
+              {const showsRead = $derived(line === 0 && phrases[0])}
+              {const isNext = $derived(position === line && status !== 'waiting' && !showsRead)}
+              {const phrase = $derived(isNext ? 'runs this next ▴' : phrases[line])}
+              <p data-part="{NAMES[client]}-{line}" class={{ 'ui-soft': isNext }}>
                 {#if phrase}<b>{NAMES[client]}</b> {phrase}{/if}
               </p>
             {/each}

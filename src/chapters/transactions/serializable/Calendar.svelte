@@ -38,10 +38,9 @@ const isDoubleBooked = $derived(status === 'committed' && isBooked(WANTED_HOUR))
   {/each}
   <span class="slot" style:grid-row={rowOf(WANTED_HOUR)}>
     <b
-      class="shape card"
+      class={['shape card', { absent: !now.hasAsked }]}
       data-part="ann"
       data-concept={isDoubleBooked ? 'corrupt' : CONCEPTS[status]}
-      class:absent={!now.hasAsked}
     >
       <span>Ann: {status}</span>
     </b>
@@ -60,7 +59,7 @@ const isDoubleBooked = $derived(status === 'committed' && isBooked(WANTED_HOUR))
       onclick={() => setBooking(hour, !isBooked(hour))}
     >
       {#if isBooked(hour)}
-        {@const isLost = isDoubleBooked && hour === WANTED_HOUR}
+        {const isLost = $derived(isDoubleBooked && hour === WANTED_HOUR)}
         <b class="shape card" data-concept={isLost ? 'corrupt' : 'version'} data-part="bob-{hour}">
           Bob: {isLost ? 'overwritten' : 'committed'}
         </b>

@@ -53,20 +53,20 @@ const scaleOf = (now: BothState) =>
 
 <Figure scenario={both} question="Which tree does more I/O for the same keys?">
   {#snippet stage({ state: now })}
-    {@const { tree, logged, tablesRead, load } = now}
+    {const { tree, logged, tablesRead, load } = $derived(now)}
     <div class="sides ui-stack">
       <Medium kind="disk" name="LSM tree" note={lsmNote(now)}>
         <div class="files ui-row">
           <Log>
             <div class="row" role="img" aria-label={plural(logged, 'record')}>
               {#each { length: logged }, at (at)}
-                <i class:touched={!tablesRead && at === logged - 1}></i>
+                <i class={{ touched: !tablesRead && at === logged - 1 }}></i>
               {/each}
             </div>
           </Log>
           <div class="row tables">
             {#each liveTables(now.levels) as { number, entries } (number)}
-              <div class:touched={(tablesRead ?? now.tablesWritten).includes(number)}>
+              <div class={{ touched: (tablesRead ?? now.tablesWritten).includes(number) }}>
                 <Table name="Table">
                   <span class="entry-stripes"></span>
                   <p class="ui-small">{entries} keys</p>

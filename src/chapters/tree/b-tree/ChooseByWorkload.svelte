@@ -62,7 +62,7 @@ function solve(): void {
   {#snippet arena(judge: (made: readonly JobResult[]) => void, changed: () => void)}
     <div class="jobs ui-columns not-content">
       {#each JOBS as job (job.id)}
-        {@const result = resultFor(job.id)}
+        {const result = $derived(resultFor(job.id))}
         <fieldset
           class="ui-stack"
           data-job={job.id}
@@ -86,11 +86,11 @@ function solve(): void {
               </option>{/each}
           </select>
           <dl>
-            <div class="ui-spread" class:over={result && result.writtenBytes > job.writtenMax}>
+            <div class={['ui-spread', { over: result && result.writtenBytes > job.writtenMax }]}>
               <dt>written</dt>
               <dd class="ui-mono">{usage(result?.writtenBytes, job.writtenMax)}</dd>
             </div>
-            <div class="ui-spread" class:over={result && result.readBytes > job.readMax}>
+            <div class={['ui-spread', { over: result && result.readBytes > job.readMax }]}>
               <dt>read</dt>
               <dd class="ui-mono">{usage(result?.readBytes, job.readMax)}</dd>
             </div>

@@ -18,14 +18,14 @@ const centerOf = (at: number, { length }: readonly unknown[]) => ((at + 0.5) * 1
 
 <svg role="img" aria-label="A tree of {plural(pages.length, 'page')}" data-part="pages" data-bare>
   {#each { length: height + 1 }, level}
-    {@const [row, parents] = [rowOf(level), rowOf(level + 1)]}
-    {@const width = Math.min(80 / row.length, PAGE_WIDTH_MAX)}
-    {@const y = topOf(level)}
+    {const [row, parents] = $derived([rowOf(level), rowOf(level + 1)])}
+    {const width = $derived(Math.min(80 / row.length, PAGE_WIDTH_MAX))}
+    {const y = $derived(topOf(level))}
     {#each row as { page, entries }, at (page)}
-      {@const x = centerOf(at, row)}
+      {const x = $derived(centerOf(at, row))}
       <g data-touched={tree.touched.includes(page) ? '' : undefined}>
         {#if parents.length > 0}
-          {@const parentX = centerOf(parentOf(at, parents), parents)}
+          {const parentX = $derived(centerOf(parentOf(at, parents), parents))}
           <line x1="{parentX}%" y1="{topOf(level + 1) + PAGE_HEIGHT}%" x2="{x}%" y2="{y}%" />
         {/if}
         <rect x="{x - width / 2}%" y="{y}%" width="{width}%" height="{PAGE_HEIGHT}%" />
@@ -42,7 +42,7 @@ const centerOf = (at: number, { length }: readonly unknown[]) => ((at + 0.5) * 1
     <text class="label" y="{topOf(0) - 16}%">leaves</text>
   {/if}
   {#if height === 1 && pages.length === 3}
-    {@const separator = rowOf(1)[0]?.firstKey}
+    {const separator = $derived(rowOf(1)[0]?.firstKey)}
     <text x="26%" y="42%">keys &lt; {separator}</text>
     <text x="74%" y="42%">keys ≥ {separator}</text>
   {/if}

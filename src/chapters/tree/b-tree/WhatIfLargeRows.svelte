@@ -35,7 +35,7 @@ function describe({ rowBytes, lsm, btree }: (typeof RUNS)[number]): Position {
   {describe}
 >
   {#snippet drawing({ rowBytes, lsm, btree, btreeLog })}
-    {@const width = (rows: number) => cssPercent(rows * rowBytes, BYTES_MAX)}
+    {const width = $derived((rows: number) => cssPercent(rows * rowBytes, BYTES_MAX))}
     <div style:--row="{(100 * rowBytes) / BYTES_MAX}cqw">
       <p><b>Leveled LSM tree:</b> the row, about {Math.round(lsm)} times</p>
       <div class="bar copies" style:width={width(lsm)}></div>

@@ -54,7 +54,7 @@ function transformOf(block: string): string {
     <div class="slots" role="img" aria-label="{kept} hot and {blocks.length - kept} cold blocks">
       {#each { length: slots }, slot (slot)}<i></i>{/each}
       {#each drawn as block (block)}
-        {@const counter = queued?.find(({ key }) => key === block)?.hits}
+        {const counter = $derived(queued?.find(({ key }) => key === block)?.hits)}
         <span
           class="block"
           data-moves

@@ -35,7 +35,7 @@ import { ASK_MANY, bloom, FIND, KEY_CHARACTERS_MAX } from './scenario.ts';
         key={player.isAtPrompt ? undefined : player.stateAfterBegun.shown?.key}
       />
       {#if !player.isAtPrompt}
-        {@const label = bloom.label(FIND)}
+        {const label = $derived(bloom.label(FIND))}
         <button class="action" type="button" data-label={label} onclick={() => player.act(FIND)}>
           <Prose text={label} />
         </button>

@@ -80,14 +80,12 @@ function tipOf(cell: number): { x: number; y: number } {
         style:top="{FAN_PERCENT}%"
       >
         {#each cells as latest, cell (cell)}
-          {@const isProbed = probes.includes(cell)}
-          {@const isReached = isProbed && flightTo(cell) === 1}
-          {@const isZero = zeros.has(cell) && shown?.verdict !== 'added'}
-          {@const count = isReached ? latest : (earlierCells[cell] ?? 0)}
+          {const isProbed = $derived(probes.includes(cell))}
+          {const isReached = $derived(isProbed && flightTo(cell) === 1)}
+          {const isZero = $derived(zeros.has(cell) && shown?.verdict !== 'added')}
+          {const count = $derived(isReached ? latest : (earlierCells[cell] ?? 0))}
           <b
-            class="ui-center"
-            class:probe={isReached}
-            class:zero={isReached && isZero}
+            class={['ui-center', { probe: isReached, zero: isReached && isZero }]}
             data-part={isProbed ? `probe ${zeros.has(cell) ? 'zero' : ''}` : undefined}
             style:--share="{(count / perCell) * (perCell === 1 ? SET_TINT_PERCENT : 75)}%"
           >
@@ -97,7 +95,7 @@ function tipOf(cell: number): { x: number; y: number } {
       </div>
       <svg class="ui-overlay" overflow="visible" aria-hidden="true">
         {#each probes.filter((cell) => flightTo(cell) > 0) as cell (cell)}
-          {@const { x, y } = tipOf(cell)}
+          {const { x, y } = $derived(tipOf(cell))}
           <line x1="50%" x2="{x}%" y2="{y}%" />
           {#if flightTo(cell) < 1}<circle cx="{x}%" cy="{y}%" r="6" />{/if}
         {/each}

@@ -65,7 +65,7 @@ function toggle(number: number): void {
     </div>
   {/snippet}
   {#snippet controls(player)}
-    {@const tables = pickedIn(player.state)}
+    {const tables = $derived(pickedIn(player.state))}
     <button
       class="action"
       type="button"

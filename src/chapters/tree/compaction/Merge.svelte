@@ -102,7 +102,7 @@ function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
         {@render keyButton('delete', 'Delete')}
       {/if}
       {#if next.value}
-        {@const { action, isSuggested, label = merge.label(action) } = next.value}
+        {const { action, isSuggested, label = merge.label(action) } = $derived(next.value)}
         <button
           class="action next"
           type="button"

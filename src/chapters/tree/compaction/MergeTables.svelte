@@ -56,18 +56,24 @@ const label = $derived(
 </script>
 
 {#snippet cell(entry: Row, shelf: Shelf, isFalling = false)}
-  {@const versions = shelf.rows.filter(({ key }) => key === entry.key)}
-  {@const isFound = now.checks.some(({ isFound, table }) => isFound && table === shelf.number)}
-  {@const isDropped = now.dropped.includes(entry.sequence) && !isFalling}
-  {@const isTraveling = shelf.concept === 'volatile' && !holds(before.output, entry)}
-  {@const source = (isTraveling && live.findLast((one) => holds(one, entry))) || shelf}
-  {@const isLeaving = isFalling || shelf.concept === 'lost'}
+  {const versions = $derived(shelf.rows.filter(({ key }) => key === entry.key))}
+  {const isFound = $derived(
+    now.checks.some(({ isFound, table }) => isFound && table === shelf.number),
+  )}
+  {const isDropped = $derived(now.dropped.includes(entry.sequence) && !isFalling)}
+  {const isTraveling = $derived(shelf.concept === 'volatile' && !holds(before.output, entry))}
+  {const source = $derived((isTraveling && live.findLast((one) => holds(one, entry))) || shelf)}
+  {const isLeaving = $derived(isFalling || shelf.concept === 'lost')}
   <!-- It is no tab stop, because the key field offers the same read. -->
   <button
-    class="cell"
-    class:copied={shelf !== shelves[0] && holds(now.output ?? before.output, entry)}
-    class:half={versions.length > 1}
-    class:older={versions[0] !== entry}
+    class={[
+      'cell',
+      {
+        copied: shelf !== shelves[0] && holds(now.output ?? before.output, entry),
+        half: versions.length > 1,
+        older: versions[0] !== entry,
+      },
+    ]}
     type="button"
     tabindex="-1"
     inert={!onread || isLeaving}
@@ -85,8 +91,7 @@ const label = $derived(
 {/snippet}
 
 <div
-  class="tables"
-  class:crowded={Math.max(now.tables.length, now.deleted.length) > TABLES_MAX}
+  class={['tables', { crowded: Math.max(now.tables.length, now.deleted.length) > TABLES_MAX }]}
   role={onread ? 'group' : 'img'}
   aria-label={label || 'No tables'}
   data-part="tables"
@@ -101,8 +106,10 @@ const label = $derived(
     <div class="grid" style:--columns={keys.length} bind:offsetWidth={gridPx}>
       {#each shelves as shelf, index (shelf.number)}
         <div
-          class="shelf"
-          class:input={now.output && index > 0 && index <= (now.inputCount ?? now.tables.length)}
+          class={[
+            'shelf',
+            { input: now.output && index > 0 && index <= (now.inputCount ?? now.tables.length) },
+          ]}
           data-concept={shelf.concept}
           data-part={partOf(shelf)}
           style:--row={shelf.row}

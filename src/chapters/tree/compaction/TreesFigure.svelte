@@ -64,7 +64,7 @@ function activityOf(policy: Policy): string {
   {#snippet stage()}
     <div class="trees ui-equal">
       {#each POLICIES as policy (policy)}
-        {@const costs = hasCosts ? costsOf(now, policy) : undefined}
+        {const costs = $derived(hasCosts ? costsOf(now, policy) : undefined)}
         <section aria-label={capitalize(policy)} data-policy={policy}>
           <Medium kind="disk" name={capitalize(policy)} note={activityOf(policy)} part={policy}>
             <LevelTree

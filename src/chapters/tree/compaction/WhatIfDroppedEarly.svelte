@@ -32,8 +32,8 @@ function describe({ tables: [output], key, value, checks }: (typeof RUNS)[number
   {describe}
 >
   {#snippet drawing(run)}
-    {@const dropped = sequencesIn(kept).filter((one) => !sequencesIn(run).includes(one))}
-    {@const { key, checks } = run}
+    {const dropped = $derived(sequencesIn(kept).filter((one) => !sequencesIn(run).includes(one)))}
+    {const { key, checks } = $derived(run)}
     <div>
       <MergeTables now={{ ...NO_TABLES, tables: kept.tables, dropped, key, checks }} />
     </div>

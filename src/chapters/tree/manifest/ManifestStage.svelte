@@ -94,7 +94,11 @@ const inUse = $derived(
         {/if}
       {/each}
     </svg>
-    <ul aria-label="Table files on disk" class:crowded={slots > SLOTS_MIN} style:--slots={slots}>
+    <ul
+      aria-label="Table files on disk"
+      class={{ crowded: slots > SLOTS_MIN }}
+      style:--slots={slots}
+    >
       {#each tables as { number, role, isSynced } (number)}
         <li data-role={role} title={ROLES[role]}>
           <Table

@@ -21,7 +21,7 @@ const records = $derived(logs.flatMap((log) => log.records));
 const shown = $derived(deleted < 1 ? records.slice(-(widthPx - NAME_PX) / RECORD_PX) : []);
 </script>
 
-<div class:deleted={deleted === 1}>
+<div class={{ deleted: deleted === 1 }}>
   <Log name={capitalize(logsText(logs))} {part}>
     <p class="ui-cells">
       {#if shown.length < records.length}

@@ -147,21 +147,27 @@ const describe = (shelf: Shelf) =>
     <p class="ui-center ui-note" style={styleOf(boxOf('no table'))}>No tables yet.</p>
   {/if}
   {#each shelves as shelf (shelf.id)}
-    {@const { id, concept, rows } = shelf}
-    {@const part = [id.replace(' ', '-'), ...(isFolded(shelf) ? rows.map(partOf) : [])].join(' ')}
-    {@const body = boxOf(id).height > BAR ? { cells: [] } : {}}
-    <div class:frozen={shelf === frozen} style={styleOf(boxOf(id))} style:opacity={opacityOf(id)}>
+    {const { id, concept, rows } = $derived(shelf)}
+    {const part = $derived(
+      [id.replace(' ', '-'), ...(isFolded(shelf) ? rows.map(partOf) : [])].join(' '),
+    )}
+    {const body = $derived(boxOf(id).height > BAR ? { cells: [] } : {})}
+    <div
+      class={{ frozen: shelf === frozen }}
+      style={styleOf(boxOf(id))}
+      style:opacity={opacityOf(id)}
+    >
       <Table name={capitalize(id)} note={noteOf(shelf)} {concept} {part} {...body} />
     </div>
     {#if phase === 'Sync' && shelf === written && concept === 'volatile'}
-      {@const left = 1 - during(phase, [0, EFFECT_AT['Sync']!], easeLinear)}
+      {const left = $derived(1 - during(phase, [0, EFFECT_AT['Sync']!], easeLinear))}
       <div style="{styleOf(boxOf(id))}; z-index: 1" style:clip-path="inset(0 {100 * left}% 0 0)">
         <Table name={capitalize(id)} note={noteOf(shelf)} {...body} />
       </div>
     {/if}
   {/each}
   {#each logs as group, nth (group[0]?.number)}
-    {@const id = `log ${group[0]?.number}`}
+    {const id = $derived(`log ${group[0]?.number}`)}
     <div style={styleOf(boxOf(id))} style:opacity={opacityOf(id)}>
       <FlushLog
         logs={group}
@@ -188,13 +194,17 @@ const describe = (shelf: Shelf) =>
   {/if}
   {#each open as shelf (shelf.id)}
     {#each rowsOf(shelf) as row (row.sequence)}
-      {@const { box, part } = travelOf(shelf, row)}
+      {const { box, part } = $derived(travelOf(shelf, row))}
       <span
-        class="card entry-card"
-        class:tombstone={row.value === null}
-        class:low={box.height < 29}
-        class:flying={part < 1}
-        class:skipped={shelf === frozen && skipped.includes(row)}
+        class={[
+          'card entry-card',
+          {
+            tombstone: row.value === null,
+            low: box.height < 29,
+            flying: part < 1,
+            skipped: shelf === frozen && skipped.includes(row),
+          },
+        ]}
         data-part={partOf(row)}
         data-action={hasLogs && !now.isOff
           ? JSON.stringify({ do: 'get', key: row.key })
@@ -206,7 +216,7 @@ const describe = (shelf: Shelf) =>
         style:opacity={part > 0 ? opacityOf(shelf.id) : 0}
       >
         <b>{keyText(row)}</b>
-        <span class:value={row.value !== null}>{row.value ?? 'deleted'}</span>
+        <span class={{ value: row.value !== null }}>{row.value ?? 'deleted'}</span>
       </span>
     {/each}
   {/each}

@@ -118,16 +118,15 @@ function act(action: MemtableAction): void {
   {/snippet}
   {#snippet controls()}
     <form
-      class="ui-row"
-      class:begun={offersAll}
+      class={['ui-row', { begun: offersAll }]}
       bind:this={form}
       onsubmit={(event) => event.preventDefault()}
       onfocusin={({ target }) => (staysBegun ||= target instanceof HTMLInputElement)}
     >
       {#each buttons.filter(({ action }) => offersAll || OPENING.includes(action.do)) as button (VERBS[button.action.do])}
-        {@const { action, unavailable } = button}
-        {@const verb = VERBS[action.do]}
-        {@const label = button.label ?? verb ?? memtable.label(action)}
+        {const { action, unavailable } = $derived(button)}
+        {const verb = $derived(VERBS[action.do])}
+        {const label = $derived(button.label ?? verb ?? memtable.label(action))}
         {#if action.do === 'put'}
           <TextField
             label="Key"

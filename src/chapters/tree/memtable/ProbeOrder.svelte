@@ -89,10 +89,10 @@ function show(): void {
         />
       </div>
       {#each SOUGHT as key (key)}
-        <fieldset class:shown={key === shownKey}>
+        <fieldset class={{ shown: key === shownKey }}>
           <legend class="ui-note">get <code>{key}</code></legend>
           {#each places as place (place)}
-            {@const turn = (orders[key] ?? []).indexOf(place) + 1}
+            {const turn = $derived((orders[key] ?? []).indexOf(place) + 1)}
             <button
               class="action"
               type="button"

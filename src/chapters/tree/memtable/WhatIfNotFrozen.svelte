@@ -34,12 +34,12 @@ function describe({ copied, table, isKeptIfFrozen }: (typeof RUNS)[number]): Pos
   {describe}
 >
   {#snippet drawing({ copied, table })}
-    {@const passed = ALL_KEYS.indexOf(KEYS[copied - 1] ?? '') + 1}
+    {const passed = $derived(ALL_KEYS.indexOf(KEYS[copied - 1] ?? '') + 1)}
     <div class="ui-stack">
       <Medium kind="memory" name="Memtable" note="when {NEW_KEY} arrives">
         <div class="ui-equal">
           {#each ALL_KEYS as key, sequence (key)}
-            <div class:arrival={key === NEW_KEY}>
+            <div class={{ arrival: key === NEW_KEY }}>
               <Card
                 entry={{
                   key,

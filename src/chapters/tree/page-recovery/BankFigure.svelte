@@ -72,7 +72,7 @@ const buttons = $derived(
 >
   {#snippet stage()}<BankView {player} />{/snippet}
   {#snippet controls()}
-    <div class="settings ui-row" class:both={mode !== 'OFF'}>
+    <div class={['settings ui-row', { both: mode !== 'OFF' }]}>
       {#if mode !== 'OFF'}
         <SelectField
           label="synchronous"

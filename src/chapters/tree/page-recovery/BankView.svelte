@@ -73,18 +73,18 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
 {/snippet}
 
 {#snippet row(place: 'cache' | 'log' | 'database', slots: readonly Partial<Slot>[])}
-  {@const [from, to] = place === 'log' ? [first, end] : [0, slots.length]}
-  <div class={['row', { empty: slots.length === 0 }]} class:tall={mode === 'OFF'} data-part={place}>
+  {const [from, to] = $derived(place === 'log' ? [first, end] : [0, slots.length])}
+  <div class={['row', { empty: slots.length === 0 }, { tall: mode === 'OFF' }]} data-part={place}>
     {@render edges(slots.slice(0, from))}
     {#each slots.slice(from, to) as slot, index (from + index)}
-      {@const { page, status } = slot}
-      {@const isTorn = page ? page.kind === 'corrupt' : status === 'durable'}
-      {@const isGone = status === 'stale' || status === 'lost'}
+      {const { page, status } = $derived(slot)}
+      {const fate = $derived(status === 'stale' ? 'lost' : status)}
+      {const isTorn = $derived(page ? page.kind === 'corrupt' : status === 'durable')}
       <PageBox
         number={page?.number}
         place={place === 'log' ? 'journal' : place}
         version={String(page?.rows)}
-        concept={isGone ? 'lost' : isTorn ? 'corrupt' : status}
+        concept={isTorn && fate !== 'lost' ? 'corrupt' : fate}
         note={noteOf(slot, place)}
         part="{place}-{from + index}"
       >
@@ -94,7 +94,7 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
               key: String(name),
               value: `$${balance}`,
               sequence,
-              ...(isGone && { record: 'lost' }),
+              ...(fate === 'lost' && { record: 'lost' }),
             }}
           />
         {:else}
@@ -129,7 +129,7 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
       {#if audit.outcome === 'lost'}<b class="ui-bad">transfer lost</b>{/if}
     {:else if response}
       <span>{dollars(AMOUNT)} from Ann to Bob</span>
-      <b class:ui-good={response === 'acknowledged'}>
+      <b class={{ 'ui-good': response === 'acknowledged' }}>
         {response === 'acknowledged' ? response : isDown ? 'no response' : 'waiting…'}
       </b>
     {:else}is idle{/if}

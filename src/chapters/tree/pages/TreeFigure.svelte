@@ -87,7 +87,7 @@ const memoryNote = $derived.by(() => {
 {#snippet memory()}
   <div class="cache" style:--columns={now.readsByLevel?.length ?? CACHED_SHOWN}>
     {#each now.readsByLevel ?? [] as reads, depth (depth)}
-      {@const hits = cssPercent(SAMPLE_LOOKUPS - reads, SAMPLE_LOOKUPS)}
+      {const hits = $derived(cssPercent(SAMPLE_LOOKUPS - reads, SAMPLE_LOOKUPS))}
       <span class="hits" style:--hits={hits} data-part="hits-{depth}">
         {['Root', 'Branches', 'Leaves'][depth]} <b>{hits}</b>
       </span>

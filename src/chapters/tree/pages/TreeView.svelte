@@ -39,9 +39,9 @@ function centerX(number: number): string {
 }
 </script>
 
-<div class="tree" class:deep={leafDepth > 1} style:--leaf-depth={leafDepth} data-part="tree">
+<div class={['tree', { deep: leafDepth > 1 }]} style:--leaf-depth={leafDepth} data-part="tree">
   {#each boxes as box (box.page.number)}
-    {@const { page, depth } = box}
+    {const { page, depth } = $derived(box)}
     <div
       class={['box', { leaf: depth === leafDepth }]}
       style:--depth={depth}
@@ -77,7 +77,7 @@ function centerX(number: number): string {
     {#if page.children.length > 0}
       <svg style:--depth={depth} aria-hidden="true">
         {#each page.children as child, index (child)}
-          <g class:followed={followed.includes(child)}>
+          <g class={{ followed: followed.includes(child) }}>
             <circle cx={pointerX(box, index)} r="2.5" />
             <line x1={pointerX(box, index)} x2={centerX(child)} y2="100%" />
           </g>

@@ -45,7 +45,7 @@ function layOut({ path }: Run) {
   {describe}
 >
   {#snippet drawing(run)}
-    {@const nodes = layOut(run)}
+    {const nodes = $derived(layOut(run))}
     <div class="levels" style:--levels={LEVELS_MAX}>
       {#each run.path as { choices }, level (level)}
         <p class="ui-spread">

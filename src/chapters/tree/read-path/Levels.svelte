@@ -70,17 +70,17 @@ const request = $derived.by(() => {
         <li>
           <b>{row.name}</b>
           <span
-            class="strip"
-            class:memory={isMemory}
-            class:pressable={onkey}
+            class={['strip', { memory: isMemory, pressable: onkey }]}
             role="img"
             aria-label={isMemory
               ? `${row.ticks.length} keys`
               : `${row.boxes.length} blocks, ${row.boxes.filter(({ key }) => cached.has(key)).length} of them in the cache`}
           >
             {#each row.ticks as key (key)}<i
-                class="tick entry-card ui-extent"
-                class:tombstone={index === 0 && now.deleted.includes(key)}
+                class={[
+                  'tick entry-card ui-extent',
+                  { tombstone: index === 0 && now.deleted.includes(key) },
+                ]}
                 data-part={index === 0 && key === now.deleted.at(-1) ? 'tombstone' : undefined}
                 title={key}
                 style:--hue={hueAt(placeOfKey(key))}
@@ -90,10 +90,11 @@ const request = $derived.by(() => {
               ></i>{/each}
             {#each row.boxes as box (box.key)}
               <i
-                class="block entry-card ui-extent"
-                class:gray={now.reading}
+                class={[
+                  'block entry-card ui-extent',
+                  { gray: now.reading, cached: cached.has(box.key) },
+                ]}
                 style:--hue={hueAt(box.x + box.width / 2)}
-                class:cached={cached.has(box.key)}
                 data-from={from.get(box.key)}
                 title={box.title}
                 style:left={cssPercent(box.x)}
@@ -108,9 +109,8 @@ const request = $derived.by(() => {
               ></i>{/if}
           </span>
           <span
-            class="status"
+            class={['status', { ends: row.asked.some(({ ends }) => ends) }]}
             data-part={row.places.join(' ')}
-            class:ends={row.asked.some(({ ends }) => ends)}
           >
             {statusOf(row, index)}
           </span>

@@ -23,7 +23,7 @@ import Levels from './Levels.svelte';
     <Levels now={player.state} onkey={(key) => player.act(get(key))} />
   {/snippet}
   {#snippet controls(player)}
-    {@const { reading, deleted } = player.stateAfterBegun}
+    {const { reading, deleted } = $derived(player.stateAfterBegun)}
     <KeyActions
       verbs={{ Get: (key) => player.act(get(key)), Delete: (key) => player.act(remove(key)) }}
       maxlength={KEY_CHARACTERS_MAX}

@@ -18,16 +18,20 @@ function scanAt(snapshot: number): void {
 </script>
 
 {#snippet entry(version: Version)}
-  {@const { sequence, value } = version}
-  {@const verdict = verdictOn(version, now.snapshot)}
-  {@const hasCursor = now.cursors.some((at) => at?.sequence === sequence)}
-  {@const isPassed = now.passed.includes(sequence)}
+  {const { sequence, value } = $derived(version)}
+  {const verdict = $derived(verdictOn(version, now.snapshot))}
+  {const hasCursor = $derived(now.cursors.some((at) => at?.sequence === sequence))}
+  {const isPassed = $derived(now.passed.includes(sequence))}
   <span
-    class="entry entry-card"
-    class:tombstone={value === null}
+    class={[
+      'entry entry-card',
+      {
+        tombstone: value === null,
+        skipped: isPassed && verdict !== 'shown',
+        newer: verdict === 'too new',
+      },
+    ]}
     style:--hue={hueOf(version.key)}
-    class:skipped={isPassed && verdict !== 'shown'}
-    class:newer={verdict === 'too new'}
     data-part={now.current?.sequence === sequence ? 'cursor current' : hasCursor ? 'cursor' : null}
   >
     <b>{value ?? 'deleted'}</b> #{sequence}
@@ -53,16 +57,17 @@ function scanAt(snapshot: number): void {
               <button class="ui-pressable" type="button" aria-label="Seek {key}">{key}</button>
             </th>
             {#each RUNS as { name, ranges }, run (name)}
-              {@const range = ranges.find(({ start, end }) => start <= key && key < end)}
-              {@const versions = VERSIONS.filter((one) => one.key === key && runOf(one) === run)}
+              {const range = $derived(ranges.find(({ start, end }) => start <= key && key < end))}
+              {const versions = $derived(
+                VERSIONS.filter((one) => one.key === key && runOf(one) === run),
+              )}
               {#if !range}
                 <td>
                   {#each versions as version (version.sequence)}{@render entry(version)}{/each}
                 </td>
               {:else if range.start === key}
                 <td
-                  class="entry-card tombstone"
-                  class:newer={range.sequence > now.snapshot}
+                  class={['entry-card tombstone', { newer: range.sequence > now.snapshot }]}
                   rowspan="2"
                 >
                   <b>range<br />delete</b><br />#{range.sequence}

@@ -44,10 +44,9 @@ function raise(raised: string): void {
 
 <Towers --row-height="clamp(2.25rem, (var(--stage-room, 100rem) - 14rem) / 4.5, 3rem)" {player}>
   {#snippet foot(name, index)}
-    {@const height = towers.find((tower) => tower.name === name)?.height ?? 1}
+    {const height = $derived(towers.find((tower) => tower.name === name)?.height ?? 1)}
     <button
-      class="flips ui-pressable ui-mono"
-      class:lower={index % 2 === 1}
+      class={['flips ui-pressable ui-mono', { lower: index % 2 === 1 }]}
       type="button"
       aria-label="{name}: height {height}, one higher"
       tabindex={index === Math.min(stop, towers.length - 1) ? 0 : -1}

@@ -63,7 +63,7 @@ const links = $derived(
         }}
       >
         {#each levelsDown as level (level)}
-          {@const from = answers[level]?.from}
+          {const from = $derived(answers[level]?.from)}
           <div class="level" role="group" aria-label="Level {level}">
             <b>Level {level}</b>
             <select

@@ -28,11 +28,11 @@ const x = (key: number) => cssPercent(key, search.keys);
   {#each search.levels as { nodes, keys, from, to, stops }, row (row)}
     <li class="row">
       <span class="ui-mono">{grouped(nodes)}</span>
-      <span class="track level" class:dense={!keys}>
+      <span class={['track level', { dense: !keys }]}>
         {#each keys ?? [] as key (key)}<i class="dot" style:left={x(key)}></i>{/each}
         <i class="target" style:left={x(search.target)}></i>
         {#if row < now.descended}
-          <i class="path" class:first={row === 0} style:left={x(from)} style:width={x(to - from)}
+          <i class={['path', { first: row === 0 }]} style:left={x(from)} style:width={x(to - from)}
           ></i>
           {#each stops as key (key)}<i class="stop" style:left={x(key)}></i>{/each}
         {/if}

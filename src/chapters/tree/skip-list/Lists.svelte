@@ -85,7 +85,7 @@ function strokesOf(link: Props['links'][number], index: number): Stroke[] {
 </script>
 
 <div
-  class:scroller={needed > COLUMNS_MAX}
+  class={{ scroller: needed > COLUMNS_MAX }}
   style:--needed={needed}
   {...attributes}
   bind:this={view}

@@ -23,7 +23,7 @@ const node = $derived(now.nodes.find(({ key }) => key === (picked ?? looked)));
 </script>
 
 {#if node}
-  {@const { offsetBytes, sizeBytes } = node}
+  {const { offsetBytes, sizeBytes } = $derived(node)}
   <p class="ui-row">
     <SelectField
       label="Node"

@@ -73,8 +73,8 @@ function insert(event: SubmitEvent): void {
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}
-      {@const { action, isSuggested } = large.value}
-      {@const suggestsLarge = isSuggested && typed === undefined}
+      {const { action, isSuggested } = $derived(large.value)}
+      {const suggestsLarge = $derived(isSuggested && typed === undefined)}
       <form class="ui-row" onsubmit={insert}>
         <TextField
           label="Key"

@@ -65,7 +65,7 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
   stageHeight="19rem"
 >
   {#snippet stage(player)}
-    {@const now = player.state}
+    {const now = $derived(player.state)}
     <div class="ui-stack">
       <Medium kind="memory">
         <Lists
@@ -83,8 +83,8 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
       </Medium>
       <div class="threads ui-columns" style:--column="9rem">
         {#each THREADS as thread (thread)}
-          {@const { name } = NEW_NODES[thread]}
-          {@const next = now.next?.[thread]}
+          {const { name } = $derived(NEW_NODES[thread])}
+          {const next = $derived(now.next?.[thread])}
           <section class="ui-panel" data-part="thread-{thread}">
             <b>Thread {thread} inserts <code>{name}</code></b>
             {#if now.failed === thread}

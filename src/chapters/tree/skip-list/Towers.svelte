@@ -72,7 +72,7 @@ function pointByKey(event: KeyboardEvent): void {
 
 <svelte:document onpointerdown={({ target }) => listOf(target) || stopPointing()} />
 
-<div class="towers" class:pointed style:--empty-levels={LEVELS - levels}>
+<div class={['towers', { pointed }]} style:--empty-levels={LEVELS - levels}>
   <Lists
     columns={drawing.columns}
     links={drawing.links}

@@ -52,8 +52,7 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
         <ol class="index columns ui-equal">
           {#each shape.blocks as { separator }, at (at)}
             <li
-              class="shape"
-              class:chosen={now.block === at}
+              class={['shape', { chosen: now.block === at }]}
               data-part="separator:{at}"
               translate="no"
             >
@@ -85,12 +84,11 @@ const breakable = (key: string) => key.replace(':', ':\u200B');
               <b>block {at}</b>
               {#each block.entries as { span, key } (key)}
                 <button
-                  class="ui-pressable entry-card"
+                  class={['ui-pressable entry-card', { sought: key === now.key }]}
                   style:--hue={hueOf(key)}
                   type="button"
                   translate="no"
                   data-part="key:{key}"
-                  class:sought={key === now.key}
                   aria-label="Get {key}"
                   aria-current={isCurrent(span) ? 'step' : undefined}
                   disabled={!now.isOpen}

@@ -19,7 +19,7 @@ let {
 <Figure scenario={compression} {question} storyPresses={2} {...overrides} stageHeight="21rem">
   {#snippet stage(player)}<CompressionStage now={player.state} />{/snippet}
   {#snippet controls(player)}
-    {@const write = player.run.history.actions.find((action) => action.do === 'write')}
+    {const write = $derived(player.run.history.actions.find((action) => action.do === 'write'))}
     <RadioRow
       label="Block size"
       options={BLOCK_BYTES.map((bytes) => [bytes, grouped(bytes)] as const)}

@@ -18,12 +18,12 @@ const largestBytes = $derived(Math.max(...(isText ? BLOCK_BYTES : plain.map(({ s
 <Medium kind="disk" note="one bar per block, in bytes">
   <div class="ui-columns" style:--column="8rem" style:--gap="var(--space-2)">
     {#each now.tables as table, side (side)}
-      {@const name = side === 0 ? 'Uncompressed' : 'Compressed'}
+      {const name = $derived(side === 0 ? 'Uncompressed' : 'Compressed')}
       <Table {name} part={name} concept={table.isFinished ? 'durable' : 'volatile'}>
         <ol aria-label="{name} blocks" style:--rows={plain.length}>
           {#each table.blocks as { offset, size, contents }, index (offset)}
-            {@const isRead = now.read[side] === index}
-            {@const outcome = side === 0 ? '' : isRaw(now, index) ? 'raw' : 'shrunk'}
+            {const isRead = $derived(now.read[side] === index)}
+            {const outcome = $derived(side === 0 ? '' : isRaw(now, index) ? 'raw' : 'shrunk')}
             <li class="ui-mono" data-part="{outcome} {isRead ? 'read' : ''}" data-bare>
               {grouped(size)}
               <div>

@@ -16,7 +16,7 @@ const isWide = $derived(widthPx >= 560);
 const current = $derived(now.large ? undefined : now.examined);
 </script>
 
-<div class:wide={isWide} bind:clientWidth={widthPx}>
+<div class={{ wide: isWide }} bind:clientWidth={widthPx}>
   <HexGrid
     bytes={shape.bytes}
     label="the table of {shape.blocks.length} blocks"

@@ -33,8 +33,8 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
 >
   {#snippet stage(player)}<BlocksStage {player} />{/snippet}
   {#snippet controls(player, tab)}
-    {@const { key, large } = player.stateAfterBegun}
-    {@const entries = tab === 'stage' ? large?.entries : undefined}
+    {const { key, large } = $derived(player.stateAfterBegun)}
+    {const entries = $derived(tab === 'stage' ? large?.entries : undefined)}
     <KeyActions
       verbs={{ Get: (key) => player.act({ do: 'get', key, ...(entries && { entries }) }) }}
       idleVerbs={0}

@@ -37,7 +37,7 @@ function describe({ table, indexed, indexBytes, reads }: (typeof RUNS)[number]):
   {describe}
 >
   {#snippet drawing({ table, indexed, reads })}
-    {@const share = (blocks: number) => cssPercent(blocks, table.blocks)}
+    {const share = $derived((blocks: number) => cssPercent(blocks, table.blocks))}
     <Table name="SSTable" note="{grouped(table.entries)} sorted orders of {ROW_BYTES} bytes">
       {#each reads as { block, low, high }, index (block)}
         <div class="read">

@@ -21,7 +21,7 @@ const FAULTS = { syntax: 'Syntax error', exception: 'Exception', 'endless loop':
   </b>
   {(report.failure.harm ?? report.failure.broken).sentence}
 {:else if report.kind === 'error'}
-  {@const { kind, line, message } = report.error}
+  {const { kind, line, message } = $derived(report.error)}
   <b class="ui-bad">{FAULTS[kind]}{line === undefined ? '' : ` on line ${line + 1}`}.</b>
   {message}
 {:else if report.kind === 'not loaded'}

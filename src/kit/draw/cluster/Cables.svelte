@@ -54,7 +54,7 @@ const cables = $derived(
 
 <svg viewBox="0 0 100 {ROWS.storage.top}" preserveAspectRatio="none" aria-hidden="true">
   {#each cables as { between, path, title, isCut, isBusy, isPeer, hasHandle } (between.join())}
-    <g class:busy={isBusy} class:peer={isPeer} class:cut={isCut}>
+    <g class={{ busy: isBusy, peer: isPeer, cut: isCut }}>
       {#if hasHandle}<path class="casing" d={path} />{/if}
       <path class="wire" d={path} />
       {#if oncable && (isBusy || isCut || isPeer)}
@@ -74,8 +74,7 @@ const cables = $derived(
 {#each cables as { between, middle, title, isCut, oneWay, hasHandle, isStraight } (between.join())}
   {#if oncable && hasHandle}
     <span
-      class="handle"
-      class:raised={isStraight && !isCut}
+      class={['handle', { raised: isStraight && !isCut }]}
       data-cable={between.join('-')}
       style:transform={middle}
       aria-hidden="true"

@@ -148,19 +148,23 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 </script>
 
 {#snippet server(id: number, isCoordinator: boolean)}
-  {@const node = nodeOf(database.cluster, id) as NodeView}
-  {@const isDown = node.machine === 'down'}
-  {@const warning = warningOf(node)}
-  {@const isKilled = isDown && killed.includes(id)}
-  {@const status = isKilled ? 'killed' : isDown ? 'off' : isCoordinator ? node.role : 'running'}
-  {@const mark = highlight?.marks.find((one) => one.node === id)}
-  {@const description = [
-    `${isCoordinator ? 'Coordinator' : 'Storage server'} ${machineName(id)}`,
-    ...[status, warning, mark?.label, ...cutsText(id, places, cuts, nameOf)],
-    ...(detailsOf?.(id) ?? []),
-  ]
-    .filter(Boolean)
-    .join(', ')}
+  {const node = $derived(nodeOf(database.cluster, id) as NodeView)}
+  {const isDown = $derived(node.machine === 'down')}
+  {const warning = $derived(warningOf(node))}
+  {const isKilled = $derived(isDown && killed.includes(id))}
+  {const status = $derived(
+    isKilled ? 'killed' : isDown ? 'off' : isCoordinator ? node.role : 'running',
+  )}
+  {const mark = $derived(highlight?.marks.find((one) => one.node === id))}
+  {const description = $derived(
+    [
+      `${isCoordinator ? 'Coordinator' : 'Storage server'} ${machineName(id)}`,
+      ...[status, warning, mark?.label, ...cutsText(id, places, cuts, nameOf)],
+      ...(detailsOf?.(id) ?? []),
+    ]
+      .filter(Boolean)
+      .join(', '),
+  )}
   {#if !onselect}<span class="sr-only">{description}</span>{/if}
   <Machine
     node={id}
@@ -182,7 +186,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {:else if inside}
       {@render inside(id)}
     {:else}
-      {@const applied = database.storage.find((one) => one.node === id)?.applied ?? 0}
+      {const applied = $derived(database.storage.find((one) => one.node === id)?.applied ?? 0)}
       <Replicas
         node={id}
         {applied}
@@ -201,11 +205,9 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   </Machine>
 {/snippet}
 
-<div class="machine-map" class:short={isShort}>
+<div class={['machine-map', { short: isShort }]}>
   <div
-    class="rows"
-    class:movable={onpick}
-    class:compact={isCompact}
+    class={['rows', { movable: onpick, compact: isCompact }]}
     role="group"
     aria-label="Cluster map"
     aria-describedby={onselect && `${uid}-keys`}
@@ -228,7 +230,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     />
     <div class="clients ui-equal">
       {#each clients as node (node)}
-        <div class:followed={node === highlight?.transaction?.client}>
+        <div class={{ followed: node === highlight?.transaction?.client }}>
           {#if client}{@render client(node)}{:else}<Client
               {node}
               state={database}

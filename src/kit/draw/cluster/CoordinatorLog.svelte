@@ -27,7 +27,7 @@ const timeLeft = $derived.by(() => {
   {#if timeLeft === undefined}
     <div class="log">
       {#each entries as { index }, place (place)}
-        <i class:committed={index <= log.commitIndex}></i>
+        <i class={{ committed: index <= log.commitIndex }}></i>
       {/each}
     </div>
   {:else}

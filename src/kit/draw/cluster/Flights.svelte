@@ -113,9 +113,13 @@ function follow(flight: Flight | undefined): void {
   {#each sprites.map(({ model }) => model) as model, place (place)}
     <!-- The button "Follow a transfer" does the same for the keyboard. -->
     <span
-      class="flight ui-label"
-      class:followable={onfollow && model.cargo.transaction}
-      class:followed={followed && sprites[place]?.flight?.cargo.transaction?.id === followed.id}
+      class={[
+        'flight ui-label',
+        {
+          followable: onfollow && model.cargo.transaction,
+          followed: followed && sprites[place]?.flight?.cargo.transaction?.id === followed.id,
+        },
+      ]}
       data-cargo={model.cargo.kind}
       aria-hidden="true"
       style:transform={reusesElements ? undefined : transformAt(positionOf(model))}

@@ -87,21 +87,20 @@ function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void
 }
 </script>
 
-<div class="slots" class:down={isDown}>
+<div class={['slots', { down: isDown }]}>
   {#each ranges as { start, keys, name, copies }, row (start)}
-    {@const copy = copies.find((one) => one.node === node)}
-    {@const shown = shownOf(keys)}
-    {@const isPicked = picked?.node === node && picked.start === start}
+    {const copy = $derived(copies.find((one) => one.node === node))}
+    {const shown = $derived(shownOf(keys))}
+    {const isPicked = $derived(picked?.node === node && picked.start === start)}
     <div class="slot" hidden={shown.length === 0} style:--lines={shown.length}>
       {#if copy?.serves}
         <div
-          class="replica"
-          class:picked={isPicked}
+          class={['replica', { picked: isPicked }]}
           data-tint={row % 4}
           style:translate={drag?.start === start ? `${drag.byPx}px` : undefined}
         >
           {#each shown as key (key)}
-            <p class:fresh={fresh.includes(key)} class:marked={marked?.includes(key)}>
+            <p class={{ fresh: fresh.includes(key), marked: marked?.includes(key) }}>
               <span>{accountName(key)}</span>
               <b>{balanceAt({ log, accounts }, key, applied) ?? '–'}</b>
             </p>

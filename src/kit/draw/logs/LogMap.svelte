@@ -101,27 +101,29 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
       <p class="client" data-part={now.clients.map((id) => `node-${id}`).join(' ')}>
         <b>Client {operation && now.clients.length > 1 ? letterOf(operation.client) : ''}</b>
         {#if operation}
-          {@const { call, key, outcome } = operation}
-          {@const link = clientLink(now)}
+          {const { call, key, outcome } = $derived(operation)}
+          {const link = $derived(clientLink(now))}
           {call}
           {@render cardOrText(
             call === 'put' ? contentsOfRequest(operation) : key && short(key, 10),
           )}
           {#if link}via {letterOf(link[1])}{/if}
           <b
-            class:ui-good={outcome === 'ok'}
-            class:ui-bad={outcome === 'open' ? hasNoResponse : outcome !== 'ok'}
+            class={{
+              'ui-good': outcome === 'ok',
+              'ui-bad': outcome === 'open' ? hasNoResponse : outcome !== 'ok',
+            }}
           >
             {@render cardOrText(responseTo(operation))}
           </b>
         {:else}is idle{/if}
       </p>
     {/if}
-    <div class="servers" class:moving={player.isMoving && !isStill}>
+    <div class={['servers', { moving: player.isMoving && !isStill }]}>
       <p class="heading">Log index</p>
       {#each nodes as node, at (node.id)}
-        {@const { id, machine, role, term } = node}
-        {@const note = noteOf(node, now.nowTicks)}
+        {const { id, machine, role, term } = $derived(node)}
+        {const note = $derived(noteOf(node, now.nowTicks))}
         <div class="server" data-node={id} data-role={role}>
           <Server
             node={id}
@@ -141,11 +143,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             <b class="term" style:color={colorOfTerm(term)}>term {term}</b>
             {#if onselect}<b aria-hidden="true">▾</b>{/if}
           </Server>
-          {#if note}<b class="note" class:refusal={note.isRefusal}>{note.text}</b>{/if}
+          {#if note}<b class={['note', { refusal: note.isRefusal }]}>{note.text}</b>{/if}
         </div>
       {/each}
     </div>
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex (long logs scroll, by keys too) -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (long logs scroll, by keys too) -->
     <div class="logs" role="group" aria-label="Logs" tabindex="0" onkeydowncapture={keepArrows}>
       <div style:--columns={tracks.join(' ')}>
         <p class="heading indexes" aria-hidden="true">
@@ -169,9 +171,9 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
           {selectedNode && peers.length > 0 ? `${letterOf(selectedNode.id)}’s view` : 'Applied'}
         </p>
         {#each nodes as node (node.id)}
-          {@const progress = progressOn(node.id)}
-          {@const lines = appliedKeysOn(now, node)}
-          <div class:list={lines.length > 1} data-part="applied-{node.id}">
+          {const progress = $derived(progressOn(node.id))}
+          {const lines = $derived(appliedKeysOn(now, node))}
+          <div class={{ list: lines.length > 1 }} data-part="applied-{node.id}">
             <span class="sr-only">{letterOf(node.id)}:</span>
             {#if progress}
               <b class="progress">● match {progress.matchIndex}<br />▲ next {progress.nextIndex}</b>

@@ -61,7 +61,7 @@ function slideIn(cell: HTMLElement): void {
 </script>
 
 {#snippet card(entry: LogEntry, record?: 'volatile' | 'lost')}
-  {@const contents = contentsOf(now, entry)}
+  {const contents = $derived(contentsOf(now, entry))}
   {#if typeof contents === 'object'}
     <Card entry={{ ...contents, ...(record && { record }) }} />
   {:else}
@@ -70,8 +70,7 @@ function slideIn(cell: HTMLElement): void {
 {/snippet}
 
 <div
-  class="log"
-  class:down={node.machine === 'down'}
+  class={['log', { down: node.machine === 'down' }]}
   role="group"
   aria-label="Log of {letterOf(id)}, committed to index {log.commitIndex}"
 >
@@ -83,11 +82,10 @@ function slideIn(cell: HTMLElement): void {
   {/if}
   {#each terms as { value, first, last } (first)}
     <span
-      class="term"
+      class={['term', { open: last > log.commitIndex }]}
       aria-hidden="true"
       style:grid-column={columns(first, last)}
       style:--term={colorOfTerm(value)}
-      class:open={last > log.commitIndex}
     >
       <b>{value > 9 && first === last ? value : `term ${value}`}</b>
     </span>

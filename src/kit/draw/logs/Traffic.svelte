@@ -31,16 +31,16 @@ const isCut = ([a, b]: Link): boolean =>
 <div class="links">
   <svg class="ui-overlay" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
     {#each linksOf(now, parcels) as link (link.join())}
-      <path class:cut={isCut(link)} d={pathOf(link, length)} />
+      <path class={{ cut: isCut(link) }} d={pathOf(link, length)} />
     {/each}
   </svg>
 </div>
 <div class="traffic">
   {#each parcels as parcel (parcel.message.id)}
-    {@const { message, contents, moreCount, isRefusal, lostAtTicks } = parcel}
-    {@const atTicks = message.fate === 'dropped' && !isMoving ? lostAtTicks : nowTicks}
-    {@const [x, y] = spotOf(parcel, length, isStill ? undefined : atTicks)}
-    {@const isButton = onselect && message.fate === 'flying'}
+    {const { message, contents, moreCount, isRefusal, lostAtTicks } = $derived(parcel)}
+    {const atTicks = $derived(message.fate === 'dropped' && !isMoving ? lostAtTicks : nowTicks)}
+    {const [x, y] = $derived(spotOf(parcel, length, isStill ? undefined : atTicks))}
+    {const isButton = $derived(onselect && message.fate === 'flying')}
     <svelte:element
       this={isButton ? 'button' : 'span'}
       class="message ui-pressable"
@@ -51,7 +51,7 @@ const isCut = ([a, b]: Link): boolean =>
             type: 'button',
             tabindex: -1,
             'aria-pressed': message.id === selectedId,
-            onclick: () => onselect(message.id),
+            onclick: () => onselect?.(message.id),
           }
         : { 'aria-hidden': true }}
     >

@@ -33,7 +33,7 @@ function exchangeOf(state: LsmState): [request: string, readonly Entry[], respon
   <b>Client</b>
   <span>{request}</span>
   {#each entries as entry (entry.sequence)}<Card {entry} kind="client" />{/each}
-  <b class:ui-good={now.write?.isAcknowledged} class:ui-bad={now.lost.length > 0}>{response}</b>
+  <b class={{ 'ui-good': now.write?.isAcknowledged, 'ui-bad': now.lost.length > 0 }}>{response}</b>
 </p>
 
 <style>

@@ -124,8 +124,8 @@ function onkeydown(event: KeyboardEvent): void {
   {#if marked && bytes}
     <dl class="ui-row" aria-label="Bytes of the entry">
       {#each fields as field (field.name)}
-        {@const own = bytes.subarray(field.offset, field.offset + field.size)}
-        {@const isText = field.kind === 'key' || field.kind === 'value'}
+        {const own = $derived(bytes.subarray(field.offset, field.offset + field.size))}
+        {const isText = $derived(field.kind === 'key' || field.kind === 'value')}
         <div class="ui-break" data-field={tintOf(field.kind)} title={field.doc}>
           <dt>
             {FIELD_NAMES[field.name] ?? field.name}:

@@ -23,7 +23,7 @@ const others = $derived(files.filter((file) => findKey(file, key)?.kind === 'oth
 
 {#snippet buttons(found: readonly FileState[])}
   {#each found as { name } (name)}
-    {@const selection = selectFile(player.state, name, key)}
+    {const selection = $derived(selectFile(player.state, name, key))}
     <button class="ui-pressable" type="button" onclick={(event) => onopen(event, selection)}>
       {titleOf(selection)}
     </button>

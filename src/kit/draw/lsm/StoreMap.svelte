@@ -160,22 +160,21 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 </script>
 
 {#snippet entryIn(place: Place, entry: Entry, isStripe = false, kind: string = place.kind)}
-  {@const isHidden = entry.sequence < (newest.get(entry.key) ?? 0)}
+  {const isHidden = $derived(entry.sequence < (newest.get(entry.key) ?? 0))}
   <Card {entry} {kind} part={partOf(place, entry)} {isStripe} {isHidden} />
 {/snippet}
 
 {#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
-  {@const isCache = places === cached}
-  <div class="row" class:cache={isCache} role="group" aria-label={name} data-level={level}>
+  {const isCache = $derived(places === cached)}
+  <div class={['row', { cache: isCache }]} role="group" aria-label={name} data-level={level}>
     <span class="ui-small">{name}</span>
     {#each places as place, index (place.number)}
-      {@const roomPx = widths[index] ?? 0}
-      {@const entries = entriesOf(place, isCache)}
-      {@const note = noteOf(place, entries)[roomPx < NOTE_PX ? 1 : 0]}
-      {@const shown = labeled(entries, roomPx, requested ?? followed)}
+      {const roomPx = $derived(widths[index] ?? 0)}
+      {const entries = $derived(entriesOf(place, isCache))}
+      {const note = $derived(noteOf(place, entries)[roomPx < NOTE_PX ? 1 : 0])}
+      {const shown = $derived(labeled(entries, roomPx, requested ?? followed))}
       <button
-        class={['file ui-pressable', place.kind]}
-        class:dense={shown.size < entries.length}
+        class={['file ui-pressable', place.kind, { dense: shown.size < entries.length }]}
         type="button"
         tabindex="-1"
         data-part={partOf(place)}
@@ -186,7 +185,11 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
       >
         <span class="title">
           <b>
-            <span class:sr-only={roomPx < NAME_PX && (note !== undefined || roomPx < NAME_PX / 2)}>
+            <span
+              class={{
+                'sr-only': roomPx < NAME_PX && (note !== undefined || roomPx < NAME_PX / 2),
+              }}
+            >
               {capitalize(place.kind)}
             </span>
             {place.number}
@@ -211,8 +214,7 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 {/snippet}
 
 <div
-  class="store"
-  class:full={!isPlain}
+  class={['store', { full: !isPlain }]}
   style:--ranges-width={cssPercent(RANGES_SHARE)}
   style:--cache-width={cssPercent(CACHE_SHARE)}
   bind:this={root}
@@ -223,10 +225,9 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
     <Medium kind="memory" isOff={now.phase === 'off'}>
       <div class="memtables">
         {#each frozen ? [frozen, memtable] : [memtable] as place (place.number)}
-          {@const verdict = verdicts[partOf(place)]}
+          {const verdict = $derived(verdicts[partOf(place)])}
           <button
-            class="memtable ui-pressable"
-            class:frozen={place === frozen}
+            class={['memtable ui-pressable', { frozen: place === frozen }]}
             type="button"
             data-part={partOf(place)}
             onclick={(event) => select(event, place)}

@@ -22,13 +22,13 @@ const linksAt = (index: number): number =>
 
 <div class="list" style:--levels={HEIGHT_MAX}>
   {#each entries as entry, index (entry.sequence)}
-    {@const { key, height = 1 } = entry}
+    {const { key, height = 1 } = $derived(entry)}
     <div class="column" style:--hue={hueOf(key)} style:--length={lengthOf(entry)}>
       {@render card(entry)}
       {#each { length: linksAt(index) }, level (level)}
-        <i class:floor={level < height}>
-          <span class:followed={path[index] === level}></span>
-          {#if level < linksAt(index + 1)}<span class:followed={path[index + 1] === level}
+        <i class={{ floor: level < height }}>
+          <span class={{ followed: path[index] === level }}></span>
+          {#if level < linksAt(index + 1)}<span class={{ followed: path[index + 1] === level }}
             ></span>{/if}
         </i>
       {/each}

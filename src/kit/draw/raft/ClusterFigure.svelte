@@ -162,7 +162,7 @@ const otherTabs = $derived(
 </div>
 
 {#snippet ring(player: ClusterPlayer)}
-  {@const { violation } = player.state}
+  {const { violation } = $derived(player.state)}
   <div class="ring-and-words">
     <RaftCluster
       view={fullView(player.state)}
@@ -203,7 +203,7 @@ const otherTabs = $derived(
 {/snippet}
 
 {#snippet clients(player: ClusterPlayer)}
-  {@const { operations, clients: all, nowTicks } = player.state}
+  {const { operations, clients: all, nowTicks } = $derived(player.state)}
   <div class="ui-stack">
     <Lazy
       load={() => import('../ClientHistory.svelte')}

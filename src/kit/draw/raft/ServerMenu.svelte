@@ -68,14 +68,16 @@ function onpointerdown({ target }: PointerEvent): void {
 
 {#snippet menu()}
   {#if selected}
-    {@const buttons = buttonsOf(player.state, selected.id).map((button) => ({
-      ...button,
-      action() {
-        focusServer();
-        selected = undefined;
-        player.act(button.action);
-      },
-    }))}
+    {const buttons = $derived(
+      buttonsOf(player.state, selected.id).map((button) => ({
+        ...button,
+        action() {
+          focusServer();
+          selected = undefined;
+          player.act(button.action);
+        },
+      })),
+    )}
     <div class="server-menu" role="group" aria-label="Server {letterOf(selected.id)}">
       <Actions {player} {buttons} isSecondary />
     </div>

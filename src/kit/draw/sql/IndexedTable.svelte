@@ -37,8 +37,8 @@ function arrowsOf(index: RowListData, isStrong: boolean): { y1: string; y2: stri
   {#if index}
     <RowList list={index}>
       {#each [false, true] as isStrong (isStrong)}
-        {@const head = `${uid}-${side}-${isStrong}`}
-        <svg class={side} class:strong={isStrong}>
+        {const head = $derived(`${uid}-${side}-${isStrong}`)}
+        <svg class={[side, { strong: isStrong }]}>
           <marker id={head} refX="4" orient="auto" overflow="visible">
             <path d="M0 -2.2L4.5 0L0 2.2z" />
           </marker>

@@ -32,8 +32,7 @@ const isDense = $derived(keys.length > CELLS_MAX);
 
 <Table {name} {note} {part}>
   <div
-    class="strip"
-    class:dense={isDense}
+    class={['strip', { dense: isDense }]}
     dir={isReversed ? 'rtl' : undefined}
     role="img"
     aria-label="{keys.length} keys, of which {readCount} are in a range that was read"

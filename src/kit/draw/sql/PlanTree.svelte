@@ -18,10 +18,10 @@ const counted = (count: number, unit: string): string =>
 </script>
 
 {#snippet branch(node: PlanNode)}
-  {@const { operator, detail, actual, children } = node}
-  {@const estimated = hasEstimates ? node.estimatedRows : undefined}
+  {const { operator, detail, actual, children } = $derived(node)}
+  {const estimated = $derived(hasEstimates ? node.estimatedRows : undefined)}
   <li>
-    <div class="operator" class:wraps={hasEstimates} class:wrong={node === wrong}>
+    <div class={['operator', { wraps: hasEstimates, wrong: node === wrong }]}>
       <span><b>{operator}</b> <span class="detail ui-break">{detail}</span></span>
       {#if actual}
         <span class="actual">

@@ -31,11 +31,10 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
       <div class="names ui-soft" role="row">
         {#each columns as column (column)}<span role="columnheader">{column}</span>{/each}
       </div>
-      <div class="lines" class:dense={isDense} role="rowgroup">
+      <div class={['lines', { dense: isDense }]} role="rowgroup">
         {#each isDense ? [] : rows as row, position (row.key)}
           <div
-            class="line"
-            class:shape={row.concept}
+            class={['line', { shape: row.concept }]}
             role="row"
             data-concept={row.concept}
             data-key-state={row.state}

@@ -16,8 +16,7 @@ let { text, highlight, label }: Props = $props();
   {#if label}<b>{label}</b>{/if}
   <span class="text ui-break">
     {#each statementParts(text, highlight) as part, index (index)}<span
-        class:keyword={part.isKeyword}
-        class:highlighted={part.isHighlighted}
+        class={{ keyword: part.isKeyword, highlighted: part.isHighlighted }}
       >
         {part.text}
       </span>{/each}

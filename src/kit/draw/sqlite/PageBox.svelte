@@ -28,8 +28,7 @@ let { number, place, version = '', concept, note = '', part, children }: Props =
     <p>
       <b>
         {#if number}<span
-            class:long={number > 9}
-            class:crowded={note.length > 5 && place === 'journal'}
+            class={{ long: number > 9, crowded: note.length > 5 && place === 'journal' }}
           >
             Page
           </span>

@@ -59,7 +59,7 @@ onMount(() => {
     isRecording
   >
     {#snippet stage(player)}
-      {@const { line, files, appendedBy } = player.state}
+      {const { line, files, appendedBy } = $derived(player.state)}
       <p class="source ui-note" data-part="source">
         {#if line !== undefined}
           <span>line {line}</span>
@@ -88,8 +88,8 @@ onMount(() => {
 </div>
 
 {#snippet bytes(player: RunPlayer)}
-  {@const { files, file: name } = player.state}
-  {@const file = files.files.findLast((one) => one.name === name)}
+  {const { files, file: name } = $derived(player.state)}
+  {const file = $derived(files.files.findLast((one) => one.name === name))}
   {#if file}
     <p class="ui-mono"><b>{file.name}</b></p>
     <Lazy

@@ -18,7 +18,7 @@ interface Props {
 let { run, incident, isHidden, act, children }: Props = $props();
 </script>
 
-<div class:split={incident !== undefined && !isHidden}>
+<div class={{ split: incident !== undefined && !isHidden }}>
   {#if incident}
     {#key incident}
       <section class="incident" aria-label="Incident" hidden={isHidden}>

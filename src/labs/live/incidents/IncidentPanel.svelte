@@ -75,7 +75,7 @@ function onHint({ currentTarget }: Event, count: number): void {
 </script>
 
 <div class="console ui-stack">
-  <p class="alert ui-panel" class:cleared={isResolved}>
+  <p class={['alert ui-panel', { cleared: isResolved }]}>
     <b>{isResolved ? 'Cleared' : 'Alert'}</b>
     <Prose text={incident.alert} />
   </p>
@@ -85,7 +85,7 @@ function onHint({ currentTarget }: Event, count: number): void {
   {/if}
   <div class="remedies" role="group" aria-label="Remedies">
     {#each incident.remedies as { id: stage, label, isRepeatable } (stage)}
-      {@const isApplied = applied.includes(stage)}
+      {const isApplied = $derived(applied.includes(stage))}
       <LiveButton
         data-applied={isApplied}
         isAvailable={!isApplied || isRepeatable === true}

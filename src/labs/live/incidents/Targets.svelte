@@ -33,7 +33,7 @@ const tiles = $derived.by(() => {
 
 <dl class="ui-equal">
   {#each tiles as { name, value, target, isMet } (name)}
-    <div class="ui-small" class:missed={!isMet}>
+    <div class={['ui-small', { missed: !isMet }]}>
       <dt>{name}</dt>
       <dd class="value">{value}</dd>
       <dd><span class="sr-only">{isMet ? 'Meets' : 'Misses'} the target of </span>{target}</dd>

@@ -137,9 +137,9 @@ function onplace(to: number): void {
   {onfollow}
 >
   {#snippet menu(place)}
-    {@const onclose = () => onpick(undefined)}
+    {const onclose = $derived(() => onpick(undefined))}
     {#if selected !== undefined}
-      {@const kind = place.tier === 'storage' ? 'Storage server' : 'Coordinator'}
+      {const kind = $derived(place.tier === 'storage' ? 'Storage server' : 'Coordinator')}
       {#key selected}
         <Menu
           title="{kind} {machineName(selected)}"

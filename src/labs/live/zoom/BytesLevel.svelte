@@ -67,7 +67,7 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
 </script>
 
 {#if part}
-  {@const isDurable = end <= part.durableBytes}
+  {const isDurable = $derived(end <= part.durableBytes)}
   <p>
     {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(
       part.fileBytes,
@@ -91,8 +91,8 @@ const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
   </div>
   <div class="dump ui-stack" bind:clientWidth={widthPx} {@attach center}>
     {#if write && current}
-      {@const name = keyName(write.key)}
-      {@const balance = instant.state.accounts[write.key]}
+      {const name = $derived(keyName(write.key))}
+      {const balance = $derived(instant.state.accounts[write.key])}
       <div class="decoded" data-followed={isFollowed ? '' : undefined}>
         <p class="digits ui-mono" aria-hidden="true">
           {#each part.bytes.subarray(current.offset, current.offset + current.size) as byte, index (index)}

@@ -29,7 +29,9 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
   </div>
   <ul aria-label="Keys in the memtable">
     {#each rows as { key, versions } (key)}
-      {@const shown = versions.filter((write, index) => index < VERSIONS_MAX || isFollowed(write))}
+      {const shown = $derived(
+        versions.filter((write, index) => index < VERSIONS_MAX || isFollowed(write)),
+      )}
       <li class="ui-row">
         <span class="field" data-field="key">{keyName(key)}</span>
         {#each shown as write, index (index)}

@@ -68,10 +68,10 @@ function statusOf({ index, isDurable }: RaftEntry): string {
   </p>
   <ol class="ui-stack" aria-label="Entries of {letterOf(node)}">
     {#each rows as entry (entry.index)}
-      {@const { index, term, place, writes, isDurable } = entry}
-      {@const transaction = writes[0]?.transaction}
-      {@const isFollowed = isWrittenBy(writes, followed)}
-      {@const stored = statusOf(entry) === 'committed' ? 'committed' : 'durable'}
+      {const { index, term, place, writes, isDurable } = $derived(entry)}
+      {const transaction = $derived(writes[0]?.transaction)}
+      {const isFollowed = $derived(isWrittenBy(writes, followed))}
+      {const stored = $derived(statusOf(entry) === 'committed' ? 'committed' : 'durable')}
       <li class="ui-field" data-followed={isFollowed ? '' : undefined}>
         <span class="shape index ui-cell" data-concept={isDurable ? stored : 'volatile'}>
           {index}

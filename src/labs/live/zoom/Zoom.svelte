@@ -143,9 +143,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape bubbles up from the controls) -->
 <section
-  class="zoom"
-  class:stacked={widthPx < STACKED_PX}
-  class:opened={node !== undefined}
+  class={['zoom', { stacked: widthPx < STACKED_PX, opened: node !== undefined }]}
   aria-label="Zoom"
   tabindex="-1"
   bind:this={root}

@@ -44,8 +44,7 @@ function drop(undo: string): void {
   <div>
     <p class="ui-spread">{label} <b>{costText(shown)}</b></p>
     <div
-      class="bar"
-      class:helped={shown === cost && statusOf(tuning) === 'helped'}
+      class={['bar', { helped: shown === cost && statusOf(tuning) === 'helped' }]}
       style:width={cssPercent(shown.keysRead, Math.max(shown.keysRead, other.keysRead, 1))}
     ></div>
   </div>
@@ -94,13 +93,15 @@ function drop(undo: string): void {
         Try this index
       </button>
       {#if suggestions.length > 1}
-        {@const next = suggestions[(suggestions.indexOf(text) + 1) % suggestions.length] as string}
+        {const next = $derived(
+          suggestions[(suggestions.indexOf(text) + 1) % suggestions.length] as string,
+        )}
         <button class="action" type="button" onclick={() => (index.value = next)}>
           Next suggestion
         </button>
       {/if}
       {#if trial?.undo}
-        {@const { undo } = trial}
+        {const undo = $derived(trial.undo)}
         <button class="action" type="button" disabled={isBusy} onclick={() => drop(undo)}>
           Drop the new index
         </button>

@@ -14,7 +14,7 @@ let action = $derived(imported);
 
 <div class="ui-row" role="group" aria-label="CSV settings">
   {#each NAMES as name (name)}
-    {@const { label, choices } = CSV_FIELDS[name]}
+    {const { label, choices } = $derived(CSV_FIELDS[name])}
     <SelectField
       {label}
       options={[DEFAULT, ...Object.keys(choices)]}

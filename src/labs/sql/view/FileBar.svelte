@@ -69,8 +69,7 @@ function ondrop(event: DragEvent): void {
 <svelte:window {ondragover} {ondrop} ondragleave={() => (isDragging = false)} />
 
 <div
-  class="ui-stack ui-break"
-  class:idle={isIdle}
+  class={['ui-stack ui-break', { idle: isIdle }]}
   role="group"
   aria-label="Database"
   bind:this={root}

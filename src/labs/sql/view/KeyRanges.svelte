@@ -66,8 +66,8 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 
 <div class="strips ui-stack ui-break">
   {#each shown as strip, place (place)}
-    {@const read = readOf(strip)}
-    {@const isUnfinished = strip.kind === 'unfinished index'}
+    {const read = $derived(readOf(strip))}
+    {const isUnfinished = $derived(strip.kind === 'unfinished index')}
     <Table
       name="{strip.kind === 'table' ? 'Table' : 'Index'} {strip.name}"
       note={noteOf(strip, read)}
@@ -75,8 +75,7 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
       part="strip-{strip.name}"
     >
       <div
-        class="bar"
-        class:unfinished={isUnfinished}
+        class={['bar', { unfinished: isUnfinished }]}
         style:width={lengthOf(strip, lab.strips.indexOf(strip))}
       >
         {#each spansOf(strip, read) as { left, width }, index (index)}

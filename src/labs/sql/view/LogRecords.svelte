@@ -11,7 +11,7 @@ const last = $derived(records.at(-1));
 {#if last}
   <div class="records" role="img" aria-label={counted(records.length, 'commit record')}>
     {#each records as { sizeBytes, isConflict }, index (index)}
-      <span class:aborted={isConflict} style:flex-grow={sizeBytes}></span>
+      <span class={{ aborted: isConflict }} style:flex-grow={sizeBytes}></span>
     {/each}
   </div>
   {#if records.length > 1}{records.length} commit records. The last has{:else}One commit record with{/if}

@@ -38,8 +38,10 @@ function scrollToStart(body: Element): void {
 }
 </script>
 
-<div class="panel ui-break" class:grows data-panel={title}>
-  <p class="ui-spread"><b>{title}</b><b class:urgent={isUrgent}>{note}</b>{@render tool?.()}</p>
+<div class={['panel ui-break', { grows }]} data-panel={title}>
+  <p class="ui-spread">
+    <b>{title}</b><b class={{ urgent: isUrgent }}>{note}</b>{@render tool?.()}
+  </p>
   {#if grows}
     <div class="body" role="group" aria-label={title} aria-busy={isOutdated}>
       {@render children()}

@@ -20,9 +20,9 @@ function around(text: string, offset: number): [string, string, string] {
 {#if outcome === undefined}
   Press <b>Run</b>, and the rows appear here.
 {:else if outcome.failure}
-  {@const { code, message, offset } = outcome.failure}
+  {const { code, message, offset } = $derived(outcome.failure)}
   {#if statement && offset !== undefined}
-    {@const [before, token, after] = around(statement.text, offset)}
+    {const [before, token, after] = $derived(around(statement.text, offset))}
     <p class="ui-mono verbatim">{shortened(before)}<mark>{token}</mark>{shortened(after)}</p>
   {/if}
   <p><b class="ui-bad">{code}</b>: {message}</p>
@@ -42,7 +42,7 @@ function around(text: string, offset: number): [string, string, string] {
       {#each outcome.rows as row, index (index)}
         <tr>
           {#each row as literal, column (column)}
-            <td class:null={literal === 'NULL'}>{bare(literal).replaceAll("''", "'")}</td>
+            <td class={{ null: literal === 'NULL' }}>{bare(literal).replaceAll("''", "'")}</td>
           {/each}
         </tr>
       {/each}

@@ -16,8 +16,8 @@ let { lab, requests, onact }: Props = $props();
 
 <div class="ui-columns" style:--column="5rem" style:--gap="var(--space-2)" data-part="servers">
   {#each SERVERS as server (server)}
-    {@const isDown = lab.down === server}
-    {@const isLeader = lab.leader === server}
+    {const isDown = $derived(lab.down === server)}
+    {const isLeader = $derived(lab.leader === server)}
     <Server node={server} name="Server {server}" {isDown} {isLeader} isCompact>
       <div class="contents">
         <b>{isDown ? 'crashed' : isLeader ? 'leader' : 'follower'}</b>

@@ -26,7 +26,7 @@ function scrollToLatest(list: Element): void {
     <li data-part={statement === statements.at(-1) ? 'statement' : undefined}>
       <b><span class="sr-only">Connection</span> {statement.who}</b>
       <p class="text ui-mono verbatim">{statement.text}</p>
-      <b class:ui-bad={statement.outcome?.failure}>{summaryOf(statement)}</b>
+      <b class={{ 'ui-bad': statement.outcome?.failure }}>{summaryOf(statement)}</b>
     </li>
   {:else}
     <li>No statement has run yet.</li>

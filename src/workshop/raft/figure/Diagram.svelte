@@ -84,7 +84,7 @@ function onclick({ target }: MouseEvent): void {
   {onclick}
   onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}
 >
-  <div class="names" class:scrolled={isScrolled}>
+  <div class={['names', { scrolled: isScrolled }]}>
     {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
   </div>
   <div class="rows" style:--lanes={lanes.length}>
@@ -97,36 +97,39 @@ function onclick({ target }: MouseEvent): void {
     {/each}
     {#each outages as { event, node, from, to } (event)}
       <div
-        class="outage"
-        class:future={event >= cursor}
+        class={['outage', { future: event >= cursor }]}
         style:grid-area="{topOf(from + 1)} / {lineOf(node)} / {topOf(to)}"
       ></div>
     {/each}
     {#each rows as row, index (index)}
       {#if row.kind === 'message'}
-        {@const { from, to } = row.message}
-        {@const { label, details } = messageText(row.message)}
-        {@const [left, right] = [lineOf(from), lineOf(to)].sort((a, b) => a - b)}
-        {@const isCurrent = focus === row.event || focus === row.sent.event}
-        {@const isNext = row.sent.rows === index}
-        {@const isLeftward = lineOf(to) < lineOf(from)}
+        {const { from, to } = $derived(row.message)}
+        {const { label, details } = $derived(messageText(row.message))}
+        {const [left, right] = $derived([lineOf(from), lineOf(to)].sort((a, b) => a - b))}
+        {const isCurrent = $derived(focus === row.event || focus === row.sent.event)}
+        {const isNext = $derived(row.sent.rows === index)}
+        {const isLeftward = $derived(lineOf(to) < lineOf(from))}
         {#if !isNext}
           <div
-            class="flight"
-            class:future={row.sent.event >= cursor}
-            class:leftward={isLeftward}
+            class={[
+              'flight',
+              { future: row.sent.event >= cursor, leftward: isLeftward, lit: isCurrent },
+            ]}
             data-current={focus === row.sent.event ? '' : undefined}
-            class:lit={isCurrent}
             style:grid-area="{topOf(row.sent.rows)} / {lineOf(from)} / {topOf(index + 1)}"
           ></div>
         {/if}
-        {@const isHidden = (isNext ? row.sent.event : row.event) >= cursor}
+        {const isHidden = $derived((isNext ? row.sent.event : row.event) >= cursor)}
         <div
-          class="arrow"
-          class:future={isHidden}
-          class:leftward={isLeftward}
-          class:lit={isCurrent}
-          class:lost={row.remark === 'lost' && row.event < cursor}
+          class={[
+            'arrow',
+            {
+              future: isHidden,
+              leftward: isLeftward,
+              lit: isCurrent,
+              lost: row.remark === 'lost' && row.event < cursor,
+            },
+          ]}
           style:grid-area="{topOf(index)} / {left} / auto / {right}"
           style:--part={row.event >= cursor
             ? 0.2
@@ -135,14 +138,12 @@ function onclick({ target }: MouseEvent): void {
               : 1}
         ></div>
         <div
-          class="row message"
-          class:future={isHidden}
+          class={['row message', { future: isHidden }]}
           style:grid-row={topOf(index)}
           style:--at={(placeOf(from) + placeOf(to)) / 2}
         >
           <span
-            class="label ui-ellipsis"
-            class:whole={isWhole(row)}
+            class={['label ui-ellipsis', { whole: isWhole(row) }]}
             data-event={row.event}
             data-current={isCurrent && !isHidden ? '' : undefined}
           >
@@ -155,9 +156,10 @@ function onclick({ target }: MouseEvent): void {
       {:else if row.kind === 'chip'}
         <div class="row" style:grid-row={topOf(index)} style:--at={placeOf(row.node)}>
           <span
-            class="chip ui-break"
-            class:future={row.event >= cursor}
-            class:wrong={isEnd && wrong.includes(row.event)}
+            class={[
+              'chip ui-break',
+              { future: row.event >= cursor, wrong: isEnd && wrong.includes(row.event) },
+            ]}
             data-node={row.node}
             data-type={row.type}
             data-event={row.event}
@@ -169,9 +171,7 @@ function onclick({ target }: MouseEvent): void {
         </div>
       {:else if row.kind === 'note'}
         <p
-          class="note ui-break"
-          class:future={row.event >= cursor}
-          class:divergence={row.isDivergence}
+          class={['note ui-break', { future: row.event >= cursor, divergence: row.isDivergence }]}
           style:grid-row={topOf(index)}
           data-event={row.event}
         >

@@ -42,7 +42,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   </span>
 {/snippet}
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (long logs scroll, by keys too) -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (long logs scroll, by keys too) -->
 <div
   class="scroller"
   role="group"
@@ -52,9 +52,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   onkeydowncapture={keepArrows}
 >
   <table
-    class="matrix"
-    class:dense={isDense}
-    class:empty={columns.length === 0}
+    class={['matrix', { dense: isDense, empty: columns.length === 0 }]}
     style:--columns={columns.length}
   >
     <caption class="sr-only">The log of each server</caption>
@@ -68,7 +66,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
     </thead>
     <tbody>
       {#each rows as { id, name, isDown, isLeader, status, cells } (id)}
-        <tr class:down={isDown} class:leader={isLeader}>
+        <tr class={{ down: isDown, leader: isLeader }}>
           <th scope="row" data-part="node-{id}">
             <span class="node" data-node={id} data-down={isDown ? '' : undefined}>{name}</span>
             <span class="role">{status.join('\n')}</span>

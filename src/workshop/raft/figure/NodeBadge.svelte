@@ -17,9 +17,7 @@ const server = $derived(servers[id - 1]);
 
 {#if server}
   <span
-    class="node"
-    class:leader={hasCrown && isLeader(servers, server)}
-    class:down={!server.isUp}
+    class={['node', { leader: hasCrown && isLeader(servers, server), down: !server.isUp }]}
     data-node={id}
   >
     {nodeName(id)}

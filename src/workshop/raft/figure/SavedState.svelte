@@ -23,7 +23,9 @@ const longest = $derived(
 {#snippet line(fields: SavedField[])}
   <span class="concept" data-concept="durable">saved</span>
   {#each fields as field, index (index)}
-    {index > 0 ? ', ' : ''}<span class:changed={isSaving && field.isChanged}>{field.text}</span>
+    {index > 0 ? ', ' : ''}<span class={{ changed: isSaving && field.isChanged }}>
+      {field.text}
+    </span>
   {:else}
     nothing
   {/each}

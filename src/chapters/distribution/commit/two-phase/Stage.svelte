@@ -41,7 +41,7 @@ const accountsOn = (node: number) =>
 <div class="protocol">
   <div class="coordinators">
     {#each new Set([COORDINATOR, active]) as node (node)}
-      <div class:idle={node !== active}>
+      <div class={{ idle: node !== active }}>
         <Server {node} isDown={isDown(node)}>
           <p>{node === active ? '2PC coordinator' : ''}</p>
         </Server>
@@ -59,10 +59,10 @@ const accountsOn = (node: number) =>
     </ol>
   {/each}
   {#each PARTICIPANTS as node (node)}
-    {@const warning = inDoubt(now).includes(node) ? 'in doubt' : undefined}
+    {const warning = $derived(inDoubt(now).includes(node) ? 'in doubt' : undefined)}
     <Server {node} label="participant" {warning} isDown={isDown(node)}>
       {#each accountsOn(node) as { id, balance, isLocked } (id)}
-        <p class:ui-bad={isLocked}>
+        <p class={{ 'ui-bad': isLocked }}>
           {accountName(id)} <b>${balance}</b>
           {isLocked ? 'locked' : ''}
         </p>

@@ -50,9 +50,9 @@ const { placed, heightRem } = $derived.by(() => {
   {/if}
   <ServerRow label="Storage servers">
     {#each STORAGE as node, i (node)}
-      {@const isHot = (rates[i] ?? 0) > limit}
+      {const isHot = $derived((rates[i] ?? 0) > limit)}
       <Server {node} warning={isHot ? 'hot' : undefined}>
-        <p class="load" class:ui-bad={isHot} data-part="load-{node}">
+        <p class={['load', { 'ui-bad': isHot }]} data-part="load-{node}">
           <b>{rates[i]}</b> requests/s
         </p>
       </Server>
@@ -62,7 +62,7 @@ const { placed, heightRem } = $derived.by(() => {
     <div class="slot" data-moves style:--column={STORAGE.indexOf(node)} style:--top="{topRem}rem">
       <ul aria-label="A range on {letterOf(node)}" data-part="range-{start}">
         {#each rows as { name, perSecond } (name)}
-          <li class:chosen={name === chosen}>
+          <li class={{ chosen: name === chosen }}>
             <span>{name}</span>
             <i style:--share={perSecond / PER_SECOND}></i>
             {perSecond || ''}

@@ -75,7 +75,7 @@ function conceptOf(nth: number): string | undefined {
   <span class="ui-note ui-ellipsis"><b><code>{mode}</code></b> {RULES[mode]}</span>
   {#if phase !== 'ready'}
     <span><b>{acknowledged}</b> acknowledged</span>
-    <span class:missing={!!lost} data-part="losses">
+    <span class={{ missing: !!lost }} data-part="losses">
       <b>{lost ?? atRisk(lane)}</b>
       {lost === null ? 'at risk' : 'lost'}
     </span>
@@ -86,7 +86,7 @@ function conceptOf(nth: number): string | undefined {
       {@render box(DISK)}
       <g>
         {#if mode === 'normal' && orders[durable] && syncTicks === null && !isOff}
-          {@const part = partOf(orders[durable].appendedTicks, DELAY_TICKS)}
+          {const part = $derived(partOf(orders[durable].appendedTicks, DELAY_TICKS))}
           <rect
             x="{MEMORY}%"
             y="97%"
@@ -97,8 +97,8 @@ function conceptOf(nth: number): string | undefined {
         {/if}
       </g>
       {#each lane.sendTicks as sendTicks, client (client)}
-        {@const y = trackOf(client)}
-        {@const isWaiting = sendTicks === null && !isOff}
+        {const y = $derived(trackOf(client))}
+        {const isWaiting = $derived(sendTicks === null && !isOff)}
         <line
           x2="{MEMORY}%"
           y1="{y + 9}%"
@@ -107,8 +107,7 @@ function conceptOf(nth: number): string | undefined {
           style:stroke="var(--line)"
         />
         <rect
-          class="shape"
-          class:waiting={isWaiting}
+          class={['shape', { waiting: isWaiting }]}
           x="0.7%"
           y="{y - 2}%"
           width="3.6%"
@@ -121,7 +120,7 @@ function conceptOf(nth: number): string | undefined {
           {:else if phase === 'racing' && sendTicks !== null && nowTicks >= sendTicks}
             {@render square([onTrack(partOf(sendTicks, TRIP_TICKS)), y])}
           {:else if phase === 'racing' && sendTicks !== null && orders.some((one) => one.client === client)}
-            {@const x = onTrack(1 - partOf(sendTicks - TRIP_TICKS, TRIP_TICKS)) + 1}
+            {const x = $derived(onTrack(1 - partOf(sendTicks - TRIP_TICKS, TRIP_TICKS)) + 1)}
             <circle class="shape" data-concept="committed" cx="{x}%" cy="{y + 9}%" r="3" />
           {/if}
         </g>
@@ -129,7 +128,7 @@ function conceptOf(nth: number): string | undefined {
       {#each { length: Math.ceil(shown.length / ROWS) }, column (column)}
         <g>
           {#each shown.slice(column * ROWS, (column + 1) * ROWS) as order, row (row)}
-            {@const nth = column * ROWS + row}
+            {const nth = $derived(column * ROWS + row)}
             {@render square(placeOf(nth, order), conceptOf(nth))}
           {/each}
         </g>

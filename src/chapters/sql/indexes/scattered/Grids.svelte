@@ -59,7 +59,7 @@ function stateOf(id: number, source: 'table' | 'index'): string | undefined {
     </Table>
   </div>
   {#if entryCount === 0}<p class="placeholder ui-note ui-center" data-part="index">No index</p>{/if}
-  <div class="index" class:absent={entryCount === 0}>
+  <div class={['index', { absent: entryCount === 0 }]}>
     <Table name="Index" note="sorted by customer_id" part="index">
       <div
         class="cells"
@@ -67,7 +67,7 @@ function stateOf(id: number, source: 'table' | 'index'): string | undefined {
         aria-label="{entryCount} entries, of which {read.index.length} were read"
       >
         {#each ORDERS as [id, customerId] (id)}
-          {@const position = entries[id]}
+          {const position = $derived(entries[id])}
           <span
             data-moves
             data-action={JSON.stringify({ do: 'choose', customer: customerId })}
@@ -81,11 +81,11 @@ function stateOf(id: number, source: 'table' | 'index'): string | undefined {
         {/each}
         <svg class="ui-overlay">
           {#each matches as id (id)}
-            {@const position = entries[id]}
+            {const position = $derived(entries[id])}
             {#if position !== undefined}
-              {@const [[x1, y1], [x2, y2]] = [placeOf(position), rowPlace(id)]}
+              {const [[x1, y1], [x2, y2]] = $derived([placeOf(position), rowPlace(id)])}
               <line
-                class:followed={read.table.includes(id)}
+                class={{ followed: read.table.includes(id) }}
                 x1={cssPercent(x1 + 0.5, COLUMNS)}
                 y1={cssPercent(y1, LINES)}
                 x2={cssPercent(x2 + 0.5, COLUMNS)}

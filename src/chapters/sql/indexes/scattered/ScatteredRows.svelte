@@ -26,7 +26,7 @@ const COSTS = [
       <Grids now={state} />
       <div class="costs ui-equal">
         {#each COSTS as [kind, label] (kind)}
-          {@const count = state.costs[kind]}
+          {const count = $derived(state.costs[kind])}
           <p data-part={kind}>
             <span class="ui-note">{label}</span>
             <b>{count === undefined ? '–' : `${plural(count, 'key')} read`}</b>

@@ -48,7 +48,7 @@ function choose(player: RacePlayer, first: string, second: string): void {
     <Transactions {player} columns={['status', 'day']} slots={SLOTS} />
   {/snippet}
   {#snippet controls(player)}
-    {@const [first = NONE, second = NONE] = settingsOf(player).columns}
+    {const [first = NONE, second = NONE] = $derived(settingsOf(player).columns)}
     <SelectField
       label="First column"
       options={[NONE, ...COLUMNS]}

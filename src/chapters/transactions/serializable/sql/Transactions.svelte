@@ -89,7 +89,7 @@ const indexed = $derived(now.race.columns.map((name) => name.replace('_id', ''))
 <div class="stage" style:--slots={slots}>
   <div class="people">
     {#each PEOPLE as who (who)}
-      {@const { outcome, reads, writes } = now[who]}
+      {const { outcome, reads, writes } = $derived(now[who])}
       <Laptop
         name={who}
         part={who}

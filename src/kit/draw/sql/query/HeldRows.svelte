@@ -31,7 +31,7 @@ const note = $derived(lines.length > 0 ? plural(lines.length, isSort ? 'row' : '
   <ol style:--slots={slots}>
     {#each placed as { key, value, terms, position } (key)}
       <li
-        class:current={key === current}
+        class={{ current: key === current }}
         data-part="held-{key}"
         data-moves
         style:transform="translateY({100 * position}%)"

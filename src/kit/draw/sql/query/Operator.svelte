@@ -24,10 +24,10 @@ const cells = $derived(
 );
 </script>
 
-<div class="operator" class:active={now.active === kind} data-part={kind}>
+<div class={['operator', { active: now.active === kind }]} data-part={kind}>
   <p class="ui-spread"><b>{name}</b> <span class="detail">{shownDetail}</span></p>
   <div class="slot">
-    <p class="row" class:empty={!row} class:discarded={isDiscarded} data-part="{kind}-row">
+    <p class={['row', { empty: !row, discarded: isDiscarded }]} data-part="{kind}-row">
       {#each cells as [column, value] (column)}
         <span><span class="ui-soft">{column}</span> <b>{value}</b></span>
       {/each}
@@ -39,7 +39,7 @@ const cells = $derived(
     <p class="marks">
       {marks.filter(Boolean).length} of {marks.length}
       {kind === 'filter' ? 'passed' : 'rows'}
-      {#each marks as isFilled, position (position)}<i class:filled={isFilled}></i>{/each}
+      {#each marks as isFilled, position (position)}<i class={{ filled: isFilled }}></i>{/each}
     </p>
   {:else if kind !== 'join'}
     <HeldRows {kind} {now} />

@@ -25,18 +25,22 @@ const hashed = $derived(own[0]?.customer ?? now.current.customers);
 <div class="head {method}" data-part="memory">
   <b class="title">{TITLES[method]}</b>
   {#if method === 'hash'}
-    <b class="function" class:current={hashed}>hash({hashed ?? 'key'})</b>
+    <b class={['function', { current: hashed }]}>hash({hashed ?? 'key'})</b>
     <svg aria-hidden="true">
       {#each customers as [id], at (id)}
-        <line class:taken={id === hashed} x1="50%" x2={cssPercent(at + 0.5, 4)} y2="100%" />
+        <line class={{ taken: id === hashed }} x1="50%" x2={cssPercent(at + 0.5, 4)} y2="100%" />
       {/each}
     </svg>
   {/if}
   {#each customers as [id, name] (id)}
     <span
-      class="customer"
-      class:absent={method !== 'lookup' && !held.includes(id)}
-      class:current={own.some((pair) => pair.isMatch && pair.customer === id)}
+      class={[
+        'customer',
+        {
+          absent: method !== 'lookup' && !held.includes(id),
+          current: own.some((pair) => pair.isMatch && pair.customer === id),
+        },
+      ]}
       data-part="held-{id}"
     >
       <b>id {id}</b>
@@ -49,8 +53,10 @@ const hashed = $derived(own[0]?.customer ?? now.current.customers);
     {#each orders as [order] (order)}
       <span class="ui-soft">{order}</span>
       {#each customers as [customer] (customer)}
-        {@const pair = now.pairs.find((one) => one.order === order && one.customer === customer)}
-        <span class="cell" class:current={pair && pair === own.at(-1)} data-match={pair?.isMatch}>
+        {const pair = $derived(
+          now.pairs.find((one) => one.order === order && one.customer === customer),
+        )}
+        <span class={['cell', { current: pair && pair === own.at(-1) }]} data-match={pair?.isMatch}>
           {pair ? (pair.isMatch ? '=' : '×') : ''}
         </span>
       {/each}

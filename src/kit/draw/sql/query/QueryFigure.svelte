@@ -38,12 +38,10 @@ function countOf(now: QueryState, query: QueryName, cost: keyof Costs): number |
 <Figure {scenario} {question} {storyPresses} offersCode>
   {#snippet stage(player)}
     <!-- The first event supplies the operators, which the drawing needs at every position. -->
-    {@const now = player.cursor > 0 ? player.state : player.stateAt(1)}
-    {@const { text, joinMethod } = QUERIES[now.query]}
+    {const now = $derived(player.cursor > 0 ? player.state : player.stateAt(1))}
+    {const { text, joinMethod } = $derived(QUERIES[now.query])}
     <div
-      class="query"
-      class:joins={joinMethod}
-      class:chained={now.operators.length > 1}
+      class={['query', { joins: joinMethod, chained: now.operators.length > 1 }]}
       {@attach animateMove(now.move)}
     >
       <div class="text" data-part="text">

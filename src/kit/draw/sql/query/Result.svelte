@@ -14,8 +14,8 @@ let { now }: { now: QueryState } = $props();
     </p>
     <ol>
       {#each now.result as row, position (position)}
-        {@const part = `result-${position}`}
-        <li class:moved={now.move?.to === part} data-part={part}>
+        {const part = $derived(`result-${position}`)}
+        <li class={{ moved: now.move?.to === part }} data-part={part}>
           {#each row as value, column (column)}<span>{value}</span>{/each}
         </li>
       {/each}

@@ -13,7 +13,7 @@ const title = $derived.by(() => {
 </script>
 
 <p class="ui-break">
-  <b class:ui-bad={ending.violated}>{title}</b>
+  <b class={{ 'ui-bad': ending.violated }}>{title}</b>
   {ending.message ?? 'Searching for a short run with the same failure…'}
 </p>
 {#if ending.line !== undefined}

@@ -61,7 +61,7 @@ function itemsOf(node: number): MenuItem[] {
 }
 </script>
 
-<div class="machine-map" class:is-crowded={serverCount > 3} class:has-menu={selected !== undefined}>
+<div class={['machine-map', { 'is-crowded': serverCount > 3, 'has-menu': selected !== undefined }]}>
   <RaftCluster
     view={raftViewOf(view, labelsAll)}
     nowTicks={atTicks}
@@ -79,7 +79,7 @@ function itemsOf(node: number): MenuItem[] {
     {/snippet}
   </RaftCluster>
   {#if selected !== undefined}
-    {@const [x, y] = ring.spots[selected] ?? [0, 0]}
+    {const [x, y] = $derived(ring.spots[selected] ?? [0, 0])}
     {#key selected}
       <Menu
         title="Server {selected}"

@@ -15,7 +15,7 @@ let { servers }: { servers: readonly ServerView[] } = $props();
   </thead>
   <tbody>
     {#each servers as { id, applied, saved } (id)}
-      {@const last = applied.at(-1)}
+      {const last = $derived(applied.at(-1))}
       <tr>
         <th scope="row">{nodeName(id)}</th>
         <td><div class="ui-break">{last ? `${last.index}: ${last.text}` : 'nothing'}</div></td>
