@@ -44,7 +44,7 @@ const groups = [
   ofEngine('database-world', 'sim/database/database-(world|oracle)'),
   only(
     'text',
-    'node_modules/svelte/src/(internal/disclose-version|events/index).js',
+    'node_modules/svelte/src/events/index.js',
     'src/kit/ui/((Lazy|Prose).svelte|format.ts)',
     'src/kit/play/(caption|concepts).ts',
     'src/kit/page/(data-saver|idle).ts',

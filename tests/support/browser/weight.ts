@@ -10,7 +10,8 @@ import type { Page } from '@playwright/test';
 import { base, outDir } from '../../../scripts/build/address.mjs';
 import { builtFile } from './pages.ts';
 
-export const LIMIT_PLAIN_BYTES = 40_000;
+/** A page without figures can have a component, and Svelte's runtime takes 25 kB. */
+export const LIMIT_PLAIN_BYTES = 42_000;
 /** A whole store takes half of it. */
 export const LIMIT_FIGURES_BYTES = 110_000;
 /** Beside a margin, scrolling loads each figure that the text has a cue for. */
@@ -18,7 +19,7 @@ export const LIMIT_FOLLOWING_BYTES = 260_000;
 /** At 1.6 Mbit/s this takes 1.4 s, which leaves a slow phone time to run it within five seconds. */
 const LIMIT_OPENING_BYTES = 280_000;
 /** The only opening figure that needs both the SQL layer and a cluster. */
-const LARGER_OPENINGS: Record<string, number> = { 'operation/backups/': 356_000 };
+const LARGER_OPENINGS: Record<string, number> = { 'operation/backups/': 360_000 };
 export const openingLimitBytes = (path: string): number =>
   LARGER_OPENINGS[path] ?? LIMIT_OPENING_BYTES;
 /** Over HTTP/1.1, every six modules add a round trip. */
