@@ -15,7 +15,8 @@ async function hold(page: Page, pattern: string): Promise<() => void> {
 
 /** Opens a page whose islands cannot hydrate until the returned function is called. */
 async function openUnhydrated(page: Page, path: string): Promise<() => void> {
-  const release = await hold(page, '**/client.svelte.*.js');
+  const html = await (await page.request.get(path)).text();
+  const release = await hold(page, `**${/renderer-url="(.+?)"/.exec(html)![1]}`);
   await page.goto(path, { waitUntil: 'domcontentloaded' });
   return release;
 }
