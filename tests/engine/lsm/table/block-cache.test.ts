@@ -17,7 +17,7 @@ function blockOf(size: number): Block {
   return new Block(bytes, 'test', 0);
 }
 
-/** What a block of `size` takes in the cache. */
+/** Returns the space that a block of `size` takes in the cache. */
 function costOf(size: number): number {
   const cache = new BlockCache(1 << 30);
   cache.part(1).put(0, blockOf(size));

@@ -92,7 +92,7 @@ class Machine {
     return Math.max(0, this.#next.log, ...numbers) + this.#random.between(1, 2);
   }
 
-  /** How many records the writers had been told were durable. */
+  /** The number of records that were acknowledged as durable. */
   #durableCount(): number {
     const last = this.#ends.findLastIndex(
       ({ writer, endBytes }) => endBytes <= writer.durableBytes,
