@@ -7,6 +7,7 @@ import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import { isInFlight } from '../../../kit/worlds/projections/store.ts';
 import OrderRows from './OrderRows.svelte';
 import { clientWrites } from './projection.ts';
 import { acknowledgedWrites, SYNCS, WRITES_MAX } from './scenario.ts';
@@ -39,6 +40,10 @@ function choose(mode: SyncMode): void {
 const isFull = $derived(clientWrites(player.stateAfterBegun.store).length >= WRITES_MAX);
 
 const isOff = $derived(player.state.store.phase === 'off');
+/** A power cut is suggested once a client has received a reply that no restart has tested. */
+const hasUntestedReply = $derived(
+  clientWrites(player.state.store).some((order) => !order.fate && !isInFlight(order)),
+);
 
 function write(): void {
   if (isFull) player.notify(fullCaption(`${WRITES_MAX} orders`));
@@ -74,7 +79,7 @@ const buttons: Button<OrdersAction>[] = $derived([
     action: write,
     label: 'Write an order',
     unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
-    isSuggested: !isOff && clientWrites(player.state.store).every(({ fate }) => fate),
+    isSuggested: !isOff && !hasUntestedReply,
   },
   ...player.buttons
     .filter(({ action }) => offersLie && action.do === 'lie')

@@ -193,7 +193,7 @@ function awaitsLog({ stage, operations }: WriteState): boolean {
   return stage === 'asked' && operations.length > 0;
 }
 
-function isInFlight({ stage }: WriteState): boolean {
+export function isInFlight({ stage }: WriteState): boolean {
   return stage === 'asked' || stage === 'logged' || stage === 'inserted';
 }
 

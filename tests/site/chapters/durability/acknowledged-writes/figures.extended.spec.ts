@@ -151,3 +151,14 @@ test('a power cut empties a lying disk’s cache', { tag: '@phone' }, async ({ p
   await expect(captionOf(figure)).toContainText('disk’s cache');
   await expect(figure.getByText('in disk cache')).toHaveCount(0);
 });
+
+test('a cue suggests the power cut only after the store has replied', async ({ page }) => {
+  const figure = await open(page, 'promise');
+  const suggested = figure.locator('[data-primary]');
+  await page.getByRole('button', { name: 'their own write cache' }).click();
+  await expect(captionOf(figure)).toContainText(/order 1/i);
+  await restInside(figure, 'Sync');
+  await expect(suggested).toHaveText('Write an order');
+  await toTheEnd(figure);
+  await expect(suggested).toHaveText('Cut the power');
+});
