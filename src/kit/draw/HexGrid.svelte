@@ -79,6 +79,7 @@ function reveal(offset: number): void {
   if (top < scroller.scrollTop) scroller.scrollTop = top;
   const bottom = top + ROW_PX - rowsMax * ROW_PX;
   if (bottom > scroller.scrollTop) scroller.scrollTop = bottom;
+  scrollTop = scroller.scrollTop; // the grid may have scrolled before hydration
 }
 
 function select(offset: number): void {
@@ -250,6 +251,15 @@ const inCurrent = (offset: number) =>
   border-block: 1px solid var(--line);
 }
 
+/* Until a script can scroll, snapping keeps the selected byte and its field in view. */
+:global(astro-island[ssr]) .body > :global(*) {
+  scroll-snap-type: y mandatory;
+}
+
+:global(astro-island[ssr]) .body :global(:is([data-selected], li[data-lit])) {
+  scroll-snap-align: end;
+}
+
 /* The field list goes beside the bytes if there is room, and otherwise below. */
 .body[data-fields] {
   display: grid;
@@ -366,6 +376,7 @@ const inCurrent = (offset: number) =>
 .byte[data-selected] {
   outline: 2px solid var(--ink);
   outline-offset: -1px;
+  scroll-margin-block: 2px;
 }
 
 @container hex (width < 54rem) {

@@ -21,12 +21,14 @@ let { player, start = 0, hasMenu = false }: Props = $props();
 /** The number of rows of bytes that are shown without scrolling. */
 const ROWS = 7;
 const ROWS_NARROW = 5;
+/** Must match the breakpoint in the styles. */
+const NARROW_PX = 600;
 
 let widthPx = $state(960);
 // svelte-ignore state_referenced_locally (an effect follows later changes)
 let selected = $state(start);
 
-const rowsMax = $derived(widthPx < 640 ? ROWS_NARROW : ROWS);
+const rowsMax = $derived(widthPx < NARROW_PX ? ROWS_NARROW : ROWS);
 const log = $derived(player.state.log);
 const spans = $derived(spansOf(log));
 const leaves = $derived(leavesOf(spans));
@@ -154,7 +156,10 @@ const conceptAt = (offset: number) =>
   .stage :global(.hex .body > ul) {
     display: none;
   }
-  /* Override the wide layout's height, which applies until a script measures the screen. */
+}
+
+/* Override the wide layout's height, which applies until a script measures the screen. */
+@container hex (width < 600px) {
   .stage :global(.hex .grid) {
     max-height: calc(var(--rows-narrow) * 28px) !important;
   }

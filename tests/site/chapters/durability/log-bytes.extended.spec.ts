@@ -376,3 +376,21 @@ test('a right-to-left key stays to the left of its value', async ({ page }) => {
     expect(await leftOf('שלום')).toBeLessThan(await leftOf('12'));
   }
 });
+
+test('the exercises’ log shows its selected byte before hydration, and keeps its place', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await page.goto(PAGE);
+  await page.locator('#exercises').evaluate((heading) => heading.scrollIntoView());
+  const log = page.locator('[data-figure="log-bytes-exercise"]');
+  const [byte, field] = [log.locator('.byte[data-selected]'), log.locator('li[data-lit]')];
+  for (const part of [byte, field]) await expect(part).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('astro-island[ssr]').filter({ has: log })).toHaveCount(1);
+  const boxes = () => Promise.all([byte, log.getByLabel('Go to')].map((one) => one.boundingBox()));
+  const before = await boxes();
+  await startFigure(page, 'log-bytes-exercise');
+  await expect(field).toBeInViewport({ ratio: 0.9 });
+  for (const [index, box] of (await boxes()).entries())
+    expect(Math.abs(box!.y - before[index]!.y)).toBeLessThanOrEqual(2);
+});
