@@ -1,5 +1,6 @@
 <script lang="ts">
 // Exercise: name the links that an insert changes. The answer is compared with a real insert.
+import { sort } from 'd3';
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { checkInsert, NEW_NODE, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
@@ -10,20 +11,28 @@ import { END, HEAD, LEVELS } from './world.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
 let answers = $state.raw(NO_ANSWERS);
+/** Set from a correct answer until the reader changes it. */
+let isInserted = $state(false);
 
 const set = (level: number, change: { from?: string; to?: string }) => {
   answers = answers.map((answer, i) => (i === level ? { ...answer, ...change } : answer));
+  isInserted = false;
 };
 const levelsDown = Array.from({ length: LEVELS }, (_, i) => LEVELS - 1 - i);
 const onLevel = (level: number) =>
   TOWERS.filter(({ height }) => height > level).map(({ name }) => name);
 
-/** The list's links, with the reader's choices highlighted. */
+const columns = $derived(
+  isInserted
+    ? sort([...TOWERS, { ...NEW_NODE, status: 'fresh' as const }], ({ name }) => name)
+    : TOWERS,
+);
+/** The list's links, with the reader's choices and the new node's links highlighted. */
 const links = $derived(
-  linksOf(TOWERS, LEVELS).map((link) => ({
-    ...link,
-    status: answers[link.level]?.from === link.from ? ('lit' as const) : undefined,
-  })),
+  linksOf(columns, LEVELS).map((link) => {
+    const isLit = link.from === answers[link.level]?.from || link.from === NEW_NODE.name;
+    return { ...link, status: isLit ? ('lit' as const) : undefined };
+  }),
 );
 </script>
 
@@ -47,12 +56,12 @@ const links = $derived(
   {#snippet arena(judge, changed)}
     <div class="ui-stack not-content" style:--level-height="2.4rem">
       <Lists
-        columns={TOWERS}
+        {columns}
         {links}
         levels={LEVELS}
-        label="Skip list: {TOWERS.map(({ name, height }) => `${name} has height ${height}`).join(
-          ', ',
-        )}"
+        label="Skip list: {columns
+          .map(({ name, height }) => `${name} has height ${height}`)
+          .join(', ')}"
       />
       <form
         class="ui-stack"
@@ -60,6 +69,7 @@ const links = $derived(
         onsubmit={(event) => {
           event.preventDefault();
           judge(answers);
+          isInserted = checkInsert(answers).verdict === 'right';
         }}
       >
         {#each levelsDown as level (level)}

@@ -183,10 +183,15 @@ test('a manual insert is checked against the engine’s', { tag: '@phone' }, asy
   await say(3, 'none');
   await press(insert, hasTouch);
   await expect(verdict).toContainText('level 2');
+  const tower = exercise.locator('[data-part~="m"]');
+  await expect(tower).toHaveCount(0);
   await say(2, 'f');
   await press(insert, hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
+  await expect(tower).toHaveCount(3);
+  await say(2, 'head');
+  await expect(tower).toHaveCount(0);
 });
 
 test('the same interleaving loses a key when links are overwritten', { tag: '@phone' }, async ({
