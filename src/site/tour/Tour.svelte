@@ -107,7 +107,8 @@ function advance(event: SubmitEvent): void {
   if (!press) {
     // The recap is outside the figure.
     if (index === stops.length - 1) root.querySelector<HTMLElement>('.figure-exit')?.click();
-    location.hash = anchorOf(index + 1);
+    // Setting `location.hash` would not scroll if the URL already names the recap.
+    location.assign(`#${anchorOf(index + 1)}`);
     return;
   }
   if (!document.activeElement?.closest('.transport'))

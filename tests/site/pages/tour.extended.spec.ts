@@ -227,6 +227,21 @@ test('a link to the recap leaves the last stop above it', async ({ page }) => {
   await expect(page.locator('#recap')).toBeInViewport();
 });
 
+test('the last button scrolls to the recap, even if the URL already names it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('tour/#recap');
+  const figure = await arriveAt(page, stops.length);
+  const button = figure.locator('form .action');
+  while (!(await button.getAttribute('data-label'))?.startsWith('Next')) {
+    await button.click();
+    await toTheEnd(figure);
+  }
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(page.locator('#recap')).not.toBeInViewport();
+  await button.click();
+  await expect(page.locator('#recap')).toBeInViewport();
+});
+
 test('full screen continues at the next stop, and ends at the recap', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`tour/#stop-${stops.length - 1}`);
