@@ -329,7 +329,7 @@ describe('erasing a key', () => {
     );
     const erased = [...compacted, ...crash(), COMPACT];
     expect(sentences(...erased).at(-1)).toMatchInlineSnapshot(
-      `"The store has deleted the old manifest. No file contains the key Maria any more."`,
+      `"The store has deleted the old manifest. No file now contains the key Maria."`,
     );
     expect(search('Maria', ...erased)).toEqual([]);
     expect(sentences(...erased, COMPACT).at(-1)).not.toContain('Maria');
@@ -356,7 +356,7 @@ describe('erasing a key', () => {
   test('a key that never bounded a table needs no restart', () => {
     const own = [put('marta'), FLUSH, remove('marta'), put('a'), put('z'), COMPACT];
     expect(sentences(...own).at(-1)).toMatchInlineSnapshot(
-      `"The store has deleted the old files. No file contains the key marta any more."`,
+      `"The store has deleted the old files. No file now contains the key marta."`,
     );
     expect(search('marta', ...own)).toEqual([]);
   });

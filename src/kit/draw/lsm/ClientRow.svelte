@@ -10,7 +10,7 @@ const [request, entries, response] = $derived(exchangeOf(now));
 
 function exchangeOf(state: LsmState): [request: string, readonly Entry[], response: string] {
   const { request, write, returned, lost, phase, isSyncing } = state;
-  if (phase !== 'running') return ['is waiting for the store', [], ''];
+  if (phase !== 'running') return ['cannot reach the store', [], ''];
   if (write) {
     const acknowledged = isSyncing ? 'acknowledged' : 'acknowledged, no sync';
     const verb = write.value === null ? 'delete' : 'put';

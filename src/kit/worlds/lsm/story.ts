@@ -116,7 +116,7 @@ function withErasure(passage: LsmPassage, steps: StepDrafts): StepDrafts {
   const deleted = remainsOf(before) === 'manifest' ? 'the old manifest' : 'the old files';
   const caption = remains
     ? sentence`No table has ${key} now, but the manifest still names it in an old key range. For a new manifest, cut the power and compact.`
-    : sentence`The store has deleted ${deleted}. No file contains the key ${key} any more.`;
+    : sentence`The store has deleted ${deleted}. No file now contains the key ${key}.`;
   const last = steps.at(-1) || undefined;
   return steps.with(-1, { ...last, caption, until: undefined, focus: 'search' });
 }
