@@ -1,5 +1,5 @@
 // Generates the API reference pages from the package's types and doc comments, using TypeDoc.
-// prebuild.mjs runs this script. The pages are not in git.
+// It also copies CHANGELOG.md to a page. prebuild.mjs runs this script. The pages are not in git.
 
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -187,6 +187,14 @@ function linkErrors(markdown) {
       },
     );
 }
+
+const changelog = readFileSync('CHANGELOG.md', 'utf8')
+  .replace(/^# .*\n/, '')
+  .replaceAll(/\]\(content\/docs(\/[\w/-]+)\.mdx/g, ']($1/');
+writeFileSync(
+  'content/docs/reference/changelog.md',
+  `---\ntitle: Changelog\ndescription: What changed in each version, and the action that each change requires.\neditUrl: false\nlastUpdated: false\n---\n${changelog}`,
+);
 
 const out = mkdtempSync(join(tmpdir(), 'ferrisdb-api-'));
 try {

@@ -14,7 +14,7 @@ import { refreshUntilConfirmed } from './refresh-content.ts';
 
 const LIBRARY = /\/(ferrisdb[\w-]*\.js)(\?|$)/;
 const TYPES = /\/ferrisdb\.d\.ts$/;
-const REFERENCE_PAGES = ['api', 'drizzle', 'kysely', 'level', 'sql-api', 'sql-load'];
+const REFERENCE_PAGES = ['changelog', 'api', 'drizzle', 'kysely', 'level', 'sql-api', 'sql-load'];
 const REFERENCE = new RegExp(`/reference/(${REFERENCE_PAGES.join('|')})/`);
 const REFERENCE_FILES = REFERENCE_PAGES.map((name) => resolve(`content/docs/reference/${name}.md`));
 const PLACEHOLDER = '---\ntitle: API reference\npagefind: false\n---\n';

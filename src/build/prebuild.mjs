@@ -5,7 +5,7 @@
 //
 //   library    public/ferrisdb.js, with its worker
 //   types      the library's type declarations, in public/
-//   reference  the API reference, in content/docs/reference/
+//   reference  the API reference and the changelog, in content/docs/reference/
 //   workers    the figures' workers, which src/build/workers.mjs reads from the cache
 //   code       the instrumented engine, which src/build/instrumented-engine.mjs reads likewise
 
@@ -36,7 +36,7 @@ const PARTS = {
     directory: 'public',
   },
   reference: {
-    inputs: ['cli', 'package', 'tsconfig.package.json'],
+    inputs: ['cli', 'package', 'tsconfig.package.json', 'CHANGELOG.md'],
     command: ['src/build/api-reference.mjs'],
     directory: 'content/docs/reference',
   },

@@ -59,7 +59,7 @@ const ADDED_TO_ENGINE: readonly string[] = [];
 
 test('ferrisdb/engine gains no export by accident', async () => {
   const released: Awaited<ReturnType<typeof publicNames>> = readFixture(
-    '076d6d44',
+    '0165111b',
     'interface.json',
   );
   const names = Object.keys(await importFrom(ROOT, 'engine/index.ts'));

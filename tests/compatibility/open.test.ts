@@ -33,7 +33,7 @@ import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progres
 import type { Harness } from '../../src/kit/runner/harness.ts';
 import { byCode } from '../site/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
-import { copyFixture, fixtureNames } from './fixtures.ts';
+import { copyFixture, fixtureNames, releasesWith } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 
@@ -82,6 +82,10 @@ describe.each(fixtureNames(RELEASED))('version %s', (version) => {
     expect(await contentsOf(files, contents.writtenMs)).toEqual(contents.now);
     const hourLater = contents.writtenMs + HOUR_MS;
     expect(await contentsOf(files, hourLater)).toEqual(contents.afterAnHour);
+  });
+
+  test.runIf(releasesWith('sealed').includes(version))('a closed database', async () => {
+    expect(await contentsOf(nodeFiles(copyOf('sealed')), contents.writtenMs)).toEqual(contents.now);
   });
 
   test('an export and a backup', async () => {

@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import { checkOut } from './checkout.ts';
 import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
-test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175'])(
+test.for(['0165111b', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175'])(
   'a cluster of %s on log servers serves clients during a rolling upgrade',
   (release, context) => upgradeAndRollBack(checkOut(release, context), { hasLogServers: true }),
 );

@@ -4,6 +4,6 @@ import { test } from 'vitest';
 import { checkOut } from './checkout.ts';
 import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
-test('a rolling upgrade from 076d6d44 serves old and new clients at every step', async (context) => {
-  await upgradeAndRollBack(checkOut('076d6d44', context));
+test('a rolling upgrade from 0165111b serves old and new clients at every step', async (context) => {
+  await upgradeAndRollBack(checkOut('0165111b', context));
 });

@@ -124,12 +124,43 @@ async function writeDatabase(): Promise<void> {
   save('export', await bytesOf(db.export()));
   save('backup', await bytesOf(db.backup()));
   await db.close();
+  copy(directory, 'sealed');
   const later = (hours: number) => contentsOf(nodeFiles(directory), NOW_MS + hours * HOUR_MS);
   saveJson('contents.json', {
     writtenMs: NOW_MS,
     now: await later(0),
     afterAnHour: await later(1),
   });
+}
+
+/** Merges on bases that are not counters, or have the sign bit set, in a table and in the log. */
+async function writeCounters(): Promise<void> {
+  const directory = join(scratch, 'counters');
+  const db = await openAt(nodeFiles(directory));
+  const bases = {
+    digit: '5',
+    'eight digits': '12345678',
+    'long text': 'longer than a counter',
+    empty: '',
+    'four bytes': Uint8Array.of(1, 0, 0, 0),
+    'sign bit': new Uint8Array(8).fill(0xfe),
+  };
+  for (const layer of ['flushed', 'logged']) {
+    const keys = Object.entries(bases).flatMap(([name, base]) =>
+      (['add', 'min', 'max', 'xor'] as const).map((operator) => ({
+        key: `${layer}/${name}/${operator}`,
+        base,
+        operator,
+      })),
+    );
+    for (const { key, base } of keys) await db.put(key, base);
+    if (layer === 'flushed') await db.flush();
+    for (const { key, operator } of keys) await db.merge(key, operator, 3);
+    if (layer === 'flushed') await db.flush();
+  }
+  await db.close();
+  copy(directory, 'counters');
+  saveJson('counters.json', await contentsOf(nodeFiles(directory), NOW_MS));
 }
 
 /** A closed database with two checkpoints, and the checkpoint of another database. */
@@ -365,6 +396,7 @@ function writeTextExports(): void {
 }
 
 await writeDatabase();
+await writeCounters();
 await writeCheckpoints();
 await writeTree();
 await writePool();

@@ -1,4 +1,4 @@
-// The documentation and the source name a release by its version, as the Upgrading page does.
+// The documentation and the source name a release by its version, as the changelog does.
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -28,10 +28,10 @@ test('every tarball name has the version of package.json', () => {
   expect(names.filter((name) => !name.endsWith(`ferrisdb-${version}.tgz`))).toEqual([]);
 });
 
-test('the Upgrading page describes the current version', () => {
+test('the Upgrading page and the changelog describe the current version', () => {
   const page = readFileSync('content/docs/start/upgrading.mdx', 'utf8');
   expect(page).toContain(`Version ${version} opens`);
-  expect(page).toContain(`\n## Version ${version}\n`);
+  expect(readFileSync('CHANGELOG.md', 'utf8')).toContain(`\n## Version ${version}\n`);
 });
 
 test('no release is named by a commit hash', { tags: 'extended' }, () => {

@@ -180,7 +180,7 @@ async function expectSharedStore(release: string, context: TestContext): Promise
   }
 }
 
-test.for(['076d6d44', '752fe175', '9ec5d873'])(
+test.for(['0165111b', '752fe175', '9ec5d873'])(
   'release %s shares a store with this version, whichever opens it first',
   { tags: 'extended' },
   expectSharedStore,
