@@ -2,6 +2,7 @@
 // operation, so `batch` can apply a commit's changes to another database.
 
 import { compareBytes, copyOf } from '../base/bytes.ts';
+import { ignoring } from '../base/options.ts';
 import { readBatch } from '../lsm/batch.ts';
 import { formatPosition, type Position } from '../lsm/change-log.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_MERGE, KIND_PUT } from '../lsm/entry.ts';
@@ -61,6 +62,7 @@ export function changes(
     ...KEY_RANGE,
     ...SCAN_ENCODINGS,
     encoding: true,
+    ...ignoring('sync'),
   };
   const given = optionsOf('changes', options, known);
   const span = boundsOf(given, defaults.with({ keyEncoding: given.keyEncoding }));
@@ -113,7 +115,7 @@ function deleteRange(deleted: KeySpan, span: KeySpan, encodings: EncodingPair): 
   if (!isBefore(start, end)) return [];
   const includes = (key: unknown): boolean => contains({ start, end }, encodings.encodeKey(key));
   const change = { type: 'deleteRange', gte: start, lt: end, includes } as const;
-  // `batch` warns about unknown fields, and `postMessage` rejects functions.
+  // `batch` rejects unknown fields, and `postMessage` rejects functions.
   return [Object.defineProperty(change, 'includes', { enumerable: false })];
 }
 

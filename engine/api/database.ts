@@ -10,11 +10,18 @@
 // Keys are ordered bytewise. A write's sync mode determines when it is acknowledged, that is, when
 // its promise resolves. With `full`, the default, an acknowledged write survives a power cut.
 
-import { FerrisError } from '../base/errors.ts';
+import {
+  checkNoOptions,
+  copyOptions,
+  ignoring,
+  type KnownOptions,
+  optionsOf,
+} from '../base/options.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { CheckpointReport } from '../lsm/backup.ts';
+import type { KeySpan } from '../lsm/key-span.ts';
 import type { OperatorName, UserMerge } from '../lsm/operators.ts';
-import { SYNC_MODES, type SyncMode, type Tuning, type TuningOptions } from '../lsm/options.ts';
+import type { SyncMode, Tuning, TuningOptions } from '../lsm/options.ts';
 import {
   readAmplification,
   type StoreStats,
@@ -23,7 +30,6 @@ import {
 } from '../lsm/store-stats.ts';
 import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
-import { type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import type { ChangeStream } from './change-stream.ts';
 import { type AnyChangesOptions, type Change, type ChangesOptions, changes } from './changes.ts';
@@ -43,11 +49,11 @@ import type { LatencyReport } from './local/latencies.ts';
 import {
   type BatchOperation,
   boundsOf,
-  checkFields,
   encodeOperations,
-  KEY_RANGE,
   type KeyRange,
+  NO_VALUES,
   type Operand,
+  UNORDERED_RANGE,
 } from './operations.ts';
 import {
   BackendReader,
@@ -61,27 +67,18 @@ import { type ChangeLog, changeLog, type RetentionOptions, retainChanges } from 
 import {
   type AnyScanOptions,
   type EntryScan,
-  ORDERED_RANGE,
   type OrderedRange,
   rangeOf,
-  SCAN_ENCODINGS,
+  SCAN_OPTIONS,
   type ScanEncodings,
   type ScanEntry,
   type ScanOptions,
 } from './scan.ts';
 import { type Clock, SYSTEM_CLOCK } from './scheduling.ts';
-import {
-  type ByteStream,
-  backupChunks,
-  exportChunks,
-  importChunks,
-  scanRangeOf,
-  toStream,
-} from './streams.ts';
+import { type ByteStream, backupChunks, exportChunks, importChunks, toStream } from './streams.ts';
 import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscription.ts';
 import {
-  TRANSACT_OPTIONS,
-  TRANSACT_SYNC_OPTIONS,
+  checkSync,
   type TransactionHome,
   type TransactOptions,
   type TransactSyncOptions,
@@ -89,7 +86,7 @@ import {
   transactSync,
 } from './transact.ts';
 import type { SyncTransaction, Transaction } from './transaction.ts';
-import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';
+import { type WatchOptions, watch } from './watch.ts';
 
 export interface WriteOptions {
   /** Determines when the write is acknowledged; see `SyncMode`. Default: the database's mode. */
@@ -101,12 +98,15 @@ export interface PutOptions extends WriteOptions {
   readonly ttlMs?: number | undefined;
 }
 
-const WRITE_OPTIONS: KnownOptions<WriteOptions> = { sync: true };
+const BATCH_OPTIONS: KnownOptions<WriteOptions> = { sync: true };
+const WRITE_OPTIONS: KnownOptions<WriteOptions> = { sync: true, ...NO_VALUES };
 const PUT_OPTIONS: KnownOptions<PutOptions & ValueOptions<ValueEncoding>> = {
-  sync: true,
   ttlMs: true,
+  sync: true,
   valueEncoding: true,
 };
+const COPIED_RANGE = { ...UNORDERED_RANGE, ...ignoring('sync') };
+const LIVE_QUERY = { ...SCAN_OPTIONS, ...SUBSCRIBE_OPTIONS };
 export const TUNING_OPTIONS: KnownOptions<TuningOptions> = {
   sync: true,
   memtableBytes: true,
@@ -217,22 +217,29 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     value: Encodable<NoInfer<E>>,
     options?: PutOptions & ValueOptions<E>,
   ): Promise<void> {
-    const { sync, ttlMs, valueEncoding } = optionsOf('put', options, PUT_OPTIONS);
-    return this.self().#write([{ type: 'put', key, value, ttlMs }], sync, valueEncoding);
+    const operation = { type: 'put', key, value, ttlMs: options?.ttlMs } as const;
+    return this.self().#write('put', [operation], options, PUT_OPTIONS);
   }
 
   /** Deletes `key`. Deleting a missing key is not an error. Throws the same errors as `put`. */
   delete(key: Encodable<K>, options?: WriteOptions): Promise<void> {
-    return this.self().#write([{ type: 'delete', key }], syncOf('delete', options));
+    return this.self().#write('delete', [{ type: 'delete', key }], options, WRITE_OPTIONS);
   }
 
   /**
    * Atomically deletes every key in a range, given as `{ gte, gt, lte, lt, prefix }`, without
    * reading the keys. Throws the same errors as `put`.
    */
-  deleteRange(range: KeyRange<Encodable<K>>, options?: WriteOptions): Promise<void> {
-    const bounds = optionsOf('deleteRange', range, KEY_RANGE);
-    return this.self().#write([{ ...bounds, type: 'deleteRange' }], syncOf('deleteRange', options));
+  async deleteRange(range: KeyRange<Encodable<K>>, options?: WriteOptions): Promise<void> {
+    const self = this.self();
+    const { gte, gt, lte, lt, prefix } = optionsOf(
+      'deleteRange',
+      range,
+      UNORDERED_RANGE,
+      self.#encodings,
+    );
+    const operation = { type: 'deleteRange', gte, gt, lte, lt, prefix } as const;
+    await self.#write('deleteRange', [operation], options, WRITE_OPTIONS);
   }
 
   /**
@@ -245,10 +252,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     operand: Operand,
     options?: WriteOptions,
   ): Promise<void> {
-    return this.self().#write(
-      [{ type: 'merge', key, operator, operand }],
-      syncOf('merge', options),
-    );
+    const operation = { type: 'merge', key, operator, operand } as const;
+    const call = operator === 'own' ? 'merge' : operator;
+    return this.self().#write(call, [operation], options, WRITE_OPTIONS);
   }
 
   /**
@@ -310,7 +316,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     operations: Iterable<BatchOperation<Encodable<K>, Encodable<V>>>,
     options?: WriteOptions,
   ): Promise<void> {
-    return this.self().#write(checkFields(operations), syncOf('batch', options));
+    return this.self().#write('batch', operations, options, BATCH_OPTIONS);
   }
 
   get<E extends ValueEncoding = V>(
@@ -338,8 +344,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.self().#reader.getNumber(key);
   }
 
-  has(key: Encodable<K>): Promise<boolean> {
-    return this.self().#reader.has(key);
+  has(key: Encodable<K>): Promise<boolean>;
+  has(...given: [never]): Promise<boolean> {
+    return this.self().#reader.has(...given);
   }
 
   scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -348,8 +355,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
-  scan(options?: AnyScanOptions): unknown {
-    return this.self().#reader.scan(options as ScanOptions<never, never>);
+  scan(...given: unknown[]): unknown {
+    return this.self().#reader.scan(...(given as []));
   }
 
   scanSync<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -358,8 +365,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
   ): SyncEntries<E, SV>;
-  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
-    return this.self().#reader.scanSync(options as ScanOptions<never, never>);
+  scanSync(...given: unknown[]): unknown {
+    return this.self().#reader.scanSync(...(given as []));
   }
 
   /**
@@ -376,9 +383,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   transact<T>(
     run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
-    options: TransactOptions = {},
+    options?: TransactOptions,
   ): Promise<T> {
-    return transact(this.self().#home, run, optionsOf('transact', options, TRANSACT_OPTIONS));
+    return transact(this.self().#home, run, options);
   }
 
   /**
@@ -396,9 +403,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * });
    */
   transactSync<T>(run: (tx: SyncTransaction<K, V>) => T, options?: TransactSyncOptions): T {
-    const given = optionsOf('transactSync', options, TRANSACT_SYNC_OPTIONS);
-    checkSync(given.sync);
-    return transactSync(this.self().#home, run, given);
+    return transactSync(this.self().#home, run, options);
   }
 
   /**
@@ -414,12 +419,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     key: Encodable<K>,
     options: WatchOptions<Encodable<NoInfer<E>>> & ValueOptions<E> = {},
   ): Promise<void> {
-    return watch(
-      this.self().#backend,
-      this.self().#encodings,
-      key,
-      optionsOf('watch', options, WATCH_OPTIONS),
-    );
+    return watch(this.self().#backend, this.self().#encodings, key, options);
   }
 
   /**
@@ -439,15 +439,14 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     listener: (entries: ScanEntry<NoInfer<SK>, NoInfer<SV>>[]) => void,
     options: SubscribeOptions & ScanEncodings<SK, SV> = {},
   ): () => void {
-    const query = optionsOf('subscribe', range, { ...ORDERED_RANGE, ...SCAN_ENCODINGS });
-    const given = optionsOf('subscribe', options, { ...SUBSCRIBE_OPTIONS, ...SCAN_ENCODINGS });
-    const encodings = this.self().#encodings.with({
-      keyEncoding: given.keyEncoding ?? query.keyEncoding,
-      valueEncoding: given.valueEncoding ?? query.valueEncoding,
-    });
+    // Either argument can have any option.
+    const given: AnyScanOptions & SubscribeOptions = copyOptions('subscribe', range, LIVE_QUERY);
+    for (const [name, value] of Object.entries(copyOptions('subscribe', options, LIVE_QUERY)))
+      if (value !== undefined) Reflect.set(given, name, value);
+    const encodings = this.self().#encodings.with(given);
     return subscribe(
       { backend: this.self().#backend, isClosed: () => this.self().#isClosed },
-      rangeOf(query, encodings),
+      rangeOf(given, this.self().#encodings.with({ keyEncoding: given.keyEncoding })),
       (key, value) => encodings.decodeEntry(key, value) as ScanEntry<SK, SV>,
       listener,
       given,
@@ -487,7 +486,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   changes<E extends Encoding, SV extends ValueEncoding = E>(
     options: ChangesOptions<Encodable<K>> & ValueOptions<SV> & { encoding: E },
   ): ChangeStream<Change<Encoded<E>, Encoded<SV>>>;
-  changes(options?: AnyChangesOptions): unknown {
+  changes(options?: AnyChangesOptions, surplus?: unknown): unknown {
+    checkNoOptions('changes', surplus);
     const self = this.self();
     const home = { backend: self.#backend, isClosed: () => self.#isClosed };
     return changes(home, self.#encodings, options);
@@ -521,7 +521,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED; FERRIS_UNSUPPORTED on a cluster
    */
   async compact(range?: KeyRange<Encodable<K>>): Promise<void> {
-    const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE), this.self().#encodings);
+    const { start, end } = this.self().#spanOf('compact', range);
     await this.self().#backend.admin.compact(start, end);
   }
 
@@ -541,9 +541,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * for `import`. The snapshot is taken when the stream is first read. The format is described in
    * lsm/export-stream.ts.
    */
-  export(range?: KeyRange<Encodable<K>>): ReadableStream<Uint8Array<ArrayBuffer>> {
-    const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE), this.self().#encodings);
-    return toStream(exportChunks(this.self().#backend, bounds, this.self().#clock));
+  export(range?: KeyRange<Encodable<K>>): ReadableStream<Uint8Array<ArrayBuffer>>;
+  export(range?: KeyRange<Encodable<K>>, surplus?: unknown): unknown {
+    const { start: gte, end: lt } = this.self().#spanOf('export', range);
+    checkNoOptions('export', surplus);
+    return toStream(exportChunks(this.self().#backend, { gte, lt }, this.self().#clock));
   }
 
   /**
@@ -562,7 +564,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @example
    * await restore(db.backup(), nodeFiles('copy'));
    */
-  backup(): ReadableStream<Uint8Array<ArrayBuffer>> {
+  backup(): ReadableStream<Uint8Array<ArrayBuffer>>;
+  backup(surplus?: unknown): unknown {
+    checkNoOptions('backup', surplus);
     return toStream(backupChunks(this.self().#backend, this.self().#clock));
   }
 
@@ -635,14 +639,20 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.close();
   }
 
+  #spanOf(call: string, range: KeyRange<unknown> | undefined): KeySpan {
+    return boundsOf(optionsOf(call, range, COPIED_RANGE, this.#encodings), this.#encodings);
+  }
+
   /** This is not an async function, which would add a promise to every write. */
   #write(
+    call: string,
     operations: Iterable<BatchOperation<unknown, unknown>>,
-    sync: SyncMode | undefined,
-    valueEncoding?: ValueEncoding,
+    options: (WriteOptions & ValueOptions<ValueEncoding>) | undefined,
+    known: KnownOptions<WriteOptions>,
   ): Promise<void> {
     try {
-      const encodings = this.#encodings.with({ valueEncoding });
+      const { sync } = optionsOf<WriteOptions>(call, options, known, this.#encodings);
+      const encodings = this.#encodings.with({ valueEncoding: options?.valueEncoding });
       // A cluster measures expiry times from the commit.
       const originMs = this.#isCluster ? SYSTEM_CLOCK.nowMs() : 0;
       const batch = encodeOperations(
@@ -662,14 +672,4 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
 /** Copies the only option that is an object, because a reactive proxy cannot be sent to a worker. */
 export function cloneable<T extends TuningOptions>(options: T): T {
   return Array.isArray(options.codec) ? { ...options, codec: [...options.codec] } : options;
-}
-
-function syncOf(call: string, options: WriteOptions | undefined): SyncMode | undefined {
-  return options && optionsOf(call, options, WRITE_OPTIONS).sync;
-}
-
-function checkSync(sync: SyncMode | undefined): SyncMode | undefined {
-  if (sync === undefined || SYNC_MODES.includes(sync)) return sync;
-  const message = `sync must be one of ${SYNC_MODES.join(', ')}, not ${String(sync)}`;
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

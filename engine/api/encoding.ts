@@ -198,6 +198,13 @@ export class EncodingPair {
     );
   }
 
+  /** Reports whether an option only repeats one of these encodings. */
+  isSelectedBy(option: string, encoding: unknown): boolean {
+    if (!/^(keyE|valueE|e)ncoding$/.test(option)) return false;
+    const { keys, values } = this.with({ [option]: encoding });
+    return option === 'keyEncoding' ? keys.id === this.keys.id : values.id === this.values.id;
+  }
+
   /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
   encodeKey(key: unknown): Uint8Array {
     return this.keys.encode('key', key);
@@ -296,6 +303,8 @@ function undecodable(what: string, cause: unknown, remedy: string): FerrisError 
 /** A built-in encoding or a `Codec`. It rejects input that would be stored as something else. */
 export interface Coder {
   readonly name: 'bytes' | 'utf8' | 'tuple' | 'json' | 'custom';
+  /** Coders with the same ID store the same bytes. */
+  readonly id: unknown;
   /** Whether `decode` may keep or modify its argument, which must then be a copy. */
   readonly keepsBytes: boolean;
   /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
@@ -305,10 +314,16 @@ export interface Coder {
 }
 
 const CODERS: Readonly<Record<Exclude<Coder['name'], 'custom'>, Coder>> = {
-  bytes: { name: 'bytes', keepsBytes: true, encode: toBytes, decode: (bytes) => bytes },
-  utf8: { name: 'utf8', keepsBytes: false, encode: toBytes, decode: decodeText },
-  tuple: { name: 'tuple', keepsBytes: false, encode: encodeTuple, decode: unpack },
-  json: { name: 'json', keepsBytes: false, encode: encodeJson, decode: decodeJson },
+  bytes: {
+    name: 'bytes',
+    id: 'bytes',
+    keepsBytes: true,
+    encode: toBytes,
+    decode: (bytes) => bytes,
+  },
+  utf8: { name: 'utf8', id: 'bytes', keepsBytes: false, encode: toBytes, decode: decodeText },
+  tuple: { name: 'tuple', id: 'tuple', keepsBytes: false, encode: encodeTuple, decode: unpack },
+  json: { name: 'json', id: 'json', keepsBytes: false, encode: encodeJson, decode: decodeJson },
 };
 
 const JSON_CODEC: Codec<unknown> = {
@@ -362,6 +377,7 @@ function isJsonCodec({ encode, decode }: Codec<unknown>): boolean {
 function customCoder(codec: Codec<unknown>): Coder {
   return {
     name: 'custom',
+    id: codec.encode,
     keepsBytes: true,
     encode(role, given) {
       let bytes: unknown;

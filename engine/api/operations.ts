@@ -10,12 +10,12 @@
 
 import { compareBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { describeType, ignoring, type KnownOptions, optionsOf } from '../base/options.ts';
 import { Batch } from '../lsm/batch.ts';
 import { checkExpiresMs } from '../lsm/expiry.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import { keyAfter } from '../lsm/open-ranges.ts';
 import type { OperatorName, UserMerge } from '../lsm/operators.ts';
-import { describeType, type KnownOptions, optionsOf } from './arguments.ts';
 import { type BytesLike, type EncodingPair, toBytes } from './encoding.ts';
 
 /** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
@@ -43,6 +43,12 @@ export const KEY_RANGE: KnownOptions<KeyRange> = {
   prefix: true,
 };
 
+/** The options of reads, for the calls that have no use for them. */
+export const NO_VALUES = /* @__PURE__ */ ignoring('encoding', 'valueEncoding');
+
+/** A range whose keys a call uses in no particular order. It may be one that a scan has used. */
+export const UNORDERED_RANGE = { ...KEY_RANGE, ...NO_VALUES, ...ignoring('reverse') };
+
 /** One operation in a batch. */
 export type BatchOperation<Key = BytesLike, Value = BytesLike> =
   | {
@@ -65,26 +71,28 @@ export type BatchOperation<Key = BytesLike, Value = BytesLike> =
 
 type AnyOperation = BatchOperation<unknown, unknown>;
 
-const OPERATION_FIELDS: Readonly<Record<string, KnownOptions<Record<string, unknown>>>> = {
+const OPERATION_FIELDS = {
   put: { type: true, key: true, value: true, ttlMs: true, expiresMs: true },
-  delete: { type: true, key: true },
+  delete: { type: true, key: true, ...ignoring('value') },
   merge: { type: true, key: true, operator: true, operand: true },
-  deleteRange: { type: true, ...KEY_RANGE },
-};
+  deleteRange: { type: true, ...UNORDERED_RANGE },
+} as const;
 
-/** A misspelled field shows up in a program's first batches, so later checks only cost time. */
-const FIELD_CHECKS_MAX = 1000;
-let fieldChecks = 0;
+/** @throws FERRIS_INVALID_ARGUMENT for an unknown type or field */
+function checkFields(operation: AnyOperation, encodings: EncodingPair): void {
+  const type = operation?.type;
+  if (type === 'put' || type === 'delete') {
+    if (hasOnlyUsualFields(operation)) return;
+  } else if (type !== 'merge' && type !== 'deleteRange') throw badOperation(operation);
+  optionsOf<object>(`${type} in a batch`, operation, OPERATION_FIELDS[type], encodings);
+}
 
-/** Warns about unknown fields in batch operations, and returns the operations unchanged. */
-export function checkFields(operations: Iterable<AnyOperation>): Iterable<AnyOperation> {
-  if (fieldChecks >= FIELD_CHECKS_MAX || !Array.isArray(operations)) return operations;
-  for (const operation of operations.slice(0, FIELD_CHECKS_MAX - fieldChecks)) {
-    const known = OPERATION_FIELDS[operation?.type];
-    if (known) optionsOf(`${operation.type} in a batch`, operation, known);
-    fieldChecks++;
-  }
-  return operations;
+/** Comparing the names is several times faster than looking them up in a table. */
+function hasOnlyUsualFields(operation: Record<string, unknown>): boolean {
+  for (const name in operation)
+    if (name !== 'type' && name !== 'key' && name !== 'value' && operation[name] !== undefined)
+      return false;
+  return true;
 }
 
 /** An encoded batch, ready for a backend. */
@@ -136,7 +144,8 @@ export function encodeOperations(
   const batch = new Batch(Array.isArray(operations) ? capacityFor(operations) : undefined);
   const openEnded: number[] = [];
   for (const operation of operations) {
-    if (operation?.type === 'deleteRange') addRange(batch, operation, encodings, openEnded);
+    checkFields(operation, encodings);
+    if (operation.type === 'deleteRange') addRange(batch, operation, encodings, openEnded);
     else addOne(batch, operation, encodings, nowMs, merge, originMs);
   }
   return { payload: batch.bytes, openEnded: openEnded.length > 0 ? openEnded : undefined };
@@ -190,8 +199,6 @@ function addOne(
   merge: UserMerge | undefined,
   originMs: number,
 ): void {
-  const type = operation?.type;
-  if (type !== 'put' && type !== 'delete' && type !== 'merge') throw badOperation(operation);
   const key = encodings.encodeKey(operation.key);
   if (operation.type === 'put') {
     const value = encodings.encodeValue(operation.value);

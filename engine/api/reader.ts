@@ -1,7 +1,8 @@
 // The read methods that a database and its snapshots share.
 
+import { checkNoOptions, ignoring, type KnownOptions, optionsOf } from '../base/options.ts';
 import { formatPosition } from '../lsm/change-log.ts';
-import { checkIterable, checkSignal, type KnownOptions, optionsOf } from './arguments.ts';
+import { checkIterable, checkSignal } from './arguments.ts';
 import type { Backend, SnapshotId } from './backend.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import type {
@@ -14,7 +15,7 @@ import type {
   ValueOptions,
 } from './encoding.ts';
 import { Handle } from './handle.ts';
-import { numberOf } from './operations.ts';
+import { NO_VALUES, numberOf } from './operations.ts';
 import {
   type AnyScanOptions,
   type Entries,
@@ -39,7 +40,10 @@ export interface ReadOptions<E extends ValueEncoding> {
 export const READ_OPTIONS: KnownOptions<ReadOptions<ValueEncoding>> = {
   encoding: true,
   valueEncoding: true,
+  ...ignoring('sync'),
 };
+
+export const HAS_OPTIONS = { ...NO_VALUES, ...ignoring('sync') };
 
 export const GET_SYNC_OPTIONS: KnownOptions<ReadOptions<ValueEncoding> & BorrowOptions> = {
   ...READ_OPTIONS,
@@ -148,7 +152,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
     const self = this.self();
-    const results = self.#resultEncodings('get', options);
+    const results = resultEncodings(self.#encodings, 'get', options);
     const { direct } = self.#backend;
     if (direct !== undefined) {
       const keyBytes = self.#encodings.encodeKey(key);
@@ -167,7 +171,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   ): Encoded<E> | undefined {
     const self = this.self();
     const direct = self.#backend.getNow ? self.#backend : directAccess(self.#backend, 'get');
-    const results = self.#resultEncodings('getSync', options, GET_SYNC_OPTIONS);
+    const results = resultEncodings(self.#encodings, 'getSync', options, GET_SYNC_OPTIONS);
     const keyBytes = self.#encodings.encodeKey(key);
     const view = direct.getNow?.(keyBytes, self.#snapshot);
     if (view === undefined) return undefined;
@@ -180,7 +184,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
     const self = this.self();
-    const results = self.#resultEncodings('getMany', options);
+    const results = resultEncodings(self.#encodings, 'getMany', options);
     const keyBytes = Array.from(checkIterable(keys), (key) => self.#encodings.ownKey(key));
     const values = await self.#backend.getMany(keyBytes, self.#snapshot);
     return values.map(
@@ -196,8 +200,10 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     return value && numberOf(self.#encodings.checkCounter(value, keyBytes));
   }
 
-  async has(key: Encodable<K>): Promise<boolean> {
+  has(key: Encodable<K>): Promise<boolean>;
+  async has(key: Encodable<K>, options?: object): Promise<boolean> {
     const self = this.self();
+    if (typeof options === 'object') optionsOf('has', options, HAS_OPTIONS, self.#encodings);
     return self.#backend.has(self.#encodings.encodeKey(key), self.#snapshot);
   }
 
@@ -207,9 +213,10 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
-  scan(options?: AnyScanOptions): unknown {
+  scan(options?: AnyScanOptions, surplus?: unknown): unknown {
     const self = this.self();
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
+    checkNoOptions('scan', surplus);
     const results = self.#encodings.with(given);
     const range = rangeOf(given, self.#encodings.with({ keyEncoding: given.keyEncoding }));
     const openSource = () => openPages(self.#backend, range, self.#snapshot);
@@ -222,10 +229,11 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
   ): SyncEntries<E, SV>;
-  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
+  scanSync(options?: AnyScanOptions & BorrowOptions, surplus?: unknown): unknown {
     const self = this.self();
     const direct = directAccess(self.#backend, 'scan');
     const given = optionsOf('scanSync', options, SCAN_SYNC_OPTIONS);
+    checkNoOptions('scanSync', surplus);
     const results = self.#encodings.with(given);
     const range = rangeOf(given, self.#encodings.with({ keyEncoding: given.keyEncoding }));
     const openCursor = () => direct.scanNow(range, self.#snapshot);
@@ -238,16 +246,23 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
       recordLossyRead(this.#backend, key, value);
     return decoded;
   }
+}
 
-  #resultEncodings(
-    call: string,
-    options: ReadOptions<ValueEncoding> | undefined,
-    known = READ_OPTIONS,
-  ): EncodingPair {
-    if (options === undefined) return this.#encodings;
-    const { encoding, valueEncoding } = optionsOf(call, options, known);
-    return this.#encodings.with({ encoding, valueEncoding });
-  }
+/** Checks the options of a point read, and returns the encodings of its result. */
+export function resultEncodings(
+  defaults: EncodingPair,
+  call: string,
+  options: ReadOptions<ValueEncoding> | undefined,
+  known: object = READ_OPTIONS,
+): EncodingPair {
+  if (options === undefined) return defaults;
+  const { encoding, valueEncoding } = optionsOf(
+    call,
+    options,
+    known as typeof READ_OPTIONS,
+    defaults,
+  );
+  return defaults.with({ encoding, valueEncoding });
 }
 
 /** A point-in-time view of a database, which is readable until it is released. */

@@ -9,10 +9,10 @@
 // the loop finishes, exits early or is aborted.
 
 import { FerrisError } from '../base/errors.ts';
+import { ignoring, type KnownOptions } from '../base/options.ts';
 import { walkBatch } from '../lsm/batch.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
-import type { KnownOptions } from './arguments.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, PageSource, ScanId, SnapshotId } from './backend.ts';
 import type {
@@ -71,6 +71,7 @@ export const SCAN_OPTIONS: KnownOptions<AnyScanOptions> = {
   encoding: true,
   ...SCAN_ENCODINGS,
   signal: true,
+  ...ignoring('sync'),
 };
 
 /** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */

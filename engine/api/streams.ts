@@ -12,18 +12,10 @@ import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import { warnOnce } from './arguments.ts';
 import type { Backend, OpenBackup } from './backend.ts';
-import type { EncodingPair } from './encoding.ts';
-import { boundsOf, type KeyRange } from './operations.ts';
 
 /** The input of `import` and `restore`: a stream or any iterable of byte arrays. */
 export type ByteStream =
   ReadableStream<Uint8Array> | AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
-
-/** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
-export function scanRangeOf(range: KeyRange<unknown>, encodings: EncodingPair): ScanRange {
-  const { start, end } = boundsOf(range, encodings);
-  return { gte: start, lt: end };
-}
 
 export async function* exportChunks(
   backend: Backend,

@@ -14,6 +14,7 @@
 
 import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { ignoring, optionsOf } from '../base/options.ts';
 import { Xoshiro } from '../base/xoshiro.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
@@ -65,11 +66,12 @@ export const TRANSACT_OPTIONS: KnownOptions<TransactOptions> = {
   valueBytesMax: true,
 };
 
-export const TRANSACT_SYNC_OPTIONS: KnownOptions<TransactSyncOptions> = {
+const TRANSACT_SYNC_OPTIONS: KnownOptions<TransactSyncOptions> = {
   sync: true,
   bytesMax: true,
   keyBytesMax: true,
   valueBytesMax: true,
+  ...ignoring('ageMsMax', 'seed'),
 };
 
 /** The database that a transaction runs on. */
@@ -95,12 +97,17 @@ const LIMIT_NAMES = /* @__PURE__ */ Object.keys(LIMITS) as (keyof typeof LIMITS)
 export function transact<T, K extends KeyEncoding, V extends ValueEncoding>(
   home: TransactionHome,
   run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
-  options: TransactOptions,
+  options: TransactOptions | undefined,
 ): Promise<T> {
-  if (typeof run !== 'function')
-    return Promise.reject(invalid('transact needs a function, such as async (tx) => …'));
   const { encodings, clock } = home;
-  return runAttempts(home, (attempt) => run(new Transaction(attempt, encodings, clock)), options);
+  try {
+    if (typeof run !== 'function')
+      throw invalid('transact needs a function, such as async (tx) => …');
+    const given = optionsOf('transact', options, TRANSACT_OPTIONS, encodings);
+    return runAttempts(home, (attempt) => run(new Transaction(attempt, encodings, clock)), given);
+  } catch (error) {
+    return Promise.reject(error);
+  }
 }
 
 /** Calls `run` with one attempt after another, until one commits. */
@@ -115,7 +122,7 @@ export async function runAttempts<T>(
     throw invalid(`isolation must be one of ${ISOLATIONS.join(', ')}, not ${String(isolation)}`);
   checkSignal(signal)?.throwIfAborted();
   const limits = limitsOf(options);
-  const sync = syncOf(options);
+  const sync = checkSync(options.sync);
   const { versionWindowMs = Number.POSITIVE_INFINITY } = home.backend.facts;
   if (limits.ageMsMax > versionWindowMs)
     warnOnce(
@@ -167,8 +174,9 @@ export async function runAttempts<T>(
 export function transactSync<T, K extends KeyEncoding, V extends ValueEncoding>(
   home: TransactionHome,
   run: (tx: SyncTransaction<K, V>) => T,
-  options: TransactSyncOptions,
+  given: TransactSyncOptions | undefined,
 ): T {
+  const options = optionsOf('transactSync', given, TRANSACT_SYNC_OPTIONS, home.encodings);
   const { backend } = home;
   const direct = directAccess(backend, 'transact');
   if (typeof run !== 'function') throw invalid('transactSync needs a function, such as (tx) => …');
@@ -182,24 +190,24 @@ export function transactSync<T, K extends KeyEncoding, V extends ValueEncoding>(
     } finally {
       attempt.end();
     }
-    if (!isThenable(result)) return attempt.takeRequest();
+    if (!isThenable(result)) {
+      const request = attempt.takeRequest();
+      return attempt.needsFullSync ? { ...request, sync: 'full' } : request;
+    }
     // The rest of the function fails when it uses tx, which must not also end the process.
     Promise.resolve(result).catch(() => {});
     throw invalid(
       'the function of transactSync returned a promise, so nothing was committed; remove `async`, or use db.transact',
     );
-  }, options.sync);
+  }, checkSync(options.sync));
   for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
   return result as T;
 }
 
-/** An invalid mode falls back to the database's default, so that it cannot weaken durability. */
-function syncOf({ sync }: TransactOptions): SyncMode | undefined {
+/** @throws FERRIS_INVALID_ARGUMENT */
+export function checkSync(sync: SyncMode | undefined): SyncMode | undefined {
   if (sync === undefined || SYNC_MODES.includes(sync)) return sync;
-  warnOnce(
-    `sync must be one of ${SYNC_MODES.join(', ')}, not ${String(sync)}; transact uses the database's default instead`,
-  );
-  return undefined;
+  throw invalid(`sync must be one of ${SYNC_MODES.join(', ')}, not ${String(sync)}`);
 }
 
 /** Fills in the default limits. @throws FERRIS_INVALID_ARGUMENT */

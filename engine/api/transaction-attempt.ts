@@ -63,6 +63,8 @@ export class Attempt {
   readonly isSync: boolean;
   /** Whether the commit waits for a task to expose a missing `await`. A layer may turn it off. */
   checksAwaits = true;
+  /** Whether a write has asked for the sync mode 'full', which then applies to the commit. */
+  needsFullSync = false;
   /** Called when the transaction starts to wait for a read version from a cluster or a tab. */
   onBeginning: ((begun: Promise<unknown>) => void) | undefined;
   /** Checks that layers run after the function has returned. They may read, and throw to abort. */
@@ -283,7 +285,7 @@ export class Attempt {
 
   #commit(sync: SyncMode | undefined): Promise<CommitResult> {
     const validate = this.checksAwaits ? () => this.#assertAwaited() : undefined;
-    return this.backend.commit(this.takeRequest(), sync, validate);
+    return this.backend.commit(this.takeRequest(), this.needsFullSync ? 'full' : sync, validate);
   }
 
   /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */

@@ -11,17 +11,24 @@
 // need no `await`, although one does no harm. A write that throws has no effect.
 //
 // Only `put` has options. The other writes accept them in their implementation signature only, to
-// warn a JavaScript caller who passes the options of the matching `Database` method.
+// check a JavaScript caller that passes the options of the matching `Database` method.
 
-import { copyOf, isBytes } from '../base/bytes.ts';
+import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import {
+  checkNoOptions,
+  describeType,
+  ignoring,
+  type KnownOptions,
+  optionsOf,
+} from '../base/options.ts';
 import { varintSize } from '../base/varint.ts';
 import { EXPIRY_BYTES } from '../lsm/expiry.ts';
 import { type KeySpan, limitOf, boundsOf as spanOf, successor } from '../lsm/key-span.ts';
 import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
-import { checkIterable, checkSignal, describeType, optionsOf, warnOnce } from './arguments.ts';
+import { checkIterable, checkSignal } from './arguments.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import {
   type BytesLike,
@@ -42,17 +49,20 @@ import {
   boundsOf,
   checkOperator,
   checkTtl,
-  KEY_RANGE,
   type KeyRange,
+  NO_VALUES,
   numberOf,
   type Operand,
   operandBytes,
+  UNORDERED_RANGE,
 } from './operations.ts';
 import {
   GET_SYNC_OPTIONS,
+  HAS_OPTIONS,
   READ_OPTIONS,
   type Reader,
   type ReadOptions,
+  resultEncodings,
   SCAN_SYNC_OPTIONS,
   type SyncEntries,
   type SyncReader,
@@ -90,8 +100,7 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    const decode = this.self().#decoder('get', options);
-    return this.self().#get(key, (value, keyBytes) => value && decode(value, keyBytes));
+    return this.self().#get('get', key, options, READ_OPTIONS, decodeValue<E>);
   }
 
   getSync<E extends ValueEncoding = V>(
@@ -99,36 +108,44 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     options?: ReadOptions<E> & BorrowOptions,
   ): Encoded<E> | undefined {
     const direct = directAccess(this.attempt.backend, 'get');
-    const { encoding, valueEncoding, borrow } = optionsOf('getSync', options, GET_SYNC_OPTIONS);
-    const results = this.encodings.with({ encoding, valueEncoding });
+    const results = resultEncodings(this.encodings, 'getSync', options, GET_SYNC_OPTIONS);
     const keyBytes = this.encodings.encodeKey(key);
     const view = this.attempt.readNow(direct, keyBytes, this.self().#isTracked);
     if (view === undefined) return undefined;
-    return results.decodeValue(bytesToDecode(view, results.values, borrow), keyBytes) as Encoded<E>;
+    const value = bytesToDecode(view, results.values, options?.borrow);
+    return results.decodeValue(value, keyBytes) as Encoded<E>;
   }
 
   getMany<E extends ValueEncoding = V>(
     keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    const decode = this.self().#decoder('getMany', options);
+    let results: EncodingPair;
     return this.attempt.read(
-      () => Array.from(checkIterable(keys), (key) => this.encodings.ownKey(key)),
+      () => {
+        results = resultEncodings(this.encodings, 'getMany', options, READ_OPTIONS);
+        return Array.from(checkIterable(keys), (key) => this.encodings.ownKey(key));
+      },
       this.self().#isTracked,
       (values, keyBytes) =>
-        values.map((value, i) => value && decode(value, keyBytes[i] as Uint8Array)),
+        values.map((value, i) => decodeValue<E>(value, keyBytes[i] as Uint8Array, results)),
     );
   }
 
   getNumber(key: Encodable<K>): Promise<bigint | undefined> {
     return this.self().#get(
+      'getNumber',
       key,
+      undefined,
+      HAS_OPTIONS,
       (value, keyBytes) => value && numberOf(this.encodings.checkCounter(value, keyBytes)),
     );
   }
 
-  has(key: Encodable<K>): Promise<boolean> {
-    return this.self().#get(key, (value) => value !== undefined);
+  has(key: Encodable<K>): Promise<boolean>;
+  has(key: Encodable<K>, options?: object): Promise<boolean> {
+    const given = typeof options === 'object' ? options : undefined;
+    return this.self().#get('has', key, given, HAS_OPTIONS, (value) => value !== undefined);
   }
 
   scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -137,9 +154,10 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
-  scan(options?: AnyScanOptions): unknown {
+  scan(options?: AnyScanOptions, surplus?: unknown): unknown {
     this.attempt.assertAsync();
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
+    checkNoOptions('scan', surplus);
     const results = this.encodings.with(given);
     const request = this.self().#scanRequest(given);
     return new EntryScan(() => new TransactionPages(this.attempt, request), results, given.signal);
@@ -151,9 +169,10 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
   ): SyncEntries<E, SV>;
-  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
+  scanSync(options?: AnyScanOptions & BorrowOptions, surplus?: unknown): unknown {
     const direct = directAccess(this.attempt.backend, 'scan');
     const given = optionsOf('scanSync', options, SCAN_SYNC_OPTIONS);
+    checkNoOptions('scanSync', surplus);
     const results = this.encodings.with(given);
     const request = this.self().#scanRequest(given);
     const openCursor = () => new TransactionCursor(this.attempt, direct, request);
@@ -171,28 +190,34 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   }
 
   #get<T>(
-    key: Encodable<K>,
-    convert: (value: Uint8Array | undefined, key: Uint8Array) => T,
-  ): Promise<T> {
-    return this.attempt.read(
-      () => [this.encodings.ownKey(key)],
-      this.#isTracked,
-      (values, keys) => convert(values[0], keys[0] as Uint8Array),
-    );
-  }
-
-  /** An invalid encoding is reported by the returned function, so that the read rejects. */
-  #decoder<E extends ValueEncoding>(
     call: string,
-    options: ReadOptions<E> | undefined,
-  ): (value: Uint8Array, key: Uint8Array) => Encoded<E> {
-    const { encoding, valueEncoding } = optionsOf(call, options, READ_OPTIONS);
-    return (value, key) =>
-      this.encodings.with({ encoding, valueEncoding }).decodeValue(value, key) as Encoded<E>;
+    key: Encodable<K>,
+    options: object | undefined,
+    known: object,
+    convert: (value: Uint8Array | undefined, key: Uint8Array, results: EncodingPair) => T,
+  ): Promise<T> {
+    let results: EncodingPair;
+    return this.attempt.read(
+      () => {
+        results = resultEncodings(this.encodings, call, options, known);
+        return [this.encodings.ownKey(key)];
+      },
+      this.#isTracked,
+      (values, keys) => convert(values[0], keys[0] as Uint8Array, results),
+    );
   }
 }
 
-const PUT_OPTIONS = { ttlMs: true, valueEncoding: true } as const;
+function decodeValue<E extends ValueEncoding>(
+  value: Uint8Array | undefined,
+  key: Uint8Array,
+  results: EncodingPair,
+): Encoded<E> | undefined {
+  return value && (results.decodeValue(value, key) as Encoded<E>);
+}
+
+const PUT_OPTIONS = { ttlMs: true, valueEncoding: true, ...ignoring('sync') } as const;
+const WRITE_OPTIONS = { ...NO_VALUES, ...ignoring('sync') };
 
 /**
  * Builds a key or value for `tx.put` that contains the commit's versionstamp: ten bytes that are
@@ -251,7 +276,7 @@ export class Transaction<
     value: Encodable<NoInfer<E>> | Stamped,
     options?: { readonly ttlMs?: number | undefined } & ValueOptions<E>,
   ): void {
-    const { ttlMs, valueEncoding } = optionsOf('tx.put', options, PUT_OPTIONS);
+    const { ttlMs, valueEncoding } = this.self().#writeOptions('tx.put', options, PUT_OPTIONS);
     this.attempt.assertOpen();
     const { keys, values } = this.encodings.with({ valueEncoding });
     const encodedKey = encodeStamped(keys, 'key', key);
@@ -268,8 +293,9 @@ export class Transaction<
 
   /** Deletes `key`, which need not exist. Throws the same errors as `put`. */
   delete(key: Encodable<K>): void;
-  delete(key: Encodable<K>, options?: unknown): void {
-    warnOfOptions('delete', options);
+  delete(key: Encodable<K>, options?: object): void {
+    // `keys.forEach(tx.delete, tx)` passes an index.
+    if (typeof options !== 'number') this.self().#writeOptions('tx.delete', options, WRITE_OPTIONS);
     this.attempt.state.write((batch) => batch.delete(this.self().#key(key)));
   }
 
@@ -278,10 +304,10 @@ export class Transaction<
    * transactions add before this one commits. Throws the same errors as `put`.
    */
   deleteRange(range: KeyRange<Encodable<K>>): void;
-  deleteRange(range: KeyRange<Encodable<K>>, options?: unknown): void {
+  deleteRange(range: KeyRange<Encodable<K>>, options?: object): void {
     this.attempt.assertOpen();
-    warnOfOptions('deleteRange', options);
-    const bounds = optionsOf('tx.deleteRange', range, KEY_RANGE);
+    const bounds = optionsOf('tx.deleteRange', range, UNORDERED_RANGE, this.encodings);
+    this.self().#writeOptions('tx.deleteRange', options, WRITE_OPTIONS);
     this.attempt.state.write((batch, openEnded) =>
       addRange(batch, bounds, this.encodings, openEnded),
     );
@@ -292,43 +318,43 @@ export class Transaction<
    * the same errors as `put`.
    */
   merge(key: Encodable<K>, operator: OperatorName, operand: Operand): void;
-  merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: unknown): void {
+  merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: object): void {
     this.self().#merge(key, operator, operand, options);
   }
 
   /** See `Database.add`. */
   add(key: Encodable<K>, amount?: Operand): void;
-  add(key: Encodable<K>, amount: Operand = 1, options?: unknown): void {
+  add(key: Encodable<K>, amount: Operand = 1, options?: object): void {
     this.self().#merge(key, 'add', amount, options);
   }
 
   /** See `Database.and`. */
   and(key: Encodable<K>, bits: Operand): void;
-  and(key: Encodable<K>, bits: Operand, options?: unknown): void {
+  and(key: Encodable<K>, bits: Operand, options?: object): void {
     this.self().#merge(key, 'and', bits, options);
   }
 
   /** See `Database.or`. */
   or(key: Encodable<K>, bits: Operand): void;
-  or(key: Encodable<K>, bits: Operand, options?: unknown): void {
+  or(key: Encodable<K>, bits: Operand, options?: object): void {
     this.self().#merge(key, 'or', bits, options);
   }
 
   /** See `Database.xor`. */
   xor(key: Encodable<K>, bits: Operand): void;
-  xor(key: Encodable<K>, bits: Operand, options?: unknown): void {
+  xor(key: Encodable<K>, bits: Operand, options?: object): void {
     this.self().#merge(key, 'xor', bits, options);
   }
 
   /** See `Database.min`. */
   min(key: Encodable<K>, number: Operand): void;
-  min(key: Encodable<K>, number: Operand, options?: unknown): void {
+  min(key: Encodable<K>, number: Operand, options?: object): void {
     this.self().#merge(key, 'min', number, options);
   }
 
   /** See `Database.max`. */
   max(key: Encodable<K>, number: Operand): void;
-  max(key: Encodable<K>, number: Operand, options?: unknown): void {
+  max(key: Encodable<K>, number: Operand, options?: object): void {
     this.self().#merge(key, 'max', number, options);
   }
 
@@ -362,11 +388,22 @@ export class Transaction<
     this.attempt.onCommit.push(then);
   }
 
-  #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options: unknown): void {
+  #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: object): void {
+    this.#writeOptions(`tx.${operator === 'own' ? 'merge' : operator}`, options, WRITE_OPTIONS);
     checkOperator(operator, this.attempt.merge);
     const bytes = this.attempt.checkValue(operandBytes(operator, operand));
     this.attempt.state.write((batch) => batch.merge(this.#key(key), operator, bytes));
-    warnOfOptions(operator === 'own' ? 'merge' : operator, options);
+  }
+
+  /** A write is part of the commit, so a write that asks for durability makes the commit durable. */
+  #writeOptions<T extends object>(
+    call: string,
+    options: T | undefined,
+    known: KnownOptions<T>,
+  ): Partial<T> {
+    const given = optionsOf(call, options, known, this.encodings);
+    if ((given as { sync?: unknown }).sync === 'full') this.attempt.needsFullSync = true;
+    return given;
   }
 
   #key(key: Encodable<K>): Uint8Array {
@@ -415,19 +452,8 @@ function bytesOf(encoded: Uint8Array | Stamped): Uint8Array {
   return encoded instanceof Stamped ? encoded.bytes : encoded;
 }
 
-function warnOfOptions(method: string, options: unknown): void {
-  if (typeof options !== 'object' || options === null) return;
-  warnOnce(
-    `tx.${method} takes no options, so they have no effect; pass sync to transact and ttlMs to tx.put`,
-  );
-}
-
 function conflictSpan(method: string, range: KeyRange<unknown>, encodings: EncodingPair): KeySpan {
-  const usage = `${method} needs a range, such as { gte: key, lte: key }`;
-  if (range === undefined || range === null)
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', usage);
-  if (typeof range === 'object' && !isBytes(range) && !Array.isArray(range))
-    return boundsOf(optionsOf(method, range, KEY_RANGE), encodings);
-  warnOnce(`${usage}; any other argument covers every key`);
-  return boundsOf({}, encodings);
+  if (range) return boundsOf(optionsOf(method, range, UNORDERED_RANGE, encodings), encodings);
+  const message = `${method} needs a range, such as { gte: key, lte: key }`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -10,6 +10,7 @@
 // bytes of short lossy values, and the next watch on the key takes them.
 
 import { copyOf, equalBytes, hex, text, utf8 } from '../base/bytes.ts';
+import { ignoring, optionsOf } from '../base/options.ts';
 import type { KnownOptions } from './arguments.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, WatchId } from './backend.ts';
@@ -27,10 +28,11 @@ export interface WatchOptions<Value = BytesLike> {
 
 type AnyWatchOptions = WatchOptions<unknown> & ValueOptions<ValueEncoding>;
 
-export const WATCH_OPTIONS: KnownOptions<AnyWatchOptions> = {
+const WATCH_OPTIONS: KnownOptions<AnyWatchOptions> = {
   seen: true,
   valueEncoding: true,
   signal: true,
+  ...ignoring('sync'),
 };
 
 export interface WatchBackend extends Backend {
@@ -45,8 +47,9 @@ export async function watch(
   backend: Backend,
   encodings: EncodingPair,
   key: unknown,
-  options: AnyWatchOptions,
+  given: AnyWatchOptions | undefined,
 ): Promise<void> {
+  const options = optionsOf('watch', given, WATCH_OPTIONS, encodings);
   const { signal, seen, valueEncoding } = options;
   checkSignal(signal)?.throwIfAborted();
   const keyBytes = encodings.ownKey(key);

@@ -4,6 +4,7 @@
 // between mounts for as long as the source object exists.
 
 import { FerrisError } from '../base/errors.ts';
+import { optionsOf } from '../base/options.ts';
 import { Directory, type StoredFile } from './directory.ts';
 import type { FilesSource, Volume } from './files.ts';
 import { GrowingBytes } from './growing-bytes.ts';
@@ -101,7 +102,12 @@ class MemoryFile implements StoredFile {
  * const db = await open({ files });
  */
 export function memoryFiles(name = 'memory', options: MemoryOptions = {}): FilesSource {
-  const disk = new MemoryDisk(options);
+  if (typeof name !== 'string')
+    throw new FerrisError(
+      'FERRIS_INVALID_ARGUMENT',
+      'memoryFiles expects a name, and then options',
+    );
+  const disk = new MemoryDisk(optionsOf('memoryFiles', options, { capacityBytes: true }));
   let mounted: MemoryFiles | undefined;
   const throwIfMounted = () => {
     if (mounted === undefined) return;

@@ -4,6 +4,7 @@
 // client's address book, which may also list departed nodes, so the client probes them. Nothing
 // here depends on the release that the leader runs.
 
+import { optionsOf } from '../../base/options.ts';
 import {
   type ClusterProcess,
   type CoordinatorHealth,
@@ -48,8 +49,9 @@ export async function clusterStatus(
   addressOf: AddressLookup | undefined,
   options: ClusterStatusOptions | undefined,
 ): Promise<ClusterStatus> {
+  const { failFast } = optionsOf('status', options, { failFast: true });
   const response = client.request({ type: 'inspect' });
-  if (options?.failFast) await failWithoutMajority(client, addressOf, response);
+  if (failFast) await failWithoutMajority(client, addressOf, response);
   const status = await response;
   if (status === undefined) throw noLeader(await probeVoters(client, addressOf));
   const nonVoters = addressOf === undefined ? [] : await findNonVoters(client, addressOf, status);

@@ -1,10 +1,11 @@
 // Connects to a cluster over TCP.
 
+import { ignoring, optionsOf } from '../../base/options.ts';
 import { addressOf, formatAddress } from '../../drivers/tcp/address.ts';
 import { requestNodeId } from '../../drivers/tcp/discovery.ts';
 import { Endpoint } from '../../drivers/tcp/endpoint.ts';
 import { keyOf } from '../../drivers/tcp/sockets.ts';
-import { optionsOf } from '../arguments.ts';
+import { TUNING_OPTIONS } from '../database.ts';
 import {
   chooseEncodings,
   type DatabaseEncodings,
@@ -35,6 +36,8 @@ const CONNECT_OPTIONS = {
   secret: true,
   timeoutMs: true,
   patienceMs: true,
+  // A program may pass the same options to `open`.
+  ...ignoring(...Object.keys(TUNING_OPTIONS), 'blockCacheBytes', 'fallback', 'shared'),
 } as const;
 
 /**

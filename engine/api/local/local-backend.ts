@@ -151,9 +151,13 @@ export class LocalBackend implements Backend, DirectAccess {
     }
   }
 
-  commitNow(prepare: () => CommitRequest, sync = this.#store.options.sync): CommitResult {
-    return this.#driver.runExclusively(sync, () => {
+  commitNow(
+    prepare: () => CommitRequest & { sync?: SyncMode },
+    mode = this.#store.options.sync,
+  ): CommitResult {
+    return this.#driver.runExclusively(mode, () => {
       const commit = prepare();
+      const { sync = mode } = commit;
       const isEmpty = commit.writes.length === BatchHeader.size;
       if (isEmpty && this.isDurable(sync)) return NOTHING_WRITTEN;
       const verdict = isEmpty ? undefined : this.#committer.decide(commit, undefined);

@@ -9,6 +9,7 @@
 // This file interprets the options; server-process.ts runs the server.
 
 import { FerrisError } from '../../base/errors.ts';
+import { type KnownOptions, optionsOf } from '../../base/options.ts';
 import { type Address, addressOf, formatAddress, isLocal, isWildcard } from './address.ts';
 import { newServer, renumberedServer, restartedServer } from './bootstrap.ts';
 import { loadServerState, ServerDirectory } from './server-directory.ts';
@@ -60,6 +61,21 @@ export interface Server {
   readonly ended: Promise<unknown>;
 }
 
+const SERVE_OPTIONS: KnownOptions<ServeOptions> = {
+  directory: true,
+  listen: true,
+  advertise: true,
+  cluster: true,
+  coordinates: true,
+  joinTimeoutMs: true,
+  signal: true,
+  secret: true,
+  http: true,
+  cacheBytes: true,
+  electionTimeoutMs: true,
+  log: true,
+};
+
 const DEFAULT_PORT = '4500';
 /** Of the servers that join at the same time, at least one gets its node ID in each attempt. */
 const JOIN_ATTEMPTS_MAX = 20;
@@ -73,6 +89,7 @@ const JOIN_ATTEMPTS_MAX = 20;
  *   for longer than `joinTimeoutMs`, or has another secret
  */
 export async function serve(options: ServeOptions): Promise<Server> {
+  optionsOf('serve', options, SERVE_OPTIONS);
   const { directory, cluster = [], coordinates = false, secret, cacheBytes } = options;
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= 0))
     throw invalid(`cacheBytes must be a non-negative integer, not ${cacheBytes}`);

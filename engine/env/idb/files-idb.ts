@@ -15,6 +15,7 @@
 //    quota until the browser cleans up. Deleting therefore cannot free space once the quota is
 //    full.
 
+import { checkNoOptions } from '../../base/options.ts';
 import { Directory, type StoredFile } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
@@ -35,7 +36,9 @@ import { type QueuedFile, WriteBehind } from './write-behind.ts';
  * @example
  * const db = await open({ files: idbFiles('shop') });
  */
-export function idbFiles(name: string): FilesSource {
+export function idbFiles(name: string): FilesSource;
+export function idbFiles(name: string, surplus?: unknown): FilesSource {
+  if (typeof surplus === 'object') checkNoOptions('idbFiles', surplus);
   return builtIn<FilesSource>({
     kind: 'idb',
     name,

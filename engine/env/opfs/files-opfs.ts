@@ -15,6 +15,7 @@
 //    read or change then throws the file system's `failure`.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { checkNoOptions } from '../../base/options.ts';
 import { Directory } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
@@ -55,7 +56,9 @@ const BROWSE_TRIES = 10;
  * @example
  * const db = await open({ files: opfsFiles('shop') }); // starts the worker automatically
  */
-export function opfsFiles(name: string): FilesSource {
+export function opfsFiles(name: string): FilesSource;
+export function opfsFiles(name: string, surplus?: unknown): FilesSource {
+  if (typeof surplus === 'object') checkNoOptions('opfsFiles', surplus);
   return builtIn<FilesSource>({
     kind: 'opfs',
     name,

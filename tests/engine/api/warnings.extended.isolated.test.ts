@@ -1,9 +1,8 @@
 // Calls that still succeed but print a warning. Each warning is printed once per process.
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { connect, type Transaction } from '../../../package/node.ts';
 import { Disk } from '../env/opfs-disk.ts';
-import { openEmpty, openOnOpfs, outcomeOf } from './backends.ts';
+import { openEmpty, openOnOpfs } from './backends.ts';
 
 const warn = vi.spyOn(console, 'warn').mockReturnValue(undefined);
 afterEach(() => void warn.mockClear());
@@ -12,31 +11,10 @@ function expectWarning(text: string): void {
   expect(warn.mock.calls).toEqual([[expect.stringContaining(text)]]);
 }
 
-const RANGE = { gte: 'x', end: 'y' };
-
-test.each<[string, (tx: Transaction<'utf8'>) => unknown]>([
-  ['tx.put has no option "ttl"', (tx) => tx.put('a', '1', { ttl: 1 } as never)],
-  ['tx.put has no option "sync"', (tx) => tx.put('a', '1', { sync: 'none' } as never)],
-  ['tx.delete takes no options', (tx) => Reflect.apply(tx.delete, tx, ['a', { sync: 'none' }])],
-  ['tx.add takes no options', (tx) => Reflect.apply(tx.add, tx, ['a', 1, { ttlMs: 1 }])],
-  ['tx.deleteRange has no option "end"', (tx) => tx.deleteRange(RANGE)],
-  ['addReadConflict has no option "end"', (tx) => tx.addReadConflict(RANGE)],
-  ['addWriteConflict has no option "end"', (tx) => tx.addWriteConflict(RANGE)],
-  ['covers every key', (tx) => tx.addReadConflict('a' as never)],
-  ['was not awaited', (tx) => void tx.getMany([])],
-])('%s', async (text, run) => {
+test('a read in a transaction that is not awaited', async () => {
   const db = await openEmpty('local');
-  await db.transact(run);
-  await db.transact(run);
-  expectWarning(text);
-});
-
-test('an invalid sync mode in transact falls back to the default', async () => {
-  const db = await openEmpty('local');
-  await db.transact((tx) => tx.put('a', '1'), { sync: true as never });
-  expectWarning('sync must be one of');
-  const { durableSequence, lastSequence } = await db.stats();
-  expect(durableSequence).toBe(lastSequence);
+  for (let i = 0; i < 2; i++) await db.transact((tx) => void tx.getMany([]));
+  expectWarning('was not awaited');
 });
 
 test('ageMsMax above the version window of a cluster', async () => {
@@ -47,12 +25,6 @@ test('ageMsMax above the version window of a cluster', async () => {
   expect(warn).not.toHaveBeenCalled();
   await cluster.transact((tx) => tx.get('a'), { ageMsMax: 60_000 });
   expectWarning('ageMsMax');
-});
-
-test('an unknown option of connect', async () => {
-  // The empty address is rejected before any connection is attempted.
-  await outcomeOf(() => connect('', { timeout: 1 } as never));
-  expectWarning('connect has no option "timeout"');
 });
 
 test('a clock for a store that runs in a worker', async () => {
