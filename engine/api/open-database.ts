@@ -5,7 +5,7 @@
 // If the requested backend is unavailable (OPFS in a private window, for example), `open` falls
 // back to the next one:
 //
-//     OPFS  ->  IndexedDB  ->  memory
+//     OPFS  ->  IndexedDB  ->  memory, which is read-only without { fallback: 'memory' }
 //
 // Availability changes between visits, so the choice follows the data:
 //
@@ -38,7 +38,7 @@ import {
 import type * as InThread from './in-thread.ts';
 import {
   type BackendOptions,
-  functionOptionError,
+  checkWorkerOptions,
   isUnavailable,
   OPEN_OPTIONS,
   type OpenBackend,
@@ -47,6 +47,7 @@ import {
   type OwnerOptions,
   runsInWorker,
 } from './open-options.ts';
+import { readOnly } from './read-only.ts';
 import type * as Shared from './shared/open-shared.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { WorkerClient } from './worker/worker-client.ts';
@@ -65,38 +66,53 @@ export async function openDatabase<
 >(modules: OpenModules, options: OpenOptions<D, K, V, string>): Promise<Database<K, V>> {
   const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V, string>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
-  const { clock: givenClock, merge } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
-  const openBackend: OpenBackend = (options, owner) => openFirstAvailable(modules, options, owner);
-  const { backend, notice } = shared
-    ? await (await modules.shared()).openShared(cloneable(rest), openBackend)
-    : await openBackend(cloneable(rest));
-  // A store in a worker always uses the system clock.
-  const clock = backend.facts.runsIn === 'a worker' ? undefined : givenClock;
-  if (clock !== givenClock)
-    warnOnce(
-      'the clock option has no effect on a store in a worker; use memoryFiles() or idbFiles()',
-    );
-  return new Database<K, V>(backend, encodings, notice, clock, merge);
+  const { backend, notice } = await openBackendWith(modules, cloneable(rest), shared);
+  return new Database<K, V>(backend, encodings, notice, given.clock, given.merge);
 }
 
 /** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */
+export async function openBackendWith(
+  modules: OpenModules,
+  options: BackendOptions,
+  shared?: boolean,
+): Promise<OpenedBackend> {
+  const { files, fallback = true } = options;
+  checkSource(files);
+  if (typeof fallback !== 'boolean' && fallback !== 'memory')
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', "fallback must be true, false or 'memory'");
+  if (runsInWorker(files.kind)) checkForWorker('open', files);
+  const openStore: OpenBackend = (options, owner) => openFirstAvailable(modules, options, owner);
+  if (!shared) return refuseLostWrites(await openStore(options), options);
+  return refuseLostWrites(await (await modules.shared()).openShared(options, openStore), options);
+}
+
+/** Makes the opener read-only if it has fallen back to memory without having chosen that. */
+function refuseLostWrites(opened: OpenedBackend, options: BackendOptions): OpenedBackend {
+  const { backend, notice } = opened;
+  const { kind, name } = options.files;
+  const hasNoStorage = (kind === 'opfs' || kind === 'idb') && backend.facts.kind === 'memory';
+  if (!hasNoStorage || options.fallback === 'memory') return opened;
+  const message = `"${name}" is read-only, because it has no persistent storage; to accept writes that will be lost, pass { fallback: 'memory' } to open. ${notice}`;
+  warnOnce(message);
+  return { backend: readOnly(backend, message), notice: `${notice} It is therefore read-only.` };
+}
+
+/** Opens the store itself, for one opener or for the owner of a shared database. */
 export async function openFirstAvailable(
   modules: OpenModules,
   options: BackendOptions,
   owner?: OwnerOptions,
 ): Promise<OpenedBackend> {
   const { files, fallback = true, ...store } = options;
-  checkSource(files);
-  if (runsInWorker(files.kind)) checkForWorker('open', files);
   const openKind = async (kind: string): Promise<Backend> => {
     if (kind === files.kind) return openOn(modules, files, store, owner);
     const { idbFiles, memoryFiles, wrapFiles } = await modules.inThread();
-    checkForFallback(files);
+    if (kind === 'idb') checkForFallback(files);
     const other = (kind === 'idb' ? idbFiles : memoryFiles)(files.name);
     return openOn(modules, layersOf(files).wrappers.reduce(wrapFiles, other), store, owner);
   };
-  if (owner?.kind === undefined) return openWithFallback(files, fallback, openKind);
+  if (owner?.kind === undefined) return openWithFallback(files, fallback !== false, openKind);
   return { backend: await openKind(owner.kind), notice: undefined };
 }
 
@@ -112,9 +128,8 @@ async function openOn(
     return openLocal(source, options);
   }
   if (typeof navigator.storage?.getDirectory !== 'function') throw noOpfs();
-  const { clock: _clock, trace, merge, compactionFilter, ...remote } = options;
-  if (merge !== undefined) throw functionOptionError('merge');
-  if (compactionFilter !== undefined) throw functionOptionError('compactionFilter');
+  checkWorkerOptions(options);
+  const { trace, ...remote } = options;
   const worker = owner?.takeWorker() ?? new WorkerClient(trace);
   return RemoteBackend.open(worker, {
     name: source.name,
@@ -246,12 +261,10 @@ async function orInMemory(
 
 function fellBack(backend: Backend, reasons: readonly string[]): OpenedBackend {
   if (reasons.length === 0) return { backend, notice: undefined };
-  const location =
-    backend.facts.kind === 'memory'
-      ? 'in memory and is lost when the page or process ends'
-      : 'in IndexedDB';
-  const notice = `The database is stored ${location}. (${reasons.join('; ')})`;
-  warnOnce(`${notice} To fail instead, pass { fallback: false } to open.`);
+  const isInMemory = backend.facts.kind === 'memory';
+  const location = isInMemory ? 'memory and is lost when it is closed' : 'IndexedDB';
+  const notice = `The database is stored in ${location}. (${reasons.join('; ')})`;
+  if (!isInMemory) warnOnce(`${notice} To fail instead, pass { fallback: false } to open.`);
   return { backend, notice };
 }
 

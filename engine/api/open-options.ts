@@ -22,10 +22,12 @@ export interface OpenOptions<
    */
   readonly files: FilesSource<Kind>;
   /**
-   * Whether to fall back to another storage backend if `files` is unsupported. A database that has
-   * fallen back to IndexedDB stays there. Default true.
+   * What to do if `files` is unsupported. With true, the default, `open` falls back from OPFS to
+   * IndexedDB, where the database then stays. If neither is available, as on a server, the database
+   * is empty and read-only. With 'memory', it then accepts writes, which are lost when it closes.
+   * With false, `open` fails instead of falling back.
    */
-  readonly fallback?: boolean | undefined;
+  readonly fallback?: boolean | 'memory' | undefined;
   /**
    * Lets any number of tabs, and repeated opens in one tab, use the database at the same time. One
    * of them runs the store and serves the others. Default false.
@@ -58,6 +60,10 @@ export const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
   ...TUNING_OPTIONS,
 };
 
+/** The options whose functions determine the store's data, and so must not be skipped. */
+const FUNCTION_OPTIONS = ['merge', 'compactionFilter', 'clock'] as const;
+type FunctionOption = (typeof FUNCTION_OPTIONS)[number];
+
 /** An opened backend, with the text for `Database.notice`. */
 export interface OpenedBackend {
   readonly backend: Backend;
@@ -79,10 +85,12 @@ export function runsInWorker(kind: string): boolean {
   return kind === 'opfs' && typeof document !== 'undefined';
 }
 
-/** Returns the error for a function-valued option, which cannot be sent to a worker. */
-export function functionOptionError(option: string): FerrisError {
+/** @throws FERRIS_INVALID_ARGUMENT for an option that cannot be sent to a worker */
+export function checkWorkerOptions(options: Pick<BackendOptions, FunctionOption>): void {
+  const option = FUNCTION_OPTIONS.find((name) => options[name] !== undefined);
+  if (option === undefined) return;
   const message = `cannot send the \`${option}\` function to the worker that runs an OPFS store; call open in your own worker, or use idbFiles`;
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 /** An unsupported format version, whose error names a file, is not a reason to fall back. */

@@ -4,8 +4,8 @@
 import type { Database } from './database.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import * as inThread from './in-thread.ts';
-import { type OpenModules, openDatabase, openFirstAvailable } from './open-database.ts';
-import type { BackendOptions, OpenedBackend, OpenOptions, OwnerOptions } from './open-options.ts';
+import { type OpenModules, openBackendWith, openDatabase } from './open-database.ts';
+import type { BackendOptions, OpenedBackend, OpenOptions } from './open-options.ts';
 import * as shared from './shared/open-shared.ts';
 
 export type { OpenOptions };
@@ -30,6 +30,6 @@ export function open<
 }
 
 /** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */
-export function openBackend(options: BackendOptions, owner?: OwnerOptions): Promise<OpenedBackend> {
-  return openFirstAvailable(MODULES, options, owner);
+export function openBackend(options: BackendOptions): Promise<OpenedBackend> {
+  return openBackendWith(MODULES, options);
 }

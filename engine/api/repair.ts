@@ -8,7 +8,7 @@ import type { RepairReport } from '../lsm/repair.ts';
 import { checkForFallback, checkForWorker } from './custom-files.ts';
 import { type RepairSourceOptions, repairLocal } from './local/repair-local.ts';
 import { isInFallback } from './open-database.ts';
-import { functionOptionError, runsInWorker } from './open-options.ts';
+import { checkWorkerOptions, runsInWorker } from './open-options.ts';
 import { WorkerClient } from './worker/worker-client.ts';
 
 export type { RepairSourceOptions };
@@ -17,8 +17,8 @@ export type { RepairSourceOptions };
  * Rebuilds a database from the data that is still readable and reports what was lost. The next
  * `open` deletes the old files, so copy them first if you need them. See lsm/repair.ts.
  * @throws FERRIS_LOCKED if the database is open; FERRIS_NO_SPACE, FERRIS_IO;
- *   FERRIS_INVALID_ARGUMENT if a page passes `merge` for an OPFS database, because a function
- *   cannot be sent to the worker, or if no file is recognized and `force` is not set
+ *   FERRIS_INVALID_ARGUMENT if a page passes `merge` or `clock` for an OPFS database, because a
+ *   function cannot be sent to the worker, or if no file is recognized and `force` is not set
  * @example
  * const { whole, files } = await repair(nodeFiles('data')); // the losses, file by file
  */
@@ -32,7 +32,7 @@ export async function repair(
     return repairLocal(layersOf(files).wrappers.reduce(wrapFiles, idbFiles(files.name)), options);
   }
   if (!runsInWorker(files.kind)) return repairLocal(files, options);
-  if (options.merge !== undefined) throw functionOptionError('merge');
+  checkWorkerOptions(options);
   const client = new WorkerClient();
   try {
     return await client.call('repair', { name: files.name, force: options.force });

@@ -23,7 +23,7 @@ export const ERROR_CODES = {
   FERRIS_POSITION_EXPIRED: 'The commits after a position in the change log are no longer retained.',
   FERRIS_POSITION_UNKNOWN: 'A position belongs to another database, or to an abandoned history.',
   FERRIS_POWER_CUT: 'The simulated machine lost power. Restart it and reopen its files.',
-  FERRIS_READ_ONLY: 'The call would write to a database that was opened read-only.',
+  FERRIS_READ_ONLY: 'The call would write to a read-only database.',
   FERRIS_SQL_CONSTRAINT: 'A SQL statement would violate a constraint or a column’s type.',
   FERRIS_SQL_INVALID: 'A SQL statement is well formed but cannot run, such as on an unknown table.',
   FERRIS_SQL_SYNTAX: 'A SQL statement has a syntax error.',

@@ -479,6 +479,7 @@ export class FerrisConsole {
         const database = (await open({
           ...rest,
           files: source,
+          fallback: rest.fallback ?? 'memory',
           shared: rest.shared ?? (source.kind === 'opfs' || source.kind === 'idb'),
           encoding: rest.encoding ?? 'utf8',
           trace: rest.trace ?? this.#trace(),

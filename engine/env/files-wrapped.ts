@@ -1,6 +1,7 @@
 // `wrapFiles`, which puts an application's code between the engine and any storage backend.
 
 import { FerrisError } from '../base/errors.ts';
+import { override } from '../base/override.ts';
 import type { File, Files, FilesSource, FileWrapper } from './files.ts';
 import { layersOf, withLayers } from './layers.ts';
 
@@ -43,22 +44,11 @@ export function wrapFiles<Kind extends string>(
   return withLayers(wrapped, { ...layers, wrappers: [...layers.wrappers, wrapper] });
 }
 
-function wrapDirectory(files: Files, wrapper: FileWrapper): Files {
+export function wrapDirectory(files: Files, wrapper: FileWrapper): Files {
   return override(files, {
     create: (name) => new WrappedFile(files.create(name), wrapper),
     open: (name) => new WrappedFile(files.open(name), wrapper),
     underlying: files.underlying ?? files,
-  });
-}
-
-/** Forwards every other member to `inner`, including optional ones and `onDurable` assignments. */
-function override<T extends object>(inner: T, own: Partial<T>): T {
-  return new Proxy(inner, {
-    get(_, name) {
-      const member: unknown = Reflect.get(Object.hasOwn(own, name) ? own : inner, name);
-      return typeof member === 'function' ? member.bind(inner) : member;
-    },
-    set: (_, name, value) => Reflect.set(inner, name, value),
   });
 }
 

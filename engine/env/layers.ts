@@ -12,6 +12,8 @@ export interface Layers {
   readonly customMount?: Mountable['mount'];
   /** The functions that were passed to `wrapFiles`, innermost first. */
   readonly wrappers: readonly FileWrapper[];
+  /** Whether the `mount` forbids writes, which also applies if `open` does not call it. */
+  readonly isReadOnly?: boolean;
 }
 
 /** A page can have several copies of the package, which share this symbol. */
@@ -27,6 +29,6 @@ export function withLayers<S extends Mountable>(source: S, layers: Layers): S {
 }
 
 /** Marks a backend as one that has no code of the application. */
-export function builtIn<S extends Mountable>(source: S): S {
-  return withLayers(source, { wrappers: [] });
+export function builtIn<S extends Mountable>(source: S, isReadOnly = false): S {
+  return withLayers(source, { wrappers: [], isReadOnly });
 }

@@ -24,6 +24,11 @@ export function unresponsive(name: string): FerrisError {
   return new FerrisError('FERRIS_LOCKED', message);
 }
 
+export function movedToMemory(name: string): FerrisError {
+  const message = `the tab or worker that now runs the database "${name}" cannot use its storage; close it, and try again`;
+  return new FerrisError('FERRIS_LOCKED', message);
+}
+
 /** For a store that is locked by an opener that does not serve others. */
 export function notShared(name: string, cause: unknown): FerrisError {
   const message = `the database "${name}" is open in another tab or worker, or already in this page, and is not shared there; close it there, or pass { shared: true } to every open (sharing between tabs requires HTTPS or localhost)`;

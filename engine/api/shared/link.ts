@@ -12,9 +12,9 @@ import { FerrisError } from '../../base/errors.ts';
 import { heldLocks } from '../../env/web-lock.ts';
 import { warnOnce } from '../arguments.ts';
 import type { BackendFacts } from '../backend.ts';
-import { codeChecksum } from '../custom-files.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import type { Request, WorkerResponse } from '../worker/protocol.ts';
+import { type FilesTerms, storesAlike, withFilesTerms } from './files-terms.ts';
 
 /** The owner's first message. Every release must keep its `type` and `terms`. */
 export interface Welcome {
@@ -119,14 +119,14 @@ export class Link<E extends End> {
 const SHARING_VERSION = 1;
 
 /** A description of a store that another opener started. */
-export interface Terms {
+export interface Terms extends FilesTerms {
   /** Every release must keep this field. */
   readonly version: number;
   readonly hasMerge: boolean;
+  readonly hasFilter?: boolean;
+  readonly hasClock?: boolean;
   /** The store options that are plain values, in a form that can be compared. */
   readonly settings: string;
-  /** Identifies the application's wrapper or backend. Absent for a built-in backend. */
-  readonly filesCode?: number;
   /** The reason why the store fell back to another storage backend, if it did. */
   readonly notice: string | undefined;
   /** A notice about something other than a fallback. */
@@ -139,15 +139,16 @@ export function termsOf(options: BackendOptions, opened?: OpenedBackend): Terms 
   // JSON omits functions and undefined values.
   const settings = JSON.stringify(store, Object.keys(store).sort());
   const hasFallenBack = opened?.backend.facts.kind !== options.files.kind;
-  const filesCode = codeChecksum(options.files);
-  return {
+  const terms = {
     version: SHARING_VERSION,
     hasMerge: options.merge !== undefined,
+    hasFilter: options.compactionFilter !== undefined,
+    hasClock: options.clock !== undefined,
     settings,
-    ...(filesCode !== undefined && { filesCode }),
     notice: hasFallenBack ? opened?.notice : undefined,
     otherNotice: hasFallenBack ? undefined : opened?.notice,
   };
+  return withFilesTerms(terms, options.files);
 }
 
 /** Returns the text for `Database.notice`. */
@@ -156,7 +157,7 @@ export function noticeOf(terms: Terms): string | undefined {
 }
 
 /**
- * Checks that an opener with these options can use the store, and warns if some have no effect.
+ * Checks that an opener with these options can use the store, and warns if its tuning differs.
  * @throws FERRIS_UNSUPPORTED, FERRIS_INVALID_ARGUMENT
  */
 export function acceptTerms(terms: Terms, options: BackendOptions): void {
@@ -166,20 +167,30 @@ export function acceptTerms(terms: Terms, options: BackendOptions): void {
     const message = `${subject} is run by an incompatible version of FerrisDB; reload all tabs of this site, or restart the process`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
   }
-  if (terms.hasMerge !== wanted.hasMerge) {
-    const message = `${subject} is open ${terms.hasMerge ? 'with' : 'without'} a merge function; pass the same merge option to every open`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-  }
+  const conflict = conflictOf(terms, wanted, options);
+  if (conflict !== undefined)
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${subject} is open ${conflict}`);
   if (terms.notice !== undefined && options.fallback === false) {
     const message = `${subject} has fallen back to another storage backend, which fallback: false forbids. ${terms.notice}`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
   }
   if (terms.filesCode !== wanted.filesCode)
-    warnOnce(
-      `${subject} reads and writes through the storage backend of the opener that runs it, whose wrapper differs from this opener's; pass the same files to every open`,
-    );
+    warnOnce(`${subject} keeps the wrapper of the opener that runs it, whose code differs`);
   if (terms.settings !== wanted.settings)
     warnOnce(
       `${subject} keeps the options ${terms.settings} of the opener that runs it and ignores ${wanted.settings}; pass the same options to every open, or call setOptions`,
     );
+}
+
+/** Describes an option that the owner would skip, although the data depends on it. */
+function conflictOf(terms: Terms, wanted: Terms, { files }: BackendOptions): string | undefined {
+  const functions = { merge: 'hasMerge', compactionFilter: 'hasFilter', clock: 'hasClock' } as const;
+  for (const [option, has] of Object.entries(functions))
+    if (terms[has] === !wanted[has])
+      return `${terms[has] ? 'with' : 'without'} a ${option} function; pass the same ${option} option to every open`;
+  if (terms.isReadOnly && !wanted.isReadOnly)
+    return 'for reading only; close that opener, and open the database for writing first';
+  if (storesAlike(terms, files)) return undefined;
+  const wrapper = terms.filesCode === undefined ? 'without a wrapper' : 'with another wrapper or key';
+  return `${wrapper}; pass the same files to every open, or close the other openers first`;
 }

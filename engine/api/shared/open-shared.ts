@@ -10,17 +10,18 @@
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource } from '../../env/files.ts';
+import { layersOf } from '../../env/layers.ts';
 import { canReachTabs } from '../../env/sharing-group.ts';
 import { settingsOf } from '../../lsm/options.ts';
 import { type Administration, type Backend, forwardAdmin } from '../backend.ts';
-import { checkForWorker } from '../custom-files.ts';
 import {
   type BackendOptions,
-  functionOptionError,
+  checkWorkerOptions,
   type OpenBackend,
   type OpenedBackend,
   runsInWorker,
 } from '../open-options.ts';
+import { readOnly } from '../read-only.ts';
 import { notShared } from './errors.ts';
 import { acceptTerms, noticeOf, type Terms, termsOf } from './link.ts';
 import { Session, type SharedStore } from './session.ts';
@@ -45,7 +46,6 @@ export async function openShared(
   options: BackendOptions,
   openBackend: OpenBackend,
 ): Promise<OpenedBackend> {
-  if (typeof options.files?.mount !== 'function') return openBackend(options); // reports the error
   checkOptions(options);
   const key = keyOf(options.files);
   const store = await inTurn(key, async (registered) => {
@@ -58,10 +58,13 @@ export async function openShared(
     joined.sessions++;
     return joined;
   });
-  const backend = new Session(store, options.sync, {
+  const session = new Session(store, options.sync, {
     close: () => leave(key, store),
     crash: () => crash(key, store),
   });
+  const { files } = options;
+  const refusal = `${files.name} was opened for reading only; open it without readOnly to change it`;
+  const backend = layersOf(files).isReadOnly ? readOnly(session, refusal) : session;
   return { backend, notice: noticeOf(store.terms) };
 }
 
@@ -80,10 +83,7 @@ function bridgeReleases(backend: Backend & Partial<Administration>): void {
 /** Checks the options now, because an opener may not run the store until much later. */
 function checkOptions(options: BackendOptions): void {
   settingsOf({ ...options, files: undefined as never }); // the files are not checked
-  if (!runsInWorker(options.files.kind)) return;
-  checkForWorker('open', options.files);
-  if (options.merge !== undefined) throw functionOptionError('merge');
-  if (options.compactionFilter !== undefined) throw functionOptionError('compactionFilter');
+  if (runsInWorker(options.files.kind)) checkWorkerOptions(options);
 }
 
 function keyOf({ kind, name }: FilesSource<string>): string {

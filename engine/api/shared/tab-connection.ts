@@ -19,7 +19,6 @@ import { isAbsentFromIdb } from '../../env/idb/connection.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
 import type { Trace } from '../../trace/events.ts';
-import { warnOnce } from '../arguments.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import {
   type BackendOptions,
@@ -31,7 +30,7 @@ import {
 import { soon } from '../scheduling.ts';
 import { LeavingNote } from '../worker/last-writes.ts';
 import { WorkerClient } from '../worker/worker-client.ts';
-import { closed, destroyed, unresponsive } from './errors.ts';
+import { closed, destroyed, movedToMemory, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';
 import { PendingCalls } from './pending-calls.ts';
 
@@ -111,10 +110,10 @@ export class TabConnection implements Member {
   }
 
   connected(backend: Backend, facts: BackendFacts, notice: string | undefined): void {
-    if (facts.kind === 'memory')
-      warnOnce(
-        `the shared database "${facts.name}" is stored in the memory of one tab, and is emptied when that tab closes; pass { fallback: false } to fail instead`,
-      );
+    if (facts.kind === 'memory' && this.facts !== undefined && this.facts.kind !== 'memory') {
+      this.refused(movedToMemory(facts.name)); // rule 3
+      return;
+    }
     this.facts = facts;
     this.notice = notice;
     this.#hasFailed = false;

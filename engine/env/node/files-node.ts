@@ -82,7 +82,7 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
   const { readOnly, syncs } = options;
   const path = resolve(directory);
   setNativeCrc32(zlibCrc32);
-  return builtIn<FilesSource>({
+  const source: FilesSource = {
     kind: 'node',
     name: directory,
     async mount(): Promise<Volume> {
@@ -100,7 +100,8 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
       if (existsSync(path))
         attempt(`delete the database in ${path}`, {}, () => destroy(path, options?.wrap));
     },
-  });
+  };
+  return builtIn(source, readOnly);
 }
 
 /**

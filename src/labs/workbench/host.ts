@@ -71,7 +71,8 @@ export class Host {
     const { name: asked, opening: options, tuning: knobs } = opening;
     this.#meters = new Meters();
     const beganMs = performance.now();
-    const db = await open({ files: this.#filesOf(asked), ...options, ...knobs }).catch(
+    const files = this.#filesOf(asked);
+    const db = await open({ files, fallback: 'memory', ...options, ...knobs }).catch(
       (error: unknown) => {
         if (!isFerrisError(error, 'FERRIS_LOCKED')) throw error;
         throw new Error(

@@ -1,6 +1,7 @@
-// An application's wrapper is used or reported wherever `open` substitutes another backend.
+// An application's wrapper is used or refused wherever `open` substitutes another backend.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { TabBackend } from '../../../engine/api/shared/tab-backend.ts';
 import {
   type FilesSource,
   idbFiles,
@@ -10,6 +11,7 @@ import {
   repair,
   restore,
 } from '../../../engine/index.ts';
+import { openStore } from '../../support/open-store.ts';
 import { scrambled, withOwnMount } from '../../support/wrappers.ts';
 
 let name: string;
@@ -22,9 +24,9 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function inOwnWorker(key: string, isDenied = false): Promise<unknown> {
+function inOwnWorker(key: string, isDenied = false, hasOwnMount = false): Promise<unknown> {
   const worker = new Worker(new URL('./own-worker.ts', import.meta.url), { type: 'module' });
-  worker.postMessage({ name, key, isDenied });
+  worker.postMessage({ name, key, isDenied, hasOwnMount });
   return new Promise((resolve) => {
     worker.onmessage = ({ data }) => resolve(data);
   }).finally(() => worker.terminate());
@@ -35,18 +37,16 @@ test.each<[string, (files: FilesSource) => Promise<unknown>]>([
   ['a shared open', async (files) => (await open({ files, shared: true })).close()],
   ['restore', async (files) => restore((await open({ files: memoryFiles() })).backup(), files)],
   ['repair', repair],
-])('%s on a page reports a wrapper around OPFS', async (_, call) => {
+])('%s on a page refuses a wrapper around OPFS', async (_, call) => {
   await call({ ...opfsFiles(`${name} copy`) });
   expect(console.warn).not.toHaveBeenCalled();
   await expect(call(scrambled(opfsFiles(name)))).rejects.toThrow('your own worker');
-  await call(withOwnMount(opfsFiles(name)));
-  expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('your own worker'));
+  await expect(call(withOwnMount(opfsFiles(name)))).rejects.toThrow('your own worker');
 });
 
-test('repair on a page leaves the files of a wrapper intact', async () => {
-  await inOwnWorker('a');
-  await expect(repair(withOwnMount(scrambled(opfsFiles(name))))).rejects.toThrow('changed nothing');
-  expect(await inOwnWorker('b')).toEqual({ kind: 'opfs', keys: ['a', 'b'] });
+test.each([false, true])('a page refuses a clock for OPFS (shared: %s)', async (shared) => {
+  const opening = open({ files: opfsFiles(name), shared, clock: { nowMs: () => 0 } });
+  await expect(opening).rejects.toThrow('cannot send the `clock` function');
 });
 
 test('a page without the wrapper neither opens nor repairs OPFS, unless it is forced', async () => {
@@ -72,9 +72,19 @@ test('a worker without OPFS falls back, and keeps its wrapper', async () => {
   expect(await db.has('a')).toBe(true);
 });
 
-test('a fallback reports a mount that it skips', async () => {
-  vi.stubGlobal('indexedDB', undefined);
-  await using db = await open({ files: withOwnMount(idbFiles(name)) });
-  expect(db.kind).toBe('memory');
-  expect(console.warn).toHaveBeenCalledWith(expect.stringContaining('use wrapFiles'));
+test('a worker without OPFS writes nothing without its own mount', async () => {
+  const outcome = await inOwnWorker('a', true, true);
+  expect(outcome).toMatch(/FERRIS_READ_ONLY.*cannot use your own mount/);
+  await using db = await open({ files: idbFiles(name) });
+  expect(await db.scan().all()).toEqual([]);
+});
+
+test('tabs share a database only if their wrappers store the same bytes', async () => {
+  const openTab = (files: FilesSource) => TabBackend.open({ files }, openStore);
+  const owner = await openTab(scrambled(idbFiles(name)));
+  await expect(openTab(idbFiles(name))).rejects.toThrow('another wrapper or key');
+  await expect(openTab(scrambled(idbFiles(name), 7))).rejects.toThrow('another wrapper or key');
+  const client = await openTab(scrambled(idbFiles(name)));
+  expect(client.backend.facts.runsIn).toBe('another tab');
+  await Promise.all([client.backend.close(), owner.backend.close()]);
 });

@@ -1,13 +1,14 @@
 // An application's worker, which writes a key through a wrapper and reports what it finds.
 
 import { open, opfsFiles } from '../../../engine/index.ts';
-import { scrambled } from '../../support/wrappers.ts';
+import { scrambled, withOwnMount } from '../../support/wrappers.ts';
 
-self.onmessage = async ({ data: { name, key, isDenied } }) => {
+self.onmessage = async ({ data: { name, key, isDenied, hasOwnMount } }) => {
   if (isDenied)
     navigator.storage.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError'));
   try {
-    const db = await open({ files: scrambled(opfsFiles(name)), encoding: 'utf8' });
+    const files = scrambled(opfsFiles(name));
+    const db = await open({ files: hasOwnMount ? withOwnMount(files) : files, encoding: 'utf8' });
     await db.put(key, '');
     const keys = (await db.scan().all()).map(([one]) => one);
     await db.close();

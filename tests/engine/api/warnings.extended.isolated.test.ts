@@ -1,8 +1,7 @@
 // Calls that still succeed but print a warning. Each warning is printed once per process.
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { Disk } from '../env/opfs-disk.ts';
-import { openEmpty, openOnOpfs } from './backends.ts';
+import { openEmpty } from './backends.ts';
 
 const warn = vi.spyOn(console, 'warn').mockReturnValue(undefined);
 afterEach(() => void warn.mockClear());
@@ -25,12 +24,6 @@ test('ageMsMax above the version window of a cluster', async () => {
   expect(warn).not.toHaveBeenCalled();
   await cluster.transact((tx) => tx.get('a'), { ageMsMax: 60_000 });
   expectWarning('ageMsMax');
-});
-
-test('a clock for a store that runs in a worker', async () => {
-  const db = await openOnOpfs('worker', new Disk(), { clock: { nowMs: () => 0 } });
-  await db.close();
-  expectWarning('clock');
 });
 
 test('reading invalid UTF-8 as text, but not reading a stored U+FFFD', async () => {

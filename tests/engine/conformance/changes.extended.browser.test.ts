@@ -2,14 +2,14 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { chooseEncodings } from '../../../engine/api/encoding.ts';
-import { openBackend } from '../../../engine/api/open.ts';
 import { Session } from '../../../engine/api/shared/session.ts';
 import { TabBackend } from '../../../engine/api/shared/tab-backend.ts';
 import { Database, type FilesSource, idbFiles, open, opfsFiles } from '../../../engine/index.ts';
+import { openStore } from '../../support/open-store.ts';
 import { changeStreams } from './changes.ts';
 
 async function openTab(files: FilesSource): Promise<Database<'utf8'>> {
-  const { backend } = await TabBackend.open({ files }, openBackend);
+  const { backend } = await TabBackend.open({ files }, openStore);
   onTestFinished(() => backend.close());
   const session = new Session({ backend, lastWatchId: 0 }, 'full', backend);
   return new Database<'utf8'>(session, chooseEncodings({ encoding: 'utf8' }));

@@ -73,16 +73,67 @@ test('repair detects the wrong key for a wrapper that encodes only logs and tabl
 });
 
 const plain = (source: FilesSource) => ({ ...source });
+const logged = (source: FilesSource) => wrapFiles(source, () => ({}));
+const otherKey = (source: FilesSource) => scrambled(source, 7);
+const reloaded = (source: FilesSource) => logged(scrambled(source));
+const rejecting = (source: FilesSource) =>
+  wrapFiles(source, () => ({
+    read() {
+      throw new Error('the authentication tag is wrong');
+    },
+  }));
+
 test.each([
-  ['none, none', plain, plain, 0],
+  ['none', plain, plain, 0],
   ['the same', scrambled, scrambled, 0],
-  ['only the second', plain, scrambled, 1],
-  ['only the first', scrambled, plain, 1],
-  ['different', scrambled, withOwnMount, 1],
-])('wrappers of two shared openers: %s', async (name, first, second, warnings) => {
+  ['the same mount', withOwnMount, withOwnMount, 0],
+  ['other code that stores the same bytes', scrambled, reloaded, 1],
+])('two openers share a database with these wrappers: %s', async (name, first, second, warnings) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   await using _first = await open({ files: first(memoryFiles(name)), shared: true });
   await using _second = await open({ files: second(memoryFiles(name)), shared: true });
   expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
+test.each([
+  ['only the second', plain, scrambled],
+  ['only the first', scrambled, plain],
+  ['only a mount', plain, withOwnMount],
+  ['a mount and a wrapper', logged, withOwnMount],
+  ['logging and encryption', logged, scrambled],
+  ['logging and encryption of the data', logged, dataScrambled],
+  ['two keys', scrambled, otherKey],
+  ['one that rejects the data', scrambled, rejecting],
+])('a second opener is refused with these wrappers: %s', async (name, first, second) => {
+  await using db = await open({ files: first(memoryFiles(name)), shared: true });
+  const opening = open({ files: second(memoryFiles(name)), shared: true });
+  await expect(opening).rejects.toThrow(/FERRIS_INVALID_ARGUMENT.*pass the same files/);
+  await db.put('a', '1');
+});
+
+test('shared openers can use a wrapper that writes a random header', async () => {
+  const salted = wrapFiles(memoryFiles('salted'), (file) => {
+    const salt = crypto.getRandomValues(new Uint8Array(1));
+    if (file.size === 0) file.append(salt);
+    else file.read(0, salt);
+    return {
+      get size() {
+        return file.size - 1;
+      },
+      get durableBytes() {
+        return Math.max(0, file.durableBytes - 1);
+      },
+      append: (bytes) => file.append(bytes.map((byte) => byte ^ salt[0]!)),
+      read(offset, into) {
+        const count = file.read(offset + 1, into);
+        for (let i = 0; i < count; i++) into[i]! ^= salt[0]!;
+        return count;
+      },
+    };
+  });
+  await using first = await open({ files: salted, shared: true });
+  await using second = await open({ files: salted, shared: true });
+  await second.put('a', '1');
+  expect(await first.has('a')).toBe(true);
 });

@@ -83,7 +83,10 @@ function put(event: SubmitEvent): void {
   const entry = [key, value] as const;
   run(
     ({ shell }) => shell.put(...entry),
-    () => 'Each side appended the write to its log. Which side will have it after a reload?',
+    () =>
+      kind === 'memory'
+        ? 'This browser allows no storage, so both sides keep the write in memory until a reload.'
+        : 'Each side appended the write to its log. Which side will have it after a reload?',
   );
 }
 
@@ -114,7 +117,9 @@ function crash(): void {
     },
     ({ replayed }) => {
       const first = `Memory replayed ${plural(memory?.replayed ?? 0, 'record')}`;
-      const name = kind === 'memory' ? 'the fallback' : NAMES[kind];
+      const name = NAMES[kind];
+      if (kind === 'memory' && !wasInOtherTab)
+        return `${first} after its engine crashed. The fallback’s files were lost with its engine.`;
       return wasInOtherTab
         ? `${first} after its engine crashed. The engine of ${name} runs in another tab, so only the connection to it was lost.`
         : `The engines crashed, but the page did not, so both sides kept their files. ${first}, and ${name} replayed ${replayed}.`;

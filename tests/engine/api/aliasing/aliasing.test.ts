@@ -4,9 +4,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { openBackend } from '../../../../engine/api/open.ts';
 import { TabBackend } from '../../../../engine/api/shared/tab-backend.ts';
 import { Database, memoryFiles, open, text } from '../../../../engine/index.ts';
+import { openStore } from '../../../support/open-store.ts';
 import { oneIn } from '../../../support/tiers.ts';
 import { openEmpty } from '../backends.ts';
 import * as engine from './engine.ts';
@@ -42,9 +42,9 @@ const openLocal = (): Promise<Db> => open({ files: memoryFiles(), encoding: 'utf
 /** Opens a database that reaches its store through the messages between tabs. */
 async function openSecondTab(): Promise<Db> {
   const options = { files: memoryFiles('borrowed tabs') };
-  const owner = await TabBackend.open(options, openBackend);
+  const owner = await TabBackend.open(options, openStore);
   onTestFinished(() => owner.backend.close());
-  const db = new Database<'utf8'>((await TabBackend.open(options, openBackend)).backend, 'utf8');
+  const db = new Database<'utf8'>((await TabBackend.open(options, openStore)).backend, 'utf8');
   expect(db.runsIn).toBe('another tab');
   return db;
 }

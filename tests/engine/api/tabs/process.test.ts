@@ -12,7 +12,7 @@ import { faultyFiles } from '../../../../engine/env/simulated/faulty-source.ts';
 import { Scan } from '../../../../engine/lsm/scan.ts';
 import { checkOut } from '../../../compatibility/checkout.ts';
 
-type Options = Pick<OpenOptions, 'files' | 'sync' | 'merge' | 'memtableBytes'>;
+type Options = Pick<OpenOptions, 'files' | 'sync' | 'merge' | 'memtableBytes' | 'clock' | 'compactionFilter'>;
 
 async function openShared(options: Options) {
   const db = await open({ ...options, shared: true, encoding: 'utf8' });
@@ -131,6 +131,9 @@ test('a later opener with invalid or incompatible options is rejected', async ()
   const first = await openShared({ files });
   await expect(openShared({ files, memtableBytes: -1 })).rejects.toThrow('memtableBytes');
   await expect(openShared({ files, merge: () => new Uint8Array() })).rejects.toThrow('same merge');
+  await expect(openShared({ files, clock: { nowMs: () => 0 } })).rejects.toThrow('same clock');
+  const filtering = openShared({ files, compactionFilter: () => 'remove' });
+  await expect(filtering).rejects.toThrow('same compactionFilter');
   await first.close();
   await (await open({ files })).close();
 });

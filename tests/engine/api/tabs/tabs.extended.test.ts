@@ -377,10 +377,12 @@ test('a takeover keeps the storage backend of the first owner', async () => {
 test('tabs share a database that has fallen back to memory', async () => {
   const [owner, client] = await Promise.all([site.newTab(), site.newTab()]);
   await owner.evaluate(() => void Object.defineProperty(window, 'indexedDB', { value: undefined }));
-  for (const tab of [owner, client]) await openBank(tab, 'idb');
+  await openBank(owner, 'idb', { fallback: 'memory' });
+  await openBank(client, 'idb');
   await owner.evaluate(() => bank.db.put('a', 'shared'));
   const found = await client.evaluate(async () => [await bank.db.get('a'), bank.db.kind]);
   expect(found).toEqual(['shared', 'memory']);
+  await expect(client.evaluate(() => bank.db.put('a', 'lost'))).rejects.toThrow('FERRIS_READ_ONLY');
 });
 
 test('a worker can be a client and then the owner', async () => {

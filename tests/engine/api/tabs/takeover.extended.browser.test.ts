@@ -3,13 +3,14 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../../../engine/api/database.ts';
 import { chooseEncodings } from '../../../../engine/api/encoding.ts';
-import { openBackend } from '../../../../engine/api/open.ts';
 import { Session } from '../../../../engine/api/shared/session.ts';
 import { TabBackend } from '../../../../engine/api/shared/tab-backend.ts';
+import { memoryFiles } from '../../../../engine/env/files-memory.ts';
 import { idbFiles } from '../../../../engine/env/idb/files-idb.ts';
 import { BatchHeader } from '../../../../engine/lsm/batch.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
 import { versionstampOf } from '../../../../engine/txn/versionstamp.ts';
+import { openStore } from '../../../support/open-store.ts';
 
 type Tab = Database<'utf8'>;
 
@@ -24,7 +25,7 @@ async function openTabs(delay?: () => unknown): Promise<{ owner: Tab; client: Ta
     const { backend } = await TabBackend.open({ files }, async (...args) => {
       elected++;
       await delay?.();
-      return openBackend(...args);
+      return openStore(...args);
     });
     onTestFinished(() => backend.close());
     const session = new Session({ backend, lastWatchId: 0 }, 'full', backend);
@@ -54,6 +55,23 @@ test('after a crash, a read and a write that the owner never received are repeat
   expect(await read).toBe('1');
   await write;
   expect(await client.getNumber('n')).toBe(1n);
+});
+
+test('a tab with stored data does not write to a new owner that has only memory', async () => {
+  const files = idbFiles(crypto.randomUUID());
+  const openTab = async (open: typeof openStore): Promise<Tab> => {
+    const { backend } = await TabBackend.open({ files }, open);
+    onTestFinished(() => backend.close());
+    return new Database<'utf8'>(backend, 'utf8');
+  };
+  const owner = await openTab(openStore);
+  const withoutStorage = await openTab(() => openStore({ files: memoryFiles(files.name) }));
+  const client = await openTab(openStore);
+  await owner.put('a', '1');
+  await owner.close();
+  await expect(client.put('a', '2')).rejects.toThrow('cannot use its storage');
+  await withoutStorage.close();
+  await expect.poll(() => client.get('a').catch(String)).toBe('1');
 });
 
 test('a change stream continues across a takeover, but a snapshot loses its position', async () => {
