@@ -4,6 +4,7 @@
 // of a commit, so it commits one batch at a time, and a failure leaves a prefix of the keys.
 
 import { readBatch } from '../../engine/lsm/batch.ts';
+import { KIND_MERGE } from '../../engine/lsm/entry.ts';
 import { ExportWriter } from '../../engine/lsm/export-stream.ts';
 import { type Database, isFerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
@@ -84,7 +85,7 @@ export class Loader {
     try {
       for await (const batch of batches) {
         const keys: Uint8Array[] = [];
-        readBatch(batch, (_kind, key) => keys.push(key));
+        readBatch(batch, (kind, key) => kind !== KIND_MERGE && keys.push(key));
         if (keys.length === 0) continue;
         this.existing += await unlessInterrupted(countExisting(database, keys, isLocal));
         await checkInterrupt();

@@ -42,7 +42,7 @@ export interface ScanPage {
 export interface PageRange extends ScanRange {
   /** Returns empty values, for callers that need only the keys. */
   readonly keysOnly?: boolean | undefined;
-  /** Returns an entry that has a TTL as an expiring put, with its expiry time. */
+  /** Returns the entries that copy each key with its expiry time; see lsm/copied-entries.ts. */
   readonly expiries?: boolean | undefined;
 }
 

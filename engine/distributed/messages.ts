@@ -88,8 +88,8 @@ const refusal = oneOf([
 ]);
 
 /**
- * The form of a page's entries. `value` has only the values. `expiring` adds expiry times, for an
- * export. `stored` also keeps merges separate from their base values, for copying a replica,
+ * The form of a page's entries. `value` has only the values. `expiring` adds expiry times, for
+ * comparing replicas. `stored` also keeps merges separate from an expiring value, for copying data,
  * and is the only form that includes the keys of the change log.
  */
 export type EntryForm = (typeof FORMS)[number];

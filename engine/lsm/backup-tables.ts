@@ -4,16 +4,15 @@
 //                                 each is read and dropped before the next is complete
 //
 // 1. Memory use is about one table, regardless of the size of the backup.
-// 2. All entries share one sequence number. A store opened from the backup continues from it.
+// 2. All entries share one sequence number, and merges take the numbers that follow it. A store
+//    opened from the backup continues from the highest.
 
-import { assert } from '../base/assert.ts';
 import type { Clock } from '../env/clock.ts';
 import type { File } from '../env/files.ts';
 import { MemoryFiles } from '../env/files-memory.ts';
 import { type BackupFile, fileOf, writeManifestFiles } from './backup.ts';
-import { readBatch } from './batch.ts';
 import { recordOf } from './compaction/compactor.ts';
-import { KIND_DELETE_RANGE } from './entry.ts';
+import { inTableOrder } from './copied-entries.ts';
 import { tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { LEVELS } from './manifest/version.ts';
@@ -25,6 +24,7 @@ const LEVEL = LEVELS - 1;
 
 export class BackupTables {
   readonly #sequence: number;
+  #heightMax = 0;
   readonly #settings: Settings;
   readonly #files = new MemoryFiles();
   readonly #tables: TableRecord[] = [];
@@ -32,25 +32,25 @@ export class BackupTables {
   /** The file currently being read. */
   #reading: { readonly name: string; readonly file: File } | undefined;
 
-  /** @param sequence the sequence number given to every entry */
+  /** @param sequence the sequence number given to every put */
   constructor(sequence: number, clock: Clock) {
     this.#sequence = sequence;
     this.#settings = settingsOf({ files: this.#files, clock });
   }
 
   /**
-   * Adds a batch of puts and expiring puts, whose keys must follow those of the previous batch.
+   * Adds a batch of copied keys (copied-entries.ts), which must follow those of the previous batch.
    * Returns the files that this call completed.
    */
   add(batch: Uint8Array): readonly BackupFile[] {
     const before = this.#tables.length;
     const { tableBytes } = this.#settings.current;
-    readBatch(batch, (kind, key, value) => {
-      assert(kind !== KIND_DELETE_RANGE, 'a backup of entries must have no range deletes');
+    for (const { key, kind, value, height } of inTableOrder(batch)) {
       this.#writer ??= this.#begin();
-      this.#writer.add(key, this.#sequence, kind, value);
-      if (this.#writer.sizeBytes >= tableBytes) this.#finishTable();
-    });
+      this.#writer.add(key, this.#sequence + height, kind, value);
+      this.#heightMax = Math.max(this.#heightMax, height);
+      if (height === 0 && this.#writer.sizeBytes >= tableBytes) this.#finishTable();
+    }
     return this.#tables.slice(before).map(fileOf);
   }
 
@@ -62,8 +62,8 @@ export class BackupTables {
     this.#finishTable();
     const tables = this.#tables;
     const last = tables.slice(before).map(fileOf);
-    const numbers = { nextFileNumber: tables.length + 1, lastSequence: this.#sequence };
-    const version = { tables, ...numbers, logNumber: 0 };
+    const lastSequence = this.#sequence + this.#heightMax;
+    const version = { tables, nextFileNumber: tables.length + 1, lastSequence, logNumber: 0 };
     return [...last, ...writeManifestFiles(version, this.#files, this.#settings.clock)];
   }
 

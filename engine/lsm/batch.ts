@@ -123,6 +123,13 @@ export class Batch {
     return this;
   }
 
+  /** Adds a put or a merge whose value is already in its stored form. @throws FERRIS_TOO_LARGE */
+  addStored(kind: EntryKind, key: Uint8Array, stored: Uint8Array): this {
+    this.#start(kind, key, 0, stored);
+    this.#copy(stored);
+    return this;
+  }
+
   /** @throws FERRIS_TOO_LARGE if the key or the batch exceeds its limit */
   delete(key: Uint8Array): this {
     this.#start(KIND_DELETE, key, 0, undefined);

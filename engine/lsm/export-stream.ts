@@ -2,16 +2,16 @@
 //
 //     header | batch | batch | ... | trailer: entry count
 //
-// Each chunk (chunk-stream.ts) is a batch (batch.ts) of puts and expiring puts, and keys ascend
-// across the whole stream. An export holds only what a reader of the snapshot sees, so it has no
-// deletes, old versions or merges. An expiring value keeps its expiry time, unless merges were
-// applied on top of it, in which case the merged value is exported as a plain put.
+// Each chunk (chunk-stream.ts) is a batch of copied keys (copied-entries.ts), and keys ascend across
+// the whole stream. An export holds only what a reader of the snapshot sees, so it has no deletes or
+// old versions. The trailer counts keys.
 
-import { compareBytes } from '../base/bytes.ts';
+import { compareBytes, equalBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import { checkBatch, readBatch } from './batch.ts';
+import { readBatch } from './batch.ts';
 import { ChunkReader, ChunkWriter, type StreamFormat } from './chunk-stream.ts';
-import { KIND_EXPIRING, KIND_PUT } from './entry.ts';
+import { countKeys } from './copied-entries.ts';
+import { KIND_EXPIRING, KIND_MERGE, KIND_PUT } from './entry.ts';
 
 const EXPORT_FORMAT: StreamFormat = { magic: 'FDB_EXP\0', version: 1, noun: 'an export' };
 
@@ -24,9 +24,9 @@ export class ExportWriter {
     return this.#chunks.header(createdMs);
   }
 
-  /** @param batch puts and expiring puts in ascending key order, following the previous batch */
+  /** @param batch copied keys in ascending order, following the previous batch */
   batch(batch: Uint8Array): Uint8Array<ArrayBuffer> {
-    this.#entries += checkBatch(batch).count;
+    this.#entries += countKeys(batch);
     return this.#chunks.chunk(batch);
   }
 
@@ -56,7 +56,10 @@ export class ExportReader {
   }
 
   #check(batch: Uint8Array): void {
+    let expiringKey: Uint8Array | undefined;
     readBatch(batch, (kind, key) => {
+      if (kind === KIND_MERGE && expiringKey !== undefined && equalBytes(key, expiringKey)) return;
+      expiringKey = kind === KIND_EXPIRING ? key : undefined;
       if (kind !== KIND_PUT && kind !== KIND_EXPIRING)
         throw corrupt('contains an entry that is not a put');
       if (this.#lastKey !== undefined && compareBytes(this.#lastKey, key) >= 0)

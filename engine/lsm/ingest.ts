@@ -9,7 +9,8 @@
 //    deletes the files.
 // 2. All entries share one sequence number, which must be newer than all earlier writes. It is
 //    chosen ahead of the store's, because writes continue during the ingest. If those writes
-//    overtake it, the tables are rewritten with a later number while writers are blocked.
+//    overtake it, the tables are rewritten with a later number while writers are blocked. Merges
+//    take the numbers that follow it, because they must be newer than the value below them.
 // 3. All older entries are flushed before the edit. The edit raises the version's last sequence to
 //    the ingest's, because recovery expects the next log record to follow that number.
 // 4. Each table goes to the deepest level where neither that level nor any level above overlaps it,
@@ -21,19 +22,19 @@
 // RocksDB's IngestExternalFile does the same with tables written elsewhere, and stores an ingested
 // table's sequence number separately from its entries.
 
-import { assert } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
 import { isCleanFailure } from '../env/health.ts';
 import { discard, syncNames } from '../env/sync.ts';
-import { readBatch } from './batch.ts';
 import { type ImportedTable, importSegments, PartCounter } from './changes/import-parts.ts';
 import { recordOf } from './compaction/compactor.ts';
-import { KIND_DELETE_RANGE, type PointKind } from './entry.ts';
+import { type CopiedEntry, inTableOrder } from './copied-entries.ts';
+import { KIND_MERGE } from './entry.ts';
 import { tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import type { Change } from './manifest/manifest.ts';
 import type { Segment } from './manifest/retained-log.ts';
 import { LEVELS } from './manifest/version.ts';
+import { fold, isBuiltIn } from './operators.ts';
 import { writerOptions } from './options.ts';
 import type { Store, StoreParts } from './store.ts';
 import { type TableInfo, TableWriter } from './table/writer.ts';
@@ -58,7 +59,9 @@ export class Ingest {
   readonly #tables: TableCache;
   readonly #ahead: number;
   #sequence: number;
+  #heightMax = 0;
   #writer: TableWriter | undefined;
+  #isTableFull = false;
   #counter = new PartCounter();
   #finished: ImportedTable[] = [];
   /** File numbers of the tables that were started and not abandoned. */
@@ -94,9 +97,10 @@ export class Ingest {
   }
 
   /**
-   * Adds a batch of puts and expiring puts, whose keys must follow those of the previous batch.
+   * Adds a batch of copied keys (copied-entries.ts), which must follow those of the previous batch.
    * After an error, call `abandon`.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if the batch is malformed
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if the batch is malformed, and the
+   *   errors of `fold` if the store could not apply one of its merges
    */
   add(batch: Uint8Array): void {
     for (const _ of this.addInSteps(batch));
@@ -104,14 +108,12 @@ export class Ingest {
 
   /** Like `add`, but yields before each further table, because OPFS needs time to open files. */
   *addInSteps(batch: Uint8Array): Generator<Pause, void, void> {
-    const entries: { key: Uint8Array; kind: PointKind; value: Uint8Array }[] = [];
-    readBatch(batch, (kind, key, value) => {
-      assert(kind !== KIND_DELETE_RANGE, 'an ingest must have no range deletes');
-      entries.push({ key, kind, value });
-    });
-    for (const { key, kind, value } of entries) {
+    for (const entry of inTableOrder(batch)) {
+      const { key, kind, value } = entry;
+      if (kind === KIND_MERGE && !isBuiltIn(value[0] as number))
+        fold(key, undefined, [value], this.#parts.settings.merge);
       if (this.#isTableFull) yield 'slice';
-      this.#put(key, kind, value);
+      this.#put(entry);
     }
   }
 
@@ -145,17 +147,20 @@ export class Ingest {
     if (!this.#editAttempted) this.#drop([...this.#numbers]);
   }
 
-  get #isTableFull(): boolean {
-    const sizeMax = this.#parts.settings.current.tableBytes * TABLE_SIZE_FACTOR;
-    return this.#writer !== undefined && this.#writer.sizeBytes >= sizeMax;
+  get #lastSequence(): number {
+    return this.#sequence + this.#heightMax;
   }
 
-  #put(key: Uint8Array, kind: PointKind, value: Uint8Array): void {
+  #put({ key, kind, value, height }: CopiedEntry): void {
     if (this.#isTableFull) this.#finishTable();
     this.#writer ??= this.#begin();
-    this.#writer.add(key, this.#sequence, kind, value);
+    this.#writer.add(key, this.#sequence + height, kind, value);
+    this.#heightMax = Math.max(this.#heightMax, height);
+    if (height > 0) return; // a table or a part can end only with the last entry of a key
     this.#counter.add(key, value);
     this.#entries++;
+    const sizeMax = this.#parts.settings.current.tableBytes * TABLE_SIZE_FACTOR;
+    this.#isTableFull = this.#writer.sizeBytes >= sizeMax;
   }
 
   #begin(): TableWriter {
@@ -170,19 +175,22 @@ export class Ingest {
     this.#finished.push({ ...this.#writer.finish(), parts: this.#counter.parts });
     this.#counter = new PartCounter();
     this.#writer = undefined;
+    this.#isTableFull = false;
     syncNames(this.#parts.settings.files);
   }
 
   /** Rewrites the tables with a sequence number that is newer than all others. */
   *#copy(): Generator<Pause, void, void> {
     const old = this.#finished.map(({ number }) => number);
+    const oldSequence = this.#sequence;
     this.#finished = [];
     this.#sequence = this.#store.lastSequence + this.#ahead;
     for (const number of old) {
       const cursor = this.#tables.open(number).cursor();
       cursor.seekToFirst();
       for (let entries = 1; cursor.valid; entries++) {
-        this.#put(cursor.key, cursor.kind, cursor.value);
+        const { key, kind, value, sequence } = cursor;
+        this.#put({ key, kind, value, height: sequence - oldSequence });
         cursor.next();
         if (entries % SLICE_ENTRIES === 0 || this.#isTableFull) yield 'slice';
       }
@@ -211,12 +219,12 @@ export class Ingest {
     );
     this.#editAttempted = true;
     try {
-      this.#applyEdit({ added, lastSequence: this.#sequence });
+      this.#applyEdit({ added, lastSequence: this.#lastSequence });
     } catch (error) {
       if (isCleanFailure(error)) this.#editAttempted = false; // the edit was not applied
       throw error;
     }
-    this.#parts.wrote(this.#sequence);
+    this.#parts.wrote(this.#lastSequence);
     obsoleteFiles.releaseTableNumbers(this.#numbers);
   }
 
@@ -229,7 +237,7 @@ export class Ingest {
       return;
     }
     const timeMs = segments.commitTime(settings.clock.nowMs());
-    const commit = { log: segments.oldest.log, version: this.#sequence, timeMs };
+    const commit = { log: segments.oldest.log, version: this.#lastSequence, timeMs };
     const imported = importSegments(this.#finished, commit);
     const changeLog = segments.upTo((imported.at(-1) as Segment).last);
     flusher.commit({

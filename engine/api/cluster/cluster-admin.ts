@@ -19,8 +19,9 @@ import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
 import { Batch, readBatch } from '../../lsm/batch.ts';
 import type { ChangeLogStatus, ChangePage, Position, Retention } from '../../lsm/change-log.ts';
-import { KIND_EXPIRING } from '../../lsm/entry.ts';
+import { KIND_EXPIRING, KIND_MERGE } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
+import { isBuiltIn } from '../../lsm/operators.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Problem, VerifyReport } from '../../lsm/verify.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
@@ -80,7 +81,11 @@ export class ClusterAdmin implements Administration {
     const nowMs = SYSTEM_CLOCK.nowMs();
     const writes = new Batch(batch.length);
     readBatch(batch, (kind, key, value) => {
-      if (kind !== KIND_EXPIRING) writes.put(key, value);
+      if (kind === KIND_MERGE && !isBuiltIn(value[0] as number)) {
+        const message = `a cluster cannot store the key ${show(key)}, which has a custom merge over a value that expires; put its value again, and repeat the export`;
+        throw new FerrisError('FERRIS_UNSUPPORTED', message);
+      }
+      if (kind !== KIND_EXPIRING) writes.addStored(kind, key, value);
       else writes.putExpiring(key, expiringValue(value), Math.max(0, expiresMsOf(value) - nowMs));
     });
     await this.#data.write(writes.bytes);

@@ -58,6 +58,7 @@ import {
   type ClusterReadPoint,
   type ClusterScan,
   pageLimitOf,
+  pageSpanOf,
   scanAfter,
   scanOf,
   toLocalExpiries,
@@ -360,7 +361,8 @@ export class ClusterBackend implements WatchBackend {
     const releaseHold = () => {
       if (scan.ownsHold) void this.#holds.release(scan.readPoint.hold);
     };
-    const read = this.#read({ ...scan, span: copySpan(scan.span), limit: pageLimitOf(scan) });
+    const span = copySpan(pageSpanOf(scan));
+    const read = this.#read({ ...scan, span, limit: pageLimitOf(scan) });
     const page = await read.catch((error: unknown) => {
       releaseHold(); // a failed scan cannot continue
       throw error;
@@ -405,7 +407,7 @@ export class ClusterBackend implements WatchBackend {
     });
     if (result.outcome !== 'ok') throw readFailed(result, hold);
     const entries = result.entries as Uint8Array<ArrayBuffer>;
-    if (form === 'expiring') toLocalExpiries(entries, readPoint);
+    if (form === 'stored') toLocalExpiries(entries, readPoint);
     return { ...result, entries };
   }
 

@@ -7,6 +7,7 @@
 //     scan                          held if it has a second page, or its first takes two seconds
 
 import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
+import { outsideLog } from '../../distributed/change-log/keys.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { type Page, unreadPart } from '../../distributed/client/range-read.ts';
 import type { ClientRequest } from '../../distributed/client/requests.ts';
@@ -124,20 +125,27 @@ export function scanOf(range: BackgroundRange): Omit<ClusterScan, 'readPoint'> {
   const { reverse = false, expiries, isBackground = false } = range;
   const span: KeySpan = boundsOf(range);
   const isEmpty = span.end !== undefined && compareBytes(span.start, span.end) >= 0;
-  const limit = isEmpty ? 0 : limitOf(range);
-  return { span, reverse, limit, form: expiries ? 'expiring' : 'value', isBackground };
+  const limit = isEmpty || (expiries && outsideLog(span).length === 0) ? 0 : limitOf(range);
+  return { span, reverse, limit, form: expiries ? 'stored' : 'value', isBackground };
 }
 
 /** Returns the number of entries to request for the next page. */
 export function pageLimitOf({ limit, form }: ClusterScan): number {
-  return Math.min(limit, form === 'expiring' ? EXPORT_PAGE_ENTRIES : PAGE_ENTRIES);
+  return Math.min(limit, form === 'stored' ? EXPORT_PAGE_ENTRIES : PAGE_ENTRIES);
+}
+
+/** Returns the keys to request next. The stored form would include the keys of the change log. */
+export function pageSpanOf({ span, form }: ClusterScan): KeySpan {
+  return form === 'stored' ? (outsideLog(span)[0] as KeySpan) : span;
 }
 
 /** Returns the state of the scan after `page`, or undefined if the scan is complete. */
 export function scanAfter(scan: ClusterScan, page: Page): ClusterScan | undefined {
-  const range = { ...scan.span, reverse: scan.reverse, limit: pageLimitOf(scan) };
-  const { count, span } = unreadPart(range, page);
+  const range = { ...pageSpanOf(scan), reverse: scan.reverse, limit: pageLimitOf(scan) };
+  const { count, span: unread } = unreadPart(range, page);
   const limit = scan.limit - count;
+  const pastLog = scan.form === 'stored' ? outsideLog(scan.span)[1] : undefined;
+  const span = pastLog && unread ? { start: unread.start, end: pastLog.end } : (unread ?? pastLog);
   return span === undefined || limit <= 0 ? undefined : { ...scan, span, limit };
 }
 

@@ -120,7 +120,7 @@ export async function restoreCluster(
   const unpacked = await restore(chunks, staging);
   const volume = await staging.mount();
   try {
-    const backup = new BackupEntries(volume.files, merge);
+    const backup = new BackupEntries(volume.files, merge, SYSTEM_CLOCK.nowMs());
     const skipped = await verifyEntries(backup, options);
     const loaded = await new Loader(backend, client, backup, options).run();
     return { ...unpacked, ...skipped, ...loaded, backupVersion: backup.version };
@@ -331,7 +331,8 @@ function notFromBackup(key: Uint8Array): FerrisError {
 
 function unsupportedEntry({ key, reason }: SkippedEntry): FerrisError {
   const message = `a cluster cannot store the entry ${shortKey(key)} (${reason}); pass { skipUnsupported: true } to omit such entries`;
-  if (reason !== 'custom merge') return new FerrisError('FERRIS_TOO_LARGE', message);
+  if (reason.endsWith('too large')) return new FerrisError('FERRIS_TOO_LARGE', message);
+  if (reason !== 'custom merge') return new FerrisError('FERRIS_UNSUPPORTED', message);
   const alternative = 'or call db.restore from a program that passes the merge function';
   return new FerrisError('FERRIS_UNSUPPORTED', `${message}, ${alternative}`);
 }

@@ -10,6 +10,7 @@ import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { SlabAllocator } from '../../base/slab-allocator.ts';
 import { BATCH_BYTES_MAX, Batch } from '../../lsm/batch.ts';
+import { addCopy } from '../../lsm/copied-entries.ts';
 import type { Scan, ScanRange } from '../../lsm/scan.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
@@ -134,9 +135,7 @@ export class OpenReaders {
     page.clear();
     let more = hasEntry;
     while (more) {
-      const { expiresMs } = scan;
-      if (expiresMs !== undefined && range.expiries)
-        page.putExpiring(scan.key, scan.value, expiresMs);
+      if (range.expiries) addCopy(page, scan.key, scan);
       else page.put(scan.key, range.keysOnly ? EMPTY_BYTES : scan.value);
       more = scan.next();
       if (page.size >= PAGE_BYTES) break;

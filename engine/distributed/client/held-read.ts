@@ -7,6 +7,7 @@
 //
 // Exports and backups have a longer deadline than other reads, because they cannot be resumed.
 
+import { startsInsideLog } from '../change-log/keys.ts';
 import type { Done } from './context.ts';
 import type { HeldVersion, Holder } from './held-version.ts';
 import { PageAttempts } from './page-attempts.ts';
@@ -28,7 +29,7 @@ export class HeldRead {
     this.#client = client;
     this.#range = range;
     this.#held = held;
-    const isExport = range.form === 'expiring';
+    const isExport = (range.form ?? 'value') !== 'value' && !startsInsideLog(range);
     const timeoutTicks = Math.max(client.totalTimeoutTicks, isExport ? held.lapseTicks / 2 : 0);
     this.#attempts = new PageAttempts(client, timeoutTicks, done);
   }

@@ -7,14 +7,14 @@
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Files } from '../../env/files.ts';
 import type { Batch } from '../../lsm/batch.ts';
-import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lsm/entry.ts';
-import { fold, isBuiltIn, operatorNameOf, type UserMerge } from '../../lsm/operators.ts';
+import { KEY_BYTES_MAX, KIND_MERGE, VALUE_BYTES_MAX } from '../../lsm/entry.ts';
+import { fold, isBuiltIn, type UserMerge } from '../../lsm/operators.ts';
 import type { MergedParts } from '../../lsm/scan.ts';
 import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 
 /** Why a cluster cannot store an entry. */
-export type UnsupportedReason = 'key too large' | 'value too large' | 'custom merge';
+export type UnsupportedReason = 'key too large' | 'value too large' | 'custom merge' | 'merges over an expiring value';
 
 export interface BackupEntry {
   readonly key: Uint8Array;
@@ -31,11 +31,13 @@ const ENTRY_OVERHEAD_BYTES = 16;
 export class BackupEntries {
   readonly #store: Store;
   readonly #merge: UserMerge | undefined;
+  readonly #startMs: number;
   #needsMerge = false;
 
   /** @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO */
-  constructor(files: Files, merge: UserMerge | undefined) {
+  constructor(files: Files, merge: UserMerge | undefined, nowMs: number) {
     useDeflate();
+    this.#startMs = nowMs;
     this.#merge = merge;
     const noteMissingMerge = (): Uint8Array => {
       this.#needsMerge = true;
@@ -57,7 +59,9 @@ export class BackupEntries {
   *from(start: Uint8Array): Generator<BackupEntry, void, void> {
     for (const scan = this.#store.scan({ gte: start }); scan.next();) {
       const { key, value, expiresMs, parts } = scan;
-      const unsupported = this.#needsMerge ? 'custom merge' : exceededLimit(key, value);
+      let unsupported = this.#needsMerge ? 'custom merge' : exceededLimit(key, value);
+      if (parts !== undefined && parts.expiresMs > this.#startMs && !canReplay(key, parts))
+        unsupported ??= 'merges over an expiring value';
       this.#needsMerge = false;
       yield { key: copyOf(key), value, expiresMs, parts, unsupported };
     }
@@ -68,9 +72,9 @@ export class BackupEntries {
     if (expiresMs !== undefined) batch.putExpiring(key, value, expiresMs - nowMs);
     else if (parts !== undefined && parts.expiresMs <= nowMs)
       batch.put(key, fold(key, undefined, parts.merges, this.#merge));
-    else if (parts !== undefined && canReplay(key, parts)) {
+    else if (parts !== undefined) {
       batch.putExpiring(key, parts.base, parts.expiresMs - nowMs);
-      for (const merge of parts.merges) batch.merge(key, operatorNameOf(merge), merge.subarray(1));
+      for (const merge of parts.merges) batch.addStored(KIND_MERGE, key, merge);
     } else batch.put(key, value);
   }
 }

@@ -24,7 +24,7 @@ import type { NodeId } from '../../env/program.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupWriter } from '../../lsm/backup-stream.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
-import { checkBatch } from '../../lsm/batch.ts';
+import { countKeys } from '../../lsm/copied-entries.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import { isUnreadable } from '../../lsm/unreadable.ts';
@@ -151,7 +151,7 @@ export class Recovery {
     yield writer.header(clock.nowMs());
     for (const range of this.#plan.ranges)
       for (const batch of range.source?.replica.batches(range, this.report.timeMs) ?? []) {
-        this.entries += checkBatch(batch).count;
+        this.entries += countKeys(batch);
         yield* chunksOf(tables.add(batch));
       }
     yield* chunksOf(tables.finish());

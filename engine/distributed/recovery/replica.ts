@@ -9,6 +9,7 @@ import { copyOf, equalBytes, hex } from '../../base/bytes.ts';
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
 import { Batch, readBatch } from '../../lsm/batch.ts';
+import { addCopy } from '../../lsm/copied-entries.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_PUT } from '../../lsm/entry.ts';
 import { isBefore, type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { Scan } from '../../lsm/scan.ts';
@@ -103,9 +104,7 @@ export class Replica {
     let batch = new Batch();
     for (const part of outsideLog(span))
       for (const scan = this.#scan(part, false); scan.next();) {
-        const { key, value, expiresMs } = scan;
-        if (expiresMs === undefined) batch.put(keyOfUser(key), value);
-        else batch.putExpiring(keyOfUser(key), value, expiresMs);
+        addCopy(batch, keyOfUser(scan.key), scan);
         if (batch.size < BATCH_BYTES) continue;
         yield batch.bytes;
         batch = new Batch();

@@ -9,10 +9,9 @@
 import { equalBytes, text } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { Batch, walkBatch } from '../../lsm/batch.ts';
+import { addCopy } from '../../lsm/copied-entries.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { isBefore, isOneKey, successor } from '../../lsm/key-span.ts';
-import { operatorNameOf } from '../../lsm/operators.ts';
-import type { Scan } from '../../lsm/scan.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
 import type { WorldTrace } from '../../trace/events.ts';
@@ -214,7 +213,7 @@ export class Reads {
     try {
       while (scan.next()) {
         if (batch.size >= bytesMax) return { entries: batch.bytes, more: true };
-        if (form === 'stored') addAsStored(scan, batch);
+        if (form === 'stored') addCopy(batch, keyOfUser(scan.key), scan);
         else if (isLogKey(scan.key, 1)) return this.#scanPastLog(read, sequence, batch);
         else if (form === 'expiring' && scan.expiresMs !== undefined)
           batch.putExpiring(keyOfUser(scan.key), scan.value, scan.expiresMs);
@@ -285,17 +284,6 @@ export class Reads {
       scan.close();
     }
   }
-}
-
-/** Adds the entry in its stored form, so that it expires on the new replica as it does here. */
-function addAsStored(scan: Scan, batch: Batch): void {
-  const { parts, expiresMs, value } = scan;
-  const key = keyOfUser(scan.key);
-  if (parts !== undefined) {
-    batch.putExpiring(key, parts.base, parts.expiresMs);
-    for (const merge of parts.merges) batch.merge(key, operatorNameOf(merge), merge.subarray(1));
-  } else if (expiresMs !== undefined) batch.putExpiring(key, value, expiresMs);
-  else batch.put(key, value);
 }
 
 const NOTHING = new Batch().bytes.slice();

@@ -1,7 +1,8 @@
 // Divides an import into the parts that the change log returns.
 //
 // A part is a run of entries in one table. The ingest counts the parts as it writes the tables, and
-// the reader finds them again by the same rule, so the rule is part of the stored format.
+// the reader finds them again by the same rule, so the rule is part of the stored format. Merges are
+// not counted, so that they stay in one part with the value below them.
 
 import type { Position } from '../change-log.ts';
 import type { Segment } from '../manifest/retained-log.ts';

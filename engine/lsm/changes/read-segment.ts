@@ -8,8 +8,7 @@ import { FerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
 import { Batch, checkBatch } from '../batch.ts';
 import { type Position, samePosition } from '../change-log.ts';
-import { KIND_EXPIRING, SEQUENCE_MAX } from '../entry.ts';
-import { EXPIRY_BYTES, expiresMsOf } from '../expiry.ts';
+import { KIND_MERGE, SEQUENCE_MAX } from '../entry.ts';
 import { tableName, walName } from '../file-names.ts';
 import type { Segment } from '../manifest/retained-log.ts';
 import { Table } from '../table/table.ts';
@@ -80,9 +79,11 @@ function* readParts(files: Files, segment: Segment, from: Bookmark): Generator<S
     cursor.seek(from.key ?? EMPTY_BYTES, SEQUENCE_MAX);
     let index = from.position.version === segment.last.version ? from.position.index + 1 : 0;
     while (cursor.valid) {
+      const merges: Uint8Array[] = [];
+      for (; cursor.valid && cursor.kind === KIND_MERGE; cursor.next()) merges.push(cursor.value);
       const { key, kind, value } = cursor;
-      if (kind !== KIND_EXPIRING) part.put(key, value);
-      else part.putExpiring(key, value.subarray(EXPIRY_BYTES), expiresMsOf(value));
+      part.addStored(kind, key, value);
+      for (const merge of merges.reverse()) part.addStored(KIND_MERGE, key, merge);
       counter.add(key, value);
       cursor.next();
       if (cursor.valid && !counter.isPartFull) continue;

@@ -8,9 +8,10 @@ import {
   restore,
 } from '../../../../engine/index.ts';
 import { Batch, readBatch } from '../../../../engine/lsm/batch.ts';
-import { KIND_EXPIRING } from '../../../../engine/lsm/entry.ts';
+import { KIND_EXPIRING, KIND_MERGE } from '../../../../engine/lsm/entry.ts';
 import { expiringValue } from '../../../../engine/lsm/expiry.ts';
 import { ExportReader, ExportWriter } from '../../../../engine/lsm/export-stream.ts';
+import { fold } from '../../../../engine/lsm/operators.ts';
 import { appendBytes } from '../../../../engine/sim/store-model.ts';
 import { type Entries, encodeRange, readRange, seenIn } from './calls.ts';
 import { bytesOf, type Put, type Seen, show } from './model.ts';
@@ -68,7 +69,9 @@ export function exportRange(session: Session): Promise<unknown> {
     for await (const chunk of slowly(session, session.db.export(encodeRange(range))))
       for (const batch of reader.push(chunk))
         readBatch(batch, (kind, key, value) => {
-          entries.push([key, kind === KIND_EXPIRING ? expiringValue(value) : value]);
+          if (kind === KIND_MERGE)
+            entries.push([key, fold(key, entries.pop()![1], [value], appendBytes)]);
+          else entries.push([key, kind === KIND_EXPIRING ? expiringValue(value) : value]);
         });
     reader.finish();
     return seenIn(session, range, entries);

@@ -227,3 +227,16 @@ test('ingested tables are not placed in the output of a running compaction', () 
   expect(found).toEqual(['a=ingested a', 'b=new', 'm=ingested m', 'y=new', 'z=ingested z']);
   expect(store.stats().levels.map(({ tables }) => tables)).toEqual([1, 0, 0, 0, 0, 0, 1]);
 });
+
+test('merges keep their order when an ingest rewrites its tables', () => {
+  const store = openSmall(new FaultyFiles());
+  const ingest = new Ingest(store, AHEAD);
+  expect(ingest.ready).toBe(true);
+  const batch = new Batch().putExpiring(utf8('n'), Uint8Array.of(1), Number.MAX_SAFE_INTEGER);
+  for (let i = 0; i < 2 * AHEAD; i++) batch.merge(utf8('n'), 'add', Uint8Array.of(1));
+  ingest.add(batch.merge(utf8('n'), 'xor', Uint8Array.of(1)).bytes);
+  const outcome: Outcome = { written: 0, durable: 0, isInstalled: false };
+  for (let i = 0; i < 2 * AHEAD; i++) write(store, outcome);
+  for (const _ of ingest.install());
+  expect(store.get(utf8('n'))).toEqual(Uint8Array.of(2 * AHEAD));
+});
