@@ -25,7 +25,7 @@ import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import { canReachTabs } from '../env/sharing-group.ts';
 import { isWebLockHeld, takeWebLock } from '../env/web-lock.ts';
 import type { StoreOptions } from '../lsm/options.ts';
-import { isThenable, optionsOf, warnOnce } from './arguments.ts';
+import { copyOptions, isThenable, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { checkForFallback, checkForWorker } from './custom-files.ts';
 import { cloneable, Database } from './database.ts';
@@ -64,10 +64,11 @@ export async function openDatabase<
   K extends KeyEncoding,
   V extends ValueEncoding,
 >(modules: OpenModules, options: OpenOptions<D, K, V, string>): Promise<Database<K, V>> {
-  const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V, string>;
+  checkSource(options?.files);
+  const given = copyOptions('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V, string>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
-  const { backend, notice } = await openBackendWith(modules, cloneable(rest), shared);
+  const { backend, notice } = await openBackendWith(modules, rest, shared);
   return new Database<K, V>(backend, encodings, notice, given.clock, given.merge);
 }
 
@@ -78,7 +79,6 @@ export async function openBackendWith(
   shared?: boolean,
 ): Promise<OpenedBackend> {
   const { files, fallback = true } = options;
-  checkSource(files);
   if (typeof fallback !== 'boolean' && fallback !== 'memory')
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', "fallback must be true, false or 'memory'");
   if (runsInWorker(files.kind)) checkForWorker('open', files);

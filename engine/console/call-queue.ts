@@ -10,7 +10,6 @@
 import { Database } from '../api/database.ts';
 import type { FilesSource } from '../env/files.ts';
 import { FerrisConsole } from './console.ts';
-import { warnIfText } from './counters.ts';
 import { handleOf } from './database-handle.ts';
 import type { FindFigures } from './figure/page-figure.ts';
 import {
@@ -24,7 +23,7 @@ import {
 } from './mistakes.ts';
 import { membersOf, presentCall } from './present.ts';
 import { awaitBackend, CHOOSE_STORAGE } from './storage-choice.ts';
-import { warnOfSurplus } from './surplus-arguments.ts';
+import { refuseSurplus } from './surplus-arguments.ts';
 
 const WRITES = ['put', 'delete', 'deleteRange', 'merge', 'batch'];
 const CLOSING = ['open', 'crash', 'close', 'destroy'];
@@ -62,7 +61,7 @@ export class ConsoleCalls {
 
   /** Like `call`, but presents the result to a person; see present.ts. */
   enter(name: string, given: readonly unknown[], isAwaited: () => boolean): Promise<unknown> {
-    warnOfSurplus(this.#subject, name, given);
+    refuseSurplus(this.#subject, name, given);
     const result = this.call(name, given);
     const presented =
       name === 'open'
@@ -143,10 +142,7 @@ export class ConsoleCalls {
   async #run(name: string, given: readonly unknown[]): Promise<unknown> {
     const ferrisdb = this.#console;
     const target = name in ferrisdb ? ferrisdb : await FerrisConsole.ownerOf(ferrisdb).reopen();
-    if (target instanceof Database) {
-      warnIfText(target, name, given);
-      this.noteCall(target, name);
-    }
+    if (target instanceof Database) this.noteCall(target, name);
     const member: unknown = Reflect.get(target, name);
     return typeof member === 'function' ? member.apply(target, given) : member;
   }

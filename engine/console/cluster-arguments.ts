@@ -150,11 +150,19 @@ export function checkAction(nodes: readonly NodeId[], given: unknown): WorldActi
       `act takes an action such as ${example}; see engine/sim/actions.ts for the full list`,
     );
   }
+  checkFieldsUsed(given as object, action);
   if ('node' in action && !nodes.includes(action.node))
     throw invalid(`there is no node ${action.node}; the nodes are ${nodes.join(', ')}`);
   if (action.do === 'command') parseCall(action.command);
   if (action.do === 'run') checkMs(action.ticks / TICKS_PER_MS, ACT_MS_MAX);
   return action;
+}
+
+/** @throws FERRIS_INVALID_ARGUMENT if parsing an action has dropped one of its fields */
+export function checkFieldsUsed(given: object, action: object): void {
+  for (const [field, value] of Object.entries(given))
+    if (value !== undefined && !(field in action))
+      throw invalid(`this action has no field "${field}"; type act(${JSON.stringify(action)})`);
 }
 
 /** Replaces the server names in an unvalidated action with node IDs. */

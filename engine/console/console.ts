@@ -191,8 +191,8 @@ export class FerrisConsole {
   }
 
   /** Reports whether a key exists. */
-  async has(key: BytesLike): Promise<boolean> {
-    return (await this.#database()).has(key);
+  async has(...given: [key: BytesLike]): Promise<boolean> {
+    return (await this.#database()).has(...given);
   }
 
   async delete(key: BytesLike, options?: WriteOptions): Promise<Acknowledgment> {

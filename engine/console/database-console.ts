@@ -44,7 +44,6 @@ import {
   type Server,
 } from './cluster-arguments.ts';
 import { printFailure, printLeader } from './cluster-messages.ts';
-import { CommitChecker } from './counters.ts';
 import { printHelp } from './help.ts';
 import { invalid } from './messages.ts';
 import { getText, printScan, type ScanArgument } from './print-entries.ts';
@@ -137,15 +136,12 @@ export class DatabaseConsole {
     const nodes = databaseNodes({ storage });
     this.#coordinators = nodes.coordinators;
     this.#servers = [...nodes.coordinators, ...nodes.storage];
-    const commits = new CommitChecker();
     this.#cluster = new SimulatedCluster({
       ...DATABASE_CONSOLE_SETUP,
       seed,
       storage,
       trace: (event) => {
         if (isEnd(event)) this.#completion = event;
-        if (event.type === 'coordinator.apply' && event.writes)
-          commits.check(event.version, event.writes);
       },
       onAct: (action) => {
         this.#hasOwnCode ||= isOwnCode(action);

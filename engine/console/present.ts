@@ -9,7 +9,6 @@ import { Database } from '../api/database.ts';
 import { DatabaseSnapshot } from '../api/reader.ts';
 import { EntryScan } from '../api/scan.ts';
 import { ClusterConsole } from './cluster-console.ts';
-import { warnIfText } from './counters.ts';
 import { DatabaseConsole } from './database-console.ts';
 import { FigureConsole } from './figure/figure-console.ts';
 import type { Topic } from './help.ts';
@@ -21,7 +20,7 @@ import {
   withRemedy,
 } from './mistakes.ts';
 import { isText } from './print-entries.ts';
-import { warnOfSurplus } from './surplus-arguments.ts';
+import { refuseSurplus } from './surplus-arguments.ts';
 
 /** The asynchronous calls of the consoles that print their own results. */
 const PRINTING =
@@ -189,8 +188,7 @@ function methodOf(subject: Subject, target: object, call: string): unknown {
 }
 
 function forward(subject: Subject, target: object, call: string, given: unknown[]): unknown {
-  warnOfSurplus(subject, call, given);
-  if (target instanceof Database) warnIfText(target, call, given);
+  refuseSurplus(subject, call, given);
   const isPrefix = call === 'scan' && typeof given[0] === 'string';
   const passed = isPrefix ? [{ prefix: given[0] }] : given;
   try {

@@ -2,7 +2,7 @@
 //
 //     open('pets')    open({ files: 'memory' })    open({ files: idbFiles('pets') })    open(source)
 
-import { isThenable, type KnownOptions, optionsOf } from '../api/arguments.ts';
+import { copyOptions, isThenable, type KnownOptions } from '../api/arguments.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import { OPEN_OPTIONS, type OpenOptions } from '../api/open-options.ts';
 import type { FilesSource } from '../env/files.ts';
@@ -45,25 +45,16 @@ const CONSOLE_OPTIONS: KnownOptions<ConsoleOpenOptions> = {
 export function chooseOptions(argument: OpenArgument | undefined): ChosenOptions {
   if (isSource(argument)) return { files: argument };
   const given = typeof argument === 'string' ? { name: argument } : argument;
-  const entries = Object.entries(optionsOf('open', given, CONSOLE_OPTIONS));
-  const known = entries.filter(([option]) => option in CONSOLE_OPTIONS);
-  const { files, ...options }: ConsoleOpenOptions = Object.fromEntries(known);
+  const { files, ...options } = copyOptions('open', given, CONSOLE_OPTIONS);
   const { name = 'console', simulate } = options;
   if (files === undefined || files === null) {
-    if (known.length < entries.length || /^:?(memory|opfs|idb|indexeddb):?$/i.test(name))
-      console.warn(`This does not choose the storage. For that, type ${CHOOSE_STORAGE}.`);
-    return options;
+    if (simulate || !/^:?(memory|opfs|idb|indexeddb):?$/i.test(name)) return options;
+    throw invalid(`a name does not choose the storage; type ${CHOOSE_STORAGE}`);
   }
-  if (simulate) {
-    console.warn('simulate has its own disk, so files has no effect.');
-    return options;
-  }
+  if (simulate) throw invalid('simulate has its own disk; type ferrisdb.open({ simulate: true })');
   if (isSource(files)) {
-    if (options.name !== undefined && name !== files.name)
-      console.warn(
-        `The backend has its own name, so name has no effect. Pass the name to the backend, as in opfsFiles(${JSON.stringify(name)}).`,
-      );
-    return { ...options, files };
+    if (options.name === undefined || name === files.name) return { ...options, files };
+    throw invalid(`a backend has its own name; pass it there, as in opfsFiles(${JSON.stringify(name)})`);
   }
   if (Object.hasOwn(BACKENDS, files)) return { ...options, files: BACKENDS[files](name) };
   throw invalid(`files must be a storage backend; type ${CHOOSE_STORAGE}`);

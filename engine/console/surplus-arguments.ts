@@ -1,9 +1,8 @@
-// Warns about the arguments that a call in the console ignores. The call still runs.
+// Refuses the arguments that a call in the console would ignore. The engine checks options and ranges.
 
-import { forgetWarnings } from '../api/arguments.ts';
 import { Database } from '../api/database.ts';
 import { FerrisConsole } from './console.ts';
-import { count } from './messages.ts';
+import { count, invalid } from './messages.ts';
 import { exampleOn, type Subject } from './mistakes.ts';
 
 /** The calls with default or rest parameters, which the `length` of a function omits. */
@@ -11,48 +10,42 @@ const PARAMETERS: Readonly<Record<string, number>> = {
   add: 3,
   drain: 2,
   events: 1,
+  has: 1,
   run: 1,
+  scan: 1,
+  scanSync: 1,
   subscribe: 3,
-  transact: 2,
   watch: 2,
   partition: Number.POSITIVE_INFINITY,
   sql: Number.POSITIVE_INFINITY,
 };
 
-export function warnOfSurplus(subject: Subject, call: string, given: readonly unknown[]): void {
-  // The engine warns about options only once, but a person may repeat a mistake much later.
-  forgetWarnings();
+/** @throws FERRIS_INVALID_ARGUMENT */
+export function refuseSurplus(subject: Subject, call: string, given: readonly unknown[]): void {
   // `ferrisdb` forwards calls to its database, and a database's handle forwards some to `ferrisdb`.
   const method = [subject.methods, Database.prototype, FerrisConsole.prototype]
     .map((methods) => Object.getOwnPropertyDescriptor(methods, call)?.value as unknown)
     .find((one) => typeof one === 'function');
   if (method === undefined) return;
-  const max = PARAMETERS[call] ?? method.length;
+  // `has` accepts the options of `get`, which the engine checks.
+  const isHasOptions = call === 'has' && typeof given[1] === 'object';
+  const max = isHasOptions ? 2 : (PARAMETERS[call] ?? method.length);
   const name = `${subject.name}.${call}`;
   if (call === 'watch' && typeof given[1] === 'function')
-    console.warn(`${name} ignores a callback; type ${name}(key).then(callback), or use subscribe.`);
+    throw invalid(`${name} takes no callback; type ${name}(key).then(callback), or use subscribe`);
   if (/^(get|has|delete)$/.test(call)) warnOfPattern(subject, call, given[0]);
-  if (/^(scan|scanSync|compact|subscribe|export|changes)$/.test(call)) warnOfRange(name, given[0]);
   if (given.slice(max).every((one) => one === undefined)) return;
-  const limit = max === 0 ? 'its arguments' : `everything after ${count(max, 'argument')}`;
-  console.warn(`${name} ignores ${limit}${remedyOf(subject, call, given)}.`);
+  const limit = max === 0 ? 'no arguments' : `at most ${count(max, 'argument')}`;
+  throw invalid(`${name} takes ${limit}${remedyOf(subject, call, given)}`);
 }
 
+/** This is not an error, because a key can end with an asterisk. */
 function warnOfPattern({ name, members }: Subject, call: string, key: unknown): void {
   const ranged = call === 'delete' ? 'deleteRange' : 'scan';
   if (typeof key !== 'string' || !key.endsWith('*') || !members.includes(ranged)) return;
   const prefix = JSON.stringify(key.slice(0, -1));
   console.warn(
     `${name}.${call} takes one key, in which * is not a wildcard; for a prefix, type ${name}.${ranged}({ prefix: ${prefix} }).`,
-  );
-}
-
-/** The engine takes any object for a range, so one without bounds selects every key. */
-function warnOfRange(name: string, range: unknown): void {
-  const type = Object.prototype.toString.call(range ?? {}).slice('[object '.length, -1);
-  if (typeof range !== 'object' || type === 'Object') return;
-  console.warn(
-    `${name} ignores a range of type ${type}, and uses every key; pass { prefix: 'c' } or { gte: 'a', lt: 'n' }.`,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
-import { nodeNamed, withNodeIds } from '../cluster-arguments.ts';
+import { checkFieldsUsed, nodeNamed, withNodeIds } from '../cluster-arguments.ts';
 import { invalid } from '../messages.ts';
 import type { FigureControl, FigureHandle } from './page-figure.ts';
 
@@ -112,11 +112,7 @@ function folded(label: string): string {
 function controlForAction(figure: FigureHandle, given: object): FigureControl {
   const control = parse(figure, given);
   if (control !== undefined) {
-    for (const [field, value] of Object.entries(given))
-      if (value !== undefined && control.action !== undefined && !(field in control.action))
-        console.warn(
-          `This figure ignores the ${field} that you gave; f.actions() lists what it takes.`,
-        );
+    if (control.action !== undefined) checkFieldsUsed(given, control.action);
     return control;
   }
   const values = withNodeIds(given, nodeNamed) as Record<string, unknown>;

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { DatabaseConsole } from '../../../engine/console/database-console.ts';
 import { FigureConsole } from '../../../engine/console/figure/figure-console.ts';
-import { warnOfSurplus } from '../../../engine/console/surplus-arguments.ts';
+import { refuseSurplus } from '../../../engine/console/surplus-arguments.ts';
 import { knownNames, remedyFor } from '../../../engine/console/verbs.ts';
 import { Database, FerrisConsole } from '../../../engine/index.ts';
 import { codeBlocks } from '../../support/code-blocks.ts';
@@ -28,7 +28,6 @@ test.each([
   ['db.stats.tables', 'await db.stats()'],
   ['ferrisdb.memtable()', 'lab/storage/'],
   ["ferrisdb.crash('A')", 'ferrisdb.cluster()'],
-  ["ferrisdb.delete('a', 'b'); ferrisdb.delete('a', 'b')", 'has no effect'],
   ["ferrisdb.open({ files: 'memory' }); ferrisdb.put('a', '1')", 'in memory only'],
   ["open({ files: memoryFiles('mine') })", '"mine" is open on memory'],
   ["ferrisdb.open(ferrisdb.memoryFiles('mine'))", '"mine" is open on memory'],
@@ -40,12 +39,6 @@ test.each([
     "[['a', [1]]]",
   ],
   ["db.put('x', '1'); (await db.scan('c').all()).length + ' key'", '1 key'],
-  ["db.add('crab')", 'held the text "orange"'],
-  ["db.merge('crab', 'add', 1)", 'held the text "orange"'],
-  ["db.files('wal')", 'db.files ignores its arguments'],
-  ["db.dump('wal', {}, 1)", 'db.dump ignores everything after 2 arguments'],
-  ["db.help('put', 'get')", 'db.help ignores everything after 1 argument'],
-  ["ferrisdb.open({ name: 'pets', files: memoryFiles('shop') })", 'name has no effect'],
   [`ferrisdb.files = 'memory', ${TICK}`, "ferrisdb.open({ files: 'memory' })"],
   ["ferrisdb.memoryFiles('shop', {}).mount()", 'x = await ferrisdb.memoryFiles("shop", …), and'],
   ["(await Array.fromAsync(ferrisdb.scan('c').pages()))[0][0].join()", 'crab,orange'],
@@ -65,10 +58,6 @@ test.each([
   ["ferrisdb.dump('memtable')", "try ferrisdb.dump('wal') for its writes"],
   ["db.dump('SSTable')", 'try db.flush()'],
   [`${FULL}; d.dump('S1', 'memtable', {})`, "try d.dump('S1', 'wal')"],
-  ['ferrisdb.scan(/z/)', 'ferrisdb.scan ignores a range of type RegExp'],
-  ["db.scan(new Map([['prefix', 'z']])).all()", 'db.scan ignores a range of type Map'],
-  ['ferrisdb.compact(/z/)', 'range of type RegExp'],
-  ['ferrisdb.subscribe(/z/, String)', 'range of type RegExp'],
   ["ferrisdb.scan(Object.create({ prefix: 'z' }))", 'No key is in this range'],
   ["ferrisdb.scan(Object.create({ lower: 'z' }))", 'no option "lower"'],
   [`ferrisdb.subscribe({}, String), ${TICK}`, 'stop = await ferrisdb.subscribe('],
@@ -94,6 +83,41 @@ test.each([
 });
 
 test.each([
+  ["ferrisdb.put('crab', 'red', 'blue')", "for example, ferrisdb.put('crab', 'orange')"],
+  ["ferrisdb.put('crab', 'red', {}, 1)", 'ferrisdb.put takes at most 3 arguments'],
+  ["ferrisdb.delete('crab', 'b')", "for example, ferrisdb.delete('crab')"],
+  ["ferrisdb.deleteRange('a', 'z')", 'for example, ferrisdb.deleteRange({ prefix:'],
+  ["db.deleteRange({ gte: 'a', end: 'b' })", 'use lt'],
+  ["db.scan('a', 'z')", 'db.scan({ gte: "a", lt: "z" })'],
+  ["ferrisdb.has('a', 'b')", 'at most 1 argument'],
+  ["ferrisdb.watch('crab', String)", 'ferrisdb.watch(key).then(callback)'],
+  ["db.files('wal')", 'db.files takes no arguments'],
+  ["db.dump('wal', {}, 1)", 'db.dump takes at most 2 arguments'],
+  ["db.help('put', 'get')", 'db.help takes at most 1 argument'],
+  ['ferrisdb.scan(/z/)', '{ prefix: key }'],
+  ["db.scan(new Map([['prefix', 'z']])).all()", 'not Map'],
+  ['ferrisdb.compact(/z/)', 'not RegExp'],
+  ['ferrisdb.subscribe(/z/, String)', 'not RegExp'],
+  ["ferrisdb.open({ storage: 'memory' })", "files: 'memory'"],
+  ["ferrisdb.open({ simulate: true, files: 'idb' })", 'simulate has its own disk'],
+  ["ferrisdb.open({ name: 'pets', files: memoryFiles('shop') })", 'opfsFiles("pets")'],
+  ["(await ferrisdb.cluster(3)).crash('A', 'torn', 'B')", 'c.crash takes at most 2 arguments'],
+  ["(await ferrisdb.cluster(3)).act({ do: 'crash', node: 'A', keep: 'torn' })", 'no field "keep"'],
+])('%s fails and changes nothing', async (code, expected) => {
+  const enter = await openConsole();
+  await enter("db = await ferrisdb.open(), await db.put('crab', 'orange')");
+  await expect(enter(`await ${code}`)).rejects.toMatchObject({
+    code: 'FERRIS_INVALID_ARGUMENT',
+    message: expect.stringContaining(expected),
+  });
+  expect(await enter("await db.get('crab')")).toEqual(["'orange'"]);
+});
+
+test.each([
+  "ferrisdb.open({ name: 'memory', files: 'memory' })",
+  "ferrisdb.open({ name: 'shop', files: memoryFiles('shop') })",
+  "ferrisdb.has('a', { sync: 'none' })",
+  "ferrisdb.put('a', '1', undefined, undefined)",
   'open({ files: wrapFiles(memoryFiles(), () => ({})) })',
   'open(memoryFiles())',
   'ferrisdb.open(memoryFiles())',
@@ -138,37 +162,6 @@ test.each([
   expect(await enter("ferrisdb.open({ files: 'disk' }).catch(String)")).not.toContainEqual(ended);
   expect(await enter(end)).toContainEqual(ended);
   expect(await enter('ferrisdb.crash()')).not.toContainEqual(ended);
-});
-
-test('the check for text does not change a seeded run', async () => {
-  const enter = await openConsole();
-  await enter('d = await ferrisdb.distributed({ seed: 3 })');
-  await enter('engine = await ferrisdb.load()');
-  await enter("plain = new engine.DatabaseConsole({ seed: 3 }, '')");
-  const runs: string[] = [];
-  for (const name of ['d', 'plain']) {
-    for (const call of ["add('n')", "max('n', 5)", "merge('n', 'or', 2)", "add('account/0000')"])
-      await enter(`await ${name}.db.${call}`);
-    runs.push((await enter(`${name}.run(1) + JSON.stringify(${name}.metrics())`)).at(-1)!);
-  }
-  expect(runs[0]).toBe(runs[1]);
-});
-
-test.each([
-  ["await d.put('k', 'orange'), d.db.add('k')", 1],
-  ["d.db.put('k', 'orange'), d.db.max('k', 1)", 1],
-  ["d.db.add('account/0000'), d.db.add('account/0000')", 1],
-  ["await d.put('k', 'orange'), d.db.deleteRange({ gte: 'a', lt: 'k' }), d.db.add('k')", 1],
-  ["await d.put('k', 'orange'), d.db.delete('k'), d.db.add('k')", 0],
-  ["await d.put('k', 'orange'), d.db.deleteRange({ prefix: 'k' }), d.db.add('k')", 0],
-  ["await d.put('k', 'orange'), d.db.deleteRange({ gte: 'b' }), d.db.add('k')", 0],
-  ["await d.put('k', 'orange', { ttlMs: 1 }), d.run(100), d.db.add('k')", 0],
-  ["await d.db.add('k', 65), d.db.add('k')", 0],
-])('on a cluster, %s gets %i warnings about text', async (code, count) => {
-  const enter = await openConsole();
-  await enter(FULL);
-  const output = await enter(code);
-  expect(output.filter((line) => line.includes('held the text'))).toHaveLength(count);
 });
 
 const CLASSES = {
@@ -232,9 +225,8 @@ test('no declared parameter counts as surplus', async () => {
     expect(methods.length).toBeGreaterThan(10);
     const subject = { name: type.name, members: [], methods: type.prototype };
     for (const { name, parameters } of methods)
-      warnOfSurplus(subject, name.getText(source), parameters);
+      expect(() => refuseSurplus(subject, name.getText(source), parameters)).not.toThrow();
   }
-  expect(console.warn).not.toHaveBeenCalled();
 });
 
 test('the manual’s wrapper runs in the console', async () => {

@@ -44,6 +44,11 @@ const isTextNoNumber = refused(
 
 const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?: string][] = [
   ["open('other')", async (f) => (await f['open']!('other'))['name'], 'other'],
+  [
+    "open('memory')",
+    (f) => f['open']!('memory'),
+    refused(expect.stringContaining("type ferrisdb.open({ files: 'memory' })")),
+  ],
   ['open(null)', async (f) => (await f['open']!(null))['name'], 'console'],
   [
     'open({ simulate: true })',
@@ -62,15 +67,13 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   ],
   [
     "open({ db: 'other' })",
-    async (f) => (await f['open']!({ db: 'other' }))['name'],
-    'console',
-    'open has no option "db", so it has no effect; valid options include name, simulate, watch, files',
+    (f) => f['open']!({ db: 'other' }),
+    refused(expect.stringContaining('no option "db"; its options are name, simulate, watch, files')),
   ],
   [
     'open({ simulate: { sede: 7 } })',
-    async (f) => (await f['open']!({ simulate: { sede: 7 } }))['kind'],
-    'faulty',
-    'simulate has no option "sede", so it has no effect; valid options include seed',
+    (f) => f['open']!({ simulate: { sede: 7 } }),
+    refused('simulate has no option "sede"; its options are seed'),
   ],
   ["put('x', 1)", (f) => f['put']!('x', 1), isNoText('value', 'number')],
   ["put('x')", (f) => f['put']!('x'), isNoText('value', 'undefined')],
@@ -129,9 +132,8 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   ],
   [
     'cluster({ servers: 3 })',
-    async (f) => ((await f['cluster']!({ servers: 3 })) as ClusterConsole).status().length,
-    5,
-    'cluster has no option "servers", so it has no effect; valid options include nodes, seed, watch',
+    (f) => f['cluster']!({ servers: 3 }),
+    refused('cluster has no option "servers"; its options are nodes, seed, watch'),
   ],
 ];
 
