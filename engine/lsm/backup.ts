@@ -11,7 +11,7 @@
 //    so a table in the target's manifest with the same number, size, header and tail is the same
 //    table and is skipped. Repeated copies to one target are therefore incremental.
 // 3. A target that contains anything but an earlier copy of this database is rejected rather than
-//    overwritten. The identity in its superblock (manifest/identity.ts) shows what it is.
+//    overwritten. The lineage in its superblock (manifest/identity.ts) shows what it is.
 // 4. The copy has no change log, so every release can read it.
 // 5. A copy that is opened can compact its tables, even if it is only read. It therefore numbers its
 //    own files far ahead of the source's, and the next checkpoint replaces them.
@@ -28,7 +28,7 @@ import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { listWithoutSystemFiles } from '../env/system-files.ts';
 import { parseFileName, tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
-import { checkpointIdentity, isCheckpointOf } from './manifest/identity.ts';
+import { checkpointLineage, isCheckpointOf, type Lineage, NO_LINEAGE } from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 import { isUnreadable } from './unreadable.ts';
@@ -36,8 +36,8 @@ import { isUnreadable } from './unreadable.ts';
 /** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
   readonly version: Version;
-  /** The identity of their database. It is absent in a store that assigns none, as in a figure. */
-  readonly identity?: number;
+  /** The lineage of their database. It is absent in a store that assigns none, as in a figure. */
+  readonly lineage?: Lineage;
   readonly files: Files;
   release(): void;
 }
@@ -85,8 +85,8 @@ export function* checkpoint(
     manifest.reserveFileNumber(version.nextFileNumber + numbersAhead - 1);
     const { tables, lastSequence, logNumber } = version;
     // Remove and re-add every table, because a shared table may have moved to another level.
-    const identity = checkpointIdentity(pinned.identity ?? 0, lastSequence);
-    manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off', identity });
+    const lineage = checkpointLineage(pinned.lineage ?? NO_LINEAGE, lastSequence);
+    manifest.apply({ added: tables, removed, lastSequence, logNumber, changeLog: 'off', lineage });
     if (manifest.settled) dropOld(target, manifest);
     const copiedBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const copiedTables = missing.length;
@@ -190,11 +190,9 @@ function openTarget(target: Files, clock: Clock): Manifest {
   return manifest;
 }
 
-/** A target without an identity gets the benefit of the doubt, unless it is ahead of the source. */
-function mayBeCopyOf({ identity, version }: PinnedTables, target: Manifest): boolean {
-  const copied = target.version.lastSequence;
-  if (identity !== undefined && copied > version.lastSequence) return false;
-  return target.identity === 0 || isCheckpointOf(identity ?? 0, target.identity, copied);
+function mayBeCopyOf({ lineage, version }: PinnedTables, target: Manifest): boolean {
+  if (lineage === undefined) return target.lineage.identity === 0;
+  return isCheckpointOf(lineage, version.lastSequence, target.lineage, target.version.lastSequence);
 }
 
 /**
@@ -263,7 +261,7 @@ function dropOld(target: Files, manifest: Manifest): void {
 
 function anotherDatabase(): FerrisError {
   const message =
-    'the checkpoint destination contains another database, a newer copy, or a copy that has been written to; use an empty destination, which a restored database also needs';
+    'the checkpoint destination contains another database, or a copy with writes that this database does not have; use an empty destination, which a restored database also needs';
   return new FerrisError('FERRIS_EXISTS', message);
 }
 

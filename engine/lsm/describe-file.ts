@@ -4,7 +4,7 @@
 //     000003.wal                            header, records containing batches
 //     000004.sst                            header, blocks, filter, index, properties, footer
 //     000005.man                            header, records containing edits
-//     superblock-0                          header only
+//     superblock-0                          header, and any branches
 //
 // 1. The first eight bytes identify the file type. If they are corrupt, the file name does.
 // 2. Any input produces a tree, and nothing is thrown. Corrupt bytes become a span of kind
@@ -19,7 +19,7 @@ import { describeBatch } from './describe-batch.ts';
 import { type FileNameKind, parseFileName } from './file-names.ts';
 import { describeEdit } from './manifest/edit.ts';
 import { MANIFEST_FORMAT } from './manifest/manifest.ts';
-import { SUPERBLOCK_FORMAT } from './manifest/superblock.ts';
+import { decodeBranches, SUPERBLOCK_FORMAT } from './manifest/superblock.ts';
 import { describeTable } from './table/describe.ts';
 import { TABLE_FORMAT } from './table/format.ts';
 import { describeLog } from './wal/describe.ts';
@@ -89,7 +89,9 @@ function describeSuperblock(bytes: Uint8Array): Span {
   if (size < HEADER_BYTES)
     return { ...opaque(bytes, 0, 'too short to be a superblock'), kind: 'corrupt' };
   const children = [describeHeader(SUPERBLOCK_FORMAT, bytes)];
-  if (size > HEADER_BYTES) children.push(opaque(bytes, HEADER_BYTES, 'unexpected trailing bytes'));
+  const kind = decodeBranches(bytes.subarray(HEADER_BYTES)) ? 'header' : 'corrupt';
+  const doc = 'the branches of the history of the database, and their checksum';
+  if (size > HEADER_BYTES) children.push({ ...opaque(bytes, HEADER_BYTES, doc), kind });
   return { name: 'a superblock', kind: 'header', offset: 0, size, doc: 'the whole file', children };
 }
 

@@ -249,10 +249,10 @@ export class Store {
    */
   pinTables(): PinnedTables {
     this.#assertOpen();
-    const { version, identity } = this.#manifest;
+    const { version, lineage } = this.#manifest;
     const { files, newIdentity } = this.#settings;
-    const hasIdentities = identity !== 0 || newIdentity !== undefined;
-    return { version, ...(hasIdentities && { identity }), files, release: this.#reader.pin() };
+    const hasIdentities = lineage.identity !== 0 || newIdentity !== undefined;
+    return { version, ...(hasIdentities && { lineage }), files, release: this.#reader.pin() };
   }
 
   /** Exposes internals to the rest of the engine. Throws if the store is not writable. */

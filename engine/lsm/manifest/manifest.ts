@@ -27,6 +27,7 @@ import { manifestName, superblockName } from '../file-names.ts';
 import { readLog } from '../wal/replay.ts';
 import { LogWriter } from '../wal/writer.ts';
 import { decodeEdit, encodeEdit, type TableRecord, type VersionEdit } from './edit.ts';
+import { type Lineage, NO_LINEAGE, withBranch } from './identity.ts';
 import { logEdit, type RetainedLog } from './retained-log.ts';
 import { readSuperblocks, type Superblock, writeSuperblock } from './superblock.ts';
 import { applyEdit, EMPTY_VERSION, snapshotEdit, type Version } from './version.ts';
@@ -52,15 +53,15 @@ export interface Change {
   readonly changeLog?: RetainedLog | 'off' | undefined;
   /** Starts a new manifest. Set it only while the manifest is `settled`. */
   readonly startsManifest?: boolean;
-  /** Replaces the database's identity. Set it only in the first edit after `open`. */
-  readonly identity?: number;
+  /** Replaces the database's lineage. Set it only in the first edit after `open`. */
+  readonly lineage?: Lineage;
 }
 
 export interface ManifestOptions {
   readonly files: Files;
   readonly clock: Clock;
   readonly trace?: Trace | undefined;
-  /** The identity for a database that has none (identity.ts). */
+  /** The ID of a new branch, and the identity for a database that has none (identity.ts). */
   readonly newIdentity?: number | undefined;
 }
 
@@ -124,9 +125,9 @@ export class Manifest {
     return this.#superblock?.manifestNumber ?? 0;
   }
 
-  /** The identity in the current superblock, or 0 if it has none. */
-  get identity(): number {
-    return this.#superblock?.identity ?? 0;
+  /** The identity and the branches in the current superblock. */
+  get lineage(): Lineage {
+    return this.#superblock ?? NO_LINEAGE;
   }
 
   /** Slots whose superblock is invalid or points to an unreadable manifest. */
@@ -162,15 +163,15 @@ export class Manifest {
    *   writing and reopen the database)
    */
   apply(change: Change): void {
-    const identity = change.identity ?? this.#identityAfter(change);
-    const isNewIdentity = identity !== this.identity && this.settled;
+    const lineage = change.lineage ?? this.#lineageAfter(change);
+    const isNewIdentity = lineage.identity !== this.lineage.identity && this.settled;
     this.#isSettled = false;
     const edit = this.#complete(change);
     const before = change.changeLog === 'off' ? withoutChangeLog(this.#version) : this.#version;
     const version = applyEdit(before, edit);
     const isNewFormat = formatOf(version) !== formatOf(this.#version);
     if (this.#writer === undefined || isNewFormat || isNewIdentity || change.startsManifest)
-      this.#begin(version, identity);
+      this.#begin(version, lineage);
     else {
       this.#writer.append(encodeEdit(edit));
       this.#writer.sync();
@@ -190,7 +191,7 @@ export class Manifest {
   /** Makes the first manifest use superblock 1 if only superblock 0 exists, and is unreadable. */
   spareSuperblock(): void {
     if (this.#damagedSlots.includes(0) && !this.#damagedSlots.includes(1))
-      this.#superblock ??= { slot: 0, generation: 0, manifestNumber: 0, identity: 0 };
+      this.#superblock ??= { slot: 0, generation: 0, manifestNumber: 0, ...NO_LINEAGE };
   }
 
   #traceEdit({ added, removed, logNumber, lastSequence }: VersionEdit): void {
@@ -231,13 +232,18 @@ export class Manifest {
   }
 
   /** A database without an identity may be an old checkpoint, until it gets new entries. */
-  #identityAfter({ lastSequence = 0 }: Change): number {
+  #lineageAfter({ lastSequence = 0 }: Change): Lineage {
+    const { identity, branches } = this.lineage;
+    const { newIdentity = 0 } = this.#options;
     const isWritten = this.number === 0 || lastSequence > this.#version.lastSequence;
-    return this.identity || (isWritten ? (this.#options.newIdentity ?? 0) : 0);
+    return {
+      identity: identity || (isWritten ? newIdentity : 0),
+      branches: withBranch(branches, newIdentity, this.#version.lastSequence),
+    };
   }
 
   /** Writes a new manifest that starts with all of `version`, and switches to it. */
-  #begin(version: Version, identity: number): void {
+  #begin(version: Version, lineage: Lineage): void {
     const { files, clock, trace } = this.#options;
     const number = this.takeFileNumber();
     const createdMs = clock.nowMs();
@@ -254,7 +260,7 @@ export class Manifest {
     try {
       writer.append(encodeEdit(snapshotEdit(whole)));
       writer.sync();
-      const next = { manifestNumber: number, identity };
+      const next = { ...lineage, manifestNumber: number };
       const { superblock, file } = writeSuperblock(files, this.#superblock, next, createdMs, trace);
       this.#switchTo(writer, superblock, file);
     } catch (error) {

@@ -14,15 +14,20 @@
 // With asynchronous syncs (env/files.ts, rule 2), a power failure can keep a superblock but lose
 // its manifest. By (3), nothing depended on that superblock yet, so the other one is used.
 //
-// A superblock consists of only a file header. The header's file number is the generation, its
-// first link is the manifest's file number, and its second link is the identity (identity.ts).
+// A superblock starts with a file header. The header's file number is the generation, its first
+// link is the manifest's file number, and its second link is the identity (identity.ts). If the
+// database has branches, they follow, and then their CRC32.
 
+import { concatBytes } from '../../base/bytes.ts';
+import { crc32 } from '../../base/crc32.ts';
 import { isFerrisError } from '../../base/errors.ts';
+import { layout, u64, viewOf } from '../../base/layout.ts';
 import type { File, Files } from '../../env/files.ts';
 import { decodeHeader, encodeHeader, type FileFormat, HEADER_BYTES } from '../../env/header.ts';
 import { syncFile, syncNames } from '../../env/sync.ts';
 import type { Trace } from '../../trace/events.ts';
 import { superblockName } from '../file-names.ts';
+import type { Branch, Lineage } from './identity.ts';
 
 export const SUPERBLOCK_FORMAT: FileFormat = {
   magic: 'FDB_SUP\0',
@@ -31,13 +36,17 @@ export const SUPERBLOCK_FORMAT: FileFormat = {
   links: ['number of the current manifest', 'identity of the database, or zero'],
 };
 
+const StoredBranch = layout('branch', {
+  id: u64('random ID of the branch'),
+  afterSequence: u64('last sequence number before the branch', 'sequence'),
+});
+
 /** A decoded superblock. */
-export interface Superblock {
+export interface Superblock extends Lineage {
   readonly slot: number;
   /** Incremented on each switch. The valid superblock with the higher generation is current. */
   readonly generation: number;
   readonly manifestNumber: number;
-  readonly identity: number;
 }
 
 /** The contents of both slots. */
@@ -73,7 +82,7 @@ export function readSuperblocks(files: Files, trace?: Trace): Superblocks {
 export function writeSuperblock(
   files: Files,
   before: Superblock | undefined,
-  { manifestNumber, identity }: Pick<Superblock, 'manifestNumber' | 'identity'>,
+  { manifestNumber, identity, branches }: Omit<Superblock, 'slot' | 'generation'>,
   createdMs: number,
   trace?: Trace,
 ): { superblock: Superblock; file: File } {
@@ -84,7 +93,7 @@ export function writeSuperblock(
   const file = files.create(name);
   const header = { fileNumber: generation, createdMs, linkA: manifestNumber, linkB: identity };
   try {
-    file.append(encodeHeader(SUPERBLOCK_FORMAT, header));
+    file.append(concatBytes(encodeHeader(SUPERBLOCK_FORMAT, header), encodeBranches(branches)));
     syncFile(file);
     syncNames(files);
   } catch (error) {
@@ -92,7 +101,7 @@ export function writeSuperblock(
     throw error;
   }
   trace?.({ type: 'superblock.write', slot, generation, manifest: manifestNumber });
-  return { superblock: { slot, generation, manifestNumber, identity }, file };
+  return { superblock: { slot, generation, manifestNumber, identity, branches }, file };
 }
 
 /** Returns a superblock's bytes with another identity. @throws as `decodeHeader` does */
@@ -101,15 +110,38 @@ export function withIdentity(bytes: Uint8Array, name: string, identity: number):
   return encodeHeader(SUPERBLOCK_FORMAT, { ...header, linkB: identity });
 }
 
+function encodeBranches(branches: readonly Branch[]): Uint8Array {
+  const size = branches.length * StoredBranch.size;
+  if (size === 0) return new Uint8Array();
+  const bytes = new Uint8Array(size + 4);
+  const view = viewOf(bytes);
+  for (const [i, branch] of branches.entries())
+    StoredBranch.write(view, i * StoredBranch.size, branch);
+  view.setUint32(size, crc32(bytes, 0, size), true);
+  return bytes;
+}
+
+/** Returns undefined if the bytes are torn or corrupt. */
+export function decodeBranches(bytes: Uint8Array): Branch[] | undefined {
+  if (bytes.length === 0) return [];
+  const [view, size] = [viewOf(bytes), bytes.length - 4];
+  if (size <= 0 || size % StoredBranch.size !== 0) return undefined;
+  if (view.getUint32(size, true) !== crc32(bytes, 0, size))
+    return undefined;
+  const length = size / StoredBranch.size;
+  return Array.from({ length }, (_, i) => StoredBranch.read(view, i * StoredBranch.size));
+}
+
 function readSlot(files: Files, slot: number): Superblock | undefined {
   const name = superblockName(slot);
   const file = files.open(name);
   try {
-    const bytes = new Uint8Array(HEADER_BYTES);
+    const bytes = new Uint8Array(Math.max(HEADER_BYTES, file.size));
     const length = file.read(0, bytes);
     const header = decodeHeader(SUPERBLOCK_FORMAT, bytes.subarray(0, length), name);
     const { fileNumber: generation, linkA: manifestNumber, linkB: identity } = header;
-    return { slot, generation, manifestNumber, identity };
+    const branches = decodeBranches(bytes.subarray(HEADER_BYTES, length));
+    return branches && { slot, generation, manifestNumber, identity, branches };
   } catch (error) {
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) return undefined;
     throw error;

@@ -1,8 +1,9 @@
 // The destinations that a checkpoint may replace.
 
 import { describe, expect, test } from 'vitest';
+import { readHeaderBytes } from '../../../engine/env/header.ts';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
-import { checkpoint } from '../../../engine/lsm/backup.ts';
+import { checkpoint, isSuperblock } from '../../../engine/lsm/backup.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import {
@@ -173,4 +174,74 @@ test('two destinations stay in rotation after each recovery from one of them', a
     files = await copyFiles(copies[1]!);
   }
   expect(await use(copies[0]!, (db) => db.get('post'))).toBe('three');
+});
+
+describe('a copy that has diverged', () => {
+  type Copy = (files: FilesSource) => Promise<FilesSource>;
+  const byCheckpoint: Copy = async (files) => {
+    const copy = memoryFiles();
+    await use(files, (db) => db.checkpoint(copy));
+    return copy;
+  };
+  const save = (files: FilesSource, value: string, target: FilesSource) =>
+    use(files, (db) => advance(db, value).then(() => db.checkpoint(target)));
+
+  test.each<[string, Copy]>([
+    ['a checkpoint', byCheckpoint],
+    ['the files of the database', copyFiles],
+    ['the files of a checkpoint', (files) => byCheckpoint(files).then(copyFiles)],
+    ['a checkpoint of a checkpoint', (files) => byCheckpoint(files).then(byCheckpoint)],
+  ])('replaces only the checkpoints that precede it: %s', async (_, copyOf) => {
+    const [live, older, nightly] = [memoryFiles(), memoryFiles(), memoryFiles()];
+    await save(live, 'shared', older);
+    const staging = await copyOf(live);
+    const sibling = await copyFiles(staging);
+    await save(live, 'live', nightly);
+    for (const copy of [staging, sibling]) await use(copy, (db) => advance(db, 'test'));
+    await expect(save(staging, 'staging', nightly)).rejects.toThrow('FERRIS_EXISTS');
+    expect(await use(nightly, (db) => db.get('post'))).toBe('live');
+
+    await save(staging, 'staging', older);
+    for (const other of [sibling, live])
+      for (let round = 0; round < 3; round++)
+        await expect(save(other, 'other', older)).rejects.toThrow('FERRIS_EXISTS');
+    expect(await use(older, (db) => db.get('post'))).toBe('staging');
+  });
+
+  test('replaces a checkpoint from before several recoveries', async () => {
+    let files = memoryFiles();
+    const monthly = await use(files, (db) => advance(db, 'one')).then(() => byCheckpoint(files));
+    for (const value of ['two', 'three', 'four']) {
+      files = await byCheckpoint(files);
+      await use(files, (db) => advance(db, value));
+    }
+    await save(files, 'five', monthly);
+  });
+
+  test('is recognized if neither copy has branches, as in version 0.7.0', async () => {
+    const [live, older, staging, nightly] = [1, 2, 3, 4].map(() => memoryFiles());
+    await save(live!, 'older', older!);
+    await save(live!, 'shared', staging!);
+    await save(live!, 'live', nightly!);
+    await use(staging!, (db) => advance(db, 'test'));
+    for (const source of [older, staging, nightly]) {
+      const { files, close } = await source!.mount();
+      for (const name of files.list().filter(isSuperblock)) {
+        const header = readHeaderBytes(files, name);
+        files.delete(name);
+        files.create(name).append(header);
+      }
+      await close();
+    }
+    await expect(save(staging!, 'staging', nightly!)).rejects.toThrow('FERRIS_EXISTS');
+    await save(staging!, 'staging', older!);
+  });
+
+  test('a checkpoint outlasts the recorded branches', { tags: 'extended' }, async () => {
+    const [live, monthly] = [memoryFiles(), memoryFiles()];
+    await save(live, 'first', monthly);
+    for (let run = 0; run < 110; run++)
+      await use(live, (db) => db.put('run', `${run}`).then(() => db.flush()));
+    await save(live, 'last', monthly);
+  });
 });

@@ -112,9 +112,10 @@ test('a version can be rebuilt from its snapshot edit', () => {
 
 test('superblocks alternate, and one survives the corruption of the other', () => {
   const files = new MemoryFiles();
-  const one = writeSuperblock(files, undefined, { manifestNumber: 7, identity: 0 }, 0).superblock;
-  const two = writeSuperblock(files, one, { manifestNumber: 9, identity: 5 }, 0).superblock;
-  const three = writeSuperblock(files, two, { manifestNumber: 11, identity: 5 }, 0).superblock;
+  const branches = [{ id: 5, afterSequence: 3 }];
+  const one = writeSuperblock(files, undefined, { manifestNumber: 7, identity: 0, branches: [] }, 0).superblock;
+  const two = writeSuperblock(files, one, { manifestNumber: 9, identity: 5, branches }, 0).superblock;
+  const three = writeSuperblock(files, two, { manifestNumber: 11, identity: 5, branches }, 0).superblock;
   expect([one, two, three].map(({ slot }) => slot)).toEqual([0, 1, 0]);
   expect(readSuperblocks(files).valid.map(({ manifestNumber }) => manifestNumber)).toEqual([11, 9]);
   files.delete('superblock-0');
@@ -122,6 +123,8 @@ test('superblocks alternate, and one survives the corruption of the other', () =
   const { valid, damagedSlots } = readSuperblocks(files);
   expect(valid).toEqual([two]);
   expect(damagedSlots).toEqual([0]);
+  files.open('superblock-1').append(new Uint8Array(16));
+  expect(readSuperblocks(files).damagedSlots).toEqual([0, 1]);
 });
 
 test('each session starts a new manifest that begins with the full state', () => {
