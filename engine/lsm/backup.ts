@@ -175,6 +175,13 @@ export function isSuperblock(name: string): boolean {
   return parseFileName(name)?.kind === 'superblock';
 }
 
+/** Reports whether a wrapper changes the bytes of any table, for example by encrypting them. */
+export function isTransformed({ version, files }: PinnedTables): boolean {
+  const stored = files.underlying;
+  if (stored === undefined) return false;
+  return version.tables.some(({ number }) => !sameEnds(files, stored, tableName(number)));
+}
+
 function openTarget(target: Files, clock: Clock): Manifest {
   for (const name of listWithoutSystemFiles(target)) {
     const kind = parseFileName(name)?.kind;

@@ -4,6 +4,7 @@
 //    000004.sst     a sorted table
 //    000005.man     a manifest
 //     superblock-0   one of the two superblocks, which point to the current manifest
+//     sealed-41      the seal of the last close, which seal.ts names
 //
 // File numbers come from a single counter and are never reused, so the higher number is the newer
 // file. Numbers are padded to six digits so that a sorted listing is in creation order. Longer

@@ -6,7 +6,6 @@
 // can depend on everything in the old one.
 
 import type { File } from '../env/files.ts';
-import { Batch, stampBatch } from './batch.ts';
 import type { Segments } from './changes/segments.ts';
 import { walName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
@@ -103,14 +102,6 @@ export class Logs {
     log.sync();
     this.#syncs++;
     this.advance();
-  }
-
-  /** Appends and syncs an empty batch, unless the store has written no log (seal.ts). */
-  seal(lastSequence: number): void {
-    const { bytes } = new Batch();
-    stampBatch(bytes, lastSequence + 1);
-    this.#log?.append(bytes);
-    this.sync();
   }
 
   /** Updates and returns the durable sequence, and closes previous logs that are now durable. */

@@ -1,7 +1,8 @@
 // Crash recovery, which runs every time a store is opened.
 //
 // 1. The superblocks point to the manifest, and the manifest lists the tables.
-// 2. Logs that have not been flushed are replayed into a memtable, in order.
+// 2. Logs that have not been flushed are replayed into a memtable, in order. They must reach the
+//    seal of the last close (seal.ts).
 // 3. Everything that was read is synced: first the superblock and manifest, then the logs. Data
 //    that survived only in the operating system's cache must be durable before new writes depend on
 //    it or old files are deleted because of it.
@@ -17,6 +18,7 @@ import { parseFileName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
 import { Memtable } from './memtable/memtable.ts';
 import type { Settings } from './options.ts';
+import { lossAfter } from './seal.ts';
 import { checkUnreadable, withLikelyCauses } from './unreadable.ts';
 import { recoverLogs } from './wal/recover.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
@@ -41,6 +43,8 @@ interface FileNumbers {
   readonly table: number[];
   readonly manifest: number[];
 }
+
+const LOSS = { lossy: true, lostDurableData: true, vouchedLoss: true };
 
 /** Recovers a store from its files. Throws the same errors as `Store.open`. */
 export function recoverStore(settings: Settings): RecoveredStore {
@@ -71,9 +75,12 @@ function openManifest(settings: Settings, isNeeded: boolean): Manifest {
 
 function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: readonly number[]) {
   const memtable = newMemtable(settings, 1);
-  const { report, lastSequence, segments } = replay(settings, manifest, logNumbers, memtable);
-  const { records, logs } = report;
+  const { replayed, lastSequence, segments } = replay(settings, manifest, logNumbers, memtable);
+  const loss = lossAfter(settings.files, lastSequence);
+  const report = { ...replayed, ...(loss && LOSS) };
+  const { records, logs, mode } = report;
   const unreadable = settings.warn === undefined ? [] : checkUnreadable(settings, manifest, report);
+  if (loss && (mode === 'tolerate-torn-tail' || mode === 'absolute')) throw loss;
   const lastLog = report.lastLog === 0 ? undefined : settings.files.open(walName(report.lastLog));
   settings.trace?.({
     type: 'store.open.end',
@@ -140,10 +147,10 @@ function replay(
     }
     segments?.replayed(payload, place);
   });
-  return { report: withoutSeals(report, sealed), lastSequence, segments };
+  return { replayed: withoutSeals(report, sealed), lastSequence, segments };
 }
 
-/** A seal (seal.ts) is not a write, so the report does not count it. */
+/** Version 0.7.0 ends a closed log with an empty batch, which the report does not count. */
 function withoutSeals(report: RecoveryReport, sealed: ReadonlySet<number>): RecoveryReport {
   const logs = report.logs.map((log) =>
     sealed.has(log.log) ? { ...log, records: log.records - 1 } : log,

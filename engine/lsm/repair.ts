@@ -6,8 +6,8 @@
 //          \  everything is merged, keeping the newest version of each key
 //           --> new tables in one sorted run  --> a new manifest
 //
-// 1. Repair always produces a database that opens, and a report of what was lost. It cannot detect
-//    the loss of the newest log, because no other file refers to that log.
+// 1. Repair always produces a database that opens, and a report of what was lost. It detects the
+//    loss of the newest log only if the database was closed (seal.ts).
 // 2. The old files are unchanged until the new superblock is written, so an interrupted repair can
 //    be restarted. After that, the next open deletes them. Copy them first if you want to examine
 //    them later.
@@ -37,6 +37,7 @@ import { MergeCursor } from './merge.ts';
 import type { UserMerge } from './operators.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import { insertOnce, isCorruption, salvageTable } from './salvage.ts';
+import { lossAfter, unseal } from './seal.ts';
 import { Table } from './table/table.ts';
 import { verifyTable } from './table/verify.ts';
 import type { TableInfo } from './table/writer.ts';
@@ -59,7 +60,7 @@ export interface RepairedFile {
   readonly name: string;
   /**
    * 'salvaged' means that part of the file is lost. 'missing' means that the manifest or a later
-   * log refers to a file that does not exist. If the manifest is lost and the later log is empty, a
+   * log refers to a file that does not exist, or that the last writes before a close are gone. If the manifest is lost and the later log is empty, a
    * 'missing' log may just have been obsolete.
    */
   readonly state: 'sound' | 'salvaged' | 'missing';
@@ -117,7 +118,10 @@ class Repair {
         state === 'sound' ? version.tables.map(({ number }) => number) : this.#numbers('table');
       for (const number of tables) this.#readTable(number);
       this.#readLogs(state === 'sound' ? version.logNumber : 0);
+      if (state !== 'lost' && lossAfter(this.#options.files, this.#lastSequence))
+        this.#report.push({ name: 'the end of the log', state: 'missing', read: 0, lost: undefined });
       this.#write(manifest);
+      unseal(this.#options.files, this.#lastSequence);
       const isValid = this.#report.every((file) => file.state === 'sound');
       return {
         whole: isValid && state !== 'lost',

@@ -1,36 +1,45 @@
-// Seals the log and the manifest of a store that is about to close.
+// The seal of a closed store: an empty file whose name has the last sequence number.
 //
-//     |== record ==|== record ==|= seal =|
-//                        ^           |
-//                        +- durable -+
+//     000007.wal      |== 39 ==|== 40 ==|== 41 ==|
+//     sealed-41
 //
-// Only a later record can vouch for an earlier one (wal/replay.ts), so recovery would take damage
-// to the last record for a torn tail, and silently return an older state. A seal is a record that
-// changes nothing: an empty batch in the log, and an empty edit in the manifest. Every release
-// reads both.
+// Only a later record can vouch for an earlier one (wal/replay.ts). Recovery alone would therefore
+// take a damaged, truncated or deleted last log for a torn tail, and silently return an older state.
 //
-// 1. The log is sealed only if writes await a flush. Otherwise an import could advance the sequence
-//    number without retiring the log, and recovery would then reject the seal's number.
-// 2. A seal is synced, because the 'absolute' recovery mode rejects a torn one.
+// 1. A seal is created only when its writes are durable, and has no bytes that a power cut could
+//    tear. A recovery that ends before a seal has therefore lost durable data.
+// 2. A seal stays true after later writes, so opening leaves it in place. It is deleted when the
+//    next seal is created, or when a lossy recovery or a repair accepts the loss.
+// 3. A store that has only been read gets no seal, so a checkpoint remains one.
 
-import type { Store } from './store.ts';
+import { FerrisError } from '../base/errors.ts';
+import type { Files } from '../env/files.ts';
+import { discard, syncNames } from '../env/sync.ts';
 
-/** True if the store is writable, and all of its writes and edits are durable. */
-export function isSettled(store: Store): boolean {
-  if (!store.isWritable) return false;
-  return store.durableSequence >= store.lastSequence && store.parts().manifest.settled;
+/** Returns the sequence number in the name of a seal, or 0 for any other name. */
+export function sealedSequence(name: string): number {
+  return Number(/^sealed-(\d+)$/.exec(name)?.[1] ?? 0);
 }
 
-/** Seals a store that `isSettled`. It ignores a failure, because no data depends on a seal. */
-export function seal(store: Store): void {
-  const { logs, manifest, health } = store.parts();
-  const { lastSequence } = store;
-  try {
-    health.guard(() => {
-      if (lastSequence > manifest.version.lastSequence) logs.seal(lastSequence);
-      manifest.seal();
-    });
-  } catch {
-    // The files are as valid as after a crash.
-  }
+/** Creates a seal, and deletes the others. @throws FERRIS_NO_SPACE, FERRIS_IO */
+export function seal(files: Files, lastSequence: number): void {
+  const older = files.list().filter(sealedSequence);
+  files.create(`sealed-${lastSequence}`).close();
+  syncNames(files);
+  for (const name of older) discard(files, name);
+}
+
+/** Returns an error if the store was closed with writes after `lastSequence`. */
+export function lossAfter(files: Files, lastSequence: number): FerrisError | undefined {
+  const file = files.list().find((name) => sealedSequence(name) > lastSequence);
+  if (file === undefined) return undefined;
+  const message = `the database was closed at sequence number ${sealedSequence(file)}, but its files end at ${lastSequence}, so the newest log is missing, truncated or damaged; copy the files again or restore a backup; to accept the loss, repair the database or open it with recovery mode 'point-in-time'`;
+  return new FerrisError('FERRIS_CORRUPTION', message, { file });
+}
+
+/** Accepts the loss of the writes after `lastSequence`. @throws FERRIS_IO */
+export function unseal(files: Files, lastSequence: number): void {
+  const broken = files.list().filter((name) => sealedSequence(name) > lastSequence);
+  for (const name of broken) discard(files, name);
+  if (broken.length > 0) syncNames(files);
 }

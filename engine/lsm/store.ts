@@ -57,6 +57,7 @@ import { Reader } from './reader.ts';
 import { type RecoveredStore, recoverStore } from './recover-store.ts';
 import { Runs } from './runs.ts';
 import type { Scan, ScanRange } from './scan.ts';
+import { seal, unseal } from './seal.ts';
 import { type ReadPoint, type Snapshot, Snapshots } from './snapshots.ts';
 import { contentStats, type StoreStats } from './store-stats.ts';
 import { BlockCache } from './table/block-cache.ts';
@@ -100,6 +101,7 @@ export class Store {
   readonly #background: Background;
   readonly #flusher: Flusher;
   readonly #snapshots = new Snapshots(() => this.#readable());
+  readonly #recoveredSequence: number;
   #lastSequence: number;
   /** The newest write whose acknowledgment has had to wait for a sync, or 0 if none has. */
   #awaitedSequence = 0;
@@ -123,7 +125,10 @@ export class Store {
     try {
       store.changeLog.restartIfBroken(store.report);
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
-      if (store.report.lostDurableData) store.#flusher.retireLogs();
+      if (store.report.lostDurableData) {
+        store.#flusher.retireLogs();
+        unseal(settings.files, store.lastSequence);
+      }
       return store;
     } catch (error) {
       settings.files.onDurable = undefined;
@@ -138,7 +143,7 @@ export class Store {
     this.#settings = settings;
     this.#manifest = manifest;
     this.report = report;
-    this.#lastSequence = lastSequence;
+    this.#lastSequence = this.#recoveredSequence = lastSequence;
     this.#blockCache = new BlockCache(blockCacheBytes, trace);
     const cache = { files, blockCache: this.#blockCache, maxOpen: openTablesMax, trace };
     const tables = new TableCache(cache);
@@ -365,6 +370,11 @@ export class Store {
     return !this.#closed && this.#health.mayWrite;
   }
 
+  /** True if the store is writable, and all of its writes and edits are durable. */
+  get isSettled(): boolean {
+    return this.isWritable && this.durableSequence >= this.#lastSequence && this.#manifest.settled;
+  }
+
   /** True when the next slice of `work` is part of a flush rather than a compaction. */
   get flushDue(): boolean {
     return this.#flusher.due;
@@ -396,6 +406,17 @@ export class Store {
       lastSequence: this.#lastSequence,
       durableSequence: this.durableSequence,
     };
+  }
+
+  /** Seals a store that `isSettled` and is about to close (seal.ts). No data depends on a seal. */
+  seal(): void {
+    try {
+      if (this.#lastSequence > this.#recoveredSequence)
+        seal(this.#settings.files, this.#lastSequence);
+      this.#health.guard(() => this.#manifest.seal());
+    } catch {
+      // The files are as valid as after a crash.
+    }
   }
 
   /**

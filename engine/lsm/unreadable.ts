@@ -7,6 +7,7 @@
 //    and no valid record. A wrapper decodes zeros into noise, so zeros are sought beneath it.
 // 2. The header of a log or manifest is synced before its first record. If that sync is a barrier,
 //    no power cut leaves such a file unreadable, and a store that needs the file does not open.
+//    The same holds if a seal shows that the file had been durable.
 // 3. Otherwise the store opens with a warning, and never deletes the file.
 // 4. A table is synced only when it is complete, so an unreadable one is an ordinary leftover of a
 //    flush. It is kept only beside another unreadable file, or beside another product's files.
@@ -44,16 +45,17 @@ export function checkUnreadable(
   const find = (kind: FileNameKind) => unreadableFiles(files, kind, (number) => !used.has(number));
   const names = [...find('wal'), ...find('manifest')];
   const [first] = names;
-  if (first !== undefined && syncIsBarrier(files, first)) {
+  if (first !== undefined && (report.lostDurableData || syncIsBarrier(files, first))) {
     if (manifest.number === 0 && lastLog === 0) throw unreadableError(first);
     const needed = logs.find(({ fileName, bad }) => bad !== undefined && names.includes(fileName));
     if (needed !== undefined && isStrict)
       throw unreadableError(needed.fileName, `, or open with recovery mode 'point-in-time'`);
   }
-  if (files.hasForeignFiles)
-    warn?.(
-      "the directory holds another product's database, such as LevelDB's, whose data FerrisDB does not read; give each database its own directory",
-    );
+  if (files.hasForeignFiles && manifest.number === 0 && lastLog === 0) {
+    const message =
+      "the directory holds another product's database, such as LevelDB's, which FerrisDB cannot read; use a new directory, and copy the entries into it";
+    throw new FerrisError('FERRIS_EXISTS', message);
+  }
   if (first === undefined) return files.hasForeignFiles ? find('table') : [];
   manifest.spareSuperblock();
   warn?.(

@@ -4,7 +4,8 @@
 // 2. Each table's blocks, key order, filter and counts must be valid (table/verify.ts), and its
 //    properties must match its manifest record.
 // 3. The tables within each level below level 0 must be disjoint. Reading the manifest checks this.
-// 4. Unflushed logs must be intact and in order, with no missing sequence numbers.
+// 4. Unflushed logs must be intact and in order, with no missing sequence numbers, and must reach
+//    the seal (seal.ts).
 // 5. Every commit in the change log must be readable.
 // 6. No log may be unreadable (unreadable.ts), unless it is obsolete or a power cut explains it.
 //
@@ -27,6 +28,7 @@ import {
 import type { TableRecord } from './manifest/edit.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
+import { lossAfter, sealedSequence } from './seal.ts';
 import { Table } from './table/table.ts';
 import { verifyInSlices } from './table/verify.ts';
 import {
@@ -173,6 +175,8 @@ class FilesVerifier {
         if (hasManifest || (this.#used.has(name) && syncIsBarrier(this.#files, name)))
           this.#note(name, unreadableError(name));
       }
+      const loss = lossAfter(this.#files, before);
+      if (loss !== undefined && this.#problems.length === 0) throw loss;
     });
   }
 
@@ -216,7 +220,8 @@ class FilesVerifier {
     const file = this.#files.open(name);
     const { size: sizeBytes } = file;
     file.close();
-    const isNeeded = this.#used.has(name) || kind === 'superblock' || kind === 'manifest';
+    const isMetadata = kind === 'superblock' || kind === 'manifest' || sealedSequence(name) > 0;
+    const isNeeded = this.#used.has(name) || isMetadata;
     if (this.#problems.some(({ file }) => file === name))
       return { name, kind, sizeBytes, state: 'damaged' };
     const state = isNeeded && version !== undefined ? 'sound' : 'unused';

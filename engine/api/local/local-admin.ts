@@ -12,11 +12,13 @@
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
 import type { Files, FilesSource } from '../../env/files.ts';
+import { layersOf } from '../../env/layers.ts';
 import { readWholeFile } from '../../env/read-file.ts';
 import {
   BackupFiles,
   type CheckpointReport,
   checkpoint,
+  isTransformed,
   type PinnedTables,
 } from '../../lsm/backup.ts';
 import type { ChangeLogStatus, ChangePage, Position, Retention } from '../../lsm/change-log.ts';
@@ -25,13 +27,11 @@ import type { Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
 import {
-  syncIsBarrier,
   UNREADABLE_CAUSES,
   unreadableFiles,
   unrecognizedFiles,
 } from '../../lsm/unreadable.ts';
 import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
-import { warnOnce } from '../arguments.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { TaskQueue, yieldIfDue } from '../scheduling.ts';
 import type { Latencies, LatencyReport } from './latencies.ts';
@@ -171,6 +171,7 @@ export class LocalAdmin implements Administration {
 
   async #copy(pinned: PinnedTables, target: FilesSource<string>): Promise<CheckpointReport> {
     this.#usable();
+    checkWrapped(pinned, target);
     const volume = await target.mount();
     try {
       checkReadable(volume.files, volume.name);
@@ -248,17 +249,21 @@ export class LocalAdmin implements Administration {
   }
 }
 
-/**
- * An unreadable checkpoint may be the database's own copy under an earlier key, so it is replaced
- * with a warning. A low file number shows that the destination is not a checkpoint at all.
- */
+/** An unreadable destination can be another database's checkpoint, under another key. */
 function checkReadable(target: Files, name: string): void {
-  const manifest = unreadableFiles(target, 'manifest').at(-1);
-  if (manifest === undefined || unrecognizedFiles(target).length === 0) return;
-  const problem = `the checkpoint destination ${name} cannot be read; ${UNREADABLE_CAUSES}`;
-  if (Number.parseInt(manifest, 10) < CHECKPOINT_NUMBERS_AHEAD && syncIsBarrier(target, manifest))
-    throw new FerrisError('FERRIS_EXISTS', `${problem}; use an empty destination`);
-  warnOnce(`${problem}; the new checkpoint replaces it`);
+  if (unreadableFiles(target, 'manifest').length === 0 || unrecognizedFiles(target).length === 0)
+    return;
+  const message = `the checkpoint destination ${name} cannot be read; ${UNREADABLE_CAUSES}; use an empty destination, or destroy this one first`;
+  throw new FerrisError('FERRIS_EXISTS', message);
+}
+
+/** Refuses to write the decoded tables to lasting storage that has no code of the application. */
+function checkWrapped(pinned: PinnedTables, target: FilesSource<string>): void {
+  const { customMount, wrappers } = layersOf(target);
+  if (customMount || wrappers.length > 0 || target.kind === 'memory' || !isTransformed(pinned))
+    return;
+  const message = `this database's wrapper transforms its files, as encryption does, but the checkpoint destination ${target.name} has no wrapper; wrap it too, or make a plain copy with restore(db.backup(), files)`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 function ended(what: 'import' | 'backup'): FerrisError {

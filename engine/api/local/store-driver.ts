@@ -34,7 +34,6 @@ import { rangeCompaction } from '../../lsm/compaction/manual.ts';
 import type { Pause } from '../../lsm/ingest.ts';
 import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode, TuningOptions } from '../../lsm/options.ts';
-import { isSettled, seal } from '../../lsm/seal.ts';
 import type { Store } from '../../lsm/store.ts';
 import { warn, warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
@@ -321,9 +320,9 @@ export class StoreDriver {
     this.#isReleased = true;
     const store = this.#store;
     let failure = await this.#settle().catch((error: unknown) => error);
-    const wasSettled = isSettled(store);
+    const wasSettled = store.isSettled;
     try {
-      if (wasSettled) seal(store);
+      if (wasSettled) store.seal();
       store.close();
     } catch (error) {
       failure ??= error;
@@ -338,7 +337,7 @@ export class StoreDriver {
     if (store.isWritable) store.parts().flusher.flushLongLog();
     if (!store.isWritable) return;
     store.sync();
-    if (this.#volume.files.directoryDurable && isSettled(store)) return;
+    if (this.#volume.files.directoryDurable && store.isSettled) return;
     try {
       await this.#volume.upkeep();
     } catch {

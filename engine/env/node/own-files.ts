@@ -9,6 +9,7 @@ import { join } from 'node:path';
 
 /** A server's later stores have the prefix of their generation. */
 const STORE_FILE = /^(rebuild-\d+\.|g\d{6,}-)?(\d{6,}\.(wal|sst|man|btree)|superblock-[01])$/;
+const SEAL = /^sealed-\d+$/;
 const SERVER_FILE = /^(\d{6,}\.(rft|snp|run|val)|(identity|watermark)-\d+|log-loss|diverged)$/;
 const ARCHIVE_FILE = /^(\d{6,}\.seg|last-segment-\d{6,})$/;
 
@@ -31,6 +32,6 @@ export function ownFiles(directory: string, names: readonly string[]): string[] 
     if (name === 'base.backup') return names.some((other) => other.startsWith('last-segment-'));
     if (name === 'server.json')
       return readFileSync(join(directory, name)).includes('"coordinators":');
-    return [STORE_FILE, SERVER_FILE, ARCHIVE_FILE].some((pattern) => pattern.test(name));
+    return [STORE_FILE, SEAL, SERVER_FILE, ARCHIVE_FILE].some((pattern) => pattern.test(name));
   });
 }

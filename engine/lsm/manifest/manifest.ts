@@ -181,7 +181,7 @@ export class Manifest {
   }
 
   /**
-   * Appends an empty edit that vouches for the last one (lsm/seal.ts). A manifest's first record
+   * Appends an empty edit that vouches for the last one (wal/replay.ts). A manifest's first record
    * needs none, because recovery does not go back to an earlier state without it.
    */
   seal(): void {

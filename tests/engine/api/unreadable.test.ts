@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
 import { faultyFiles, Random } from '../../../engine/index.ts';
+import { unseal } from '../../../engine/lsm/seal.ts';
 import {
   type FilesSource,
   memoryFiles,
@@ -22,6 +23,7 @@ import {
   open,
   repair,
   restore,
+  wrapFiles,
 } from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { cli } from '../../cli/in-process.ts';
@@ -38,6 +40,14 @@ async function write(files: FilesSource, value: string, flushes = false): Promis
   await using db = await openIn(files);
   await db.put('order', value);
   if (flushes) await db.flush();
+}
+
+/** Leaves the files as a crash would. */
+async function writeUnsealed(source: FilesSource, value: string): Promise<void> {
+  await write(source, value);
+  const volume = await source.mount();
+  unseal(volume.files, 0);
+  await volume.close();
 }
 
 async function read(files: FilesSource): Promise<string | undefined> {
@@ -95,10 +105,10 @@ test('an encrypted database whose keys have all been deleted still needs its key
   await expect(openIn(scrambled(disk, WRONG_KEY))).rejects.toThrow(CAUSES);
 });
 
-test('with delayed syncs, the wrong key opens with a warning and deletes nothing', async () => {
+test('after a crash with delayed syncs, the wrong key warns and deletes nothing', async () => {
   const warnings = captureWarnings();
   const disk = nodeFiles(scratch(), { syncs: 'later' });
-  await write(scrambled(disk), 'two coffees');
+  await writeUnsealed(scrambled(disk), 'two coffees');
   const before = await contentsOf(disk);
   const db = await openIn(scrambled(disk, WRONG_KEY));
   expect(warnings).toEqual([expect.stringMatching(/000002\.wal.*wrong encryption key/)]);
@@ -118,7 +128,7 @@ test('a destroyed log beside intact tables is kept until a forced repair', async
   const warnings = captureWarnings();
   const disk = memoryFiles();
   await write(disk, 'pending', true);
-  await write(disk, 'shipped');
+  await writeUnsealed(disk, 'shipped');
   const log = Object.keys(await contentsOf(disk)).findLast((name) => name.endsWith('.wal'))!;
   await replace(disk, log, new Random(1).bytes(200));
   await expect(openIn(disk)).rejects.toThrow(/point-in-time/);
@@ -140,7 +150,7 @@ test('a destroyed log beside intact tables is kept until a forced repair', async
 test('zeros beneath a wrapper, and a destroyed manifest beside a log, open as before', async () => {
   const warnings = captureWarnings();
   const [zeroed, damaged] = [memoryFiles(), memoryFiles()];
-  await write(scrambled(zeroed), 'lost');
+  await writeUnsealed(scrambled(zeroed), 'lost');
   await replace(zeroed, '000002.wal', new Uint8Array(200));
   expect(await read(scrambled(zeroed))).toBeUndefined();
   expect(warnings).toEqual([]);
@@ -192,10 +202,13 @@ test.each([['000002.wal'], ['000001.man', '000002.wal']])(
   },
 );
 
-test('after a clean close with delayed syncs, immediate syncs refuse the wrong key', async () => {
+test('after a clean close with delayed syncs, the wrong key is refused', async () => {
   const directory = scratch();
   await write(scrambled(nodeFiles(directory, { syncs: 'later' })), 'two coffees');
-  await expect(openIn(scrambled(nodeFiles(directory), WRONG_KEY))).rejects.toThrow(CAUSES);
+  for (const syncs of ['now', 'later'] as const) {
+    const files = scrambled(nodeFiles(directory, { syncs }), WRONG_KEY);
+    await expect(openIn(files)).rejects.toThrow(CAUSES);
+  }
 });
 
 test('a log that a power cut has garbled beside a readable manifest is not damage', async () => {
@@ -203,7 +216,7 @@ test('a log that a power cut has garbled beside a readable manifest is not damag
   const files = faultyFiles('delayed', { durability: 'manual' });
   const first = await openIn(files, { sync: 'none' });
   await first.put('order', 'two coffees');
-  await first.close();
+  await first.crash();
   await replace(files, '000002.wal', new Random(1).bytes(200));
   await using db = await openIn(files);
   files.disk.completeSync();
@@ -246,18 +259,51 @@ test('repair keeps the output of a compaction whose edit has been cut off', asyn
   expect(await read(files)).toBe('shipped');
 });
 
-test('a checkpoint can change its key, but does not replace an encrypted database', async () => {
-  const warnings = captureWarnings();
-  const [copy, restored] = [memoryFiles(), memoryFiles()];
+test.each([
+  ['immediate', () => memoryFiles()],
+  ['delayed', () => nodeFiles(scratch(), { syncs: 'later' })],
+])('a checkpoint replaces nothing that has another key, with %s syncs', async (_, create) => {
+  const [copy, restored] = [create(), create()];
   await using db = await openIn(memoryFiles());
   await db.put('order', 'two coffees');
-  for (const key of [90, 90, 3]) await db.checkpoint(scrambled(copy, key));
-  expect(warnings).toEqual([expect.stringMatching(CAUSES)]);
-  expect(await read(scrambled(copy, 3))).toBe('two coffees');
+  for (const key of [90, 90]) await db.checkpoint(scrambled(copy, key));
+  for (const files of [scrambled(copy, 3), copy])
+    await expect(db.checkpoint(files)).rejects.toThrow(/FERRIS_EXISTS.*encryption key/);
+  expect(await read(scrambled(copy, 90))).toBe('two coffees');
+  await copy.destroy();
+  await db.checkpoint(scrambled(copy, 3));
 
   await restore(db.backup(), scrambled(restored));
   await expect(db.checkpoint(restored)).rejects.toThrow(/FERRIS_EXISTS.*encryption key/);
   expect(await read(scrambled(restored))).toBe('two coffees');
+});
+
+test('an encrypted checkpoint can be repeated after a power cut at any call', async () => {
+  await using db = await openIn(scrambled(memoryFiles()));
+  await db.put('order', 'two coffees');
+  for (let seed = 0; seed < sampleSize(100, 1000); seed++) {
+    const machine = faultyFiles(`${seed}`, { random: new Random(seed) });
+    machine.disk.cutAtCall(1 + (seed % 20));
+    await db.checkpoint(scrambled(machine)).catch(() => {});
+    machine.disk.powerCut();
+    machine.restart();
+    await db.checkpoint(scrambled(machine));
+    expect(await read(scrambled(machine))).toBe('two coffees');
+  }
+});
+
+test('a checkpoint does not store the tables of an encrypted database unwrapped', async () => {
+  const directory = join(scratch(), 'copy');
+  for (const files of [scrambled(memoryFiles()), dataScrambled(memoryFiles(), 90)]) {
+    await using db = await openIn(files);
+    await db.put('order', 'two coffees');
+    await expect(db.checkpoint(nodeFiles(directory))).rejects.toThrow('has no wrapper');
+    expect(existsSync(directory)).toBe(false);
+    await db.checkpoint(memoryFiles());
+  }
+  await using logged = await openIn(wrapFiles(memoryFiles(), (file) => ({ read: (offset, into) => file.read(offset, into) })));
+  await logged.put('order', 'two coffees');
+  await logged.checkpoint(nodeFiles(directory));
 });
 
 test('the command line neither advises nor runs a repair of an encrypted database', async () => {
@@ -317,13 +363,19 @@ describe("another product's directory", () => {
     expect(readdirSync(directory).sort()).toEqual(names.split(' '));
   });
 
-  test('opens with a warning if no name clashes', async () => {
-    const warnings = captureWarnings();
-    const [directory, expectIntact] = directoryWith('000005.ldb CURRENT MANIFEST-000004');
+  test('gets no new database, but one that is already there opens', async () => {
+    const names = '000005.ldb CURRENT MANIFEST-000004';
+    const [directory, expectIntact] = directoryWith(names);
     await expect(repair(nodeFiles(directory))).rejects.toThrow('has changed nothing');
-    expect((await cli([directory, 'count'])).stderr).toContain("another product's");
-    await write(nodeFiles(directory), 'two coffees', true);
-    expect(warnings).toEqual([expect.stringContaining('LevelDB')]);
+    await expect(openIn(nodeFiles(directory))).rejects.toThrow(/FERRIS_EXISTS.*LevelDB/);
+    for (const words of [['count'], ['put', 'a', 'b']])
+      expect(await cli([directory, ...words])).toMatchObject({ status: 2 });
+    expect(readdirSync(directory).sort()).toEqual(names.split(' '));
+
+    const other = scratch();
+    await write(nodeFiles(other), 'two coffees');
+    cpSync(other, directory, { recursive: true });
+    expect(await read(nodeFiles(directory))).toBe('two coffees');
     expectIntact();
   });
 
