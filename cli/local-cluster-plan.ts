@@ -37,7 +37,10 @@ export async function planCluster(
   firstPorts: readonly number[] = DEFAULT_PORTS,
 ): Promise<PlannedServer[]> {
   checkDirectory(directory);
-  const saved = NAMES.map((name) => readServerFile(join(directory, name))?.address);
+  const states = NAMES.map((name) => readServerFile(join(directory, name)));
+  if (states.some((state) => state?.hasSecret))
+    throw invalid(directory, 'has a secret; start each server with "ferrisdb serve DIR --secret FILE"');
+  const saved = states.map((state) => state?.address);
   const planFrom = (firstPort: number): PlannedServer[] =>
     NAMES.map((name, i) => ({
       name,
@@ -49,7 +52,7 @@ export async function planCluster(
   const [savedPort] = saved.flatMap((address, i) => (address ? addressOf(address).port - i : []));
   if (savedPort !== undefined) {
     if (firstPorts !== DEFAULT_PORTS && !firstPorts.includes(savedPort))
-      warn('--port is ignored because an existing cluster keeps its ports');
+      throw invalid(directory, `has a cluster that starts at port ${savedPort}; omit --port`);
     const problem = await portProblem(planFrom(savedPort).map(({ address }) => address));
     if (problem === undefined) return planFrom(savedPort);
     const message = `cannot restart the cluster in ${directory}: ${problem}; stop the process on that port, which may be one of this cluster's servers`;
@@ -81,15 +84,17 @@ export async function withMonitoring(
   return servers.map((server, i) => ({ ...server, http: addresses[i] as string }));
 }
 
+function invalid(directory: string, problem: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', `${directory} ${problem}`);
+}
+
 function checkDirectory(directory: string): void {
-  const invalid = (problem: string): FerrisError =>
-    new FerrisError('FERRIS_INVALID_ARGUMENT', `${directory} ${problem}`);
   if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false)
-    throw invalid('is a file; pass a directory');
+    throw invalid(directory, 'is a file; pass a directory');
   if (readServerFile(directory) !== undefined)
-    throw invalid('belongs to a single server; start it with "ferrisdb serve"');
+    throw invalid(directory, 'belongs to a single server; start it with "ferrisdb serve"');
   if (new Session(directory).exists)
-    throw invalid('contains an embedded database; pass a new directory');
+    throw invalid(directory, 'contains an embedded database; pass a new directory');
 }
 
 /** Describes the first address that cannot be bound, if there is one. */

@@ -1,8 +1,8 @@
 // The output of `export`, `backup` and `recover`.
 //
 // A regular file is written under a temporary name and then renamed, so it is never seen incomplete.
-// A replaced file keeps its mode and, where permitted, its owner. Pipes and devices are written
-// directly, because a rename would replace the pipe or device itself.
+// Only its owner can read a new file. A replaced file keeps its mode and, where permitted, its
+// owner. Pipes and devices are written directly, because a rename would replace them.
 
 import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
@@ -87,7 +87,7 @@ async function writeStream(path: string, chunks: Chunks): Promise<number> {
 }
 
 async function writeNewFile(path: string, chunks: Chunks, replaced?: Stats): Promise<number> {
-  const file = await open(path, 'wx', replaced ? 0o600 : 0o666);
+  const file = await open(path, 'wx', 0o600);
   try {
     if (replaced) await copyPermissions(file, replaced);
     const bytes = await copy(chunks, (chunk) => file.writeFile(chunk));

@@ -17,7 +17,7 @@ Create a three-server cluster (or run "ferrisdb cluster DIR"):
 Add a server:
   ferrisdb serve d --listen 4504 --cluster 4501
 
-Restart a server:
+Restart a server, and repeat --secret if it has one:
   ferrisdb serve a`;
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
@@ -33,6 +33,7 @@ interface Options {
   readonly coordinator?: boolean;
   readonly joinTimeout?: number;
   readonly secret?: string;
+  readonly removeSecret?: boolean;
   readonly http?: string;
   readonly cacheSize?: number;
   readonly electionTimeout?: number;
@@ -57,6 +58,7 @@ export function serveCommand(): Command {
       integerIn(0),
     )
     .option('--secret <file>', 'file containing the secret shared by all servers and clients')
+    .option('--remove-secret', 'let a server that had a secret start without one')
     .option('--http <address>', 'serve /health and /metrics, without authentication')
     .option('--cache-size <MiB>', 'size of the block cache', integerIn(1, CACHE_MIB_MAX))
     .option(
@@ -92,6 +94,7 @@ async function run(directory: string, options: Options): Promise<void> {
     coordinates: options.coordinator,
     joinTimeoutMs: options.joinTimeout ?? Number.POSITIVE_INFINITY,
     secret: secretIn(options.secret),
+    removeSecret: options.removeSecret,
     http: options.http,
     cacheBytes: options.cacheSize && options.cacheSize * MIB,
     electionTimeoutMs: options.electionTimeout,

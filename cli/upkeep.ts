@@ -17,7 +17,10 @@ export async function repairFiles(
     for (const { name, state, read, lost } of found.files)
       if (state !== 'sound')
         tell(`${name}: ${state}, ${read} read, ${lost ?? 'an unknown number'} lost`);
-  const ending = found.whole ? 'nothing is known to be lost' : 'the entries listed above are lost';
+  const lost = found.manifest === 'lost' ? 'the manifest is' : 'the entries listed above are';
+  const ending = found.whole
+    ? 'nothing is known to be lost'
+    : `${lost} lost, so deleted keys and older values may have reappeared`;
   await report(options, found, `${counted(found.entries, 'entry', 'entries')}; ${ending}`);
 }
 

@@ -27,6 +27,7 @@ import { openBackend } from './api/open.ts';
 import { type BackendOptions, type OpenedBackend, runsInWorker } from './api/open-options.ts';
 import { returnAfterLookup } from './api/scheduling.ts';
 import { copyOf } from './base/bytes.ts';
+import { checkExistence, refuseExpiry, refuseProtections, refuseUnknownBounds } from './level/checks.ts';
 import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';
 import { prepareHandles } from './level/handles.ts';
@@ -87,6 +88,8 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 > {
   readonly #location: LevelLocation;
   #opened: Opened | undefined;
+  /** True if a subclass or a hook may read options that this class does not know. */
+  #hasPlugin = this.constructor !== FerrisLevel;
 
   /**
    * Creates a database that opens automatically. `location` is an OPFS database name in browsers,
@@ -97,7 +100,9 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     const kind = filesKind(checkLocation(location));
     super(manifestOf(kind), options);
     this.#location = location;
-    prepareHandles(this);
+    prepareHandles(this, () => {
+      this.#hasPlugin = true;
+    });
   }
 
   /** The directory or name of the database. */
@@ -138,13 +143,22 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     throw new LevelError('LEVEL_DATABASE_NOT_OPEN', 'the database is not open; await open() first');
   }
 
+  readonly #checkWrite = (options: object): void => {
+    if (!this.#hasPlugin && this.listenerCount('write') === 0) refuseExpiry(options);
+  };
+
   // The methods that abstract-level calls. Keys and values are already encoded.
 
   async _open(options: FerrisLevelOptions<KDefault, VDefault>): Promise<void> {
     await withLevelErrors(async () => {
       const sync = syncOf(options);
-      const files = await filesAt(this.#location);
+      if (!this.#hasPlugin) refuseProtections(options);
+      const files = await filesAt(this.#location, options.createIfMissing);
       const opened = await openBackend({ ...options, sync, files });
+      await checkExistence(opened.backend, options).catch(async (error: unknown) => {
+        await opened.backend.close();
+        throw error;
+      });
       this.#opened = { ...opened, writer: new OrderedWriter(opened.backend) };
     });
   }
@@ -156,6 +170,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   }
 
   _put(key: Formatted, value: Formatted, options: SyncOption): Promise<void> {
+    this.#checkWrite(options);
     return writeAll(this.#writer, [{ type: 'put', key, value }], options);
   }
 
@@ -164,11 +179,12 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   }
 
   _batch(operations: readonly Operation[], options: SyncOption): Promise<void> {
+    for (const operation of operations) this.#checkWrite(operation);
     return writeAll(this.#writer, operations, options);
   }
 
   _chainedBatch(): FerrisChainedBatch<this, KDefault, VDefault> {
-    return new FerrisChainedBatch(this, this.#writer);
+    return new FerrisChainedBatch(this, this.#writer, this.#checkWrite);
   }
 
   async _get(key: Formatted, options: ReadOptions): Promise<Formatted | undefined> {
@@ -232,6 +248,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   async _clear(options: RangeOptions & ReadOptions & SyncOption): Promise<void> {
     const { backend, writer } = this.#requireOpened();
+    refuseUnknownBounds(options);
     const given = snapshotOf(backend, options.snapshot);
     if (given === undefined && options.limit < 0) return deleteRange(writer, options);
     const range = copyRange(options);
@@ -267,6 +284,8 @@ function manifestOf(kind: string): Manifest {
   const manifest = {
     encodings: { utf8: true, view: true },
     has: true,
+    createIfMissing: true,
+    errorIfExists: true,
     getSync: !runsInWorker(kind),
     permanence: kind !== 'memory',
     explicitSnapshots: true,

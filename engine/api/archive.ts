@@ -38,6 +38,8 @@ export interface WriteArchiveOptions {
   readonly follow?: boolean | undefined;
   /** Ends the call once it has copied the commits so far. During the backup, the call rejects. */
   readonly signal?: AbortSignal | undefined;
+  /** Lets a new archive hold the plain data of a database whose wrapper transforms its files. */
+  readonly unencrypted?: boolean | undefined;
   /** Called each time the archive is known to be up to date. */
   readonly onCaughtUp?: ((position: string) => void) | undefined;
   /** Called with each error that the follower will retry, as during a cluster's outage. */
@@ -94,7 +96,7 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
   directory: string,
   options?: WriteArchiveOptions,
 ): Promise<ArchivePoint> {
-  const known = { follow: true, signal: true, onCaughtUp: true, onRetry: true } as const;
+  const known = { follow: true, unencrypted: true, signal: true, onCaughtUp: true, onRetry: true } as const;
   const given = copyOptions('writeArchive', options, known);
   const backend = Database.backendOf(db);
   const volume = await lockArchive(directory);
@@ -103,7 +105,13 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
     const dataFiles = (): string[] => volume.files.list().filter(isDataFile);
     const check = new DirectoryCheck(directory, volume.files, dataFiles);
     const start = async (): Promise<ArchiveWriter> => {
-      if ((await db.changeLog()) === undefined) await db.retainChanges();
+      const wasOff = (await db.changeLog()) === undefined;
+      if (wasOff) await db.retainChanges();
+      if (!given.unencrypted && (await isTransformed(backend))) {
+        if (wasOff) await db.retainChanges(false);
+        const message = `this database's wrapper transforms its files, as encryption does, but an archive holds plain data; pass { unencrypted: true } to accept that`;
+        throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+      }
       return startArchive(backend, volume.files, given.signal);
     };
     writer = isStarted(volume.files)
@@ -118,6 +126,13 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
     writer?.close();
     await volume.close();
   }
+}
+
+async function isTransformed({ admin, facts }: Backend): Promise<boolean> {
+  if (facts.kind === 'cluster') return false;
+  const backup = await admin.openBackup();
+  await admin.closeBackup(backup.id);
+  return backup.isTransformed === true;
 }
 
 async function lockArchive(directory: string): Promise<Volume> {

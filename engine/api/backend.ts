@@ -93,6 +93,8 @@ export interface OpenBackup {
   readonly id: BackupId;
   /** The place in the change log to which the backup corresponds, if changes are retained. */
   readonly position?: Position | undefined;
+  /** True if a wrapper transforms the stored files, which the backup does not. */
+  readonly isTransformed?: true;
   /** All files, or only the first ones if the backup is generated lazily. */
   readonly files: readonly BackupFile[];
   /** Returns the next files of a lazy backup, or none at the end. Read the previous files first. */

@@ -143,7 +143,7 @@ export interface Volume<Kind extends string = FilesKind> {
   readonly upkeepDue: boolean;
   /**
    * Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. Closing
-   * a database also awaits it if a sync is pending, and seals the log if that sync has completed.
+   * a database also awaits it if a sync is pending, and seals the store if that sync has completed.
    */
   upkeep(): Promise<void>;
   /**

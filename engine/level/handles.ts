@@ -14,6 +14,7 @@ import { copyDeferredArguments, copyResourceArguments } from './kept-arguments.t
 /** The members of a database or sublevel through which all of its other objects pass. */
 interface Owner {
   readonly status: string;
+  readonly hooks: Record<'prewrite' | 'postopen', { add(hook: never): void }>;
   sublevel(...parameters: never[]): Owner;
   attachResource(resource: never): void;
 }
@@ -26,12 +27,22 @@ const RESOURCES = [
   AbstractSnapshot,
 ];
 
-/** Prepares `db`, and the sublevels, iterators, batches and snapshots that it creates later. */
-export function prepareHandles(db: Owner): Owner {
+/**
+ * Prepares `db`, and the sublevels, iterators, batches and snapshots that it creates later.
+ * @param onHook called when `db` or a sublevel gets a hook that receives options
+ */
+export function prepareHandles(db: Owner, onHook: () => void): Owner {
   tag(db);
   copyDeferredArguments(db, db);
+  for (const hooks of [db.hooks.prewrite, db.hooks.postopen]) {
+    const add = hooks.add.bind(hooks);
+    hooks.add = (hook) => {
+      onHook();
+      add(hook);
+    };
+  }
   const sublevel = db.sublevel.bind(db);
-  db.sublevel = (...parameters) => prepareHandles(sublevel(...parameters));
+  db.sublevel = (...parameters) => prepareHandles(sublevel(...parameters), onHook);
   const attach = db.attachResource.bind(db);
   db.attachResource = (resource) => {
     if (RESOURCES.some((type) => (resource as object) instanceof type)) {

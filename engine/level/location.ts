@@ -4,6 +4,7 @@
 import { FerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
 import { opfsFiles } from '../env/opfs/files-opfs.ts';
+import { missing } from './checks.ts';
 
 /** A directory (Node), a database name (browsers) or a storage backend. */
 export type LevelLocation = string | FilesSource<string>;
@@ -21,9 +22,11 @@ export function filesKind(location: LevelLocation): string {
   return isNode() ? 'node' : 'opfs';
 }
 
-export async function filesAt(location: LevelLocation): Promise<FilesSource<string>> {
+export async function filesAt(location: LevelLocation, mayCreate = true): Promise<FilesSource<string>> {
   if (typeof location !== 'string') return location;
   if (!isNode()) return opfsFiles(location);
+  if (!mayCreate && !process.getBuiltinModule('node:fs').existsSync(location))
+    throw missing(location);
   const { nodeFiles } = await import('../env/node/files-node.ts'); // browsers cannot load this
   return nodeFiles(location);
 }

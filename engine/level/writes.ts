@@ -97,13 +97,16 @@ export async function deleteKeys(
 export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TDatabase, K, V> {
   readonly #writer: Writer;
   readonly #batch = new Batch();
+  readonly #check: (options: object) => void;
 
-  constructor(db: TDatabase, writer: Writer) {
+  constructor(db: TDatabase, writer: Writer, check: (options: object) => void) {
     super(db);
+    this.#check = check;
     this.#writer = writer;
   }
 
-  _put(key: Formatted, value: Formatted): void {
+  _put(key: Formatted, value: Formatted, options: object): void {
+    this.#check(options);
     this.#batch.put(toKey(key), toBytes(value));
   }
 
@@ -116,6 +119,7 @@ export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TD
   }
 
   _write(options: SyncOption): Promise<void> {
+    this.#check(options);
     return withLevelErrors(() => this.#writer.write(this.#batch.bytes, syncOf(options)));
   }
 }

@@ -175,11 +175,12 @@ export function isSuperblock(name: string): boolean {
   return parseFileName(name)?.kind === 'superblock';
 }
 
-/** Reports whether a wrapper changes the bytes of any table, for example by encrypting them. */
+/** Reports whether a wrapper changes the stored bytes, for example by encrypting them. */
 export function isTransformed({ version, files }: PinnedTables): boolean {
   const stored = files.underlying;
   if (stored === undefined) return false;
-  return version.tables.some(({ number }) => !sameEnds(files, stored, tableName(number)));
+  const names = [...files.list().filter(isSuperblock), ...version.tables.map(({ number }) => tableName(number))];
+  return names.some((name) => !sameEnds(files, stored, name));
 }
 
 function openTarget(target: Files, clock: Clock): Manifest {

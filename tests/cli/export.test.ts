@@ -183,3 +183,13 @@ test('an entry that only resembles statistics is not omitted', async () => {
     expect((await cli([data, 'export', '--format', 'csv'])).stderr).toContain('binary data');
   }
 });
+
+posixTest('only its owner can read a new database, export or backup', async () => {
+  const [shared, parent] = [scratch(), scratch()];
+  chmodSync(shared, 0o750);
+  const data = join(parent, 'data');
+  for (const directory of [shared, data]) await cli([directory, 'put', 'crab', 'orange']);
+  for (const name of ['export', 'backup']) await cli([data, name, join(parent, `${name}.jsonl`)]);
+  const paths = [shared, data, join(parent, 'export.jsonl'), join(parent, 'backup.jsonl')];
+  expect(paths.map((path) => statSync(path).mode & 0o777)).toEqual([0o750, 0o700, 0o600, 0o600]);
+});

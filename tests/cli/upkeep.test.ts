@@ -37,7 +37,9 @@ test('damage is found without opening the database, and repaired as far as it ca
   const found = await cli([data, 'verify', '--json']);
   expect(found.status).toBe(1);
   expect(JSON.parse(found.stdout).problems[0].file).toBe(table);
-  expect((await cli([data, 'repair'])).stderr).toContain(`${table}: salvaged`);
+  const { stdout, stderr } = await cli([data, 'repair']);
+  expect(stderr).toContain(`${table}: salvaged`);
+  expect(stdout + stderr).toContain('deleted keys and older values may have reappeared');
   expect((await cli([data, 'verify'])).status).toBe(0);
   const left = Number((await cli([data, 'count'])).stdout);
   expect(left).toBeGreaterThan(0);

@@ -136,7 +136,8 @@ export class LocalAdmin implements Administration {
     const files = new BackupFiles(pinned, this.#clock);
     this.#backups.set(++this.#lastBackupId, files);
     const position = pinned.version.changeLog?.flushed;
-    return { id: this.#lastBackupId, files: files.list, ...(position && { position }) };
+    const facts = { ...(position && { position }), ...(isTransformed(pinned) && { isTransformed: true as const }) };
+    return { id: this.#lastBackupId, files: files.list, ...facts };
   }
 
   async readBackup(

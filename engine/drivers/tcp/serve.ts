@@ -38,8 +38,13 @@ export interface ServeOptions {
   readonly joinTimeoutMs?: number | undefined;
   /** Cancels that wait, so that `serve` rejects with FERRIS_CLOSED. It does not stop a server. */
   readonly signal?: AbortSignal | undefined;
-  /** Shared by all servers and clients. Required unless `listen` is a loopback address. */
+  /**
+   * Shared by all servers and clients. Required if the last start had a secret, or if `listen` is
+   * not a loopback address.
+   */
   readonly secret?: string | undefined;
+  /** Lets a server that had a secret start without one. Default false. */
+  readonly removeSecret?: boolean | undefined;
   /** An address on which to serve `/health` and `/metrics`, without authentication. */
   readonly http?: string | undefined;
   /** The size of the storage server's block cache. Default 32 MiB. */
@@ -70,6 +75,7 @@ const SERVE_OPTIONS: KnownOptions<ServeOptions> = {
   joinTimeoutMs: true,
   signal: true,
   secret: true,
+  removeSecret: true,
   http: true,
   cacheBytes: true,
   electionTimeoutMs: true,
@@ -106,6 +112,10 @@ export async function serve(options: ServeOptions): Promise<Server> {
     throw invalid(
       `${formatAddress(listen)} is reachable from other machines, so the server needs a secret`,
     );
+  if (key === undefined && stored?.hasSecret && options.removeSecret !== true)
+    throw invalid(
+      `the server in ${directory} was last started with a secret; pass it again (--secret FILE), or pass removeSecret (--remove-secret) to serve the data without one`,
+    );
   const address = advertisedAddress(options, listen, stored);
   const seeds = cluster.map((seed) => formatAddress(addressOf(seed)));
   const bootstrap = { ...options, listen, address, seeds, coordinates, key, joinTimeoutMs, signal };
@@ -114,7 +124,7 @@ export async function serve(options: ServeOptions): Promise<Server> {
     options.log?.('warning: this server has no coordinator, which only a new directory can get');
   const ownListen = address === formatAddress(listen) ? undefined : formatAddress(listen);
   const start = async (first: ServerState): Promise<ServerProcess> => {
-    const files = new ServerDirectory(directory, { ...first, listen: ownListen });
+    const files = new ServerDirectory(directory, { ...first, listen: ownListen, hasSecret: key && true });
     const started = new ServerProcess(files, { ...options, key, seeds });
     await started.start(listen);
     return started;

@@ -27,6 +27,8 @@ export interface ServerState {
   readonly address: string;
   /** The address to listen on, if it differs from the advertised one. */
   readonly listen?: string | undefined;
+  /** True if the last start had a secret. Versions before 0.8.0 do not record it. */
+  readonly hasSecret?: true | undefined;
   /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
   readonly cluster: string;
   readonly coordinators: Coordinators;
@@ -91,7 +93,7 @@ function readIfExists(path: string): string | undefined {
 /** Replaces a file atomically. The replacement is durable once its directory has been synced. */
 function replaceFile(path: string, contents: string, sync?: (directory: string) => void): void {
   try {
-    mkdirSync(dirname(path), { recursive: true });
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeFileSync(`${path}.new`, contents, { flush: true });
     renameSync(`${path}.new`, path);
     sync?.(dirname(path));

@@ -70,8 +70,9 @@ export interface NodeFilesOptions {
 }
 
 /**
- * Returns a storage backend that keeps its files in `directory`, which is created if necessary. Its
- * `destroy` deletes only the files that FerrisDB writes, and the directory if it is then empty.
+ * Returns a storage backend that keeps its files in `directory`, which is created if necessary,
+ * with access only for this user. Its `destroy` deletes only the files that FerrisDB writes, and
+ * the directory if it is then empty.
  * @throws (from `mount`) FERRIS_LOCKED if a running process has it open; FERRIS_IO;
  *   FERRIS_NOT_FOUND if `readOnly` is set and the directory does not exist; FERRIS_CORRUPTION if
  *   a file of the database has been replaced with a symbolic link
@@ -351,7 +352,7 @@ function notAFile(directory: string, file: string): FerrisError {
 }
 
 function makeDirectory(path: string): void {
-  const made = mkdirSync(path, { recursive: true });
+  const made = mkdirSync(path, { recursive: true, mode: 0o700 });
   if (made === undefined) return;
   // Sync the parent of each new directory, up to the first one that already existed.
   for (let child = path; child.length >= made.length; child = dirname(child))

@@ -24,6 +24,7 @@ import {
   repair,
   restore,
   wrapFiles,
+  writeArchive,
 } from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { cli } from '../../cli/in-process.ts';
@@ -304,6 +305,15 @@ test('a checkpoint does not store the tables of an encrypted database unwrapped'
   await using logged = await openIn(wrapFiles(memoryFiles(), (file) => ({ read: (offset, into) => file.read(offset, into) })));
   await logged.put('order', 'two coffees');
   await logged.checkpoint(nodeFiles(directory));
+});
+
+test('a new archive of an encrypted database has to be requested as unencrypted', async () => {
+  const directory = scratch();
+  await using db = await openIn(scrambled(memoryFiles()));
+  await expect(writeArchive(db, directory)).rejects.toThrow('{ unencrypted: true }');
+  expect([await db.changeLog(), readdirSync(directory)]).toEqual([undefined, []]);
+  await writeArchive(db, directory, { follow: false, unencrypted: true });
+  await writeArchive(db, directory, { follow: false });
 });
 
 test('the command line neither advises nor runs a repair of an encrypted database', async () => {

@@ -8,7 +8,7 @@ import { levelConformance, type SuiteOutcome } from './level.ts';
 import type { LevelRequest } from './level-worker.ts';
 
 // The number of assertions in this version of the suite. A page omits the synchronous reads.
-const ASSERTIONS = { worker: 5162, page: 4702 };
+const ASSERTIONS = { worker: 5168, page: 4708 };
 
 /** The suite opens a thousand databases in sequence. */
 const TIMEOUT_MS = 1_200_000;

@@ -9,7 +9,7 @@ import { FerrisLevel } from '../../../engine/level.ts';
 import { levelConformance } from './level.ts';
 
 // How many assertions this version of the suite makes: fewer of memory, which doesn't last.
-const ASSERTIONS = { memory: 5156, node: 5162 };
+const ASSERTIONS = { memory: 5162, node: 5168 };
 
 /** Each opens a thousand databases, one after the other. */
 const TIMEOUT_MS = 300_000;

@@ -1,12 +1,13 @@
 // Level API behavior that the abstract-level suite does not cover: multi-page ranges, resources
 // held by reads, write acknowledgment and error messages. That suite runs in tests/engine/conformance.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type FilesSource, memoryFiles, Random } from '../../../engine/index.ts';
 import { FerrisLevel } from '../../../engine/level.ts';
+import { scratch } from '../../cli/ferrisdb.ts';
 
 /** A page holds some 500 of these. */
 const ENTRIES = 3000;
@@ -229,4 +230,66 @@ test('flush and stats wait for the automatic open', async () => {
   const [, , stats] = await Promise.all([db.put('a', '1'), db.flush(), db.stats()]);
   expect(stats.snapshots).toBe(0);
   expect((await db.stats()).flushes).toBe(1);
+});
+
+async function openCode(location: string | FilesSource, options: object): Promise<unknown> {
+  const db = new FerrisLevel(location, options);
+  return db.open().then(() => db.close(), (error) => error.cause.code);
+}
+
+test('createIfMissing and errorIfExists apply, even to a database without writes', async () => {
+  const directory = join(scratch(), 'shop');
+  expect(await openCode(directory, { createIfMissing: false })).toBe('FERRIS_NOT_FOUND');
+  expect(existsSync(directory)).toBe(false);
+  for (const location of [directory, scratch(), memoryFiles()]) {
+    expect(await openCode(location, { createIfMissing: false })).toBe('FERRIS_NOT_FOUND');
+    expect(await openCode(location, { errorIfExists: true })).toBeUndefined();
+    expect(await openCode(location, { errorIfExists: true })).toBe('FERRIS_EXISTS');
+    expect(await openCode(location, { createIfMissing: false })).toBeUndefined();
+  }
+});
+
+test('clear refuses a bound that it does not know', async () => {
+  const db = fresh();
+  const sublevel = db.sublevel('log');
+  await sublevel.put('a', '1');
+  for (const handle of [db, sublevel])
+    for (const range of [{ prefix: 'b' }, { start: 'b' }, { gte: '', end: '' }])
+      await expect(handle.clear(range as object)).rejects.toThrow('gt, gte, lt or lte');
+  await db.clear({ gte: 'z', prefix: undefined, custom: 1 } as object);
+  expect(await sublevel.get('a')).toBe('1');
+});
+
+test('an expiry time is refused, unless a hook or a subclass may read it', async () => {
+  const ttl: object = { ttl: 5 };
+  const writes = (db: FerrisLevel) => [
+    () => db.put('a', '1', ttl),
+    () => db.sublevel('s').put('a', '1', ttl),
+    () => db.batch([{ type: 'put', key: 'a', value: '1' }], ttl),
+    () => db.batch([{ type: 'put', key: 'a', value: '1', ...ttl }]),
+    async () => db.batch().put('a', '1', ttl).write(),
+    () => db.batch().put('a', '1').write(ttl),
+  ];
+  const db = fresh();
+  await db.open();
+  for (const write of writes(db)) await expect(write()).rejects.toThrow('does not expire values');
+  expect(await db.keys().all()).toEqual([]);
+  await db.put('a', '1', { ttl: undefined, custom: 1 } as object);
+
+  db.sublevel('s').hooks.prewrite.add(() => {});
+  const subclass = new (class extends FerrisLevel {})(memoryFiles());
+  await subclass.open();
+  for (const write of [...writes(db), ...writes(subclass)]) await write();
+  await subclass.close();
+});
+
+test('a protection that the constructor lacks is refused, unless a hook may read it', async () => {
+  for (const options of [{ readOnly: true }, { encryptionKey: 'key' }, { defaultTTL: 5 }]) {
+    expect(await openCode(memoryFiles(), options)).toBe('FERRIS_INVALID_ARGUMENT');
+    const db = new FerrisLevel(memoryFiles(), options as object);
+    db.hooks.postopen.add(async () => {});
+    await db.open();
+    await db.close();
+  }
+  expect(await openCode(memoryFiles(), { readOnly: false, cacheSize: 8 })).toBeUndefined();
 });
