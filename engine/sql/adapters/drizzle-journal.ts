@@ -1,6 +1,5 @@
 // Reads the output of drizzle-kit: a journal that lists the migrations, and an SQL file for each.
 
-import { warnOnce } from '../../api/arguments.ts';
 import { hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 
@@ -29,6 +28,8 @@ export interface Migration {
   readonly script: string;
   /** The hash of the file, followed by its hashes with LF and CRLF, between which Git converts. */
   readonly hashes: readonly string[];
+  /** The reason why the script must not run, if there is one. */
+  readonly problem: string | undefined;
 }
 
 const BREAKPOINT = '--> statement-breakpoint';
@@ -55,16 +56,14 @@ export async function readMigrations(
       `m${String(idx).padStart(4, '0')}`;
     const other = tagsByPath.get(path) ?? tag;
     if (other !== tag)
-      throw invalid(`${other} and ${tag} have the same idx in the journal; renumber one of them`);
+      throw invalidMigration(`${other} and ${tag} have the same idx in the journal; renumber one of them`);
     tagsByPath.set(path, tag);
     // A merge can repeat an entry.
     migrations.set(`${when} ${tag}`, await toMigration(tag, Number(when), files[path]));
   }
   for (const path of paths)
     if (!tagsByPath.has(path) && /(^|\/)\d+_[^/]*\.sql$|^m\d+$/.test(path))
-      warnOnce(
-        `migration ${path} is ignored because the journal does not list it; add its entry, or delete the file`,
-      );
+      throw invalidMigration(`the journal does not list ${path}; add its entry, or delete the file`);
   return [...migrations.values()];
 }
 
@@ -74,20 +73,19 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
   if (!Number.isFinite(when))
-    throw invalid(`the journal has no time for ${tag}; set its "when" to a number of milliseconds`);
-  if (text.includes('\ufffd'))
-    warnOnce(`migration ${tag} contains characters that could not be decoded; save it as UTF-8`);
+    throw invalidMigration(`the journal has no time for ${tag}; set its "when" to a number of milliseconds`);
+  let problem: string | undefined;
   const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
     if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors
     if (match.startsWith('--') && match.split(BREAKPOINT)[1]?.trim())
-      warnOnce(
-        `migration ${tag} has a statement-breakpoint inside a comment, so the rest of that line is ignored; start each statement on a new line`,
-      );
+      problem = 'has a statement-breakpoint inside a comment; start each statement on a new line';
+    if (!/^[-/]/.test(match) && match.includes('\ufffd'))
+      problem = 'contains characters that could not be decoded; save it as UTF-8';
     return match;
   });
   const lines = text.split(/\r?\n/);
   const hashes = await Promise.all([text, lines.join('\n'), lines.join('\r\n')].map(hashOf));
-  return { tag, when, script, hashes };
+  return { tag, when, script, hashes, problem };
 }
 
 /** The hash is empty on a page without HTTPS, which cannot compute it. */
@@ -114,11 +112,11 @@ function readFolder({ migrationsFolder: folder }: MigrationFolder): MigrationBun
 }
 
 export function usageError(): FerrisError {
-  return invalid(
+  return invalidMigration(
     'call migrate(drizzle(sql), { journal, migrations }), or pass { migrationsFolder } in Node',
   );
 }
 
-function invalid(message: string): FerrisError {
+export function invalidMigration(message: string): FerrisError {
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

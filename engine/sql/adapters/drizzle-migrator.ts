@@ -6,7 +6,7 @@
 //    PRAGMA has no effect in a transaction, so the DROP would cascade to other tables. The migrator
 //    therefore runs it before BEGIN, and checks the foreign keys before COMMIT.
 // 3. A migration is pending if it has no record. After a merge, it can be older than an applied one.
-//    It then runs only if the journal lists it after that one, and otherwise causes a warning,
+//    It then runs only if the journal lists it after that one, and is otherwise an error,
 //    because rebuilding a table out of order would drop the columns that were added since. For the
 //    same reason, an older migration is rolled back if a table that it rebuilds loses a column.
 
@@ -21,6 +21,7 @@ import type { Statement } from '../syntax/ast.ts';
 import { parseScript } from '../syntax/parse.ts';
 import { quoteName } from '../transfer/quote.ts';
 import {
+  invalidMigration,
   type Migration,
   type MigrationBundle,
   type MigrationFolder,
@@ -44,10 +45,10 @@ const EMBEDDED_OPTIONS: SqlConnectOptions = {
 };
 
 /**
- * Applies the pending migrations in the journal's order, each in its own transaction, and prints a
- * warning for any that it must skip. Several tabs or processes can call it at the same time.
+ * Applies the pending migrations in the journal's order, each in its own transaction. Several tabs
+ * or processes can call it at the same time.
  * @throws the error of the migration that failed, which is rolled back; FERRIS_NOT_FOUND for a
- *   missing file; FERRIS_INVALID_ARGUMENT
+ *   missing file; FERRIS_INVALID_ARGUMENT for a migration that cannot run, such as one out of order
  */
 export async function migrate(
   orm: { readonly $client: SqlDatabase },
@@ -59,7 +60,8 @@ export async function migrate(
   const migrations = await readMigrations(source);
   const columns = 'id INTEGER PRIMARY KEY, hash text NOT NULL, created_at numeric';
   await sql.query(`CREATE TABLE IF NOT EXISTS ${table} (${columns})`);
-  for (const migration of choosePending(migrations, await readRecords(sql, table, migrations))) {
+  const records = await readRecords(sql, table, migrations);
+  for (const migration of choosePending(migrations, records, table)) {
     // One attempt can take longer than the default time limit for retries.
     const limits = { triesMax: 20, retryMsMax: Number.POSITIVE_INFINITY };
     await retryConflicts(() => apply(sql, table, migration, migrations), limits);
@@ -95,13 +97,14 @@ async function readRecords(
   return records;
 }
 
-/** Returns the migrations to apply, and warns about those whose statements will not all have run. */
+/** Returns the migrations to apply. @throws FERRIS_INVALID_ARGUMENT if one of them cannot run */
 function choosePending(
   migrations: readonly Migration[],
   records: readonly MigrationRecord[],
+  table: string,
 ): Migration[] {
   return migrations.filter((migration, index) => {
-    const { tag, when, hashes } = migration;
+    const { tag, when, hashes, problem } = migration;
     const own = records.find((record) => record.migration === migration);
     if (own !== undefined) {
       if (own.hash && hashes[0] && !hashes.includes(own.hash))
@@ -115,10 +118,11 @@ function choosePending(
         record.when >= when && (!record.migration || migrations.indexOf(record.migration) > index),
     );
     if (isOvertaken)
-      warnOnce(
-        `migration ${tag} was not applied, because this database already has a later one; if its changes are missing, remove it and generate it again as the last migration`,
+      throw invalidMigration(
+        `migration ${tag} cannot be applied, because this database already has a later one; remove it and generate it again as the last migration, or if the database has its changes, run INSERT INTO ${table} (hash, created_at) VALUES ('', ${when})`,
       );
-    return !isOvertaken;
+    if (problem !== undefined) throw invalidMigration(`migration ${tag} ${problem}`);
+    return true;
   });
 }
 
@@ -140,15 +144,10 @@ async function apply(
     const isLate = records.some((record) => record.when > when);
     const columns = await columnsOfDroppedTables(connection, isLate ? statements : []);
     await connection.exec(script);
-    const end = statements.findIndex(isControl);
-    if (end > 0 && statements[end]?.kind === 'rollback')
-      warnOnce(
-        `the ROLLBACK in migration ${tag} discarded all statements before it; if they are needed, put them in a new migration`,
-      );
     const lost = await findLostColumn(connection, columns);
     if (lost !== undefined)
-      return warnOnce(
-        `migration ${tag} was not applied, because it would drop the column ${lost}, which a newer migration may have added; remove it and generate it again as the last migration`,
+      throw invalidMigration(
+        `an older migration would drop the column ${lost}, which a newer one may have added; remove it and generate it again as the last migration`,
       );
     if (isUnchecked) await checkForeignKeys(connection);
     await connection.query(
@@ -195,11 +194,13 @@ async function columnsOf(sql: SqlStatements, table: string): Promise<string[]> {
 
 /** Outside the transaction, the record could commit without the migration's changes. */
 function checkStaysInTransaction(statements: readonly Statement[]): void {
-  const last = statements.findLast(isControl);
-  if (last === undefined || last.kind === 'begin') return;
+  const first = statements.find(isControl);
+  const discardsWork = first?.kind === 'rollback' && first !== statements[0];
+  const end = discardsWork ? first : statements.findLast(isControl);
+  if (end === undefined || end.kind === 'begin') return;
   throw invalid(
-    `a migration already runs in a transaction; remove ${last.kind.toUpperCase()} and any BEGIN`,
-    last.span,
+    `a migration already runs in a transaction; remove ${end.kind.toUpperCase()} and any BEGIN`,
+    end.span,
   );
 }
 

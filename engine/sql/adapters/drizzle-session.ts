@@ -1,31 +1,34 @@
 // Drizzle's session. It extends that of Drizzle's proxy driver, which maps rows, and differs from it
-// in four ways:
+// in five ways:
 //
 // 1. Each transaction has its own connection, so other statements do not become part of it.
 // 2. A raw query returns objects, as it does with Drizzle's other SQLite drivers.
 // 3. A nested transaction that fails keeps its error, even if its savepoint no longer exists.
 // 4. After a nested transaction has been rolled back, its `tx` runs no more statements. In Node, the
 //    callback of a later nested transaction can still run those that it has prepared.
+// 5. A rollback undoes every write since its savepoint, so the nested transactions of one `tx` take
+//    turns. In Node, the statements of that `tx` wait for them too, unless their callback runs them.
 
-import type { Logger, RelationalSchemaConfig, SQL, TablesRelationalConfig } from 'drizzle-orm';
+import { type Logger, type RelationalSchemaConfig, sql as rawSql, type SQL, type TablesRelationalConfig } from 'drizzle-orm';
 import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
 import {
   type AsyncBatchRemoteCallback,
   SQLiteProxyTransaction,
   SQLiteRemoteSession,
 } from 'drizzle-orm/sqlite-proxy';
-import { warnOnce } from '../../api/arguments.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
 import type {
   QueryResult,
   ResultRow,
   ResultValue,
+  SqlConnection,
   SqlDatabase,
   SqlStatements,
 } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
 import { driverOf } from '../database.ts';
+import { invalid } from '../errors.ts';
 import { checkStillOpen } from './arguments.ts';
 
 type Schema = Record<string, unknown>;
@@ -43,6 +46,7 @@ export interface SessionSetup {
 
 /** The state of one level of a transaction. */
 interface Level {
+  readonly parent?: Level;
   readonly depth: number;
   readonly connection: Target;
   /** Runs the statements that `prepare()` returns, which can outlive a nested transaction. */
@@ -50,14 +54,17 @@ interface Level {
   /** True once this level, or one that contains it, has failed. */
   isRolledBack(): boolean;
   /** All levels of one transaction share it. */
-  readonly shared: { hasRollbacks: boolean };
+  readonly shared: { hasLostSavepoint: boolean };
+  hasEnded?: boolean;
+  /** Resolves when the work that is queued at this level has ended. Undefined if there is none. */
+  queue?: Promise<unknown> | undefined;
 }
 
-/**
- * Tracks the level whose callback is running, across awaits. It is used only after a rollback,
- * because it slows down every promise before Node 24. Browsers have no equivalent.
- */
+/** Tracks the level whose callback is running, across awaits. Browsers have no equivalent. */
 let callers: { run<T>(level: Level, run: () => T): T; getStore(): Level | undefined } | undefined;
+
+/** Ends a wait that could be a deadlock. It equals the default time limit of a transaction. */
+const WAIT_MS_MAX = 5000;
 
 export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalConfig> {
   // Not a #private field, which would fail behind the proxy of a reactive framework.
@@ -76,16 +83,16 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
   }
 
   override transaction<T>(run: (tx: Transaction) => Promise<T>): Promise<T> {
-    return inTransaction(this.setup.sql, (connection) => {
-      const shared = { hasRollbacks: false };
-      const level = {
-        depth: 0,
-        connection,
-        prepared: connection,
-        isRolledBack: () => false,
-        shared,
-      };
-      return run(createTransaction(this.setup, level));
+    return inTransaction(this.setup.sql, async (connection) => {
+      const shared = { hasLostSavepoint: false };
+      const isRolledBack = (): boolean => false;
+      const level: Level = { depth: 0, connection, prepared: connection, isRolledBack, shared };
+      const result = await run(createTransaction(this.setup, level));
+      if (level.queue) await waitFor(level.queue);
+      if (!shared.hasLostSavepoint || !connection.inTransaction) return result;
+      throw invalid(
+        'a nested transaction could not be rolled back, so nothing was committed; remove the statement that ended its savepoint',
+      );
     });
   }
 
@@ -108,70 +115,103 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
   }
 }
 
-/** Returns a `tx` whose nested transactions are savepoints, named by depth as in Drizzle. */
 function createTransaction(setup: SessionSetup, level: Level): Transaction {
-  const { depth, connection, prepared, shared } = level;
-  const session = new FerrisSession(setup, prepared);
-  const oneTime = new FerrisSession(setup, connection);
+  const queued = (target: Target): Target => ({
+    query<R>(...given: Parameters<Target['query']>) {
+      const active = callers && !level.isRolledBack() ? activeLevel(level) : undefined;
+      const run = (): Promise<QueryResult<R>> => target.query(...given);
+      return active?.queue ? enqueue(active, run) : run();
+    },
+  });
+  const session = new FerrisSession(setup, queued(level.prepared));
+  const oneTime = new FerrisSession(setup, queued(level.connection));
   session.prepareOneTimeQuery = oneTime.prepareQuery.bind(oneTime);
   const tx: Transaction = new SQLiteProxyTransaction('async', setup.dialect, session, setup.schema);
-  const savepoint = `savepoint sp${depth}`;
-  const execute = (text: string): Promise<unknown> => tx.run(text).execute();
-  let running = 0;
-
-  async function rollBack(): Promise<void> {
-    try {
-      await execute(`rollback to ${savepoint}`);
-      // ROLLBACK TO keeps the savepoint, which could then be mistaken for another of the same name.
-      await connection.query(`release ${savepoint}`);
-    } catch (error) {
-      // Any other error has ended the whole transaction, whose commit reports it.
-      if (isFerrisError((error as Error).cause, 'FERRIS_SQL_INVALID'))
-        warnOnce(
-          'a nested transaction could not be rolled back, so its writes may remain; remove the COMMIT, ROLLBACK or RELEASE that ended its savepoint',
-        );
-    }
-  }
-
-  async function runNested<T>(run: (nested: Transaction) => Promise<T>): Promise<T> {
-    // If one branch of a `Promise.all` fails, the others keep running after the rollback.
-    let hasFailed = false;
-    const nested: Level = {
-      depth: depth + 1,
-      connection: guard(connection, () => hasFailed),
-      prepared: guard(prepared, () => hasFailed && !isCalledByLiveLevel(shared)),
-      isRolledBack: () => hasFailed || level.isRolledBack(),
-      shared,
-    };
-    await execute(savepoint);
-    try {
-      const result = await runAs(nested, () => run(createTransaction(setup, nested)));
-      await execute(`release ${savepoint}`);
-      return result;
-    } catch (error) {
-      hasFailed = true;
-      shared.hasRollbacks = true;
-      await rollBack();
-      throw error;
-    }
-  }
-
   tx.transaction = (run) => {
-    if (running++ > 0)
-      warnOnce(
-        'two nested transactions of the same tx overlap, so a rollback can undo the wrong writes; await each tx.transaction() before you start the next',
-      );
-    return runNested(run).finally(() => running--);
+    const hooks = globalThis.process?.getBuiltinModule?.('node:async_hooks');
+    callers ??= hooks && new hooks.AsyncLocalStorage<Level>();
+    const parent = level.isRolledBack() ? level : activeLevel(level);
+    return enqueue(parent, () => runNested(setup, parent, run));
   };
   return tx;
 }
 
-function runAs<T>(level: Level, run: () => T): T {
-  const hooks =
-    level.shared.hasRollbacks && globalThis.process?.getBuiltinModule?.('node:async_hooks');
-  if (!hooks) return run();
-  callers ??= new hooks.AsyncLocalStorage<Level>();
-  return callers.run(level, run);
+/** Runs a nested transaction in a savepoint, which is named by its depth as in Drizzle. */
+async function runNested<T>(
+  setup: SessionSetup,
+  parent: Level,
+  run: (nested: Transaction) => Promise<T>,
+): Promise<T> {
+  const { depth, connection, prepared, shared } = parent;
+  const savepoint = `savepoint sp${depth}`;
+  const session = new FerrisSession(setup, connection);
+  const execute = async (text: string): Promise<unknown> => session.run(rawSql.raw(text));
+  // If one branch of a `Promise.all` fails, the others keep running after the rollback.
+  let hasFailed = false;
+  const level: Level = {
+    parent,
+    depth: depth + 1,
+    connection: guard(connection, () => hasFailed),
+    prepared: guard(prepared, () => hasFailed && !isCalledByLiveLevel(shared)),
+    isRolledBack: () => hasFailed || parent.isRolledBack(),
+    shared,
+  };
+  await execute(savepoint);
+  try {
+    const tx = createTransaction(setup, level);
+    // A query runs only when it is awaited, so the await must be inside the context too.
+    const call = async (): Promise<T> => await run(tx);
+    const result = await (callers ? callers.run(level, call) : call());
+    if (level.queue) await waitFor(level.queue);
+    await execute(`release ${savepoint}`);
+    return result;
+  } catch (error) {
+    hasFailed = true;
+    try {
+      await execute(`rollback to ${savepoint}`);
+      // ROLLBACK TO keeps the savepoint, which could then be mistaken for another of the same name.
+      await connection.query(`release ${savepoint}`);
+    } catch (failure) {
+      // Any other error has ended the whole transaction, whose commit reports it.
+      if (isFerrisError((failure as Error).cause, 'FERRIS_SQL_INVALID'))
+        shared.hasLostSavepoint = true;
+    }
+    throw error;
+  } finally {
+    level.hasEnded = true;
+  }
+}
+
+/** Returns the level to which a call belongs. A nested callback may use the outer `tx`. */
+function activeLevel(level: Level): Level {
+  const caller = callers?.getStore();
+  const own = openLevel(level);
+  const calling = caller?.shared === level.shared ? openLevel(caller) : own;
+  return calling.depth > own.depth ? calling : own;
+}
+
+function openLevel(level: Level): Level {
+  const isOver = level.hasEnded || level.isRolledBack();
+  return isOver && level.parent ? openLevel(level.parent) : level;
+}
+
+/** Runs `job` after the work that is already queued at this level. */
+function enqueue<T>(level: Level, job: () => Promise<T>): Promise<T> {
+  const earlier = level.queue;
+  const result = earlier ? waitFor(earlier).then(job) : job();
+  const queue = Promise.allSettled([earlier, result]).then(() => {
+    if (level.queue === queue) level.queue = undefined;
+  });
+  level.queue = queue;
+  return result;
+}
+
+function waitFor(queue: Promise<unknown>): Promise<unknown> {
+  const message = `a nested transaction did not end within ${WAIT_MS_MAX} ms; await each tx.transaction() before you use its outer tx again`;
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new FerrisError('FERRIS_TOO_OLD', message)), WAIT_MS_MAX);
+    void queue.then(resolve).then(() => clearTimeout(timer));
+  });
 }
 
 /** Tells a later nested transaction from a remaining branch of one that has failed. */
@@ -207,7 +247,7 @@ function runBatch(sql: SqlDatabase, queries: readonly Query[]): Promise<QueryRes
 
 async function inTransaction<T>(
   sql: SqlDatabase,
-  run: (connection: SqlStatements) => Promise<T>,
+  run: (connection: SqlConnection) => Promise<T>,
 ): Promise<T> {
   const connection = sql.connect();
   const shared = driverOf(sql).context.counters;

@@ -26,6 +26,11 @@ async function setUp() {
   return { sql, orm: drizzle(sql), logged };
 }
 
+async function expectOutcome(call: Promise<unknown>, error: string): Promise<void> {
+  if (error === '') await call;
+  else await expect(call).rejects.toThrow(error);
+}
+
 function expectWarning(text: string): void {
   const messages = new Set(vi.mocked(warnOnce).mock.calls.flat());
   expect([...messages]).toEqual(text === '' ? [] : [expect.stringContaining(text)]);
@@ -38,9 +43,6 @@ test.each([
   ['a repeated entry', ['a1 a1'], 'a', ''],
   ['an older migration at the end', ['a1 b3', 'a1 b3 c2 d4'], 'abcd', ''],
   ['newer migrations in the middle', ['a1 b2', 'a1 c4 d3 b2'], 'abcd', ''],
-  ['an older migration in the middle', ['a1 b3', 'a1 c2 b3 d4'], 'abd', 'c2 was not applied'],
-  ['an equal time in the middle', ['a1', 'b1 a1'], 'a', 'b1 was not applied'],
-  ['squashed migrations', ['a1 b2', 's0 c3'], 'abc', 's0 was not applied'],
   ['a replaced migration', ['a1', 'b1'], 'a', 'b1 has changed'],
   ['an older application', ['a1 b2', 'a1'], 'ab', ''],
   ['a corrected future time', ['a1 b9', 'a1 b2 c3'], 'abc', ''],
@@ -52,6 +54,21 @@ test.each([
   }
   expect(await logged()).toBe(expected);
   expectWarning(warning);
+});
+
+test.each([
+  ['an older migration in the middle', 'a1 b3', 'a1 c2 b3 d4', 'c2'],
+  ['an equal time in the middle', 'a1 b3', 'c1 a1 b3 d4', 'c1'],
+  ['squashed migrations', 'a1 b2', 's0 d3', 's0'],
+])('a journal with %s is rejected until that migration is recorded', async (_, old, next, tag) => {
+  const { sql, orm, logged } = await setUp();
+  await migrate(orm, bundle(old));
+  const error = await migrate(orm, bundle(next)).catch((thrown) => thrown);
+  expect(error.message).toMatch(`FERRIS_INVALID_ARGUMENT: migration ${tag} cannot be applied`);
+  expect(await logged()).toBe('ab');
+  await sql.exec(/INSERT.*/.exec(error.message)![0]);
+  await migrate(orm, bundle(next));
+  expect(await logged()).toBe('abd');
 });
 
 test('a failed migration with an older time runs in the next call', async () => {
@@ -77,24 +94,22 @@ test.each([
   [`SELECT 1 "'", 2 [/*], 3 \`--\`${BREAK} ${log(BREAK)}`, BREAK, ''],
   [`/* ${log('a')};${BREAK}\n${log('b')}; */`, '', ''],
   [`-- ${log('a')};${BREAK}\n${log('b')}`, 'b', ''],
-  [`${log('a')}; -- note ${BREAK} ${log('b')}`, 'a', 'inside a comment'],
-])('the breakpoints of %j', async (script, expected, warning) => {
+  [`${log('a')}; -- note ${BREAK} ${log('b')}`, '', 'inside a comment'],
+  [log('caf\ufffd'), '', 'save it as UTF-8'],
+  [`${log('a')} -- caf\ufffd`, 'a', ''],
+  [`${log('x')}; ROLLBACK; BEGIN; ${log('y')}`, '', 'remove ROLLBACK'],
+  [`ROLLBACK; BEGIN; ${log('y')}`, 'y', ''],
+])('the migration %j', async (script, expected, error) => {
   const { orm, logged } = await setUp();
-  await migrate(orm, bundle('a1', { 'a1.sql': script }));
+  await expectOutcome(migrate(orm, bundle('a1', { 'a1.sql': script })), error);
   expect(await logged()).toBe(expected);
-  expectWarning(warning);
 });
 
-test('a file that the journal omits is reported', async () => {
-  await migrate((await setUp()).orm, bundle('a1', { './0001_lost.sql': log('b') }));
-  expectWarning('0001_lost.sql');
-});
-
-test('a migration that was not read as its own encoding gets a warning', async () => {
-  const { orm } = await setUp();
-  const script = Buffer.from(log('café'), 'latin1').toString();
-  await migrate(orm, bundle('a1', { 'a1.sql': script }));
-  expectWarning('save it as UTF-8');
+test('a file that the journal omits is rejected', async () => {
+  const { orm, logged } = await setUp();
+  const source = bundle('a1', { './0001_lost.sql': log('b') });
+  await expect(migrate(orm, source)).rejects.toThrow('does not list ./0001_lost.sql');
+  expect(await logged()).toBe('');
 });
 
 test('an ambiguous journal is rejected', async () => {
@@ -117,10 +132,10 @@ test('a migration that ends its transaction is not recorded', async () => {
 });
 
 test.each([
-  ['an older rebuild that omits a column is skipped', 'c2', 'id', ['id', 'email'], 'users.email'],
+  ['an older rebuild that omits a column fails', 'c2', 'id', ['id', 'email'], 'users.email'],
   ['an older rebuild that keeps every column runs', 'c2', 'EMAIL, id', ['EMAIL', 'id'], ''],
   ['the newest migration can omit a column', 'c4', 'id', ['id'], ''],
-])('%s', async (_, tag, kept, expected, warning) => {
+])('%s', async (_, tag, kept, expected, error) => {
   const { sql, orm, logged } = await setUp();
   const scripts = {
     'a1.sql': 'CREATE TABLE users (id INTEGER); CREATE TABLE unused (id INTEGER)',
@@ -129,28 +144,7 @@ test.each([
       DROP TABLE users; ALTER TABLE copy RENAME TO users; DROP TABLE unused`,
   };
   await migrate(orm, bundle('a1 b3', scripts));
-  await migrate(orm, bundle(`a1 b3 ${tag} d5`, scripts));
+  await expectOutcome(migrate(orm, bundle(`a1 b3 ${tag} d5`, scripts)), error);
   expect((await sql`SELECT * FROM users`).map(Object.keys)).toEqual([expected]);
-  expect(await logged()).toBe('d');
-  expectWarning(warning);
-});
-
-test('a migration that rolls back its own statements causes a warning', async () => {
-  const { orm, logged } = await setUp();
-  await migrate(orm, bundle('a1', { 'a1.sql': `${log('x')}; ROLLBACK; BEGIN; ${log('y')}` }));
-  expect(await logged()).toBe('y');
-  expectWarning('ROLLBACK');
-});
-
-test('a nested transaction without its savepoint warns, and undoes no earlier write', async () => {
-  const { orm, logged } = await setUp();
-  await orm.transaction(async (tx) => {
-    const fail = (text: string) =>
-      tx.transaction((inner) => inner.run(text).then(() => inner.rollback())).catch(() => {});
-    await fail(log('x'));
-    await tx.run(log('y'));
-    await fail('RELEASE sp0');
-  });
-  expect(await logged()).toBe('y');
-  expectWarning('could not be rolled back');
+  expect(await logged()).toBe(error ? '' : 'd');
 });

@@ -91,16 +91,3 @@ test('ordinary conflicts cause no warning', async () => {
   await Promise.all(Array.from({ length: 8 }, () => retryConflicts(() => order(wait))));
   expect(warnOnce).not.toHaveBeenCalled();
 });
-
-test('nested Drizzle transactions cause a warning only if they overlap', async () => {
-  const { orm } = await setUp();
-  await orm.transaction(async (tx) => {
-    const nested = () => tx.transaction((inner) => inner.transaction((last) => last.run(INSERT)));
-    await nested();
-    await expect(tx.transaction(async (inner) => inner.rollback())).rejects.toThrow('Rollback');
-    await nested();
-    expect(warnOnce).not.toHaveBeenCalled();
-    await Promise.all([nested(), nested()]);
-  });
-  expect(warnOnce).toHaveBeenCalledWith(expect.stringContaining('overlap'));
-});
