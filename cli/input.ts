@@ -91,7 +91,7 @@ async function peek(source: AsyncIterable<Uint8Array>): Promise<Contents> {
   return { head, chunks: chunks() };
 }
 
-async function* gunzip(
+export async function* gunzip(
   chunks: AsyncIterable<Uint8Array>,
   name: string,
 ): AsyncGenerator<Uint8Array> {

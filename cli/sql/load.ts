@@ -18,7 +18,7 @@ import { FerrisError } from '../../package/node.ts';
 import { InputError } from '../import/row.ts';
 import { SpillFile } from '../import/spill-file.ts';
 import { decodeText, previewText } from '../import/text.ts';
-import { type Input, withInput } from '../input.ts';
+import { gunzip, type Input, withInput } from '../input.ts';
 import { checkInterrupt, interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
 import { counted, Progress, report, warn } from '../terminal.ts';
@@ -28,6 +28,8 @@ export interface LoadOptions extends LimitFlags, LoadPolicy {
   readonly encoding?: string;
   readonly json?: boolean;
 }
+
+const GZIPPED = /\.gz$/i;
 
 export async function loadFile(
   session: Session,
@@ -80,14 +82,9 @@ function openInput(
   const createFile = (): SpillFile => new SpillFile(session.temporaryDirectories);
   const chunks = readWithProgress(input);
   if (isSqliteFile(input.head)) {
-    // The name of a pipe or of a compressed copy does not lead to the database's logs.
-    const path = input.isRegularFile && !/\.gz$/i.test(input.name) && realpathSync(input.name);
-    const journal = input.isRegularFile && !path && journalOfCompressed(input.name);
-    if (journal)
-      addWarning(
-        `${journal} was not applied, so the data may contain part of a transaction; decompress the files and load them again`,
-      );
-    return openDatabase({ database: chunks, ...(path && logsOf(path)) }, createFile);
+    // The name of a pipe does not lead to the database's logs.
+    const logs = input.isRegularFile ? logsOf(realpathSync(input.name)) : {};
+    return openDatabase({ database: chunks, ...logs }, createFile);
   }
   const error = notScriptError(previewText(input, encoding), input.head);
   if (error !== undefined) throw error;
@@ -138,27 +135,34 @@ function exists(path: string): boolean {
   return existsSync(path) && statSync(path).size > 0;
 }
 
-/** Returns the journal that was left beside a database when gzip replaced the file, if any. */
-function journalOfCompressed(path: string): string | undefined {
-  const original = path.replace(/\.gz$/i, '');
-  if (existsSync(original)) return undefined;
-  return [`${original}-journal`, `${original}-journal.gz`].find(exists);
-}
-
 function logsOf(path: string): Omit<DatabaseFiles, 'database'> {
+  const [wal, journal] = [findLog(path, '-wal'), findLog(path, '-journal')];
   return {
-    wal: readLog(`${path}-wal`),
-    journal: readLog(`${path}-journal`),
+    // A compressed copy is often made without its log.
+    wal: wal === undefined && GZIPPED.test(path) ? undefined : readLog(wal),
+    journal: readLog(journal),
     findSuperJournal(recorded) {
       if (exists(recorded)) return 'present';
       // The path may be from another system, and `win32` accepts both separators.
-      return exists(join(dirname(path), win32.basename(recorded))) ? 'moved' : 'absent';
+      const moved = join(dirname(path), win32.basename(recorded));
+      return exists(moved) || exists(`${moved}.gz`) ? 'moved' : 'absent';
     },
   };
 }
 
-async function* readLog(path: string): AsyncGenerator<Uint8Array> {
-  if (existsSync(path)) yield* createReadStream(path);
+/** Finds a log, gzipped or not. Applying the log of another copy would corrupt the data. */
+function findLog(path: string, suffix: string): string | undefined {
+  const plain = path.replace(GZIPPED, '');
+  const [own, other] = path === plain ? ['', '.gz'] : ['.gz', ''];
+  const log = [plain + suffix + own, plain + suffix + other].find(exists);
+  if (log !== plain + suffix + other || !existsSync(plain + other)) return log;
+  const message = `${log} may belong to ${plain + other} or to ${path}; load the former, or move one of the databases, with its log, to another directory`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+async function* readLog(path: string | undefined): AsyncGenerator<Uint8Array> {
+  if (path === undefined) return;
+  yield* GZIPPED.test(path) ? gunzip(createReadStream(path), path) : createReadStream(path);
 }
 
 /** Identifies the state of a database and its logs, which are read without SQLite's locks. */

@@ -120,18 +120,24 @@ test('a commit to two databases is undone if its super-journal exists', {
   expect(result).toMatchObject({ rows: 30, warnings });
 });
 
-test.each(['-journal', '-journal.gz'])(
-  'a gzipped file is loaded without its %s',
-  { tags: 'extended' },
-  async (suffix) => {
-    const path = fileWith('in.db.gz', gzipSync(sample()));
-    const original = path.replace(/\.gz$/, '');
-    const load = async () =>
-      JSON.parse((await cli([join(scratch(), 'data'), 'load', path, '--json'])).stdout).warnings;
-    expect(await load()).toEqual([]);
-    writeFileSync(original + suffix, 'journal');
-    expect(await load()).toEqual([expect.stringContaining(`in.db${suffix} was not applied`)]);
-    writeFileSync(original, sample());
-    expect(await load(), 'the journal belongs to the other file').toEqual([]);
-  },
+test.each([
+  ['.gz', '.gz'],
+  ['.gz', ''],
+  ['', '.gz'],
+])('in.db%s is loaded with in.db-wal%s', { tags: 'extended' }, async (own, logs) => {
+  const original = sqliteFile('PRAGMA journal_mode = WAL; CREATE TABLE t (a)');
+  using writer = new DatabaseSync(original);
+  writer.exec('INSERT INTO t VALUES (1), (2)');
+  const path = join(scratch(), 'in.db');
+  const copy = (suffix: string, gz: string) => {
+    const bytes = readFileSync(original + suffix);
+    writeFileSync(path + suffix + gz, gz ? gzipSync(bytes) : bytes);
+  };
+  const load = () => cli([join(scratch(), 'data'), 'load', path + own, '--json']);
+  copy('', own);
+  copy('-wal', logs);
+  expect(JSON.parse((await load()).stdout)).toMatchObject({ rows: 2, warnings: [] });
+  copy('', own ? '' : '.gz');
+  expect((await load()).stderr).toMatch(own === logs ? /^$/ : /may belong to/);
+}
 );

@@ -35,6 +35,8 @@ export interface SqliteSource {
   readonly tables: readonly SourceTable[];
   readonly indexes: readonly SchemaObject[];
   readonly views: readonly SchemaObject[];
+  /** The virtual tables whose rows may exist nowhere else. */
+  readonly omittedTables: readonly string[];
   /** The number of rows in all tables. */
   readonly rows: number;
   readonly warnings: readonly string[];
@@ -51,6 +53,11 @@ const SHADOW_SUFFIXES: readonly (readonly [module: RegExp, suffixes: readonly st
   [/\bUSING\W+(rtree|geopoly)/i, ['node', 'parent', 'rowid']],
 ];
 
+/** The shadow tables that are empty if their virtual table is. */
+const FILLED_BY_ROWS = /_(content|docsize|idx|rowid|segdir)$/i;
+/** An index over external content, or a module that stores nothing. */
+const DERIVED = /\bUSING\W+(fts\d\W.*\bcontent\s*=\s*['"`[]?[^\s'"`,)\]]|fts\d[a-z]|dbstat\b)/is;
+
 /** @throws StagingError */
 export function surveySource(staging: Staging, inputWarnings: readonly string[]): SqliteSource {
   const warnings = [...inputWarnings];
@@ -58,9 +65,11 @@ export function surveySource(staging: Staging, inputWarnings: readonly string[])
   const ofType = (type: string): SchemaObject[] => objects.filter((object) => object.type === type);
 
   const skipped = new Set<string>();
+  const omittedTables: string[] = [];
   for (const virtual of objects.filter(({ sql }) => /^CREATE\s+VIRTUAL\b/i.test(sql))) {
     const shadows = shadowTables(virtual, ofType('table'));
     for (const name of [virtual.name, ...shadows]) skipped.add(name);
+    if (mayHaveOwnRows(staging, virtual, shadows)) omittedTables.push(virtual.name);
     const others = shadows.length > 0 ? ` and its shadow tables ${quoteNames(shadows)}` : '';
     warnings.push(
       `skipped the virtual table ${quoteName(virtual.name)}${others}, because FerrisDB does not support virtual tables`,
@@ -82,6 +91,7 @@ export function surveySource(staging: Staging, inputWarnings: readonly string[])
     tables,
     indexes: ofType('index').filter(({ table }) => !skipped.has(table)),
     views: ofType('view'),
+    omittedTables,
     rows: tables.reduce((sum, { rows }) => sum + rows, 0),
     warnings,
     close: () => staging.close(),
@@ -109,6 +119,14 @@ function shadowTables({ name, sql }: SchemaObject, tables: readonly SchemaObject
     .filter((suffix) => suffix !== 'content' || !hasExternalContent)
     .map((suffix) => foldName(`${name}_${suffix}`));
   return tables.map((table) => table.name).filter((table) => names.includes(foldName(table)));
+}
+
+/** Returns false for a virtual table that is empty, or that only presents another table's data. */
+function mayHaveOwnRows(staging: Staging, { sql }: SchemaObject, shadows: string[]): boolean {
+  if (DERIVED.test(sql)) return false;
+  const hasRow = (name: string): boolean =>
+    staging.all(`SELECT 1 FROM main.${quoteName(name)} LIMIT 1`).length > 0;
+  return shadows.length === 0 || shadows.some((name) => FILLED_BY_ROWS.test(name) && hasRow(name));
 }
 
 function surveyTable(staging: Staging, table: SchemaObject, warnings: string[]): SourceTable {

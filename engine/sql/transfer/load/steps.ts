@@ -5,6 +5,7 @@
 //    killed, run.ts marks them as unfinished.
 // 3. Foreign keys are not checked, so the order of tables and rows does not matter.
 
+import { FerrisError } from '../../../base/errors.ts';
 import { invalid } from '../../errors.ts';
 import { foldName } from '../../storage/schema.ts';
 import { STORED_SETTINGS } from '../../system/settings.ts';
@@ -20,6 +21,10 @@ import type { LoadPolicy, LoadResult } from './types.ts';
 
 /** Loads a database. It leaves foreign keys turned off on its connection. */
 export function* loadSteps(source: SqliteSource, policy: LoadPolicy = {}): LoadSteps<LoadResult> {
+  if (source.omittedTables.length > 0 && !policy.skipUnsupported) {
+    const message = `cannot load the rows of ${quoteNames(source.omittedTables)}, because FerrisDB does not support virtual tables; set skipUnsupported to omit them, or copy them to ordinary tables first`;
+    throw new FerrisError('FERRIS_UNSUPPORTED', message);
+  }
   yield* checkNames(source);
   yield* run('PRAGMA foreign_keys = OFF');
   const load = new Load(source, policy);

@@ -78,6 +78,22 @@ test("an application's table is not mistaken for a shadow table", async () => {
   expect(tables.map(({ name }) => name)).toEqual(['docs_content', 'docs_node']);
 });
 
+test.each([
+  ['fts5(body)', "INSERT INTO v VALUES ('text')", true],
+  ["fts5(body, content='')", "INSERT INTO v VALUES ('text')", true],
+  ['fts4(body)', "INSERT INTO v VALUES ('text')", true],
+  ['rtree(id, low, high)', 'INSERT INTO v VALUES (1, 2, 3)', true],
+  ['fts5(body, content=t)', "INSERT INTO v VALUES ('text')", false],
+  ['fts5(body)', "CREATE VIRTUAL TABLE w USING fts5vocab(v, 'row')", false],
+  ['rtree(id, low, high)', '', false],
+])('a virtual table %s after %j needs skipUnsupported: %s', async (module, script, hasRows) => {
+  const input = bytesOf(`CREATE TABLE t (body); CREATE VIRTUAL TABLE v USING ${module}; ${script}`);
+  const sql = await emptySql();
+  if (hasRows) await expect(loadSqlite(sql, input)).rejects.toThrow(/"v".*set skipUnsupported/);
+  const { tables } = await loadSqlite(sql, input, { skipUnsupported: hasRows });
+  expect(tables).toEqual([{ name: 't', rows: 0 }]);
+});
+
 test('the commits in a write-ahead log are loaded, and a missing log is reported', async () => {
   const path = sqliteFile('PRAGMA journal_mode = WAL; CREATE TABLE t (a)');
   using writer = new DatabaseSync(path);
