@@ -83,8 +83,8 @@ export class Ferris implements Peer {
     return this.db.compact();
   }
 
-  close(): Promise<void> {
-    return this.db.close();
+  async close(): Promise<void> {
+    await this.db.close();
   }
 
   destroy(): Promise<void> {

@@ -21,6 +21,12 @@ const PLACES: Record<string, string> = {
   memory: 'in memory',
 };
 
+const FALLBACKS: Record<string, string> = {
+  idb: ' The database is in IndexedDB, because OPFS was unavailable.',
+  memory:
+    ' This browser allows no storage, so the data is in memory, and Stop or a crash loses it.',
+};
+
 const TOGGLES = {
   none: { label: 'Start', onclick: () => bench.start() },
   running: { label: 'Pause', onclick: () => bench.pause() },
@@ -74,7 +80,7 @@ const heldScans = $derived(bench.reading?.heldScans ?? 0);
       level 0: {plural(bench.reading?.properties.levels[0]?.tables ?? 0, 'table')}
     </p>
     <p class={['status ui-break', { 'ui-bad': bench.failed }]} role="status">
-      {bench.status}{bench.opened?.notice && isOpen ? ` ${bench.opened.notice}` : ''}
+      {bench.status}{isOpen && bench.opened ? FALLBACKS[bench.opened.kind] : ''}
     </p>
   </div>
 

@@ -83,12 +83,11 @@ export class Host {
     const openMs = performance.now() - beganMs;
     this.#db = db;
     this.#watch();
-    const { kind, name, notice, report } = db;
+    const { kind, name, report } = db;
     const tuning = await db.setOptions({});
     return {
       kind,
       name,
-      notice,
       records: report.records,
       openMs,
       clockStepUs: clockStepUs(),

@@ -14,8 +14,6 @@ export interface OpeningOptions {
 export interface Opened {
   readonly kind: string;
   readonly name: string;
-  /** Explains why a different storage backend is used than the one requested. */
-  readonly notice: string | undefined;
   readonly records: number;
   readonly openMs: number;
   /** The resolution of the browser's clock. */

@@ -40,8 +40,10 @@ async function start(): Promise<void> {
     await worker.call('raceBoth', { text, on });
     end(`Finished measuring ${from} and the engine.`);
   } catch (error) {
-    if ((error as WorkerError).kind !== 'stopped')
-      end(`The run failed: ${(error as Error).message}`);
+    const { kind, message } = error as WorkerError;
+    if (message.includes('OPFS is not available'))
+      end('This browser allows no files on the disk. Keep the files in memory instead.');
+    else if (kind !== 'stopped') end(`The run failed: ${message}`);
   }
 }
 

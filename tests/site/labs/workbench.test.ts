@@ -6,6 +6,7 @@ import {
   Histogram,
   isFerrisError,
   memoryFiles,
+  opfsFiles,
   Random,
   Store,
   type TuningOptions,
@@ -246,6 +247,14 @@ async function bench(files = memoryFiles(), tuning: TuningOptions = { ...START_T
 
 const doneIn = ({ totals }: Reading) =>
   Object.values(totals).reduce((sum, { count }) => sum + count, 0);
+
+test('a workload runs in memory if the browser allows no storage', async () => {
+  const { host, until, ended } = await bench(opfsFiles('workbench'));
+  await host.calls.startLoad(PUTS);
+  await until((reading) => doneIn(reading) > 0 || ended.length > 0);
+  expect(ended).toEqual([]);
+  await host.calls.close();
+});
 
 test('a preview sends one reading and releases the database', async () => {
   const files = memoryFiles();

@@ -121,6 +121,15 @@ test('the comparison names a fallback', { tag: '@extended' }, async ({ page }) =
   await expect(side('IndexedDB (fallback)')).toContainText('crab');
 });
 
+test('the comparison works without any storage', { tag: '@extended' }, async ({ page }) => {
+  await page.addInitScript(`navigator.storage.getDirectory = undefined;
+    Object.defineProperty(window, 'indexedDB', { value: undefined })`);
+  const { caption, press, side } = await twoBackends(page);
+  await press('Put');
+  await expect(caption).toContainText('no storage');
+  await expect(side('Memory (fallback)')).toContainText('crab');
+});
+
 test('the Architecture page describes the read path, and links to its functions', {
   tag: '@extended',
 }, async ({ page }) => {
