@@ -51,7 +51,7 @@ export interface RepairOptions {
   readonly clock: Clock;
   /** The user-defined merge function. Without it, merges that need it are kept unapplied. */
   readonly merge?: UserMerge | undefined;
-  /** The identity for a database that has lost its own (manifest/identity.ts). */
+  /** The identity for a database that has lost its own, or part of a table (manifest/identity.ts). */
   readonly newIdentity?: number | undefined;
 }
 
@@ -282,7 +282,10 @@ class Repair {
       const lastSequence = this.#lastSequence;
       const oldLog = manifest.version.changeLog;
       const changeLog = oldLog && restartedLog(oldLog, lastSequence, clock.nowMs());
-      manifest.apply({ added, removed, logNumber, lastSequence, changeLog });
+      const change = { added, removed, logNumber, lastSequence, changeLog };
+      // A checkpoint may have the entries that the tables have lost, so it must not be replaced.
+      const lineage = { identity: this.#options.newIdentity ?? 0, branches: [] };
+      manifest.apply(this.#tablesAreIntact ? change : { ...change, lineage });
     } catch (error) {
       rewrite.abandon();
       throw error;

@@ -408,8 +408,9 @@ export class Store {
     };
   }
 
-  /** Seals a store that `isSettled` and is about to close (seal.ts). No data depends on a seal. */
+  /** Seals the store before it closes, if it `isSettled` (seal.ts). No data depends on a seal. */
   seal(): void {
+    if (!this.isSettled) return;
     try {
       if (this.#lastSequence > this.#recoveredSequence)
         seal(this.#settings.files, this.#lastSequence);

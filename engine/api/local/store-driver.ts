@@ -322,7 +322,7 @@ export class StoreDriver {
     let failure = await this.#settle().catch((error: unknown) => error);
     const wasSettled = store.isSettled;
     try {
-      if (wasSettled) store.seal();
+      store.seal();
       store.close();
     } catch (error) {
       failure ??= error;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { planCluster } from '../../../cli/local-cluster-plan.ts';
 import { Servers } from './servers.ts';
 
-test('a restart needs a secret, until it is removed', async () => {
+test('a restart needs a secret, until it is removed', { tags: 'extended' }, async () => {
   const servers = await Servers.create();
   const restart = (options = {}) => servers.start('a', options).then((server) => server.stop());
   await restart({ listen: servers.ports[0] });

@@ -245,3 +245,14 @@ describe('a copy that has diverged', () => {
     await save(live, 'last', monthly);
   });
 });
+
+test('a database whose repair has lost entries does not replace its checkpoint', async () => {
+  const [source, copy] = [memoryFiles(), memoryFiles()];
+  await use(source, (db) => advance(db, 'one').then(() => db.checkpoint(copy)));
+  const { files, close } = await source.mount();
+  files.delete(files.list().find((name) => name.endsWith('.sst'))!);
+  await close();
+  await repair(source);
+  await expect(use(source, (db) => db.checkpoint(copy))).rejects.toThrow('FERRIS_EXISTS');
+  expect(await use(copy, (db) => db.get('post'))).toBe('one');
+});

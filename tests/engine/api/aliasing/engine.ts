@@ -48,7 +48,7 @@ export const STORE: Subject<Store> = {
     ...rangeRows('scan', (store, range) => entriesOf(store.scan(range))),
   },
   others: `assertWritable close compactTables flush keepAfter parts pinTables requestCompaction
-    setOptions snapshot stats sync work write`,
+    seal setOptions snapshot stats sync work write`,
 };
 
 export const STORE_TRANSACTION: Subject<StoreTransaction> = {
