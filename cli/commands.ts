@@ -116,6 +116,12 @@ function addImportCommand(program: Command, session: Session): void {
     )
     .option('--value <column>', 'value column, field or template; default: the whole row as JSON')
     .option('--header <line>', 'line number of the header; 0 names the columns 1, 2, 3', lineNumber)
+    .addOption(
+      new Option('--footer <action>', 'what to do with totals or notes below a table').choices([
+        'skip',
+        'keep',
+      ]),
+    )
     .option(
       '--delimiter <character>',
       'cell delimiter, "tab" or "none"; default: detected',

@@ -15,6 +15,7 @@ import {
   cleanCell,
   escapeFormula,
   isIndentedFormula,
+  toNfc,
 } from '../../engine/sql/transfer/csv/rules.ts';
 import { FerrisError } from '../../package/node.ts';
 import { JsonRow } from '../import/json-row.ts';
@@ -131,7 +132,7 @@ class Survey {
   #addColumns(row: JsonRow): void {
     for (const column of row.columns) {
       if (this.columns.has(column)) continue;
-      this.columns.set(column, JSON.stringify(throughTable(column)));
+      this.columns.set(column, JSON.stringify(cleanCell(escapeFormula(column.toWellFormed()))));
       this.#changedRows = this.#rows; // every earlier row gains an empty cell
     }
   }
@@ -166,5 +167,5 @@ function hasLoneSurrogate({ source, fields }: JsonRow): boolean {
 
 /** Returns what a cell contains after it has been exported and imported. */
 function throughTable(text: string): string {
-  return cleanCell(escapeFormula(text.toWellFormed()));
+  return toNfc(text.toWellFormed());
 }

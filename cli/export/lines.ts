@@ -1,7 +1,7 @@
 // Formats entries as JSON Lines, JSON, CSV or TSV.
 
 import { escapedEntriesHeader } from '../../engine/sql/transfer/csv/rules.ts';
-import { csvLines } from '../../engine/sql/transfer/csv/writer.ts';
+import { csvHeader, csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
 import { compact, membersOf, plainText } from '../json-text.ts';
@@ -37,7 +37,7 @@ export async function* tableLines(
   delimiter: string,
 ): AsyncGenerator<string> {
   if (hasIndentedFormula) yield `${escapedEntriesHeader(delimiter)}\r\n`;
-  else yield csvLines([columns], delimiter, 'minimal');
+  else yield csvHeader(columns, delimiter);
   for await (const page of pages) {
     const rows = page.map(([key, value]) =>
       layout === 'rows' ? rowCells(value, columns) : entryCells(key, value),

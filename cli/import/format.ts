@@ -32,7 +32,7 @@ export function detectFormat(input: Input, options: ImportOptions): Format {
 export function ignoredFlags(format: Format, options: ImportOptions): string[] {
   const ignored: (keyof ImportOptions)[] = [];
   const isTable = format === 'csv' || format === 'tsv';
-  if (!isTable) ignored.push('delimiter', 'header');
+  if (!isTable) ignored.push('delimiter', 'header', 'footer');
   if (format !== 'json' && format !== 'jsonl') ignored.push('path', 'map');
   if (format === 'ferrisdb') ignored.push('key', 'value', 'encoding');
   if (format !== options.format) ignored.push('format');

@@ -1,10 +1,9 @@
 // Reads CSV and TSV as rows with named columns, from which keys and values are built.
 
-import type { CsvRecord } from '../../engine/sql/transfer/csv/parser.ts';
+import { type CsvRecord, cellText } from '../../engine/sql/transfer/csv/parser.ts';
 import { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
 import {
   areEntryColumns,
-  cleanCell,
   escapedEntriesHeader,
   unescapeFormula,
   unescapeIndented,
@@ -16,15 +15,9 @@ export class RowReader extends CsvReader<Row, ImportOptions> {
   #header = new Header([], 0);
 
   protected readHeader({ cells, line }: CsvRecord): number {
-    this.#header = new Header(this.clean(cells), line);
+    this.#header = new Header(this.cleanNames(cells), line);
     if (this.startsWith(escapedEntriesHeader(this.report.delimiter!)))
       this.#header.unescape = unescapeIndented;
-    const unnamed = this.#header.names.indexOf('');
-    if (unnamed !== -1 && this.options.header === undefined) {
-      this.report.warnings.push(
-        `line ${line} has no name for column ${unnamed + 1}; pass --header if another line is the header`,
-      );
-    }
     return this.#header.names.length;
   }
 
@@ -33,11 +26,11 @@ export class RowReader extends CsvReader<Row, ImportOptions> {
   }
 
   /** A blank record is padding, unless it is an exported entry, whose blank key is quoted. */
-  protected keepsBlank({ blankSource = '', cells }: CsvRecord): boolean {
+  protected keepsBlank({ source, cells }: CsvRecord): boolean {
     const { key, value } = this.options;
     if (key !== undefined || value !== undefined) return false;
     if (!areEntryColumns(this.#header.names) || cells.length !== 2) return false;
-    return blankSource.startsWith('"') && blankSource !== `""${this.report.delimiter}""`;
+    return source.startsWith('"') && source !== `""${this.report.delimiter}""`;
   }
 }
 
@@ -77,14 +70,14 @@ class Header {
 class TableRow implements Row {
   readonly line: number;
   readonly columns: readonly string[];
-  readonly #cells: readonly string[];
+  readonly #record: CsvRecord;
   readonly #header: Header;
   readonly #isVerbatim: boolean;
 
-  constructor({ line, cells }: CsvRecord, header: Header, isVerbatim: boolean) {
-    this.line = line;
-    this.columns = header.columnsOf(cells);
-    this.#cells = cells;
+  constructor(record: CsvRecord, header: Header, isVerbatim: boolean) {
+    this.line = record.line;
+    this.columns = header.columnsOf(record.cells);
+    this.#record = record;
     this.#header = header;
     this.#isVerbatim = isVerbatim;
   }
@@ -99,7 +92,7 @@ class TableRow implements Row {
   }
 
   exact(column: string): string {
-    const cell = this.#cells[this.columns.indexOf(column)] ?? '';
+    const cell = this.#record.cells[this.columns.indexOf(column)] ?? '';
     return this.#isVerbatim ? cell : this.#header.unescape(cell);
   }
 
@@ -116,7 +109,7 @@ class TableRow implements Row {
   }
 
   #textAt(index: number): string {
-    const cell = this.#cells[index] ?? '';
-    return this.#isVerbatim ? cell : cleanCell(cell);
+    const cell = this.#record.cells[index] ?? '';
+    return this.#isVerbatim ? cell : cellText(this.#record, cell);
   }
 }

@@ -5,7 +5,7 @@ import { isReadOnly } from '../../engine/sql/drivers/transact.ts';
 import { type DumpSqlOptions, dumpSql, sqlDatabase } from '../../engine/sql/index.ts';
 import { executeStatement } from '../../engine/sql/statement.ts';
 import { parseScript } from '../../engine/sql/syntax/parse.ts';
-import { csvLines } from '../../engine/sql/transfer/csv/writer.ts';
+import { csvHeader, csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { quoteName } from '../../engine/sql/transfer/quote.ts';
 import { streamSteps } from '../../engine/sql/transfer/snapshot.ts';
 import { FerrisError } from '../../package/node.ts';
@@ -79,7 +79,7 @@ async function exportRows(
     if (isFile) yield BYTE_ORDER_MARK;
     let hasHeader = false;
     for await (const page of pages) {
-      if (!hasHeader) yield csvLines([page.columns], delimiter);
+      if (!hasHeader) yield csvHeader(page.columns, delimiter);
       hasHeader = true;
       rows += page.rows.length;
       yield csvLines(page.rows, delimiter);

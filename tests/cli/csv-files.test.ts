@@ -62,14 +62,33 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['spaces.csv', 'a, b\n1, 2\n', ONE_ROW, /^$/],
   ['padded.csv', 'a,b,,\n1,2,,\n\n', ONE_ROW, /^$/],
   ['formula.csv', "'=a\n'=1+1\n", [{ '=a': '=1+1' }], /^$/],
-  ['title.csv', 'Report\na,b\n1,2\n', ONE_ROW, /using line 2 as the header/],
+  ['title.csv', 'Report\na,b\n1,2\n', ONE_ROW, /skipped 1 line above the table/],
   ['cyrillic.csv', utf16('имя\nИван\n'), [{ имя: 'Иван' }], /^$/],
   ['empty-rows.csv', 'a,b\n,\n1,2\n,\n', ONE_ROW, /skipped 2 empty rows, first on line 2/],
   ['short.csv', 'a,b\n1,2\n3\n', [...ONE_ROW, { a: 3, b: null }], /fewer cells.*line 3/],
   ['twice.csv', 'a,a\n1,2\n', [{ a: 1, a_2: 2 }], /is named "a_2"/],
-  ['sum.csv', 'a,b\nTotal,2\n', [{ a: 'Total', b: 2 }], /delete it if it is a sum/],
+  ['sum.csv', 'a,b\nTotal,2\n', [{ a: 'Total', b: 2 }], /^$/],
   ['commas.tsv', 'a,b\tc\nx,y\t1\n', [{ 'a,b': 'x,y', c: 1 }], /^$/],
-  ['spaced-quote.csv', 'a,b\n1, "x"\n', [{ a: 1, b: '"x"' }], /line 2 has a space before a quote/],
+  ['spaced-quote.csv', 'a,b\n1, "x, ""y"""\n', [{ a: 1, b: 'x, "y"' }], /^$/],
+  ['inner-quote.csv', 'a,b\n1, "x" y\n', [{ a: 1, b: '"x" y' }], /^$/],
+  ['quoted-spaces.csv', 'a,b\n" 1 "," pw "\n', [{ a: 1, b: ' pw ' }], /^$/],
+  ['quoted-blank.csv', 'a\nx\n""\n', [{ a: 'x' }, { a: '' }], /^$/],
+  ['comments.csv', `${'# wind, rain\n'.repeat(600)}a,b\n1,2\n`, ONE_ROW, /skipped 600 lines/],
+  ['preamble.csv', `${'note\n'.repeat(60)}a,b\n1,2\n`, ONE_ROW, /skipped 60 lines/],
+  ['numpy.csv', '# a,b\n1,2\n', [{ '# a': 1, b: 2 }], /^$/],
+  ['comma-title.csv', 'Visitors, all shops\n\na,b\n1,2\n', ONE_ROW, /skipped 2 lines/],
+  ['account.csv', 'Account,12345\n\na,b\n1,2\n', ONE_ROW, /skipped 2 lines/],
+  ['gap.csv', 'a,b\n\n1,2\n', ONE_ROW, /^$/],
+  ['titled-rows.csv', 'Log\n7,x\n', [{ column1: 7, column2: 'x' }], /skipped 1 line/],
+  [
+    'two-tables.csv',
+    `a,b\n${'1,2\n'.repeat(3)}\nc,d,e\n${'1,2,3\n'.repeat(5)}`,
+    undefined,
+    /line 6/,
+  ],
+  ['narrow-header.csv', 'a,b\nx,y,1\nz,w,2\n', undefined, /could start here or on line 2/],
+  ['bank.csv', 'a,b\nx,"-2,56"\n', [{ a: 'x', b: -2.56 }], /^$/],
+  ['thousands.csv', 'a,b\n"1,500",1.250\n', [{ a: 1500, b: 1.25 }], /^$/],
   ['utf32.csv', latin1('\xff\xfe\0\0a\0\0\0'), undefined, /is UTF-32 text/],
   ['unclosed.csv', 'a,b\n1,"2\n', undefined, /line 2: a quoted cell is never closed/],
   ['wide.csv', 'a,b\n1,2\n1,2\n1,2,3\n', undefined, /line 4: the row has 3 cells/],
@@ -95,18 +114,6 @@ const DOUBTFUL: [kind: string, file: Contents, CsvSettings, message: RegExp][] =
   ['extended Korean', latin1('a\n\x8c\x63\n'), { encoding: 'euc-kr' }, /^line 2 may be garbled/],
   ['Hong Kong characters', latin1('a\n\x9d\xcc\n'), { encoding: 'big5' }, /^line 2 may be garbled/],
   ['rejected Korean', latin1('a\n\x98\xde\n'), { encoding: 'euc-kr' }, /EUC-KR; convert the file/],
-  [
-    'a title with a number',
-    'Account,12345\n\nDate,Amount\n2024-01-01,5\n',
-    {},
-    /line 3 also looks like a header; .* 3/,
-  ],
-  [
-    'a title with a label',
-    'Account:,Checking\nDate,Amount\n2024-01-01,5\n',
-    {},
-    /line 2 also looks like a header; .* 2/,
-  ],
 ];
 
 const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: unknown[]][] = [
@@ -125,7 +132,30 @@ const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: un
     { delimiter: '|' },
     [{ 'a,b': 'x,y', c: 1 }],
   ],
-  ['7\n', 'set Header line to None', 'pass --header 0', { header: 0 }, [{ column1: 7 }]],
+  [
+    'Rent,2000\nFood,5\n',
+    'set Header line to 1',
+    'pass --header 1',
+    { header: 1 },
+    [{ Rent: 'Food', 2000: 5 }],
+  ],
+  [
+    'Account:,Checking\na,b\n1,2\n',
+    'set Header line to 2',
+    'pass --header 2',
+    { header: 2 },
+    ONE_ROW,
+  ],
+  [
+    'a,b\nx,1\nTotal,1\n',
+    'set Totals and notes to Keep',
+    'pass --footer keep',
+    { footer: 'keep' },
+    [
+      { a: 'x', b: 1 },
+      { a: 'Total', b: 1 },
+    ],
+  ],
   [
     'a\n1.500\n',
     'set Decimal mark to Comma',
@@ -137,7 +167,9 @@ const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: un
 
 const HEADERLESS = [
   '1001,2024-03-04,12.50\n1002,2024-03-05,8.25\n',
-  '1,2,3\n4,5,6\n',
+  '03.02.2025;Bakery;03.02.2025;-4,20\n04.02.2025;Books;03.02.2025;-18,90\n',
+  '1001,Ada,36\n1002,Alan,41\n',
+  'k1,v1\nk2,v2\n',
   '7\n8\n9\n',
   'Ada,-36\nBo,41\n',
   'Ada,12.0\nBo,8.25\nCy,3\n',
@@ -146,7 +178,21 @@ const HEADERLESS = [
   'Ada;1,50\nBo;2,25\n',
   'user/bo,x\nuser/ada,y\n',
   'Bo,bo@example.org\nAda,ada@example.org\n',
+];
+
+const HEADER_OR_ROW = [
+  '1,2,3\n4,5,6\n',
+  'size,10,20,50,100\nsmall,5,3,4,1\n',
+  '0,1\n0.53,0.22\n0.11,0.97\n',
+  'Pending,-4.20\n2024-03-04,-8.25\n2024-03-05,1.00\n',
   'apple\tred\nlime\tgreen\nplum\tblue\n',
+];
+
+const FOOTERS = [
+  'Total,2\n',
+  ',\nGrand total,2\nSource: a survey,\n',
+  '\nNotes\n1) Provisional, rounded, revised\n',
+  'Source: a survey\n',
 ];
 
 const WITH_HEADER = [
@@ -157,8 +203,10 @@ const WITH_HEADER = [
   'name,2024-01,2024-02\nAda,5,6\n',
   'id,10,5\n1,7,8\n2,9,3\n',
   'name,1,2,3\nAda,5,3,4\nBo,1,2,9\nCy,4,4,4\n',
-  'size,10,20,50,100\nsmall,5,3,4,1\n',
-  '0,1\n0.53,0.22\n0.11,0.97\n',
+  'shop,2020,2015\nNorth,5,3\n',
+  'country,2023\nFR,1\n',
+  '"size","10","20"\nsmall,5,3\n',
+  '#,Name\n1,Ada\n',
   '0,1,2\n5,3,4\n',
   ',0,1\n0,5,3\n1,2,7\n',
   'key\tvalue\nlime\tgreen\nplum\tblue\n',
@@ -183,25 +231,42 @@ for (const read of [inLab, inCli]) {
       expect((await read('a.csv', file, settings)).messages).toMatch(message);
     });
 
-    test.each(HEADERLESS)('warns that %j may have no header', async (file) => {
-      const { rows, messages } = await read('a.csv', file);
-      expect(messages).toContain(read === inLab ? 'set Header line to None' : 'pass --header 0');
-      expect(await read('a.csv', file, { header: 1 })).toEqual({
-        rows,
-        messages: expect.not.stringContaining('header'),
-      });
+    test.each(HEADERLESS)('keeps every row of %j', async (file) => {
+      expect((await read('a.csv', file)).rows).toHaveLength(file.split('\n').length - 1);
+    });
+
+    test.each(HEADER_OR_ROW)('asks whether %j has a header', async (file) => {
+      const remedy = read === inLab ? 'set Header line to 0' : 'pass --header 0';
+      expect(await read('a.csv', file)).toEqual({ messages: expect.stringContaining(remedy) });
+      const { rows } = await read('a.csv', file, { header: 1 });
       expect((await read('a.csv', file, { header: 0 })).rows).toHaveLength(rows!.length + 1);
     });
 
-    test.each(WITH_HEADER)('accepts the header of %j', async (file) => {
-      expect((await read('a.csv', file)).messages).not.toContain('header');
+    test.each(FOOTERS)('skips the footer %j only on request', async (footer) => {
+      const file = `a,b\n1,2\n${footer}`;
+      expect(await read('a.csv', file)).toEqual({
+        messages: expect.stringContaining('may be a total or a note'),
+      });
+      expect((await read('a.csv', file, { footer: 'skip' })).rows).toEqual(ONE_ROW);
     });
 
-    test('a chosen header can lack the name of the first column', async () => {
-      expect((await read('a.tsv', FROM_R)).messages).toContain('using line 2 as the header');
-      const { rows, messages } = await read('a.tsv', FROM_R, { header: 1 });
+    test.each([
+      'a,b\nx,1\nTotal,1\ny,2\n',
+      'a,b\nx,1\ny,2\nAda Lovelace,\n',
+      'a,b\nx,1\ny,2\n\nAda Lovelace,3\n',
+      'key,value\na,1\nb,2\ntotal,3\n',
+    ])('%j has no footer', async (file) => {
+      expect((await read('a.csv', file)).rows).toHaveLength(3);
+    });
+
+    test.each(WITH_HEADER)('accepts the header of %j', async (file) => {
+      expect((await read('a.csv', file)).rows).toHaveLength(file.split('\n').length - 2);
+    });
+
+    test('a header can lack the name of the first column', async () => {
+      const { rows } = await read('a.tsv', FROM_R);
       expect([rows?.length, rows?.[0]]).toEqual([4, { column1: 'x', a: 1, b: 2 }]);
-      expect(messages).toContain('one more cell than the header');
+      expect((await read('a.tsv', FROM_R.replaceAll('"', ''), { header: 1 })).rows).toEqual(rows);
       const padded = await read('a.csv', 'a,b\n1,2,\n', { header: 1 });
       expect(padded).toEqual({ rows: ONE_ROW, messages: '' });
       const ragged = await read('a.csv', 'a,b\n1,2,3\n1,2\n', { header: 1 });
@@ -219,6 +284,29 @@ for (const read of [inLab, inCli]) {
     });
   });
 }
+
+test.each([
+  ['SELECT 1 AS "1", 2 AS "2"', ','],
+  [`SELECT 'k2' AS k1, 'v2' AS v1`, ','],
+  [`SELECT 'x|y' AS "a|b", 'z' AS c`, ','],
+  [`SELECT 'x' AS a, 1 AS "2023" UNION ALL SELECT 'Total', 1`, ','],
+  [`SELECT ' pw' AS a, char(9) || 'x' || char(160) AS b UNION ALL SELECT '', ''`, ','],
+  ['SELECT 1.125 AS a', ','],
+  ['SELECT 1.125 AS a, 2 AS b', ';'],
+  ['SELECT 1.125 AS a, 2 AS b', '\t'],
+])('the export of %s with %j imports without options', async (query, delimiter) => {
+  const data = await databaseWith([['a', 'b']]);
+  const { stdout, stderr } = await cli([
+    data,
+    'export',
+    '--query',
+    query,
+    '--delimiter',
+    delimiter,
+  ]);
+  using sqlite = new DatabaseSync(':memory:');
+  expect((await inLab('a.csv', stdout)).rows, stderr).toEqual(sqlite.prepare(query).all());
+});
 
 test('the lab keeps the checksums of released links, and distinguishes legacy files', async () => {
   const checksum = async (file: Contents) => (await choose('a.csv', file)).action.checksum;

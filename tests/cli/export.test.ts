@@ -18,11 +18,11 @@ const posixTest = test.skipIf(process.platform === 'win32');
 
 test.each([
   ['csv', '{"id":"k","n":12345678901234567891}', 'id,n\r\nk,12345678901234567891\r\n'],
-  ['csv', '{"country":"k","2023":"1"}', 'country,2023\r\nk,1\r\n'],
+  ['csv', '{"country":"k","2023":"1"}', '"country","2023"\r\nk,1\r\n'],
   ['tsv', '{"id":"k","=a":"@b","c":"-5","d":"＋1"}', "id\t'=a\tc\td\r\nk\t'@b\t-5\t'＋1\r\n"],
   ['csv', '\r=1', 'key,value\r\nk,"\'\r=1"\r\n'],
-  ['csv', '{"id":"k"," =a":" -5"}', 'id," \'=a"\r\nk," -5"\r\n'],
-  ['tsv', '{"id":"k","a":"\u3000@b","c":"d; =1"}', 'id\ta\tc\r\nk\t\u3000\'@b\t"d; =1"\r\n'],
+  ['csv', '{"id":"k"," =a":" -5"}', '"id"," \'=a"\r\nk," -5"\r\n'],
+  ['tsv', '{"id":"k","a":"\u3000@b","c":"d; =1"}', 'id\ta\tc\r\nk\t"\u3000\'@b"\t"d; =1"\r\n'],
   ['csv', '\n =1', 'key,"value"\r\nk,"\n \'=1"\r\n'],
   ['jsonl', '{"id":"k","a":"\\ud83d"}', '{"id":"k","a":"\\ud83d"}\n'],
   ['jsonl', '{\n  "id": "k"\n}', '{"id":"k"}\n'],
@@ -103,19 +103,21 @@ test.each(['export --format csv', 'export', 'scan --json', 'get a --json'])(
   },
 );
 
-test('warnings escape control characters', async () => {
-  const { stderr } = await cli([scratch(), 'import', '-'], { input: 'id,n\nTotal \x1b[2J,1\n' });
-  expect(stderr).toContain('Total \\x1b[2J');
+test('messages escape control characters', async () => {
+  const { stderr } = await cli([scratch(), 'import', '-'], {
+    input: 'id,n\na,1\nTotal \x1b[2J,1\n',
+  });
+  expect(stderr).toMatch(/Total \\(x1b|u001b)\[2J/);
 });
 
-test('a formula after whitespace is escaped in a table, and imports as its trimmed text', {
+test('a formula after whitespace is escaped in a table, and imports unchanged', {
   tags: 'extended',
 }, async () => {
   const data = await databaseWith([['a', 'b']]);
   const { stdout: input } = await cli([data, 'export', '--query', `SELECT ' =1' AS " @a"`]);
   expect(input).toBe(`" '@a"\r\n" '=1"\r\n`);
   await cli([data, 'import', '-', '--table', 't'], { input });
-  expect((await cli([data, 'sql', '--json', 'SELECT * FROM t'])).stdout).toBe('{"@a":"=1"}\n');
+  expect((await cli([data, 'sql', '--json', 'SELECT * FROM t'])).stdout).toBe('{"@a":" =1"}\n');
 });
 
 test.each([

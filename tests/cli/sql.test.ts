@@ -133,7 +133,10 @@ describe('import --table', () => {
     const input = 'item;qty;price\na;3;k.A.\nb;1.500;12\n';
     const { stderr } = await cli([directory, 'import', '-', '--table', 'guess'], { input });
     expect(stderr).toMatch(/row 2, column "qty": "1.500" is ambiguous.*1500, pass --decimal ","/);
-    expect(stderr).toMatch(/row 1, column "price": .* pass --missing k.A./);
+    const words = [directory, 'import', '-', '--table', 'guess', '--decimal', ','];
+    expect((await cli(words, { input })).stderr).toMatch(
+      /row 1, column "price": .* pass --missing k.A./,
+    );
     const flags = ['--table', 't', '--decimal', ',', '--missing', 'k.A.'];
     const settled = await cli([directory, 'import', '-', ...flags], { input });
     expect(settled.stderr).not.toContain('warning');

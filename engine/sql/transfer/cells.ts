@@ -3,11 +3,11 @@
 // A column is numeric only if every nonempty cell in it converts without losing a digit:
 //
 //     42   -7   9007199254740993       INTEGER
-//     1.50   -0.25   6.02e+23          REAL
-//     007   +1   2E10                  TEXT: probably a code
+//     1.50   -.25   6.02e+23           REAL
+//     007   2E10                       TEXT: probably a code
 //     99999999999999999999             TEXT: does not fit in 64 bits
 //
-// A number with a decimal comma or thousands separators is first rewritten in that plain form.
+// A number with a plus sign, a decimal comma or thousands separators is first rewritten without them.
 
 import type { SqlValue } from '../values/value.ts';
 
@@ -27,14 +27,16 @@ export interface CellFormat {
 
 /** Digits are grouped by three with one separator, or as in India: 12,34,567. U+2212 is a minus sign. */
 const FORMATTED: Record<DecimalMark, RegExp> = {
-  '.': /^[-\u2212]?(\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
-  ',': /^[-\u2212]?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
+  '.': /^[-+\u2212]?((?=\.\d)|\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
+  ',': /^[-+\u2212]?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
 };
+/** A number whose separator can be a decimal mark or a thousands separator. */
+export const AMBIGUOUS = /^[-+\u2212]?[1-9]\d{0,2}[.,]\d{3}$/;
 /** The text that spreadsheets, statistics packages and databases write for a missing value. */
-const COMMON_MARKER = /^(#?n\/a|na|n\.a\.|<na>|nan|null|none|\\n|--?|[–—?]|\.{1,3})$/i;
+const COMMON_MARKER = /^(#?n\/a|na|n\.a\.|<na>|nan|null|none|\\n|--?|[–—?]|\.{1,3}|\*{3,})$/i;
 const INTEGER = /^(0|-?[1-9]\d{0,18})$/;
 /** An exponent needs a sign, because identifiers such as 2E10 are common. */
-const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]\d+)?$/i;
+const DECIMAL = /^-?(0|[1-9]\d*|(?=\.\d))(\.\d+)?(e[+-]\d+)?$/i;
 /** A double preserves any decimal number with this many significant digits. */
 const EXACT_DIGITS = 15;
 /** The smallest double with full precision. */
@@ -68,19 +70,22 @@ export function cellValue(
   cell: string,
   { type, mark, isMissing, isEmptyNull }: CellFormat,
 ): SqlValue {
-  if (isMissing?.(cell)) return null;
-  if (cell === '' && (type !== 'TEXT' || isEmptyNull)) return null;
+  const bare = cell.trim();
+  if (isMissing?.(bare)) return null;
+  if (bare === '' && (type !== 'TEXT' || isEmptyNull)) return null;
   if (type === 'TEXT') return cell;
-  const plain = plainNumber(cell, mark) ?? cell;
+  const plain = plainNumber(bare, mark) ?? cell;
   if (type === 'INTEGER') return isInteger(plain) ? BigInt(plain) : plain;
   return isReal(plain) ? Number(plain) : plain;
 }
 
 /** Rewrites 1.234,5 or 1,234.5 as 1234.5. Returns `undefined` if the cell does not fit the mark. */
 export function plainNumber(cell: string, mark: DecimalMark | undefined): string | undefined {
-  if (mark === undefined || INTEGER.test(cell)) return cell;
+  if (INTEGER.test(cell)) return cell;
+  if (mark === undefined) return cell.replace(/^\+(?=[.\d])/, '');
   if (!FORMATTED[mark].test(cell)) return undefined;
   return cell
+    .replace(/^\+/, '')
     .replace('\u2212', '-')
     .replace(/[^-+\de]/gi, (separator) => (separator === mark ? '.' : ''));
 }

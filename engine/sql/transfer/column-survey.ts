@@ -1,12 +1,14 @@
-// Decides how to read each column of a CSV file, and reports every guess.
+// Decides how to read each column of a CSV file.
 //
 // 1. A column is numeric if each cell is a number, is empty, or marks a missing value, as n/a does.
-// 2. The cell 1.500 is 1.5 or 1500, depending on the file's decimal mark. Unless an option gives
-//    the mark, it comes from the columns that can be read in only one way, such as one with 9,50.
-// 3. If those columns disagree or there are none, only plain numbers are converted.
-// 4. A warning names the cell behind a guess or a doubt, and the option that settles it.
+// 2. Codes stay text: +4420 unless the column has a negative number, and versions such as 1.1, 1.10.
+// 3. The cell 1.500 is 1.5 or 1500, depending on the file's decimal mark. Unless an option gives
+//    the mark, it comes from the other cells, such as 9,50, or from a comma as the delimiter.
+// 4. If nothing settles the mark of such a cell, the import fails and names the option.
 
+import { FerrisError } from '../../base/errors.ts';
 import {
+  AMBIGUOUS,
   type CellFormat,
   type CellType,
   type DecimalMark,
@@ -25,7 +27,7 @@ export interface CsvFormatOptions {
    * common markers such as `NA` and `n/a` do, but only in a column of numbers.
    */
   readonly missing?: readonly string[] | undefined;
-  /** The file's delimiter, if it is known. A decimal comma is never inferred if it is `','`. */
+  /** The file's delimiter, if it is known. If it is `','`, the decimal mark defaults to `'.'`. */
   readonly delimiter?: string | undefined;
 }
 
@@ -52,7 +54,10 @@ interface Example {
   readonly cell: string;
 }
 
-const AMBIGUOUS = /^[-\u2212]?[1-9]\d{0,2}[.,]\d{3}$/;
+/** Unlike the pair 3,4, these cells can only be numbers: -3,4 and 3,04 and 1.003,4. */
+const UNMISTAKABLE = /^[-+\u2212].*[.,]|[.,]0\d|\d\D\d{3}\D/;
+/** A minor version stays below 50, so 9.50 is a price. */
+const VERSION = /^\d{1,3}(\.([1-4]?\d))?$/;
 /** Phone numbers and other codes are often written in groups of three digits. */
 const GROUPED_CODE = /^\d{3}([ .]\d{3}){2,5}$/;
 /** The characters around the number in an amount such as $5, 12 % or (3.50). */
@@ -64,19 +69,16 @@ class Reading {
   readonly types = new TypeSurvey();
   /** The cell that made the column TEXT. */
   misfit: Example | undefined;
-  /** The first cell that had to be rewritten as a plain number. */
-  rewritten: Example | undefined;
 
   add(example: Example, mark: DecimalMark | undefined): void {
     if (this.misfit) return;
     const plain = plainNumber(example.cell, mark);
     if (plain !== undefined) this.types.add(plain);
     if (plain === undefined || this.types.type === 'TEXT') this.misfit = example;
-    else if (plain !== example.cell) this.rewritten ??= example;
   }
 }
 
-/** Collects the evidence about one column, in constant memory. */
+/** Collects the evidence about one column, in bounded memory. */
 export class ColumnSurvey {
   readonly name: string;
   readonly #options: CsvFormatOptions;
@@ -86,13 +88,20 @@ export class ColumnSurvey {
   #valueCount = 0;
   #amountCount = 0;
   #hasOnlyCodes = true;
+  #hasOnlyCents = true;
+  #hasUnmistakable = false;
+  #hasNegative = false;
+  #hasDialingCode = false;
+  /** The distinct cells, while all of them could be versions. */
+  #versions: Set<string> | undefined = new Set();
 
   constructor(name: string, options: CsvFormatOptions) {
     this.name = name;
     this.#options = options;
   }
 
-  add(cell: string, row: number): void {
+  add(text: string, row: number): void {
+    const cell = text.trim();
     const { missing } = this.#options;
     if (cell === '' || missing?.includes(cell)) return;
     const example = { row, cell };
@@ -106,24 +115,60 @@ export class ColumnSurvey {
     this.#readings.plain.add(example, undefined);
     this.#readings['.'].add(example, '.');
     this.#readings[','].add(example, ',');
-    if (AMBIGUOUS.test(cell)) this.#ambiguous ??= example;
-    this.#hasOnlyCodes &&= GROUPED_CODE.test(cell);
+    // A cell with a final zero leaves more doubt, because programs drop it from a fraction.
+    if (AMBIGUOUS.test(cell) && !this.#ambiguous?.cell.endsWith('0')) this.#ambiguous = example;
+    if (this.#fits('.') || this.#fits(',')) this.#addNumber(cell);
+    else this.#versions = undefined;
     this.#valueCount++;
     if (!this.#readings.plain.misfit || resemblesAmount(cell)) this.#amountCount++;
   }
 
-  /** The decimal mark, if the column consists of numbers with only that one. */
-  get evidence(): DecimalMark | undefined {
-    if (this.#hasOnlyCodes || this.#fits('.') === this.#fits(',')) return undefined;
-    return this.#fits('.') ? '.' : ',';
+  #addNumber(cell: string): void {
+    this.#hasOnlyCodes &&= GROUPED_CODE.test(cell);
+    this.#hasOnlyCents &&= /[.,]\d\d$/.test(cell);
+    this.#hasUnmistakable ||= UNMISTAKABLE.test(cell);
+    this.#hasNegative ||= cell[0] === '-' || cell[0] === '\u2212';
+    this.#hasDialingCode ||= cell[0] === '+' && !/[.,]\d\d?$/.test(cell);
+    if (this.#versions && VERSION.test(cell)) this.#versions.add(cell);
+    else this.#versions = undefined;
   }
 
-  /** Chooses the format of the column, given the decimal mark of the file if it is known. */
-  format(fileMark: DecimalMark | undefined, rule: ColumnRule): CellFormat {
+  /** The decimal mark, if the column consists of numbers with only that one. */
+  get evidence(): DecimalMark | undefined {
+    if (this.#hasOnlyCodes || this.#isCode || this.#fits('.') === this.#fits(',')) return undefined;
+    if (this.#fits('.')) return '.';
+    // Between commas, a quoted cell such as "1,2" is as likely to be a list.
+    return this.isCertain || this.#options.delimiter !== ',' ? ',' : undefined;
+  }
+
+  /** True if the cells cannot be lists or labels, such as 3,4. */
+  get isCertain(): boolean {
+    return this.#hasUnmistakable || this.#hasOnlyCents;
+  }
+
+  get #isCode(): boolean {
+    return (this.#hasDialingCode && !this.#hasNegative) || this.#version !== undefined;
+  }
+
+  /** A cell such as 1.10 beside 1.1, which it would equal, or beside 1.9, which it follows. */
+  get #version(): string | undefined {
+    if (this.#options.decimal || !this.#versions) return undefined;
+    const cells = this.#versions;
+    return [...cells].find(
+      (cell) =>
+        /\.\d0$/.test(cell) &&
+        (cells.has(cell.slice(0, -1)) ||
+          (cell.endsWith('.10') && cells.has(`${Number.parseInt(cell, 10)}.9`))),
+    );
+  }
+
+  /** Chooses the format of the column. @throws FERRIS_INVALID_ARGUMENT if its numbers are ambiguous */
+  format(columns: readonly ColumnSurvey[], rule: ColumnRule, remedies: Remedies): CellFormat {
     const { missing } = this.#options;
-    const mark = this.#chooseMark(fileMark, rule);
+    const isCode = rule.type ? rule.type === 'TEXT' : this.#isCode;
+    const mark = isCode ? undefined : this.#chooseMark(columns, rule, remedies);
     const reading = this.#readings[mark ?? 'plain'];
-    const isText = reading.misfit || (rule.isKey && this.#marker);
+    const isText = isCode || reading.misfit || (rule.isKey && this.#marker);
     const type = rule.type ?? (isText ? 'TEXT' : reading.types.type);
     const format = { type, mark, isEmptyNull: rule.isEmptyNull };
     if (missing && !rule.isVerbatim)
@@ -131,26 +176,15 @@ export class ColumnSurvey {
     return { ...format, isMissing: type === 'TEXT' || rule.isKey ? undefined : isCommonMarker };
   }
 
-  /** Describes what is guessed or doubtful about reading the column in a format. */
-  *warnings(
-    { type, mark, isMissing }: CellFormat,
-    remedies: Remedies,
-    columns: readonly ColumnSurvey[],
-  ): Generator<string> {
-    const { misfit, rewritten } = this.#readings[mark ?? 'plain'];
+  /** Explains a column that looks numeric but stays text, and the cells that become NULL. */
+  *warnings({ type, mark, isMissing }: CellFormat, remedies: Remedies): Generator<string> {
+    const { misfit } = this.#readings[mark ?? 'plain'];
     const keepText = `to keep the column as text, ${remedies.text(this.name)}`;
-    if (misfit) {
-      yield* this.#misfitWarning(type, remedies, columns);
-    } else if (rewritten && mark && mark !== this.#options.decimal) {
-      const problem = `was read as ${plainNumber(rewritten.cell, mark)}`;
-      const otherwise = this.#readings.plain.misfit
-        ? keepText
-        : `otherwise, ${remedies.decimal('.')}`;
-      yield this.#describe(
-        rewritten,
-        `${problem}; to confirm, ${remedies.decimal(mark)}; ${otherwise}`,
-      );
+    if (type === 'TEXT' && this.#version) {
+      yield `column ${JSON.stringify(this.name)} is TEXT, so that ${this.#version} differs from ${Number(this.#version)}; if they are numbers, ${remedies.decimal('.')}`;
     }
+    if (type === 'TEXT' && this.#isCode && (this.#fits('.') || this.#fits(','))) return;
+    if (misfit) yield* this.#misfitWarning(type, remedies);
     if (this.#marker && !isMissing && !misfit && this.#valueCount > 0) {
       yield this.#describe(this.#marker, `cannot be NULL in a key; ${keepText}`);
     }
@@ -160,45 +194,52 @@ export class ColumnSurvey {
       const problem = `has a decimal point, but was read as ${Number(withPoint.cell)}`;
       yield this.#describe(withPoint, `${problem}; ${keepText}`);
     }
-    if (!mark && this.#ambiguous?.cell.includes('.')) {
-      const problem = `is ambiguous, and was read as ${Number(this.#ambiguous.cell)}`;
-      yield this.#describe(this.#ambiguous, `${problem}; ${choices(this.#ambiguous, remedies)}`);
-    }
     if (this.#marker && isMissing) {
       yield this.#describe(this.#marker, `was read as NULL; ${keepText}`);
     }
   }
 
   #chooseMark(
-    fileMark: DecimalMark | undefined,
+    columns: readonly ColumnSurvey[],
     { type, isKey }: ColumnRule,
+    remedies: Remedies,
   ): DecimalMark | undefined {
     const { decimal } = this.#options;
+    const { evidence } = this;
+    const isPlain = !this.#readings.plain.misfit;
     if (decimal && this.#fits(decimal)) return decimal;
-    if (this.evidence === '.' && !this.#readings.plain.misfit) return '.';
+    if (evidence === '.' && isPlain) return '.';
     if (decimal) return type ? decimal : undefined;
-    if (isKey || this.#hasOnlyCodes) return undefined;
-    if (fileMark && this.#fits(fileMark)) return fileMark;
+    if (this.#hasOnlyCodes || (isKey && !isPlain)) return undefined;
+    const witnesses = columns.filter((column) => column.evidence);
+    if (this.#fits(',') && !this.#fits('.'))
+      return this.isCertain || agreedMark(witnesses) === ',' ? ',' : undefined;
     // Cells such as 1 500 have the same value with either mark.
-    return this.#fits('.') && (!this.#ambiguous || !this.#fits(',')) ? '.' : undefined;
+    if (!this.#ambiguous || evidence) return '.';
+    if (!type && !this.#fits('.')) return undefined;
+
+    const { cell } = this.#ambiguous;
+    const mark = agreedMark(witnesses);
+    const { delimiter } = this.#options;
+    if (delimiter === ',' && columns.length > 1 && (mark === '.' || witnesses.length === 0))
+      return '.';
+    // Reading a separator as thousands multiplies the value, so it takes better evidence.
+    if (mark && (cell.includes(mark) || witnesses.some(({ isCertain }) => isCertain))) return mark;
+    // This is how programs print a fraction, and how an export writes it.
+    if (witnesses.length === 0 && delimiter !== ';' && /\.\d\d[1-9]$/.test(cell)) return '.';
+    const choice = (mark: DecimalMark): string =>
+      `for ${Number(plainNumber(cell, mark))}, ${remedies.decimal(mark)}`;
+    const problem = `is ambiguous; ${choice('.')}; ${choice(',')}`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', this.#describe(this.#ambiguous, problem));
   }
 
   /** Explains why a column in which most cells look like numbers is not read as numbers. */
-  *#misfitWarning(
-    type: CellType,
-    remedies: Remedies,
-    columns: readonly ColumnSurvey[],
-  ): Generator<string> {
+  *#misfitWarning(type: CellType, remedies: Remedies): Generator<string> {
     const { plain, '.': point, ',': comma } = this.#readings;
     const outcome = type === 'TEXT' ? ', so the column is TEXT' : '';
     if (!point.misfit || !comma.misfit) {
-      const isAmbiguous = this.#ambiguous && !point.misfit && !comma.misfit;
-      const example = isAmbiguous ? this.#ambiguous! : plain.misfit!;
-      const remedy = isAmbiguous
-        ? choices(example, remedies)
-        : `if it is a number, ${remedies.decimal(point.misfit ? ',' : '.')}`;
-      const problem = this.#disagreement(columns) ?? 'is ambiguous';
-      yield this.#describe(example, `${problem}${outcome}; ${remedy}`);
+      const remedy = `if it is a number, ${remedies.decimal(point.misfit ? ',' : '.')}`;
+      yield this.#describe(plain.misfit!, `may be a code or a list${outcome}; ${remedy}`);
       return;
     }
     const example = point.misfit.row >= comma.misfit.row ? point.misfit : comma.misfit;
@@ -214,15 +255,6 @@ export class ColumnSurvey {
     yield this.#describe(example, `${problem}; if it is text, ${remedies.text(this.name)}`);
   }
 
-  /** Names a cell in another column that rules out this column's decimal mark, if there is one. */
-  #disagreement(columns: readonly ColumnSurvey[]): string | undefined {
-    const mark = this.evidence;
-    const other = columns.find(({ evidence }) => evidence !== undefined && evidence !== mark);
-    if (mark === undefined || other === undefined) return undefined;
-    const cell = JSON.stringify(shorten(other.#readings[mark].misfit!.cell));
-    return `has a different decimal mark from ${cell} in column ${JSON.stringify(other.name)}`;
-  }
-
   #fits(mark: DecimalMark): boolean {
     return !this.#readings[mark].misfit;
   }
@@ -232,25 +264,14 @@ export class ColumnSurvey {
   }
 }
 
-/** Returns the decimal mark on which the columns agree, if there is one. */
-export function inferMark(
-  columns: readonly ColumnSurvey[],
-  { delimiter }: CsvFormatOptions,
-): DecimalMark | undefined {
-  const [mark, other] = new Set(columns.flatMap((column) => column.evidence ?? []));
-  // Between commas, a quoted cell such as "1,2" is as likely to be a list.
-  return other || mark === delimiter ? undefined : mark;
+function agreedMark(witnesses: readonly ColumnSurvey[]): DecimalMark | undefined {
+  const [mark, other] = new Set(witnesses.map(({ evidence }) => evidence));
+  return other ? undefined : mark;
 }
 
 function resemblesAmount(cell: string): boolean {
-  const bare = cell.trim().replace(DECORATION, '');
+  const bare = cell.replace(DECORATION, '');
   return (plainNumber(bare, '.') ?? plainNumber(bare, ',')) !== undefined;
-}
-
-function choices({ cell }: Example, remedies: Remedies): string {
-  const choice = (mark: DecimalMark): string =>
-    `for ${Number(plainNumber(cell, mark))}, ${remedies.decimal(mark)}`;
-  return `${choice('.')}; ${choice(',')}`;
 }
 
 function shorten(cell: string): string {

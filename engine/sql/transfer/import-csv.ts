@@ -50,7 +50,7 @@ export interface ImportCsvOptions extends CsvFormatOptions {
 export interface ImportCsvResult {
   readonly columns: readonly ImportColumn[];
   readonly rows: number;
-  /** Present if a cell was ambiguous. Each warning names the cell and the option that settles it. */
+  /** Present if a column that looks numeric stayed text, or if a marker such as `NA` became NULL. */
   readonly warnings?: readonly string[];
 }
 
@@ -69,7 +69,7 @@ const TYPES: readonly string[] = ['INTEGER', 'REAL', 'TEXT'];
  * Creates a table from rows of text that a CSV parser has produced. A column is INTEGER or REAL only
  * if all of its values convert without losing a digit, and otherwise TEXT. The import is not
  * atomic. If it fails, it drops the table that it created, but rows that it has appended remain.
- * @throws FERRIS_INVALID_ARGUMENT for a malformed row; the errors of CREATE TABLE and INSERT
+ * @throws FERRIS_INVALID_ARGUMENT for a malformed row or an ambiguous number; the errors of CREATE TABLE and INSERT
  */
 export function importCsv(
   sql: SqlDatabase,

@@ -13,7 +13,6 @@ import {
   type ColumnRule,
   ColumnSurvey,
   type CsvFormatOptions,
-  inferMark,
   type Remedies,
 } from './column-survey.ts';
 import { quoteName, quoteNames } from './quote.ts';
@@ -59,7 +58,7 @@ export interface ImportPlan {
 
 /**
  * Plans the import of rows that are in memory. The first row is the header.
- * @throws FERRIS_INVALID_ARGUMENT if there is no header, or a row is wider than the header
+ * @throws FERRIS_INVALID_ARGUMENT for a missing header, a row wider than it, or an ambiguous number
  */
 export function planImport(
   table: string,
@@ -80,7 +79,6 @@ export function planImport(
 export class TableSurvey {
   readonly names: readonly string[];
   readonly #columns: readonly ColumnSurvey[];
-  readonly #options: CsvFormatOptions;
   #rows = 0;
 
   /** @throws FERRIS_INVALID_ARGUMENT */
@@ -89,7 +87,6 @@ export class TableSurvey {
     if (header.length === 0) throw invalid('there is no header; the first row names the columns');
     this.names = columnNames(header);
     this.#columns = this.names.map((name) => new ColumnSurvey(name, options));
-    this.#options = options;
   }
 
   /** @throws FERRIS_INVALID_ARGUMENT */
@@ -110,8 +107,9 @@ export class TableSurvey {
   conclude(rules: readonly ColumnRule[], remedies: Remedies): TableLayout {
     const mayBeNumeric = (index: number): boolean => rules[index]?.type !== 'TEXT';
     const candidates = this.#columns.filter((_, index) => mayBeNumeric(index));
-    const mark = inferMark(candidates, this.#options);
-    const formats = this.#columns.map((column, index) => column.format(mark, rules[index] ?? {}));
+    const formats = this.#columns.map((column, index) =>
+      column.format(candidates, rules[index] ?? {}, remedies),
+    );
     return {
       columns: this.names.map((name, index) => ({
         name: rules[index]?.name ?? name,
@@ -119,7 +117,7 @@ export class TableSurvey {
       })),
       formats,
       warnings: this.#columns.flatMap((column, index) =>
-        mayBeNumeric(index) ? [...column.warnings(formats[index]!, remedies, candidates)] : [],
+        mayBeNumeric(index) ? [...column.warnings(formats[index]!, remedies)] : [],
       ),
     };
   }

@@ -123,6 +123,7 @@ export const LAB_ACTIONS = actionSetOf<LabAction>({
       encoding: optional(textUpTo(20)),
       delimiter: optional(matching(/^([,;\t|]|none)$/)),
       header: optional(integer()),
+      footer: optional(oneOf(['skip', 'keep'])),
       quotes: optional(boolean),
       decimal: optional(oneOf(['.', ','])),
     },

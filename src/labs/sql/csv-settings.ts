@@ -11,7 +11,7 @@ type Value = string | number | boolean;
 
 interface Field {
   readonly label: string;
-  /** Maps the text of each choice to its value. */
+  /** Maps the text of each choice to its value. A field for a number has none. */
   readonly choices: Readonly<Record<string, Value>>;
 }
 
@@ -25,7 +25,6 @@ const ENCODINGS = [
   'Big5',
   'EUC-KR',
 ];
-const LINES = Array.from({ length: 30 }, (_, index) => [`Line ${index + 1}`, index + 1]);
 
 export const CSV_FIELDS: Record<keyof CsvSettings, Field> = {
   encoding: {
@@ -36,7 +35,8 @@ export const CSV_FIELDS: Record<keyof CsvSettings, Field> = {
     label: 'Delimiter',
     choices: { Comma: ',', Semicolon: ';', Tab: '\t', 'Vertical bar': '|', None: 'none' },
   },
-  header: { label: 'Header line', choices: { None: 0, ...Object.fromEntries(LINES) } },
+  header: { label: 'Header line', choices: {} },
+  footer: { label: 'Totals and notes', choices: { Skip: 'skip', Keep: 'keep' } },
   quotes: { label: 'Quotes', choices: { Off: false } },
   decimal: { label: 'Decimal mark', choices: { Point: '.', Comma: ',' } },
 };
@@ -47,6 +47,6 @@ export function choiceOf(name: keyof CsvSettings, value: unknown): string | unde
 
 /** Returns a remedy such as "set Delimiter to Tab". */
 export function setField(name: keyof CsvSettings, value?: Value): string {
-  const choice = choiceOf(name, value);
-  return `set ${CSV_FIELDS[name].label}${choice ? ` to ${choice}` : ''}`;
+  const choice = choiceOf(name, value) ?? value;
+  return `set ${CSV_FIELDS[name].label}${choice === undefined ? '' : ` to ${choice}`}`;
 }

@@ -122,11 +122,9 @@ function testSession(open: OpenAction): void {
     expect(await tryIndex('CREATE INDEX a ON orders (total)')).toContain('open transaction');
   });
 
-  test('an ambiguous number in a CSV file is reported, and a decimal mark settles it', async () => {
+  test('an ambiguous number in a CSV file stops the import, and a decimal mark settles it', async () => {
     const action = { do: 'import', table: 'stock', checksum: 3 } as const;
-    expect((await act(action)).warnings).toEqual([
-      expect.stringContaining('set Decimal mark to Comma'),
-    ]);
+    expect((await act(action)).notice).toContain('set Decimal mark to Comma');
     expect(await rowsOf({ ...action, decimal: ',' })).toEqual([["'a'", '1500']]);
   });
 

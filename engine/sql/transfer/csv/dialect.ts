@@ -1,27 +1,32 @@
-// Detects the delimiter and the header line of a table from its first records.
+// Detects the delimiter and the first line of a table from a sample of the file.
 //
-//     Orders 2024;;         a title above the table is skipped
-//     id;customer;note      the header is the first line that is as wide as most others
-//     1;Ada;two coffees
-//
-// If the sample has a second plausible reading, a warning names the option that selects it.
+// If the sample has two plausible readings, the error names the option that selects one of them.
 
 import { counted, quoted } from '../printable.ts';
-import { type CsvOptions, type CsvReport, NO_DELIMITER, type Remedy } from './options.ts';
-import { CsvParser, type CsvRecord } from './parser.ts';
-import { areEntryColumns, DELIMITERS, isBlank } from './rules.ts';
+import {
+  COMMENT,
+  commonWidth,
+  findStart,
+  firstFullRecord,
+  lacksFirstName,
+  type TableStart,
+} from './header.ts';
+import {
+  type CsvOptions,
+  type CsvReport,
+  InputError,
+  NO_DELIMITER,
+  type Remedy,
+} from './options.ts';
+import { CsvParser, type CsvRecord, filledWidth } from './parser.ts';
+import { areEntryColumns, DELIMITERS } from './rules.ts';
 
 export const SAMPLE_CHARACTERS = 1 << 16;
-const SAMPLE_RECORDS = 50;
-const YEAR = /^(19|20)\d\d$/;
-/** Placeholders, which do not indicate the type of their column. */
-const MISSING = /^(|NA|N\/A|NaN|-?Inf(inity)?|NULL|\\N|\?)$/i;
+const SAMPLE_RECORDS = 500;
 
-export interface Dialect {
+export interface Dialect extends TableStart {
   readonly delimiter: string;
-  /** The line number of the header, or 0 if the table has none. */
-  readonly header: number;
-  /** True if the header has no cell for the first column, as R writes a table with row names. */
+  /** True if the header has no cell for the first column. */
   readonly hasRowNames?: boolean;
 }
 
@@ -29,10 +34,12 @@ export interface Dialect {
 interface Candidate {
   readonly delimiter: string;
   readonly records: readonly CsvRecord[];
-  /** The number of records that have the most common width. */
+  /** The most common number of cells, and the number of records that have it. */
+  readonly width: number;
   readonly score: number;
 }
 
+/** @throws InputError if the delimiter or the header is ambiguous */
 export function detectDialect(
   sample: string,
   options: CsvOptions,
@@ -45,18 +52,19 @@ export function detectDialect(
     options.delimiter ?? (options.format === 'tsv' ? '\t' : /^sep=(.)[\r\n]/.exec(sample)?.[1]);
   const chosen =
     declared === undefined
-      ? chooseDelimiter(candidates, format === 'tsv', warnings, remedy)
+      ? chooseDelimiter(candidates, format === 'tsv', remedy)
       : parseSample(sample, declared, options);
   const { delimiter, records, score } = chosen;
   const [first] = records;
-  if (first === undefined) return { delimiter, header: options.header ?? 1 };
+  const given = { line: options.header ?? 1, hasHeader: options.header !== 0 };
+  if (first === undefined) return { delimiter, ...given };
 
   if (score === 0 && options.delimiter === undefined) {
     const other = candidates.find(splitsEveryRecord);
     if (other)
       warnings.push(`read as one column; to split it, ${remedy('delimiter', other.delimiter)}`);
   }
-  const header = options.header === undefined ? findHeader(records) : first;
+  const header = options.header === undefined ? firstFullRecord(records) : first;
   const isOneColumn =
     declared === undefined &&
     options.header !== 0 &&
@@ -69,27 +77,23 @@ export function detectDialect(
     warnings.push(
       `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, ${remedy('delimiter', delimiter)} and ${remedy('header')}`,
     );
-    return { delimiter: NO_DELIMITER, header: first.line };
+    return detectDialect(sample, { ...options, delimiter: NO_DELIMITER }, { warnings }, remedy);
   }
-  if (header !== first) {
-    warnings.push(
-      `using line ${header.line} as the header and skipping ${counted(header.line - 1, 'line')} above it; ${remedy('header')} to choose another line`,
-    );
-  }
-  const rival = options.header === undefined && findRivalHeader(records, header);
-  if (rival) {
-    warnings.push(
-      `using line ${header.line} as the header, but line ${rival.line} also looks like a header; ${remedy('header', rival.line)} to use it`,
-    );
-  } else if (options.header === undefined && header === first && lacksHeader(chosen, format)) {
-    warnings.push(
-      `using line ${header.line} as the header, but it looks like data; ${remedy('header', 0)} if the table has no header, or ${remedy('header', header.line)} if it has one`,
-    );
-  }
-  const hasRowNames = Boolean(options.header) && lacksFirstName(records);
-  if (hasRowNames)
-    warnings.push('the rows have one more cell than the header, so the first column has no name');
-  return { delimiter, header: options.header ?? header.line, hasRowNames };
+  if (options.header !== undefined)
+    return { delimiter, ...given, hasRowNames: given.hasHeader && lacksFirstName(records) };
+
+  // Unlike `ferrisdb scan`, an export ends its lines with CRLF.
+  const mayBeScan = format !== 'tsv' && /^[^\t\r\n]*\t[^\t\r\n]*\n/.test(sample);
+  const start = findStart(records, mayBeScan, remedy);
+  if (start.line > (COMMENT.test(sample) ? 1 : first.line))
+    warnings.push(`skipped ${counted(start.line - 1, 'line')} above the table`);
+  if (!start.hasHeader)
+    warnings.push(`line ${start.line} holds values, so it is a row and the columns are numbered`);
+  return {
+    delimiter,
+    ...start,
+    hasRowNames: start.line === first.line && start.hasHeader && lacksFirstName(records),
+  };
 }
 
 function parseSample(sample: string, delimiter: string, options: CsvOptions): Candidate {
@@ -98,21 +102,16 @@ function parseSample(sample: string, delimiter: string, options: CsvOptions): Ca
   // The last record of a longer input is incomplete, so it is used only as a last resort.
   if (sample.length < SAMPLE_CHARACTERS || parsed.length === 0) parsed.push(...parser.finish());
   if (/^"?sep=.?"?[,;\t|]*[\r\n]/.test(sample)) parsed.shift();
-  const start = parsed.findIndex(
-    ({ line, blankSource }) => line >= (options.header ?? 0) && blankSource === undefined,
-  );
-  const window = parsed.slice(Math.max(start, 0)).slice(0, SAMPLE_RECORDS);
-  const records = window.filter(({ blankSource }) => blankSource === undefined);
-  const { count } = commonWidth(window.map(({ cells }) => cells.length));
-  return { delimiter, records, score: count };
+  const filled = parsed.filter(({ line, isEmpty }) => line >= (options.header ?? 0) && !isEmpty);
+  // The last of the leading comments is kept, because some programs write the header as a comment.
+  const comments =
+    options.header === undefined ? filled.findIndex(({ source }) => !COMMENT.test(source)) : 0;
+  const records = filled.slice(Math.max(comments - 1, 0)).slice(0, SAMPLE_RECORDS);
+  const { width, count } = commonWidth(records.map(({ cells }) => cells.length));
+  return { delimiter, records, width, score: count };
 }
 
-function chooseDelimiter(
-  all: readonly Candidate[],
-  isTsv: boolean,
-  warnings: string[],
-  remedy: Remedy,
-): Candidate {
+function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, remedy: Remedy): Candidate {
   const entries = all.find(({ records }) => areEntryColumns(records[0]?.cells ?? []));
   if (entries) return entries;
 
@@ -127,17 +126,14 @@ function chooseDelimiter(
   if (isTsv && (tied.includes(tab) || isMostlyTabs)) return tab;
   if (bestScore === 0) return tied[0]!;
 
-  // A decimal comma or a comma in prose is the usual reason to choose a semicolon or a tab.
-  const alternative = tied.find(({ delimiter }) => delimiter === ';' || delimiter === '\t');
-  const best =
-    alternative && tied[0]!.delimiter === ',' && isPunctuation(tied[0]!) ? alternative : tied[0]!;
-  const other = isTsv ? tab : tied.find((candidate) => candidate !== best);
-  if (other) {
-    warnings.push(
-      `the delimiter is ambiguous: using ${quoted(best.delimiter)}; ${remedy('delimiter', other.delimiter)} if that is wrong`,
-    );
-  }
-  return best;
+  const wellQuoted = tied.filter(({ records }) => records.every(({ problem }) => !problem));
+  const [best = tied[0]!, other] = wellQuoted;
+  if (other === undefined) return best;
+  // A decimal comma or a comma in prose is the usual reason to choose another delimiter.
+  if (best.delimiter === ',' && isPunctuation(best)) return other;
+  if (best.width !== other.width) return best.width > other.width ? best : other;
+  const message = `the delimiter is ambiguous; ${remedy('delimiter', best.delimiter)} or ${remedy('delimiter', other.delimiter)}`;
+  throw new InputError(best.records[0]!.line, message);
 }
 
 /** Reports whether commas occur only in text like "Austin, TX" or numbers like "1,50". */
@@ -147,78 +143,6 @@ function isPunctuation({ records }: Candidate): boolean {
   return records.every(({ cells }) =>
     cells.slice(1).every((cell, index) => continues(cells[index]!, cell)),
   );
-}
-
-/** Returns the first record that is mostly filled and as wide as most others. */
-function findHeader(records: readonly CsvRecord[]): CsvRecord {
-  const { width } = commonWidth(records.map(filledWidth));
-  const header = records.find((record, at) => {
-    let names = record.cells.filter((cell) => !isBlank(cell)).length;
-    // pandas and R leave the name of the index column empty.
-    if (width === 2 && isBlank(record.cells[0]!) && hasNumber(records[at + 1])) names++;
-    return filledWidth(record) >= width && names > width / 2;
-  });
-  return header ?? records[0]!;
-}
-
-/** Finds the real header below a title that is as wide as the table, such as "Account:,12345". */
-function findRivalHeader(records: readonly CsvRecord[], header: CsvRecord): CsvRecord | undefined {
-  if (!hasNumber(header) && !header.cells[0]!.trim().endsWith(':')) return undefined;
-  const below = records.filter(({ line }) => line > header.line);
-  // A line of text above rows that all have a number.
-  const at = below.findLastIndex((record) => !hasNumber(record));
-  const rival = at < below.length - 1 ? below[at] : undefined;
-  return rival && filledWidth(rival) >= header.cells.length ? rival : undefined;
-}
-
-/** Reports whether some cell of the first record resembles its column, and none is clearly a name. */
-function lacksHeader({ records, delimiter }: Candidate, format: string | undefined): boolean {
-  const [first = [], ...rows] = records.map(({ cells }) => cells.map((cell) => cell.trim()));
-  // pandas and R leave the name of the index column empty.
-  if (first[0] === '' || areEntryColumns(first)) return false;
-  if (isSeries(first) && !isMostly(rows, isSeries)) return false;
-  let hasData = false;
-  for (const [index, cell] of first.entries()) {
-    const shapes = rows.flatMap((row) => shapeOf(row[index] ?? '') ?? []);
-    const shape = shapeOf(cell);
-    if (shape === 'text' && isMostly(shapes, (other) => /^(0|year)/.test(other))) return false;
-    hasData ||= shape !== 'text' && isMostly(shapes, (other) => other === shape);
-  }
-  // The output of `ferrisdb scan` can be all text, but its keys are in order.
-  const mayBeScan = format !== 'tsv' && delimiter === '\t' && first.length === 2;
-  const isSorted = rows.every((row, at) => row[0]! > (rows[at - 1] ?? first)[0]!);
-  return hasData || (mayBeScan && rows.length > 1 && isSorted);
-}
-
-/** Returns what the values of a column have in common, such as "0/0/0", "user/" or "@". */
-function shapeOf(cell: string): string | undefined {
-  if (MISSING.test(cell)) return undefined;
-  if (YEAR.test(cell)) return 'year';
-  const marker = /^[a-z]+[/:]|^[[{]|@/i.exec(cell)?.[0];
-  return marker ?? (/\d/.test(cell) ? cell.replace(/-?\d+/g, '0') : 'text');
-}
-
-/** Recognizes numbers that are likely to be column names, such as 1, 2, 3 or 10, 20, 50, 100. */
-function isSeries(cells: readonly string[]): boolean {
-  const numbers = cells.filter((cell) => /^[\d.]+$/.test(cell)).map(Number);
-  const steps = numbers.slice(1).map((number, at) => number - numbers[at]!);
-  const isEven = steps.length === 2 && steps[0] === steps[1];
-  return (isEven || steps.length > 2) && steps.every((step) => step > 0);
-}
-
-function isMostly<T>(items: readonly T[], test: (item: T) => boolean): boolean {
-  return items.length > 0 && items.filter(test).length >= items.length / 2;
-}
-
-function lacksFirstName([header, ...rows]: readonly CsvRecord[]): boolean {
-  const width = header!.cells.length + 1;
-  const isFull = (row: CsvRecord): boolean => filledWidth(row) === width;
-  return rows.every(({ cells }) => cells.length === width) && rows.some(isFull);
-}
-
-/** A year does not count, because it may be a column name. */
-function hasNumber(record: CsvRecord | undefined): boolean {
-  return record?.cells.some((cell) => /^-?\d/.test(cell) && !YEAR.test(cell)) ?? false;
 }
 
 /** Distinguishes a single column with a few delimiters in its text from a table below a title. */
@@ -238,20 +162,6 @@ function hasOnlyStrayDelimiters(candidate: Candidate, header: CsvRecord): boolea
   // The last line is either the header of an empty table or one more value.
   const followsTitle = index === 1 || header.line > records[index - 1]!.line + 1;
   return !followsTitle && delimiter === ',';
-}
-
-/** Returns the most common width above 1, preferring the smaller width in a tie. */
-function commonWidth(widths: readonly number[]): { width: number; count: number } {
-  let common = { width: 1, count: 0 };
-  for (const width of new Set(widths.toSorted((a, b) => a - b))) {
-    const count = widths.filter((other) => other === width).length;
-    if (width > 1 && count > common.count) common = { width, count };
-  }
-  return common;
-}
-
-function filledWidth({ cells }: CsvRecord): number {
-  return cells.findLastIndex((cell) => !isBlank(cell)) + 1;
 }
 
 function isSplit(record: CsvRecord | undefined): boolean {

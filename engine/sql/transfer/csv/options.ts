@@ -12,6 +12,8 @@ export interface CsvOptions {
   readonly delimiter?: string;
   /** The line number of the header, or 0 if the table has none. */
   readonly header?: number;
+  /** What to do with final lines that look like totals or notes. By default, they are an error. */
+  readonly footer?: 'skip' | 'keep';
   /** If false, quotes are ordinary characters. */
   readonly quotes?: boolean;
   /** If true, cells are not trimmed, normalized or unescaped. */
@@ -20,7 +22,7 @@ export interface CsvOptions {
 
 /** Tells the user how to set an option, which is a flag in the CLI and a field in the lab. */
 export type Remedy = (
-  option: 'encoding' | 'delimiter' | 'header' | 'quotes',
+  option: 'encoding' | 'delimiter' | 'header' | 'footer' | 'quotes',
   value?: string | number | false,
 ) => string;
 

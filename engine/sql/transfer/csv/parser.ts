@@ -5,7 +5,7 @@
 
 import Papa from 'papaparse';
 import { InputError, NO_DELIMITER } from './options.ts';
-import { isBlank } from './rules.ts';
+import { cleanCell, isBlank, TOTAL, toNfc, unescapeIndented } from './rules.ts';
 import { LINE_ENDING } from './text.ts';
 
 /** Unpaired surrogates cannot occur in decoded text. */
@@ -18,12 +18,16 @@ export interface CsvRecord {
   readonly cells: readonly string[];
   /** Describes a quoting error in this record. */
   readonly problem: string | undefined;
-  /** The first line of source text if every cell is blank, otherwise undefined. */
-  readonly blankSource: string | undefined;
+  /** The text of the record, with its quotes and with LF line endings. */
+  readonly source: string;
+  /** True if every cell is blank. */
+  readonly isEmpty: boolean;
 }
 
 export class CsvParser {
   readonly #parser: Papa.Parser;
+  /** Matches a quoted cell and the spaces before it, which Papa Parse would read as text. */
+  readonly #quotedCell: RegExp | undefined;
   /** Unparsed text with LF endings, its original endings, and the number of its first line. */
   #text = '';
   #endings: string[] = [];
@@ -37,6 +41,12 @@ export class CsvParser {
       newline: '\n',
       fastMode: quotes ? undefined : true, // fast mode treats quotes as ordinary characters
     });
+    const edge = RegExp.escape(delimiter);
+    if (quotes && delimiter !== ' ' && delimiter !== NO_DELIMITER)
+      this.#quotedCell = new RegExp(
+        `(?<=^|${edge}) *("[^"]*(?:""[^"]*)*")(?= *(?:${edge}|$))`,
+        'g',
+      );
   }
 
   /** Adds text and returns the next complete records. @throws InputError if a record is too long */
@@ -66,27 +76,61 @@ export class CsvParser {
     const result = this.#parser.parse(this.#text, 0, !isLast) as Papa.ParseResult<string[]>;
     // Reversed so that the first error of each record wins.
     const errors = new Map(result.errors.reverse().map(({ row, code }) => [row, code]));
-    let sourceLines: string[] | undefined;
+    const sourceLines = this.#text.split('\n');
     let lineIndex = 0;
     const restoreEndings = (cell: string): string =>
       cell.includes('\n') ? cell.replace(/\n/g, () => this.#endings[lineIndex++]!) : cell;
 
     const records = result.data.map((parsed, index): CsvRecord => {
-      let blankSource: string | undefined;
-      if (parsed.every(isBlank)) {
-        sourceLines ??= this.#text.split('\n');
-        blankSource = sourceLines[lineIndex];
+      const firstIndex = lineIndex;
+      let cells = parsed.map(restoreEndings);
+      let source = sourceLines[firstIndex]!;
+      if (lineIndex > firstIndex) source = sourceLines.slice(firstIndex, lineIndex + 1).join('\n');
+      else if (this.#quotedCell && source.includes(' "') && !errors.has(index)) {
+        source = source.replace(this.#quotedCell, '$1');
+        cells =
+          (this.#parser.parse(`${source}\n`, 0, true) as Papa.ParseResult<string[]>).data[0] ??
+          cells;
       }
-      const line = this.#line + lineIndex;
-      const cells = parsed.map(restoreEndings);
       lineIndex++;
-      return { line, cells, problem: describe(errors.get(index)), blankSource };
+      const problem = describe(errors.get(index));
+      return {
+        line: this.#line + firstIndex,
+        cells,
+        problem,
+        source,
+        isEmpty: cells.every(isBlank),
+      };
     });
     this.#text = this.#text.slice(result.meta.cursor);
     this.#endings = this.#endings.slice(lineIndex);
     this.#line += lineIndex;
     return records;
   }
+}
+
+/** Returns the text that import stores for a cell of a row. Whitespace inside quotes is kept. */
+export function cellText(record: CsvRecord, cell: string): string {
+  const keepsSpace = cell !== cell.trim() && isQuoted(record, cell);
+  return keepsSpace ? toNfc(unescapeIndented(cell)) : cleanCell(cell);
+}
+
+export function isQuoted({ source }: CsvRecord, cell: string): boolean {
+  return (
+    source.includes('"') &&
+    source.includes(`"${cell.replaceAll('"', '""').replace(LINE_ENDING, '\n')}"`)
+  );
+}
+
+/** Reports whether the record quotes a cell that an export would leave unquoted. */
+export function hasOptionalQuotes(record: CsvRecord): boolean {
+  const isPlain = (cell: string): boolean =>
+    !/^$|^\s|\s$|[,;|\t\r\n"]/.test(cell) && !TOTAL.test(cell);
+  return record.cells.some((cell) => isPlain(cell) && isQuoted(record, cell));
+}
+
+export function filledWidth({ cells }: CsvRecord): number {
+  return cells.findLastIndex((cell) => !isBlank(cell)) + 1;
 }
 
 function describe(code: string | undefined): string | undefined {

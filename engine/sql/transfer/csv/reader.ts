@@ -13,8 +13,11 @@ import {
   NO_DELIMITER,
   type Remedy,
 } from './options.ts';
-import { CsvParser, type CsvRecord } from './parser.ts';
-import { cleanCell, isBlank } from './rules.ts';
+import { CsvParser, type CsvRecord, filledWidth, hasOptionalQuotes, isQuoted } from './parser.ts';
+import { areEntryColumns, cleanCell, isBlank, TOTAL } from './rules.ts';
+
+/** A longer run of lines is part of the table. */
+const FOOTER_LINES_MAX = 100;
 
 /** Checks records against the header. A subclass converts them to the rows that it needs. */
 export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
@@ -24,20 +27,23 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   /** Text accumulates in the sample until there is enough to choose a parser. */
   #sample = '';
   #parser: CsvParser | undefined;
+  #firstLine = 0;
   /** The number of columns, or 0 if the table has no header. */
   #width: number | undefined;
   /** The cells that the header lacks at its start. */
   #omittedNames: readonly string[] = [];
   #shortRows = 0;
   #firstShortLine = 0;
-  #lastLabel = '';
-  #hasSpacedQuote = false;
+  /** The latest records, while they may turn out to be totals or notes below the table. */
+  #footer: CsvRecord[] = [];
+  #hasEntries = false;
+  #lastRow: CsvRecord | undefined;
+  #followsGap = false;
 
   constructor(options: Options, report: CsvReport, remedy: Remedy) {
     this.options = options;
     this.report = report;
     this.remedy = remedy;
-    if (options.header === 0) this.#width = 0;
   }
 
   /** Returns the number of columns. */
@@ -57,11 +63,7 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   finish(): Row[] {
     const sampled = this.#parser ? [] : this.#readSample();
     const rows = sampled.concat(this.#rowsOf(this.#parser!.finish()));
-    if (/^(grand )?totals?\b/i.test(this.#lastLabel)) {
-      this.report.warnings.push(
-        `the last row, ${quoted(this.#lastLabel)}, is treated as data; delete it if it is a sum`,
-      );
-    }
+    if (this.#footer[0]) this.#settleFooter(this.#footer[0]);
     if (this.#shortRows > 0) {
       this.report.warnings.push(
         `${counted(this.#shortRows, 'row')} had fewer cells than the header, first on line ${this.#firstShortLine}; check that the input is complete`,
@@ -70,7 +72,12 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
     return rows;
   }
 
-  protected clean(cells: readonly string[]): readonly string[] {
+  /** An export quotes a doubtful cell, but quotes mean nothing in a file that has them everywhere. */
+  protected isMarkedAsData(record: CsvRecord, cell: string): boolean {
+    return isQuoted(record, cell) && !(this.#lastRow && hasOptionalQuotes(this.#lastRow));
+  }
+
+  protected cleanNames(cells: readonly string[]): readonly string[] {
     return this.options.verbatim ? cells : cells.map(cleanCell);
   }
 
@@ -82,7 +89,9 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   #readSample(): Row[] {
     const dialect = detectDialect(this.#sample, this.options, this.report, this.remedy);
     this.report.delimiter = dialect.delimiter;
-    this.report.header = dialect.header;
+    this.report.header = dialect.hasHeader ? dialect.line : 0;
+    this.#firstLine = dialect.line;
+    if (!dialect.hasHeader) this.#width = 0;
     if (dialect.hasRowNames) this.#omittedNames = [''];
     this.#parser = new CsvParser(dialect.delimiter, this.options.quotes);
     return this.push(this.#sample);
@@ -91,34 +100,55 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   #rowsOf(records: readonly CsvRecord[]): Row[] {
     const rows: Row[] = [];
     for (const record of records) {
-      const { line, problem, blankSource } = record;
+      const { line, problem, isEmpty } = record;
       if (problem !== undefined) {
         const message = `${problem}; fix the quoting, or ${this.remedy('quotes', false)} if quotes are ordinary characters`;
         throw new InputError(line, message);
       }
-      if (line < this.report.header!) continue;
-      this.#checkQuotes(record);
-      if (this.#width === undefined) {
+      if (line < this.#firstLine) continue;
+      if (isEmpty && (this.#width === undefined || !this.keepsBlank(record))) {
+        this.#followsGap = true;
+      } else if (this.#width === undefined) {
+        this.#hasEntries = areEntryColumns(record.cells);
         const cells = [...this.#omittedNames, ...record.cells];
-        if (blankSource === undefined) this.#width = this.readHeader({ ...record, cells });
-      } else if (blankSource === undefined || this.keepsBlank(record)) {
-        this.#checkWidth(record, this.#width);
-        rows.push(this.readRow(record));
+        this.#width = this.readHeader({ ...record, cells });
+      } else if (this.#mayBeFooter(record)) {
+        this.#footer.push(record);
+      } else {
+        for (const held of this.#footer.splice(0)) rows.push(this.#checkedRow(held));
+        rows.push(this.#checkedRow(record));
       }
     }
     return rows;
   }
 
-  #checkQuotes({ cells, line }: CsvRecord): void {
-    if (this.#hasSpacedQuote || this.options.quotes === false) return;
-    this.#hasSpacedQuote = cells.some((cell) => /^ +"/.test(cell));
-    if (!this.#hasSpacedQuote) return;
-    this.report.warnings.push(
-      `line ${line} has a space before a quote, so the quote is read as text; delete such spaces if the quotes enclose cells`,
-    );
+  /** Recognizes a total by its label, and a note by differing from the rows in two ways. */
+  #mayBeFooter(record: CsvRecord): boolean {
+    const last = this.#lastRow?.cells;
+    if (last === undefined || last.length === 1 || this.options.footer === 'keep') return false;
+    if (this.#hasEntries || this.#footer.length >= FOOTER_LINES_MAX) return false;
+    const label = record.cells.find((cell) => !isBlank(cell)) ?? '';
+    if (TOTAL.test(label.trim())) return !this.isMarkedAsData(record, label);
+    const isApart = this.#followsGap || this.#footer.length > 0;
+    const isUneven = record.cells.length !== last.length && this.#shortRows === 0;
+    const isLone = filledWidth(record) === 1;
+    if (!(isApart || isUneven || isLone) || /^\P{L}*\d\P{L}*$/u.test(label)) return false;
+    const isAmongNumbers = /\p{L}[ :]/u.test(label) && /^\P{L}+$/u.test(last[0]!);
+    return [isApart, isUneven, isLone, isAmongNumbers].filter(Boolean).length > 1;
   }
 
-  #checkWidth({ cells, line }: CsvRecord, width: number): void {
+  #settleFooter({ line, source }: CsvRecord): void {
+    const lines = `the last ${this.#footer.length > 1 ? `${this.#footer.length} lines` : 'line'}`;
+    if (this.options.footer !== 'skip') {
+      const message = `${lines}, starting with ${quoted(source.slice(0, 30))}, may be a total or a note; ${this.remedy('footer', 'skip')} or ${this.remedy('footer', 'keep')}`;
+      throw new InputError(line, message);
+    }
+    this.report.warnings.push(`skipped ${lines}, from line ${line}`);
+  }
+
+  #checkedRow(record: CsvRecord): Row {
+    const { cells, line } = record;
+    const width = this.#width!;
     if (width > 0 && cells.length > width && !cells.slice(width).every(isBlank)) {
       const remedies =
         width === 1
@@ -131,6 +161,8 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
       this.#shortRows++;
       this.#firstShortLine ||= line;
     }
-    this.#lastLabel = cells[0]!;
+    this.#lastRow = record;
+    this.#followsGap = false;
+    return this.readRow(record);
   }
 }

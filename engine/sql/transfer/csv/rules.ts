@@ -1,4 +1,4 @@
-// The rules that the reader and the writer must agree on: delimiters and formula escaping.
+// The rules that the reader and the writer must agree on: delimiters, names and formula escaping.
 
 /** The delimiters that import detects, in order of preference. */
 export const DELIMITERS: readonly string[] = [',', ';', '\t', '|'];
@@ -7,6 +7,12 @@ export const DELIMITERS: readonly string[] = [',', ';', '\t', '|'];
 export function areEntryColumns(columns: readonly string[]): boolean {
   return columns.length === 2 && columns.includes('key') && columns.includes('value');
 }
+
+/** Names that often head the first column, and are unlikely to be values in it. */
+export const COMMON_NAME = /^(id|key|name|code|date|year|country|region|state|city|category)$/i;
+/** The label of a row of sums. An export quotes such a cell to show that it is data. */
+export const TOTAL =
+  /^((\p{L}+ |sub)?totals?( .*)?|average|totaal|totale|sum|summe|gesamt|итого|合计|合計):?$/iu;
 
 /** Matches a formula, including full-width signs. Leading apostrophes make escaping reversible. */
 const FORMULA = /^'*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
@@ -46,7 +52,7 @@ export function unescapeFormula(cell: string): string {
   return cell[0] === "'" && FORMULA.test(cell) ? cell.slice(1) : cell;
 }
 
-/** Returns the text that import stores for a cell of a table. */
+/** Returns the text that import stores for a column name or an unquoted cell. */
 export function cleanCell(cell: string): string {
   return toNfc(unescapeFormula(cell.trim()));
 }

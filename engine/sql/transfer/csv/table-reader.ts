@@ -2,7 +2,7 @@
 
 import { columnNames, type TextRow } from '../import-plan.ts';
 import { counted, quoted } from '../printable.ts';
-import type { CsvRecord } from './parser.ts';
+import { type CsvRecord, cellText } from './parser.ts';
 import { CsvReader } from './reader.ts';
 
 export class TableReader extends CsvReader<TextRow> {
@@ -17,7 +17,7 @@ export class TableReader extends CsvReader<TextRow> {
     const { warnings } = this.report;
     for (const [index, name] of columnNames(this.header).entries()) {
       const given = this.header[index]!;
-      if (name !== given && this.options.header !== 0)
+      if (name !== given && this.report.header !== 0)
         warnings.push(`column ${index + 1}, ${quoted(given)}, is named ${quoted(name)}`);
     }
     if (this.#emptyRows > 0)
@@ -30,22 +30,26 @@ export class TableReader extends CsvReader<TextRow> {
   }
 
   protected readHeader({ cells }: CsvRecord): number {
-    this.header = withoutPadding(this.clean(cells));
+    this.header = withoutPadding(this.cleanNames(cells));
     return cells.length;
   }
 
-  protected readRow({ cells }: CsvRecord): TextRow {
-    const row = withoutPadding(this.clean(cells));
+  protected readRow(record: CsvRecord): TextRow {
+    const { cells } = record;
+    const row = withoutPadding(
+      this.options.verbatim ? cells : cells.map((cell) => cellText(record, cell)),
+    );
     while (this.header.length < row.length) this.header.push('');
     this.rowCount++;
     return row;
   }
 
-  /** A line such as `,,` is usually padding, but it is reported because it may be a row of NULLs. */
-  protected keepsBlank({ line, blankSource }: CsvRecord): boolean {
-    if (blankSource !== '') {
+  /** A line such as `,,` is padding, but an export quotes the blank text in a row. */
+  protected keepsBlank(record: CsvRecord): boolean {
+    if (record.cells.some((cell) => this.isMarkedAsData(record, cell))) return true;
+    if (record.source !== '') {
       this.#emptyRows++;
-      this.#firstEmptyLine ||= line;
+      this.#firstEmptyLine ||= record.line;
     }
     return false;
   }

@@ -3,9 +3,19 @@
 import Papa from 'papaparse';
 import { formatHex } from '../../values/format.ts';
 import type { SqlValue } from '../../values/value.ts';
-import { DELIMITERS, escapeFormula, isBlank } from './rules.ts';
+import { AMBIGUOUS } from '../cells.ts';
+import { COMMON_NAME, DELIMITERS, escapeFormula, TOTAL } from './rules.ts';
 
 const ANY_DELIMITER = new RegExp(`[${DELIMITERS.join('')}]`);
+
+/** Returns the header. Its names are quoted if import could mistake them for a row or a title. */
+export function csvHeader(names: readonly string[], delimiter: string): string {
+  const doubtful = COMMON_NAME.test(names[0] ?? '')
+    ? /^[^\p{L}_=]|^$|[,;|\t]/u
+    : /^[^\p{L}_=]|^$|[,;|\t\d@:/]/u;
+  const quotes = names.some((name) => doubtful.test(name));
+  return `${Papa.unparse([names.map(escapeFormula)], { delimiter, quotes })}\r\n`;
+}
 
 /**
  * Returns one line for each row. NULL is an empty cell.
@@ -16,13 +26,17 @@ export function csvLines(
   delimiter: string,
   quoting: 'minimal' | 'generous' = 'generous',
 ): string {
-  // Without quotes, a reader would split a single column, and skip a row that looks blank.
+  // Without quotes, a reader would split one column, trim a cell, and doubt a blank row or a total.
   const isGenerous = quoting === 'generous' || rows[0]?.length === 1;
   const quotes = (cell: string, index: number): boolean =>
-    (index === 0 && isBlank(cell)) ||
+    (index === 0 && cell === '') ||
+    cell !== cell.trim() ||
+    TOTAL.test(cell) ||
     (isGenerous ? cell === '' || ANY_DELIMITER.test(cell) : hidesFormula(cell));
   // Most programs skip a blank line, so a lone NULL is written like empty text.
-  const cells = rows.map((row) => (row.length === 1 ? [cellOf(row[0]!) ?? ''] : row.map(cellOf)));
+  const cellsOf = (row: readonly SqlValue[]) =>
+    row.map((value) => cellOf(value, delimiter) ?? (row.length === 1 ? '' : null));
+  const cells = rows.map(cellsOf);
   return rows.length === 0 ? '' : `${Papa.unparse(cells, { delimiter, quotes })}\r\n`;
 }
 
@@ -31,12 +45,14 @@ function hidesFormula(cell: string): boolean {
   return cell.split(ANY_DELIMITER).some((part, index) => index > 0 && escapeFormula(part) !== part);
 }
 
-function cellOf(value: SqlValue): string | null {
+function cellOf(value: SqlValue, delimiter: string): string | null {
   if (value === null) return null;
   if (typeof value === 'string') return escapeFormula(value);
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'number') return `X'${formatHex(value)}'`;
   if (!Number.isFinite(value)) return value > 0 ? '9e999' : '-9e999';
   const digits = String(value);
+  // Between semicolons, 1.125 could be read as 1125.
+  if (delimiter === ';' && AMBIGUOUS.test(digits)) return `${digits}0`;
   return /[.e]/.test(digits) ? digits : `${digits}.0`;
 }

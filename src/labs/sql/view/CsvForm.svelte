@@ -10,17 +10,34 @@ const NAMES = Object.keys(CSV_FIELDS) as (keyof CsvSettings)[];
 let { imported, onimport }: { imported: ImportAction; onimport: (action: ImportAction) => void } =
   $props();
 let action = $derived(imported);
+
+function setHeader(line: number | null | undefined): void {
+  action = { ...action, header: Number.isSafeInteger(line) && line! >= 0 ? line! : undefined };
+}
 </script>
 
 <div class="ui-row" role="group" aria-label="CSV settings">
   {#each NAMES as name (name)}
     {const { label, choices } = $derived(CSV_FIELDS[name])}
-    <SelectField
-      {label}
-      options={[DEFAULT, ...Object.keys(choices)]}
-      value={choiceOf(name, action[name]) ?? DEFAULT}
-      onchoose={(choice) => (action = { ...action, [name]: choices[choice] })}
-    />
+    {#if name === 'header'}
+      <label class="ui-field">
+        {label}
+        <input
+          class="control"
+          type="number"
+          min="0"
+          placeholder={DEFAULT}
+          bind:value={() => action.header, setHeader}
+        />
+      </label>
+    {:else}
+      <SelectField
+        {label}
+        options={[DEFAULT, ...Object.keys(choices)]}
+        value={choiceOf(name, action[name]) ?? DEFAULT}
+        onchoose={(choice) => (action = { ...action, [name]: choices[choice] })}
+      />
+    {/if}
   {/each}
   <!-- Parsing puts the fields in the order that a share link restores. -->
   <button
@@ -36,5 +53,9 @@ let action = $derived(imported);
 div {
   column-gap: var(--space-4);
   padding-block: var(--space-2);
+}
+
+input.control {
+  width: 8.5em;
 }
 </style>

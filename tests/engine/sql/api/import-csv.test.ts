@@ -17,9 +17,10 @@ test.each([
   [['9007199254740993', '0.5'], 'TEXT'],
   [['0.1234567890123456789'], 'TEXT'],
   [['', ''], 'TEXT'],
-  ...['+1', '1,234', '2E10', '1e+999', '1e-999', '00.5', ' 1', '0x10', 'NaN'].map(
-    (cell): [string[], string] => [[cell], 'TEXT'],
-  ),
+  ...['+1', '2E10', '1e+999', '1e-999', '00.5', '0x10', 'NaN'].map((cell): [string[], string] => [
+    [cell],
+    'TEXT',
+  ]),
 ])('the cells %j make a column of type %s', (cells, type) => {
   const { columns } = planImport('t', [['a'], ...cells.map((cell) => [cell])]);
   expect(columns).toEqual([{ name: 'a', type }]);

@@ -14,13 +14,24 @@ function rowsOf(text: string): string[][] {
 const NONE = /^$/;
 
 test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings: RegExp]>([
-  ['9,50|12,25', {}, [9.5, 12.25], /^row 1, column "a": "9,50" was read as 9.50/],
-  ['3;9,50|1.500;12,25', {}, [3, 1500], /"1.500" was read as 1500.*decimal: "."/],
-  ['1,500;9.5', {}, [1500], /was read as 1500/],
-  ['1 500|7', {}, [1500, 7], /was read as 1500/],
-  ['9,007,199,254,740,993', {}, [9007199254740993n], /was read as/],
-  ['3|1.500', {}, [3, 1.5], /^row 2, .*ambiguous.*for 1500, set decimal: ","$/],
-  ['3|1,500', {}, ['3', '1,500'], /ambiguous, so the column is TEXT; for 1500, set decimal: "."/],
+  ['9,50|12,25', {}, [9.5, 12.25], NONE],
+  ['3;9,50|1.500;12,25', {}, [3, 1500], NONE],
+  ['1,500;9.50', {}, [1500], NONE],
+  ['1 500|7', {}, [1500, 7], NONE],
+  ['9,007,199,254,740,993', {}, [9007199254740993n], NONE],
+  ['1.125|3', {}, [1.125, 3], NONE],
+  ['-.17|.04|***', {}, [-0.17, 0.04, null], /"\*{3}" was read as NULL/],
+  ['+12|-5|+0', {}, [12, -5, 0], NONE],
+  ['+5257,28|+50,00', {}, [5257.28, 50], NONE],
+  ['+12', { types: { a: 'INTEGER' } }, [12], NONE],
+  ['+4420794600|+15551234', {}, ['+4420794600', '+15551234'], NONE],
+  ['+33 612 345 678', {}, ['+33 612 345 678'], NONE],
+  ['+07|-5', {}, ['+07', '-5'], NONE],
+  ['9.5|9.50', {}, [9.5, 9.5], NONE],
+  ['9.1|9.10|4.99', {}, [9.1, 9.1, 4.99], NONE],
+  ['1.1|1.10|1.2', {}, ['1.1', '1.10', '1.2'], /1.10 differs from 1.1.*set decimal/],
+  ['3.9|3.10', {}, ['3.9', '3.10'], /3.10 differs/],
+  ['1.1|1.10', { decimal: '.' }, [1.1, 1.1], NONE],
   ['9007199254740993|0.5', {}, ['9007199254740993', '0.5'], /"0.5" is a number, but REAL cannot/],
   ['0,1234567890123456789', {}, ['0,1234567890123456789'], /is a number, but REAL cannot/],
   ['1e-400', {}, ['1e-400'], /is a number, but REAL cannot/],
@@ -30,19 +41,12 @@ test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings
   ['1.500|0.25', {}, [1.5, 0.25], NONE],
   ['1.500;0.25', {}, [1.5], NONE],
   ['52.52;9,50', { decimal: ',' }, [52.52], /"52.52" has a decimal point.*as text/],
-  [
-    '1.234,50;1.10',
-    {},
-    ['1.234,50'],
-    /"1.234,50" has a different decimal mark from "1.10" in column "b"/,
-  ],
+  ['1.234,50;1.10', {}, [1234.5], NONE],
   ['1,2;0.25', {}, ['1,2'], /if it is a number, set decimal: ","/],
-  ['1.500;1,2', { delimiter: ',' }, [1.5], /ambiguous/],
-  ['1.500;1,2', { types: { b: 'TEXT' } }, [1.5], /ambiguous/],
-  ['1.000|007', { types: { a: 'INTEGER' } }, [1, 7], /"1.000" is ambiguous/],
+  ['1.500;1,2', { delimiter: ',' }, [1.5], /"1,2" may be a code or a list/],
   ['1,5|2.5', {}, ['1,5', '2.5'], /row 2.*one format/],
   ['$5|$1,200.50', {}, ['$5', '$1,200.50'], /without units/],
-  ['600 123 456', {}, ['600 123 456'], /ambiguous/],
+  ['600 123 456', {}, ['600 123 456'], /may be a code/],
   ['02134;01.02.2024|10001;10.0.0.1', {}, ['02134', '10001'], NONE],
   ['n/a|15.75|-', {}, [null, 15.75, null], /"n\/a" was read as NULL/],
   ['NA;NA|DE;NA', {}, ['NA', 'DE'], NONE],
@@ -54,12 +58,28 @@ test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings
   ['NA|DE', { missing: ['NA'] }, [null, 'DE'], NONE],
   ['NA|DE', { missing: ['NA'], types: { a: 'TEXT' } }, ['NA', 'DE'], NONE],
   ['1|NA', { primaryKey: ['a'] }, ['1', 'NA'], /"NA" cannot be NULL in a key/],
-  ['1,1|1,10', { primaryKey: ['a'] }, ['1,1', '1,10'], /ambiguous/],
+  ['1,1|1,10', { primaryKey: ['a'] }, ['1,1', '1,10'], /may be a code/],
 ])('%s with the options %j', async (text, options, columnA, expected) => {
   const sql = await emptySql();
   const { warnings = [] } = await importCsv(sql, 't', rowsOf(text), options);
   expect((await sql.query('SELECT a FROM t')).rows.flat()).toEqual(columnA);
   expect(warnings.join('\n')).toMatch(expected);
+});
+
+test.each<[text: string, options: ImportCsvOptions]>([
+  ['3|1.500', {}],
+  ['3|1,500', {}],
+  ['1.125', { delimiter: ';' }],
+  ['1.250;3,4', { delimiter: ';' }],
+  ['1,250;3.4', { delimiter: ';' }],
+  ['1.500;9,50', { types: { b: 'TEXT' } }],
+  ['1.000|007', { types: { a: 'INTEGER' } }],
+])('%s with the options %j is ambiguous, and creates no table', async (text, options) => {
+  const sql = await emptySql();
+  await expect(importCsv(sql, 't', rowsOf(text), options)).rejects.toThrow(
+    /^FERRIS_INVALID_ARGUMENT.*is ambiguous; .*set decimal: ","/,
+  );
+  await expect(sql`SELECT * FROM t`).rejects.toThrow('no such table');
 });
 
 test.each(['en-US', 'en-IN', 'de-DE', 'de-CH', 'fr-FR', 'sv-SE'])(
@@ -75,17 +95,21 @@ test.each(['en-US', 'en-IN', 'de-DE', 'de-CH', 'fr-FR', 'sv-SE'])(
       const settled = planImport('t', rows, { decimal });
       expect(settled.inserts[0]!.parameters.map(Number)).toEqual(numbers.flat());
       expect(settled.warnings).toEqual([]);
-      const guessed = planImport('t', rows);
-      if (!guessed.warnings.join().includes('ambiguous'))
-        expect(guessed.inserts).toEqual(settled.inserts);
+      let guessed = settled;
+      try {
+        guessed = planImport('t', rows, { delimiter: ';' });
+      } catch (error) {
+        expect(String(error)).toContain('is ambiguous');
+      }
+      if (guessed.warnings.length === 0) expect(guessed.inserts).toEqual(settled.inserts);
     }
   },
 );
 
-test('append reads the same formats, and a rejected cell comes with its option', async () => {
+test('append reads the same formats, and rejects an ambiguous cell', async () => {
   const sql = await emptySql();
   await sql`CREATE TABLE t (a INTEGER, b REAL)`;
-  await importCsv(sql, 't', rowsOf('1.000;9,50|NA;1'), { append: true });
+  await importCsv(sql, 't', rowsOf('1.000;9,50|NA;1,00'), { append: true });
   expect(await sql`SELECT * FROM t`).toEqual([
     { a: 1000, b: 9.5 },
     { a: null, b: 1 },
