@@ -1,5 +1,6 @@
 // Refuses the arguments that a call in the console would ignore. The engine checks options and ranges.
 
+import { forgetWarnings } from '../api/arguments.ts';
 import { Database } from '../api/database.ts';
 import { FerrisConsole } from './console.ts';
 import { count, invalid } from './messages.ts';
@@ -22,6 +23,8 @@ const PARAMETERS: Readonly<Record<string, number>> = {
 
 /** @throws FERRIS_INVALID_ARGUMENT */
 export function refuseSurplus(subject: Subject, call: string, given: readonly unknown[]): void {
+  // The engine prints a warning only once, but a person may repeat a mistake much later.
+  forgetWarnings();
   // `ferrisdb` forwards calls to its database, and a database's handle forwards some to `ferrisdb`.
   const method = [subject.methods, Database.prototype, FerrisConsole.prototype]
     .map((methods) => Object.getOwnPropertyDescriptor(methods, call)?.value as unknown)
