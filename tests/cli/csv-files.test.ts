@@ -291,6 +291,7 @@ test.each([
   [`SELECT 'x|y' AS "a|b", 'z' AS c`, ','],
   [`SELECT 'x' AS a, 1 AS "2023" UNION ALL SELECT 'Total', 1`, ','],
   [`SELECT ' pw' AS a, char(9) || 'x' || char(160) AS b UNION ALL SELECT '', ''`, ','],
+  ['SELECT 1 AS qty, 2 AS "2023" WHERE 0', ','],
   ['SELECT 1.125 AS a', ','],
   ['SELECT 1.125 AS a, 2 AS b', ';'],
   ['SELECT 1.125 AS a, 2 AS b', '\t'],

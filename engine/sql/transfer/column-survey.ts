@@ -221,8 +221,7 @@ export class ColumnSurvey {
     const { cell } = this.#ambiguous;
     const mark = agreedMark(witnesses);
     const { delimiter } = this.#options;
-    if (delimiter === ',' && columns.length > 1 && (mark === '.' || witnesses.length === 0))
-      return '.';
+    if (delimiter === ',' && (mark === '.' || witnesses.length === 0)) return '.';
     // Reading a separator as thousands multiplies the value, so it takes better evidence.
     if (mark && (cell.includes(mark) || witnesses.some(({ isCertain }) => isCertain))) return mark;
     // This is how programs print a fraction, and how an export writes it.

@@ -86,7 +86,9 @@ export class TableSurvey {
     checkCells(header, 'the header');
     if (header.length === 0) throw invalid('there is no header; the first row names the columns');
     this.names = columnNames(header);
-    this.#columns = this.names.map((name) => new ColumnSurvey(name, options));
+    // A single column has no delimiter that could suggest its decimal mark.
+    const format = header.length > 1 ? options : { ...options, delimiter: undefined };
+    this.#columns = this.names.map((name) => new ColumnSurvey(name, format));
   }
 
   /** @throws FERRIS_INVALID_ARGUMENT */

@@ -73,7 +73,9 @@ function hasQuotedNames(records: Records): boolean {
   const [first, ...rows] = records;
   const isFullyQuoted = (record: CsvRecord): boolean =>
     record.cells.every((cell) => isQuoted(record, cell)) && hasOptionalQuotes(record);
-  if (!isFullyQuoted(first!) || rows.length === 0 || rows.some(isFullyQuoted)) return false;
+  if (!isFullyQuoted(first!) || rows.some(isFullyQuoted)) return false;
+  // A lone line is the header of an empty table, unless it has a date or an amount.
+  if (rows.length === 0) return !first!.cells.some((cell) => /\d[-/.,]\d/.test(cell));
   if (lacksFirstName(records)) return hasNumber(rows[0]);
   return rows.every(({ cells }) => cells.length === first!.cells.length);
 }
