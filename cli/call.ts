@@ -7,6 +7,7 @@
 // grep and diff use the same convention, so a script can tell "not found" from "could not search".
 
 import { type Command, CommanderError } from 'commander';
+import { checkArguments } from './arguments.ts';
 import { programOf } from './commands.ts';
 import { printFailure } from './failure.ts';
 import type { Answer, Session } from './session.ts';
@@ -31,6 +32,7 @@ export async function execute(
     const program = await build((isYes) => {
       code = isYes ? DONE : NO;
     });
+    for (const command of [program, ...program.commands]) checkArguments(command);
     await program.parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {

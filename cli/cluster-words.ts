@@ -1,6 +1,7 @@
 // Parses the leading options that select a cluster: `--cluster ADDRESS[,ADDRESS] [--secret FILE]`.
 
 import { FerrisError } from '../package/node.ts';
+import { emptyArgument } from './arguments.ts';
 import type { Session } from './session.ts';
 
 /** Returns undefined if there are none. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND */
@@ -21,6 +22,7 @@ export async function clusterIn(
     const message = '--cluster requires a server address: ferrisdb --cluster 127.0.0.1:4501 ...';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
+  if (secret === '') throw emptyArgument('--secret');
   const { ClusterSession } = await import('./cluster-session.ts');
   return { session: new ClusterSession(cluster, secret), rest: words.slice(at) };
 }

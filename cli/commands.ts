@@ -8,7 +8,6 @@ import { count, get, put, remove, scan } from './entries.ts';
 import { FORMATS } from './formats.ts';
 import type { Answer, Session } from './session.ts';
 import { size, throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
-import { warn } from './terminal.ts';
 import { compact, repairFiles, stats } from './upkeep.ts';
 import { verify } from './verify.ts';
 import { VERSION } from './version.ts';
@@ -178,6 +177,7 @@ function addCopyCommands(program: Command, session: Session): void {
     .addOption(dialect.choices(['sqlite', 'postgresql']))
     .option('--table <name>', 'write this table or view; for SQL, can be repeated', collect)
     .addOption(query.conflicts(['table', 'dialect']))
+    .option('--drop-expiry', 'write keys that expire as if they were permanent')
     .option('--force', 'replace the file')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
@@ -319,6 +319,5 @@ function lineNumber(given: string): number {
 function delimiter(given: string): string {
   if (given === 'tab' || given === '\\t') return '\t';
   if (given !== '' && !/["\r\n\ufeff]/.test(given)) return given;
-  warn('--delimiter cannot be empty or contain a quote or line break; using a comma');
-  return ',';
+  throw new InvalidArgumentError('It cannot be empty, or contain a quote or a line break.');
 }

@@ -3,7 +3,7 @@
 //     UTF-8 text     "order/1"
 //     other bytes    { "hex": "00ff" }
 
-import { hex, utf8 } from '../engine/base/bytes.ts';
+import { compareBytes, hex, utf8 } from '../engine/base/bytes.ts';
 import { FerrisError, type KeyRange } from '../package/node.ts';
 import { quoted, textOf } from './terminal.ts';
 
@@ -33,9 +33,12 @@ export function fromHex(digits: string): Uint8Array {
 }
 
 /** Converts the range options to a key range. @throws FERRIS_INVALID_ARGUMENT */
-export function rangeOf({ prefix, from, to, hex: isHex }: RangeOptions): KeyRange {
+export function rangeOf({ prefix, from, to, hex: isHex }: RangeOptions): KeyRange<Uint8Array> {
   const bound = (text: string | undefined) => (text === undefined ? undefined : typed(text, isHex));
-  return { prefix: bound(prefix), gte: bound(from), lt: bound(to) };
+  const [gte, lt] = [bound(from), bound(to)];
+  if (!gte || !lt || compareBytes(gte, lt) <= 0) return { prefix: bound(prefix), gte, lt };
+  const message = '--from is after --to; pass the lower key as --from, also with --reverse';
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 export type JsonData = string | { readonly hex: string };

@@ -1,13 +1,15 @@
 // The get, put, delete, scan and count commands.
 
+import { fstatSync } from 'node:fs';
 import { hex } from '../engine/base/bytes.ts';
 import { VALUE_BYTES_MAX } from '../engine/lsm/entry.ts';
 import { FerrisError } from '../package/node.ts';
+import { emptyArgument } from './arguments.ts';
 import { confirm } from './confirm.ts';
 import { type DataOptions, jsonOf, type RangeOptions, rangeOf, typed } from './data.ts';
 import { Interrupted } from './interrupt.ts';
 import type { Session } from './session.ts';
-import { counted, isOutputClosed, printable, tell, warn, write } from './terminal.ts';
+import { counted, isOutputClosed, printable, tell, write } from './terminal.ts';
 
 /** Returns whether the key exists. */
 export async function get(
@@ -58,6 +60,11 @@ async function standardInput(session: Session): Promise<Uint8Array> {
     }
     chunks.push(chunk);
   }
+  // This is usually an unset variable, or a program in the pipe that failed.
+  if (bytes === 0 && !fstatSync(0).isFile()) {
+    const message = 'the value is missing, and standard input is empty; pass "" to store an empty value';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
   return Buffer.concat(chunks);
 }
 
@@ -74,8 +81,9 @@ export async function remove(
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   await session.reader(); // fails on a mistyped directory, which `writing` would create
-  if (bounds.length === 1 && options.prefix === '') await confirmDeleteAll(session, '--prefix');
-  if (bounds.length === 1 && options.from === '') await confirmDeleteAll(session, '--from');
+  const empty = (['prefix', 'from'] as const).find((name) => options[name] === '');
+  if (empty && bounds.length > 1) throw emptyArgument(`--${empty}`);
+  if (empty) await confirmDeleteAll(session, `--${empty}`);
   const { transaction } = session;
   const bytes = keys.map((key) => typed(key, options.hex));
   if (transaction && isRange) transaction.write((tx) => tx.deleteRange(range));
@@ -86,11 +94,11 @@ export async function remove(
 
 /** Guards against an empty bound, which is usually an unset shell variable. */
 async function confirmDeleteAll(session: Session, flag: string): Promise<void> {
-  const effect = `an empty ${flag} deletes every key in ${printable(session.directory)}`;
-  // In a transaction, "commit" is the confirmation.
+  const effect = `an empty ${flag} would delete every key in ${printable(session.directory)}`;
   const canAsk = process.stdin.isTTY && process.stderr.isTTY && session.transaction === undefined;
-  if (!canAsk) warn(`${effect}; use delete --all if that is intended`);
-  else if (!(await confirm(`ferrisdb: ${effect}. Continue?`, session.prompt)))
+  if (!canAsk)
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${effect}; use delete --all if that is intended`);
+  if (!(await confirm(`ferrisdb: ${effect}. Continue?`, session.prompt)))
     throw new Interrupted('canceled; nothing was deleted');
 }
 

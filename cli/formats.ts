@@ -19,5 +19,8 @@ export function formatOfName(path: string): Format | undefined {
   return EXTENSIONS[extname(path).toLowerCase()];
 }
 
+/** The field that holds an entry's expiry time. No application's own data should have this name. */
+export const EXPIRY_FIELD = 'ferrisdbExpiresMs';
+
 /** Makes spreadsheets read a file as UTF-8. Programs that read a pipe do not expect it. */
 export const BYTE_ORDER_MARK = '\ufeff';

@@ -6,8 +6,9 @@
 
 import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { syncDirectory } from '../engine/env/node/sync-directory.ts';
+import { parseFileName } from '../engine/lsm/file-names.ts';
 import { FerrisError } from '../package/node.ts';
 import { withOutcome } from './failure.ts';
 import { checkInterrupt, interruptible } from './interrupt.ts';
@@ -64,6 +65,10 @@ function syncName(path: string): void {
 export function checkOutput(path: string, force = false): void {
   const existing = statSync(path, { throwIfNoEntry: false });
   if (isStream(existing)) return;
+  if (parseFileName(basename(existing ? realpathSync(path) : path)) !== undefined) {
+    const message = `${path} has the name of a database's file; choose another name`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
   if (existing && !force) throw alreadyExists(path);
   if (existing && !existing.isFile()) {
     const message = `${path} is not a regular file; choose another name`;

@@ -11,6 +11,7 @@
 
 import { statSync } from 'node:fs';
 import { FerrisError } from '../package/node.ts';
+import { emptyArgument } from './arguments.ts';
 import { call, execute, explain } from './call.ts';
 import { clusterIn } from './cluster-words.ts';
 import { COMMANDS } from './commands.ts';
@@ -54,6 +55,7 @@ export async function run(words: readonly string[]): Promise<number> {
       session = cluster.session;
       return cluster.rest.length === 0 ? await prompt(session) : await call(session, cluster.rest);
     }
+    if (first === '') throw emptyArgument('the directory name');
     if (first.startsWith('-')) return await call(session, words);
 
     const stats = statSync(first, { throwIfNoEntry: false });

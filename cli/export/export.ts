@@ -3,22 +3,29 @@
 // A text export scans one snapshot repeatedly, because the layout and the header must be known
 // before the first line is written. Each scan holds one page of entries in memory.
 
+import type { Backend, PageRange, SnapshotId } from '../../engine/api/backend.ts';
+import { Database } from '../../engine/api/database.ts';
+import { readBatch } from '../../engine/lsm/batch.ts';
+import { KIND_EXPIRING, KIND_MERGE } from '../../engine/lsm/entry.ts';
+import { expiresMsOf, expiringValue } from '../../engine/lsm/expiry.ts';
 import { ExportReader } from '../../engine/lsm/export-stream.ts';
 import { withoutStatistics } from '../../engine/sql/transfer/omit-statistics.ts';
-import { type Database, FerrisError } from '../../package/node.ts';
+import { FerrisError } from '../../package/node.ts';
+import { emptyArgument } from '../arguments.ts';
 import { type RangeOptions, rangeOf } from '../data.ts';
 import { BYTE_ORDER_MARK, type Format, formatOfName } from '../formats.ts';
 import { checkInterrupt } from '../interrupt.ts';
 import { isStandardOutput, writeOutput } from '../output.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, report, warn } from '../terminal.ts';
-import { type Layout, type Page, planLayout } from './layout.ts';
+import { counted, Progress, printable, quoted, report, warn } from '../terminal.ts';
+import { hasExpiry, type Layout, type Page, planLayout } from './layout.ts';
 import { jsonArray, jsonLines, tableLines } from './lines.ts';
 
 interface ExportOptions extends RangeOptions {
   readonly format?: Format;
   readonly layout?: Layout;
   readonly delimiter?: string;
+  readonly dropExpiry?: boolean;
   readonly force?: boolean;
   readonly json?: boolean;
 }
@@ -29,8 +36,6 @@ interface Result {
   readonly warnings: string[];
 }
 
-const PAGE_BYTES = 1 << 15;
-
 export async function exportEntries(
   session: Session,
   file = '-',
@@ -38,16 +43,15 @@ export async function exportEntries(
 ): Promise<void> {
   const isFile = !isStandardOutput(file);
   const format = options.format ?? (isFile ? formatOfName(file) : 'jsonl');
-  if (format === undefined) {
-    const message = `cannot infer a format from the name ${file}; end it with .csv, .tsv, .json, .jsonl or .ferrisdb, or pass --format`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-  }
-  const result: Result = { entries: 0, warnings: [] };
+  if (format === undefined)
+    throw invalid(`cannot infer a format from the name ${file}; end it with .csv, .tsv, .json, .jsonl or .ferrisdb, or pass --format`);
+  if (options.prefix === '') throw emptyArgument('--prefix');
   if (options.delimiter !== undefined && format !== 'csv')
-    result.warnings.push(`--delimiter is ignored because the format is ${format}`);
-  if (options.layout === 'rows' && format === 'ferrisdb')
-    result.warnings.push(`--layout is ignored because the format is ${format}`);
+    throw invalid(`--delimiter does not apply to ${format}; omit it, or pass --format csv`);
+  if (format === 'ferrisdb' && (options.layout === 'rows' || options.dropExpiry))
+    throw invalid('--layout rows and --drop-expiry apply only to text formats; omit them');
 
+  const result: Result = { entries: 0, warnings: [] };
   const database = await session.reading();
   const chunks =
     format === 'ferrisdb'
@@ -79,7 +83,11 @@ async function* textChunks(
   options: ExportOptions,
   result: Result,
 ): AsyncGenerator<string> {
-  const snapshot = await database.snapshot();
+  // The public snapshot does not reveal expiry times.
+  const backend = Database.backendOf(database);
+  const snapshot = await backend.snapshot();
+  const range = { ...rangeOf(options), expiries: !options.dropExpiry };
+  const reader = { has: (key: Uint8Array) => backend.has(key, snapshot) };
   const isTable = format === 'csv' || format === 'tsv';
   let omitted = 0;
 
@@ -88,9 +96,12 @@ async function* textChunks(
     result.entries = 0;
     omitted = 0;
     try {
-      for await (const all of pagesOf(snapshot.scan(rangeOf(options)))) {
+      for await (const all of pagesOf(backend, range, snapshot)) {
         await checkInterrupt();
-        const page = isTable ? await withoutStatistics(all, snapshot) : all;
+        const expiring = all.find(hasExpiry);
+        if (expiring && (isTable || options.layout === 'rows'))
+          throw cannotHoldExpiry(expiring[0], 'JSON without --layout rows');
+        const page = isTable ? await withoutStatistics(all, reader) : all;
         omitted += all.length - page.length;
         result.entries += page.length;
         // The progress line would be mixed into output that goes to the same terminal.
@@ -115,21 +126,39 @@ async function* textChunks(
         `omitted the statistics of ${counted(omitted, 'SQL table')}, which are binary; run ANALYZE after importing this export, or pass --format jsonl`,
       );
   } finally {
-    await snapshot.release();
+    await backend.releaseSnapshot(snapshot);
   }
 }
 
-/** Groups entries into nonempty pages. */
-async function* pagesOf(entries: AsyncIterable<Page[number]>): AsyncGenerator<Page> {
-  let page: Page[number][] = [];
-  let bytes = 0;
-  for await (const entry of entries) {
-    page.push(entry);
-    bytes += entry[0].length + entry[1].length;
-    if (bytes < PAGE_BYTES) continue;
-    yield page;
-    page = [];
-    bytes = 0;
+/** Yields the nonempty pages of a range. */
+async function* pagesOf(
+  backend: Backend,
+  range: PageRange,
+  snapshot: SnapshotId,
+): AsyncGenerator<Page> {
+  let read = await backend.openScan(range, snapshot);
+  try {
+    for (;;) {
+      const page: Page[number][] = [];
+      readBatch(read.entries, (kind, key, value) => {
+        if (kind === KIND_MERGE) throw cannotHoldExpiry(key, 'a .ferrisdb file');
+        page.push(kind === KIND_EXPIRING ? [key, expiringValue(value), expiresMsOf(value)] : [key, value]);
+      });
+      if (page.length > 0) yield page;
+      if (read.scan === undefined) return;
+      read = await backend.nextPage(read.scan);
+    }
+  } finally {
+    if (read.scan !== undefined) await backend.closeScan(read.scan);
   }
-  if (page.length > 0) yield page;
+}
+
+function cannotHoldExpiry(key: Uint8Array, target: string): FerrisError {
+  return invalid(
+    `this output cannot hold the expiry time of ${quoted(printable(key))}; export to ${target}, or pass --drop-expiry`,
+  );
+}
+
+function invalid(message: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -8,7 +8,7 @@
 //                                                crab,orange
 //
 // Entries always import back exactly. Rows are the default only if import would derive the same keys
-// from them, and they come with a warning if import would change any value.
+// from them and no key expires, and they come with a warning if import would change any value.
 
 import {
   areEntryColumns,
@@ -18,12 +18,17 @@ import {
   toNfc,
 } from '../../engine/sql/transfer/csv/rules.ts';
 import { FerrisError } from '../../package/node.ts';
+import { EXPIRY_FIELD } from '../formats.ts';
 import { JsonRow } from '../import/json-row.ts';
 import { isContainer, plainText } from '../json-text.ts';
 import { counted, printable, quoted, textOf } from '../terminal.ts';
 
 export type Layout = 'rows' | 'entries';
-export type Page = readonly (readonly [key: Uint8Array, value: Uint8Array])[];
+export type Page = readonly (readonly [key: Uint8Array, value: Uint8Array, expiresMs?: number])[];
+
+export function hasExpiry(entry: Page[number]): boolean {
+  return entry[2] !== undefined;
+}
 
 export interface Plan {
   readonly layout: Layout;
@@ -47,7 +52,7 @@ export async function planLayout(
   const plan = await chooseLayout(scan(), isTable, requested);
   if (!isTable || plan.layout === 'rows') return plan;
   for await (const page of scan())
-    if (page.some((entry) => entry.some(holdsIndentedFormula)))
+    if (page.some(([key, value]) => holdsIndentedFormula(key) || holdsIndentedFormula(value)))
       return { ...plan, hasIndentedFormula: true };
   return plan;
 }
@@ -66,13 +71,15 @@ async function chooseLayout(
   if (requested === 'entries') return ENTRIES;
   const survey = new Survey(isTable);
   for await (const page of pages) {
+    if (page.some(hasExpiry)) return ENTRIES;
     for (const [key, value] of page) {
       const row = parseRow(value);
-      if (row === undefined && requested === 'rows') {
-        const message = `the value of ${quoted(printable(key))} is not a JSON object; narrow the range, or omit --layout rows`;
+      if (row === undefined || (isTable && hasLoneSurrogate(row))) {
+        if (requested !== 'rows') return ENTRIES;
+        const problem = row ? 'has an unpaired surrogate' : 'is not a JSON object';
+        const message = `the value of ${quoted(printable(key))} ${problem}; narrow the range, or omit --layout rows`;
         throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
       }
-      if (row === undefined) return ENTRIES;
       survey.add(key, row);
       if (survey.keepsKeys || requested === 'rows') continue;
       const [firstField = ''] = row.fields.values();
@@ -81,8 +88,7 @@ async function chooseLayout(
     }
   }
   if (isTable && survey.columns.size === 0) return ENTRIES;
-  const warning = requested === undefined ? survey.warning() : undefined;
-  const warnings = [warning, survey.surrogateWarning].filter((text) => text !== undefined);
+  const warnings = requested === undefined ? survey.warnings() : [];
   return { layout: 'rows', columns: [...survey.columns.keys()], warnings };
 }
 
@@ -102,7 +108,6 @@ class Survey {
   /** Maps each column to the name that import would store, as a JSON string. */
   readonly columns = new Map<string, string>();
   keepsKeys = true;
-  surrogateWarning: string | undefined;
   readonly #isTable: boolean;
   #keyColumn: string | undefined;
   #rows = 0;
@@ -118,15 +123,13 @@ class Survey {
     this.keepsKeys &&= this.#yieldsKey(row, key);
     const isUnchanged = this.#isTable ? this.#survivesTable(row) : row.json() === row.source;
     if (!isUnchanged) this.#changedRows++;
-    if (this.#isTable && hasLoneSurrogate(row))
-      this.surrogateWarning ??= `UTF-8 cannot encode an unpaired surrogate, so U+FFFD replaces it, first in the value of ${quoted(printable(key))}; pass --layout entries for an exact copy`;
     this.#rows++;
   }
 
-  warning(): string | undefined {
-    if (this.#changedRows === 0) return undefined;
+  warnings(): string[] {
+    if (this.#changedRows === 0) return [];
     const lost = this.#isTable ? 'JSON types, missing fields or formatting' : 'formatting';
-    return `importing this export will not restore the ${lost} of ${counted(this.#changedRows, 'value')}; pass --layout entries for an exact copy`;
+    return [`importing this export will not restore the ${lost} of ${counted(this.#changedRows, 'value')}; pass --layout entries for an exact copy`];
   }
 
   #addColumns(row: JsonRow): void {
@@ -141,7 +144,7 @@ class Survey {
     const [column] = row.columns;
     if (column === undefined || column !== this.#keyColumn) return false;
     const json = row.fields.get(column)!;
-    if (isContainer(json) || areEntryColumns(row.columns)) return false;
+    if (isContainer(json) || areEntryColumns(row.columns) || row.fields.has(EXPIRY_FIELD)) return false;
     const imported = this.#isTable ? throughTable(plainText(json)) : row.text(column);
     return imported !== '' && imported === textOf(key);
   }

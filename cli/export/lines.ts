@@ -4,6 +4,7 @@ import { escapedEntriesHeader } from '../../engine/sql/transfer/csv/rules.ts';
 import { csvHeader, csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
+import { EXPIRY_FIELD } from '../formats.ts';
 import { compact, membersOf, plainText } from '../json-text.ts';
 import { printable, quoted, textOf } from '../terminal.ts';
 import type { Page, Plan } from './layout.ts';
@@ -23,8 +24,8 @@ export async function* jsonArray(pages: AsyncIterable<Page>, plan: Plan): AsyncG
 }
 
 function jsonRecords(page: Page, { layout }: Plan): string[] {
-  return page.map(([key, value]) => {
-    if (layout === 'entries') return JSON.stringify({ key: jsonOf(key), value: jsonOf(value) });
+  return page.map(([key, value, expiresMs]) => {
+    if (layout === 'entries') return JSON.stringify({ key: jsonOf(key), value: jsonOf(value), [EXPIRY_FIELD]: expiresMs });
     const json = textOf(value)!;
     return /[\r\n]/.test(json) ? compact(json) : json;
   });

@@ -7,6 +7,7 @@
 
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../engine/lsm/entry.ts';
 import { areEntryColumns } from '../../engine/sql/transfer/csv/rules.ts';
+import { EXPIRY_FIELD } from '../formats.ts';
 import { counted, quoted, quotedList } from '../terminal.ts';
 import { JsonRow } from './json-row.ts';
 import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
@@ -14,6 +15,7 @@ import { type ImportOptions, InputError, type Interpretation, type Row } from '.
 export interface Entry {
   readonly key: string | Uint8Array;
   readonly value: string | Uint8Array;
+  readonly expiresMs?: number;
 }
 
 const PLACEHOLDER = /\{([^{}]+)\}/g;
@@ -21,10 +23,9 @@ const PLACEHOLDER = /\{([^{}]+)\}/g;
 export class EntryBuilder {
   readonly #options: ImportOptions;
   readonly #interpretation: Interpretation;
-  readonly #warned = new Set<string>();
   /** The first row fixes the default, because later objects may order their fields differently. */
   #keyColumn: string | undefined;
-  #hasLiteralEntries = false;
+  hasLiteralEntries = false;
 
   constructor(options: ImportOptions, interpretation: Interpretation) {
     this.#options = options;
@@ -36,33 +37,30 @@ export class EntryBuilder {
   build(row: Row): Entry {
     const entry = this.#select(row);
     this.#interpretation.key = this.#keyColumn ?? 'key';
-    if (this.#hasLiteralEntries && this.#keyColumn !== undefined) {
-      this.#warnOnce(
-        row,
-        'rows with only "key" and "value" store just the value, but other rows are stored whole; pass --key to treat all rows alike',
-      );
+    if (this.hasLiteralEntries && this.#keyColumn !== undefined) {
+      const message = 'only some rows consist of "key" and "value"; pass --key to store every row whole, or add --value';
+      throw new InputError(row.line, message);
     }
     this.#check(row, 'key', entry.key, KEY_BYTES_MAX);
     this.#check(row, 'value', entry.value, VALUE_BYTES_MAX);
-    return entry;
+    return row.columns.includes(EXPIRY_FIELD) ? { ...entry, expiresMs: expiryOf(row) } : entry;
   }
 
   #select(row: Row): Entry {
     const options = this.#options;
-    const isEntry = areEntryColumns(row.columns);
-    if (isEntry && options.key === undefined && options.value === undefined) {
-      this.#hasLiteralEntries = true;
+    if (isEntry(row) && options.key === undefined && options.value === undefined) {
+      this.hasLiteralEntries = true;
       return { key: row.exact('key'), value: row.exact('value') };
     }
     this.#keyColumn ??= row.columns[0] ?? '';
     const key = expand(row, this.#keyColumn, keyPart);
     if (options.value !== undefined) return { key, value: expand(row, options.value, valuePart) };
-    return { key, value: isEntry && options.map ? row.exact('value') : row.json() };
+    return { key, value: options.map && isEntry(row) ? row.exact('value') : row.json() };
   }
 
   #check(row: Row, part: string, data: string | Uint8Array, bytesMax: number): void {
     if (typeof data === 'string' && !data.isWellFormed())
-      this.#warnOnce(row, 'UTF-8 cannot encode an unpaired surrogate, so U+FFFD replaces it');
+      throw new InputError(row.line, `the ${part} has an unpaired surrogate, which UTF-8 cannot encode; remove it`);
     const bytes = Buffer.byteLength(data);
     if (bytes <= bytesMax) return;
     const advice =
@@ -70,12 +68,17 @@ export class EntryBuilder {
     const message = `the ${part} is ${counted(bytes, 'byte')}, over the limit of ${counted(bytesMax, 'byte')}; shorten it${advice}`;
     throw new InputError(row.line, message, 'FERRIS_TOO_LARGE');
   }
+}
 
-  #warnOnce(row: Row, warning: string): void {
-    if (this.#warned.has(warning)) return;
-    this.#warned.add(warning);
-    this.#interpretation.warnings.push(`line ${row.line}: ${warning}`);
-  }
+export function isEntry({ columns }: Row): boolean {
+  return columns.length <= 3 && areEntryColumns(columns.filter((name) => name !== EXPIRY_FIELD));
+}
+
+/** Returns 0 for an empty field. */
+function expiryOf(row: Row): number {
+  const expiresMs = Number(row.text(EXPIRY_FIELD));
+  if (Number.isSafeInteger(expiresMs) && expiresMs >= 0) return expiresMs;
+  throw new InputError(row.line, `${EXPIRY_FIELD} must be a number of milliseconds since 1970`);
 }
 
 /** Evaluates a column name or a template. */

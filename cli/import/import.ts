@@ -15,7 +15,7 @@ import { FerrisError } from '../../package/node.ts';
 import { type Input, withInput } from '../input.ts';
 import { interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, quoted, report, warn } from '../terminal.ts';
+import { counted, Progress, printable, quoted, report, warn } from '../terminal.ts';
 import { EntryBuilder } from './entry.ts';
 import { detectFormat, ignoredFlags } from './format.ts';
 import { type Batches, Loader } from './load.ts';
@@ -29,6 +29,8 @@ import { decodeText, passFlag, tableRows } from './text.ts';
 /** A batch of this size plus the largest entry stays below a cluster's commit limit. */
 const BATCH_BYTES = 1 << 20;
 const BATCH_ENTRIES = 1000;
+/** Ignoring one of these would store other entries than the user asked for. */
+const SELECTING_FLAGS = ['--key', '--value', '--path', '--map'];
 
 /** Input that is ready to be written. */
 interface Prepared {
@@ -49,8 +51,11 @@ export async function importFile(
   async function importInput(input: Input): Promise<void> {
     const format = detectFormat(input, options);
     interpretation.format = format;
-    for (const flag of ignoredFlags(format, options))
+    for (const flag of ignoredFlags(format, options)) {
+      if (SELECTING_FLAGS.includes(flag))
+        throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${flag} does not apply to ${format} input; omit it`);
       interpretation.warnings.push(`${flag} is ignored because the input format is ${format}`);
+    }
     const prepared =
       format === 'ferrisdb'
         ? await prepareBinary(input, spill, session.isLocal)
@@ -86,7 +91,7 @@ async function prepareText(
   const groups =
     interpretation.format === 'csv' || interpretation.format === 'tsv'
       ? tableRows(input, options.encoding, new RowReader(options, interpretation, passFlag))
-      : objectRows(decodeText(input, options.encoding, addWarning), options, interpretation);
+      : objectRows(decodeText(input, options.encoding, addWarning), options, interpretation, input.name);
   const builder = new EntryBuilder(options, interpretation);
   const sorter = new Sorter(spill);
   const progress = new Progress('reading', 'row');
@@ -103,13 +108,21 @@ async function prepareText(
   } finally {
     progress.end();
   }
+  const repeated = options.key === undefined && !options.map ? sorter.repeatedKey() : undefined;
+  if (repeated !== undefined) {
+    const column = interpretation.key as string;
+    const flags = builder.hasLiteralEntries ? '--key key --value value' : `--key ${quoted(column)}`;
+    const message = `${input.name}: the key column ${quoted(column)} has ${quoted(printable(repeated))} more than once; pass --key with a unique column or template, --table to keep every row, or ${flags} to keep the last`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
   return { rows, batches: batchesOf(sorter.sorted()) };
 }
 
 function* batchesOf(entries: Iterable<SortedEntry>): Generator<Uint8Array> {
   let batch = new Batch();
-  for (const [key, value] of entries) {
-    batch.put(key, value);
+  for (const [key, value, expiresMs] of entries) {
+    if (expiresMs > 0) batch.putExpiring(key, value, expiresMs);
+    else batch.put(key, value);
     if (batch.count < BATCH_ENTRIES && batch.size < BATCH_BYTES) continue;
     yield batch.bytes;
     batch = new Batch();

@@ -5,8 +5,8 @@
 //     {"results":[{"id":1},{"id":2}]}       --path results
 //     {"crab":"orange","lobster":"blue"}    --map: each field is a key and a value
 
-import { areEntryColumns } from '../../engine/sql/transfer/csv/rules.ts';
 import { quoted, quotedList } from '../terminal.ts';
+import { isEntry } from './entry.ts';
 import { JsonRow } from './json-row.ts';
 import { JsonScanner, type Scan } from './json-scanner.ts';
 import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
@@ -19,6 +19,7 @@ export async function* objectRows(
   text: AsyncIterable<string>,
   options: ImportOptions,
   { format, warnings }: Interpretation,
+  name: string,
 ): AsyncGenerator<Row[]> {
   const finder = new RowFinder(options);
   const scan = finder.documents();
@@ -32,8 +33,12 @@ export async function* objectRows(
 
   const row = finder.firstBareObject;
   if (row === undefined || format === 'jsonl' || options.key !== undefined) return;
-  if (finder.documentCount > 1 || areEntryColumns(row.columns)) return;
-  warnings.push(`the input is a single object and was read as one row; ${row.containerAdvice()}`);
+  if (finder.documentCount > 1 || isEntry(row)) return;
+  const advice = row.containerAdvice();
+  // One line of an undeclared format may be JSON Lines, such as the export of a single row.
+  if (options.format || /\.json(\.gz)?$/i.test(name) || row.source.includes('\n'))
+    throw new InputError(row.line, `the input is a single object; ${advice}, or --key to store it as one row`);
+  warnings.push(`the input is a single object and was read as one row; ${advice}`);
 }
 
 class RowFinder {

@@ -3,7 +3,7 @@
 // Entries collect in a buffer. A full buffer is sorted and appended to the spill file as a run, and
 // the runs are merged at the end. Input that fits in one buffer never reaches the disk.
 //
-//     record:  key length u32 | value length u32 | key | value
+//     record:  key length u32 | value length u32 | expiry time f64, or 0 | key | value
 //
 // The merge holds one key and one read-ahead window per run, which is about 0.2% of the input.
 
@@ -13,13 +13,13 @@ import type { SpillFile } from './spill-file.ts';
 
 const RUN_BYTES = 16 << 20;
 const WINDOW_BYTES = 32 << 10;
-const HEADER_BYTES = 8;
+const HEADER_BYTES = 16;
 
-export type SortedEntry = readonly [key: Uint8Array, value: Uint8Array];
+export type SortedEntry = readonly [key: Uint8Array, value: Uint8Array, expiresMs: number];
 
 export class Sorter {
   readonly #file: SpillFile;
-  readonly #runs: RunCursor[] = [];
+  readonly #runs: Run[] = [];
   readonly #runBytes: number;
   /** Both buffers start small and grow to the size of a run only if the input needs it. */
   #buffer: Buffer = Buffer.allocUnsafe(WINDOW_BYTES);
@@ -33,7 +33,7 @@ export class Sorter {
     this.#runBytes = runBytes;
   }
 
-  add({ key, value }: Entry): void {
+  add({ key, value, expiresMs = 0 }: Entry): void {
     const keyBytes = Buffer.byteLength(key);
     const valueBytes = Buffer.byteLength(value);
     const recordBytes = HEADER_BYTES + keyBytes + valueBytes;
@@ -42,22 +42,36 @@ export class Sorter {
     const offset = this.#usedBytes;
     this.#buffer.writeUInt32LE(keyBytes, offset);
     this.#buffer.writeUInt32LE(valueBytes, offset + 4);
+    this.#buffer.writeDoubleLE(expiresMs, offset + 8);
     this.#write(key, offset + HEADER_BYTES);
     this.#write(value, offset + HEADER_BYTES + keyBytes);
     this.#offsets.push(offset);
     this.#usedBytes += recordBytes;
   }
 
-  /** Yields one entry per distinct key, in byte order. Call it once, after the last `add`. */
+  /** Yields one entry per distinct key, in byte order. Call it after the last `add`. */
   *sorted(): Generator<SortedEntry> {
-    const last = this.#sortBuffer();
-    this.#addRun(last.length, (offset, length) => last.subarray(offset, offset + length));
+    for (const [run, isRepeat] of this.#merge())
+      if (!isRepeat) yield [run.key, run.value(), run.expiresMs];
+  }
+
+  /** Returns the smallest key that was added more than once. Call it after the last `add`. */
+  repeatedKey(): Uint8Array | undefined {
+    for (const [run, isRepeat] of this.#merge()) if (isRepeat) return run.key;
+    return undefined;
+  }
+
+  *#merge(): Generator<[run: RunCursor, isRepeat: boolean]> {
+    if (this.#usedBytes > 0) {
+      const last = this.#sortBuffer();
+      this.#runs.push([last.length, (offset, length) => last.subarray(offset, offset + length)]);
+    }
     const queue: RunCursor[] = [];
-    for (const run of this.#runs) if (run.next()) enqueue(queue, run);
+    for (const run of this.#runs.map((stored, index) => new RunCursor(index, ...stored)))
+      if (run.next()) enqueue(queue, run);
     let previous: Uint8Array | undefined;
     for (let run = queue.pop(); run !== undefined; run = queue.pop()) {
-      if (previous === undefined || compareBytes(previous, run.key) !== 0)
-        yield [run.key, run.value()];
+      yield [run, previous !== undefined && compareBytes(previous, run.key) === 0];
       previous = run.key;
       if (run.next()) enqueue(queue, run);
     }
@@ -77,11 +91,7 @@ export class Sorter {
     const start = this.#file.sizeBytes;
     const run = this.#sortBuffer();
     this.#file.append(run);
-    this.#addRun(run.length, (offset, length) => this.#file.read(start + offset, length));
-  }
-
-  #addRun(sizeBytes: number, read: ReadRun): void {
-    this.#runs.push(new RunCursor(this.#runs.length, sizeBytes, read));
+    this.#runs.push([run.length, (offset, length) => this.#file.read(start + offset, length)]);
   }
 
   /** Empties the buffer and returns its records by key, newest first. The next call overwrites them. */
@@ -125,11 +135,13 @@ function enqueue(queue: RunCursor[], run: RunCursor): void {
 }
 
 type ReadRun = (offset: number, length: number) => Buffer;
+type Run = readonly [sizeBytes: number, read: ReadRun];
 
 /** Iterates over a run. Values are read on demand, so a large value does not wait in memory. */
 class RunCursor {
   readonly index: number;
   key: Uint8Array = new Uint8Array();
+  expiresMs = 0;
   readonly #sizeBytes: number;
   readonly #read: ReadRun;
   #window: Buffer = Buffer.alloc(0);
@@ -150,6 +162,7 @@ class RunCursor {
     const at = this.#load(offset, HEADER_BYTES);
     const keyBytes = this.#window.readUInt32LE(at);
     this.#valueBytes = this.#window.readUInt32LE(at + 4);
+    this.expiresMs = this.#window.readDoubleLE(at + 8);
     this.#valueOffset = offset + HEADER_BYTES + keyBytes;
     this.key = this.#bytes(offset + HEADER_BYTES, keyBytes);
     return true;

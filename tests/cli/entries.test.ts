@@ -138,14 +138,6 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test.each(['--prefix', '--from'])('delete with an empty %s warns in a script', async (flag) => {
-  const data = await databaseWith([['a', '1']]);
-  const { status, stderr } = await cli([data, 'delete', flag, '']);
-  expect(status).toBe(0);
-  expect(stderr).toContain(`warning: an empty ${flag} deletes every key`);
-  expect((await cli([data, 'count'])).stdout).toBe('0\n');
-});
-
 test.each([
   ['y\n', 0, '0\n'],
   ['n\n', 2, '1\n'],

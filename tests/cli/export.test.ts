@@ -134,13 +134,12 @@ test.each([
   ['"a":"\\ud83d"', true],
   ['"\\uDE00":"a"', true],
   ['"a":["\\ud83d"],"b":"\\ud800\\udc00","c":"\\\\ud83d"', false],
-])('a table warns if it replaces a surrogate in %s', async (fields, isReplaced) => {
+])('a table never replaces a surrogate in %s', async (fields, isUnpaired) => {
   const data = await databaseWith([['k', `{"id":"k",${fields}}`]]);
-  for (const flags of [['csv'], ['tsv', '--layout', 'rows']]) {
-    const { stdout, stderr } = await cli([data, 'export', '--format', ...flags]);
-    expect(stdout.includes('\ufffd')).toBe(isReplaced);
-    expect(/surrogate.*"k"/.test(stderr)).toBe(isReplaced);
-  }
+  const { stdout } = await cli([data, 'export', '--format', 'csv']);
+  expect(stdout.startsWith('key,value')).toBe(isUnpaired);
+  const { stderr } = await cli([data, 'export', '--format', 'tsv', '--layout', 'rows']);
+  expect(/"k" has an unpaired surrogate/.test(stderr)).toBe(isUnpaired);
 });
 
 /** Creates an analyzed table in two subspaces. Its row resembles statistics in key and value. */

@@ -56,7 +56,7 @@ test.each(['\r\n', '\r'])('%j ends a row and is preserved inside quotes', async 
 });
 
 test.each([
-  ['csv', `key,value\n${'a,b\n'.repeat(20_000)}`, 'a,b\r"é","1\r\n""\\\r"\r\n', []],
+  ['csv', numberedRows(20_000).replace('id,text', 'key,value'), 'a,b\r"é","1\r\n""\\\r"\r\n', []],
   [
     'json',
     ' '.repeat(2000),
@@ -102,18 +102,13 @@ const KEYS: [command: string, contents: string, keys: string[], message: string]
   ['scan', 'a\t{"n":1}\nb\t{"m":2}\n', ['a', 'b'], '2 rows'],
   ['r.tsv --header 1', 'a\tb\nx\t1\t2\ny\t3\t4\n', ['x', 'y'], '2 rows'],
   ['header.csv', 'id,name\n', [], 'the table has no rows'],
-  ['wrapped.json', WRAPPED, ['2'], 'pass --path results'],
   ['wrapped.json --path results', WRAPPED, ['a', 'b'], '2 rows'],
   ['pages.json --path d.1', '{"d":[0,[{"id":1}]]}{"d":[0,[{"id":2}]]}', ['1', '2'], '2 rows'],
-  ['a.geojson', GEOJSON, ['FeatureCollection'], 'pass --path features'],
   ['a.geojson --path features --key properties.id', GEOJSON, ['a'], 'key "properties.id"'],
-  ['map.json', '{"crab":"orange","eel":"gray"}', ['orange'], 'pass --map'],
   ['mongo.jsonl --key u/{_id.$oid}', '{"_id":{"$oid":"5f"}}', ['u/5f'], '1 row'],
   ['dotted.jsonl --key a.b', '{"a":{"b":1},"a.b":2}', ['2'], '1 row'],
   ['order.jsonl', '{"id":1,"n":"a"}\n{"n":"b","id":2}', ['1', '2'], 'key "id"'],
-  ['mixed.jsonl', '{"key":1,"value":1}\n{"key":2,"value":1,"n":1}', ['1', '2'], 'all rows alike'],
   ['long.json', '[{"id":12345678901234567890}]', ['12345678901234567890'], '1 row'],
-  ['surrogate.jsonl', '{"id":"\\ud800"}', ['\ufffd'], 'unpaired surrogate'],
   ['flags.jsonl --header 2', '{"id":1}', ['1'], '--header is ignored'],
 ];
 
@@ -234,7 +229,7 @@ test('counts existing keys and repeated keys as replaced', async () => {
     ['70x', 'kept'],
   ]);
   const input = `${numberedRows(2500)}7,last\n`;
-  const { stdout } = await cli([data, 'import', '-', '--json', '--value', 'text'], { input });
+  const { stdout } = await cli([data, 'import', '-', '--json', '--key=id', '--value=text'], { input });
   expect(JSON.parse(stdout)).toMatchObject({ rows: 2501, replaced: 2, written: 2500 });
   expect((await cli([data, 'get', '7'])).stdout).toBe('last\n');
   expect((await cli([data, 'count'])).stdout).toBe('2501\n');

@@ -23,6 +23,7 @@ test('sorts by bytes across runs and keeps the last value of each key', async ()
       model.set(hex(Buffer.from(key)), value);
     }
     const sorted = Array.from(sorter.sorted(), ([key, value]) => [hex(key), text(value)]);
+    expect(sorter.repeatedKey() !== undefined).toBe(model.size < entries.length);
     file.close();
     expect(sorted).toEqual([...model].sort(([a], [b]) => (a < b ? -1 : 1)));
   });

@@ -6,9 +6,9 @@ import { test } from 'vitest';
 import { expectNone } from './expect-none.ts';
 import { importsOf, sources } from './sources.ts';
 
-/** The public entry, plus the SQL layer, the server, offline recovery and the file formats that the command reads and writes. */
+/** The public entry, plus the backend (for expiry times and an import's checks), the SQL layer, the server, offline recovery and the file formats that the command reads and writes. */
 const OPEN_TO_THE_COMMAND =
-  /^(cli\/.*|package\/node\.ts|engine\/(sql\/.*|api\/iso-time|base\/(bytes|layout)|console\/describe-any-file|env\/node\/sync-directory|lsm\/(batch|change-log|describe-file|dump-file|entry|export-stream|file-names|verify|table\/deflate)|distributed\/(describe-file|identity\/roster|recovery\/recover|storage\/generations)|drivers\/tcp\/(address|serve|server-file))\.ts)$/;
+  /^(cli\/.*|package\/node\.ts|engine\/(sql\/.*|api\/(backend|database|import-tables|iso-time)|base\/(bytes|layout)|console\/describe-any-file|env\/node\/sync-directory|lsm\/(batch|change-log|describe-file|dump-file|entry|expiry|export-stream|file-names|verify|table\/deflate)|distributed\/(describe-file|identity\/roster|recovery\/recover|storage\/generations)|drivers\/tcp\/(address|serve|server-file))\.ts)$/;
 
 test('import rule: the command uses the engine as an installed program does', () => {
   const problems = sources('cli/**/*.ts').flatMap((source) =>
