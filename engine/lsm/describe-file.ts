@@ -20,6 +20,7 @@ import { type FileNameKind, parseFileName } from './file-names.ts';
 import { describeEdit } from './manifest/edit.ts';
 import { MANIFEST_FORMAT } from './manifest/manifest.ts';
 import { decodeBranches, SUPERBLOCK_FORMAT } from './manifest/superblock.ts';
+import { sealedSequence } from './seal.ts';
 import { describeTable } from './table/describe.ts';
 import { TABLE_FORMAT } from './table/format.ts';
 import { describeLog } from './wal/describe.ts';
@@ -67,6 +68,8 @@ export function describeFile(name: string, bytes: Uint8Array, options: DescribeO
     case 'superblock':
       return describeSuperblock(bytes);
     default:
+      if (sealedSequence(name) > 0)
+        return { ...opaque(bytes, 0, 'its name has the last sequence number'), name: 'a seal' };
       return opaque(bytes, 0, 'not a database file: unknown magic number and file name');
   }
 }

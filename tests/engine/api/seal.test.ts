@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
+import { describeFile } from '../../../engine/lsm/describe-file.ts';
 import { verifyFiles } from '../../../engine/lsm/verify.ts';
 import { faultyFiles, Random, utf8 } from '../../../engine/index.ts';
 import { FerrisError, type FilesSource, memoryFiles, nodeFiles, open, repair } from '../../../package/node.ts';
@@ -156,6 +157,7 @@ test('only the newest seal is kept, and destroy deletes it', async () => {
     await db.put('status', value);
   }
   expect(readdirSync(directory).filter((name) => name.startsWith('sealed'))).toEqual(['sealed-2']);
+  expect(describeFile('sealed-2', new Uint8Array()).name).toBe('a seal');
   await nodeFiles(directory).destroy();
   expect(existsSync(directory)).toBe(false);
 });

@@ -13,7 +13,7 @@ export default {
   'manifest.edit': { ...APPLY, line: 'this.#writer.append(', values: EDIT },
   newManifest: {
     ...APPLY,
-    line: 'this.#begin(version, identity)',
+    line: 'this.#begin(version, lineage)',
     note: '#begin() writes the table list to a new manifest, and then a superblock that references it.',
     values: [
       plain('this.#writer', "this.#writer ? 'open' : 'undefined'"),
