@@ -88,7 +88,9 @@ export function detectDialect(
   if (start.line > (COMMENT.test(sample) ? 1 : first.line))
     warnings.push(`skipped ${counted(start.line - 1, 'line')} above the table`);
   if (!start.hasHeader)
-    warnings.push(`line ${start.line} holds values, so it is a row and the columns are numbered`);
+    warnings.push(
+      `line ${start.line} is a row, so the columns are numbered; ${remedy('header', start.line)} to use it as the header`,
+    );
   return {
     delimiter,
     ...start,

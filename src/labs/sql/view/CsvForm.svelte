@@ -56,6 +56,7 @@ div {
 }
 
 input.control {
-  width: 8.5em;
+  width: 8rem;
+  font-size: 1rem;
 }
 </style>
