@@ -148,6 +148,19 @@ test('a custom merge must be skipped or resolved by its function', {
   await expect(db.restore([], undefined as never)).rejects.toThrow('FERRIS_INVALID_ARGUMENT');
 });
 
+test('a custom merge over an expiring value is not made permanent', { tags: 'extended' }, async () => {
+  const merge = (_key: Uint8Array, _value: Uint8Array | undefined, operand: Uint8Array) => operand;
+  const fill = async (db: Database) => {
+    await db.put('b', 'base', { ttlMs: HOUR_MS });
+    await db.merge('b', 'own', 'merged');
+  };
+  const stream = createReadStream(await backupOf(fill, { merge }));
+  const { db } = await startCluster(1);
+  const restored = db.restore(stream, { staging: nodeFiles(join(scratch(), 'staging')), merge });
+  await expect(restored).rejects.toThrow('merges over an expiring value');
+  expect(await db.scan().all()).toEqual([]);
+});
+
 test('the options for a cluster are refused on a directory', async () => {
   const { stderr } = await cli([join(scratch(), 'data'), 'restore', '-', '--resume']);
   expect(stderr).toContain('apply only to a cluster');

@@ -23,6 +23,7 @@ export const BATCH: Subject<Batch> = {
     put: (batch, b) => batch.put(b('a'), b('1')).bytes,
     putExpiring: (batch, b) => batch.putExpiring(b('a'), b('1'), 1).bytes,
     merge: (batch, b) => batch.merge(b('a'), 'add', b('1')).bytes,
+    addStored: (batch, b) => batch.addStored(1, b('a'), b('1')).bytes,
     delete: (batch, b) => batch.delete(b('a')).bytes,
     deleteRange: (batch, b) => batch.deleteRange(b('a'), b('b')).bytes,
   },
