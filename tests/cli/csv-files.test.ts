@@ -205,6 +205,7 @@ const WITH_HEADER = [
   'name,1,2,3\nAda,5,3,4\nBo,1,2,9\nCy,4,4,4\n',
   'shop,2020,2015\nNorth,5,3\n',
   'country,2023\nFR,1\n',
+  'team,1,2,3,4,5,6\nHawks,7,2,5,1,1,8\n',
   '"size","10","20"\nsmall,5,3\n',
   '#,Name\n1,Ada\n',
   '0,1,2\n5,3,4\n',

@@ -160,12 +160,13 @@ function isNumeric(shape: string): boolean {
   return shape.includes('0') && !/\p{L}/u.test(shape);
 }
 
-/** Recognizes years such as 2010, 2015, 2020, and the default names of pandas: 0, 1, 2. */
+/** Recognizes years such as 2015, 2020, a long count, and the default names of pandas: 0, 1, 2. */
 function isSeries(cells: readonly string[]): boolean {
   const numbers = cells.filter((cell) => shapeOf(cell) === '0');
   const steps = numbers.slice(1).map((cell, at) => Math.abs(+cell - +numbers[at]!));
   if (numbers.every((cell) => YEAR.test(cell)))
     return steps.length > 0 && steps.every((step) => step > 0 && step <= 10);
+  if (steps.length > 4) return numbers.every((cell, at) => +cell === +numbers[0]! + at);
   return cells.length > 2 && cells.every((cell, index) => cell === String(index));
 }
 
