@@ -62,7 +62,8 @@ async function standardInput(session: Session): Promise<Uint8Array> {
   }
   // This is usually an unset variable, or a program in the pipe that failed.
   if (bytes === 0 && !fstatSync(0).isFile()) {
-    const message = 'the value is missing, and standard input is empty; pass "" to store an empty value';
+    const message =
+      'the value is missing, and standard input is empty; pass "" to store an empty value';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   return Buffer.concat(chunks);
@@ -97,7 +98,10 @@ async function confirmDeleteAll(session: Session, flag: string): Promise<void> {
   const effect = `an empty ${flag} would delete every key in ${printable(session.directory)}`;
   const canAsk = process.stdin.isTTY && process.stderr.isTTY && session.transaction === undefined;
   if (!canAsk)
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${effect}; use delete --all if that is intended`);
+    throw new FerrisError(
+      'FERRIS_INVALID_ARGUMENT',
+      `${effect}; use delete --all if that is intended`,
+    );
   if (!(await confirm(`ferrisdb: ${effect}. Continue?`, session.prompt)))
     throw new Interrupted('canceled; nothing was deleted');
 }

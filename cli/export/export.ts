@@ -44,7 +44,9 @@ export async function exportEntries(
   const isFile = !isStandardOutput(file);
   const format = options.format ?? (isFile ? formatOfName(file) : 'jsonl');
   if (format === undefined)
-    throw invalid(`cannot infer a format from the name ${file}; end it with .csv, .tsv, .json, .jsonl or .ferrisdb, or pass --format`);
+    throw invalid(
+      `cannot infer a format from the name ${file}; end it with .csv, .tsv, .json, .jsonl or .ferrisdb, or pass --format`,
+    );
   if (options.prefix === '') throw emptyArgument('--prefix');
   if (options.delimiter !== undefined && format !== 'csv')
     throw invalid(`--delimiter does not apply to ${format}; omit it, or pass --format csv`);
@@ -142,7 +144,9 @@ async function* pagesOf(
       const page: Page[number][] = [];
       readBatch(read.entries, (kind, key, value) => {
         if (kind === KIND_MERGE) throw cannotHoldExpiry(key, 'a .ferrisdb file');
-        page.push(kind === KIND_EXPIRING ? [key, expiringValue(value), expiresMsOf(value)] : [key, value]);
+        page.push(
+          kind === KIND_EXPIRING ? [key, expiringValue(value), expiresMsOf(value)] : [key, value],
+        );
       });
       if (page.length > 0) yield page;
       if (read.scan === undefined) return;

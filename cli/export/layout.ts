@@ -129,7 +129,9 @@ class Survey {
   warnings(): string[] {
     if (this.#changedRows === 0) return [];
     const lost = this.#isTable ? 'JSON types, missing fields or formatting' : 'formatting';
-    return [`importing this export will not restore the ${lost} of ${counted(this.#changedRows, 'value')}; pass --layout entries for an exact copy`];
+    return [
+      `importing this export will not restore the ${lost} of ${counted(this.#changedRows, 'value')}; pass --layout entries for an exact copy`,
+    ];
   }
 
   #addColumns(row: JsonRow): void {
@@ -144,7 +146,8 @@ class Survey {
     const [column] = row.columns;
     if (column === undefined || column !== this.#keyColumn) return false;
     const json = row.fields.get(column)!;
-    if (isContainer(json) || areEntryColumns(row.columns) || row.fields.has(EXPIRY_FIELD)) return false;
+    if (isContainer(json) || areEntryColumns(row.columns) || row.fields.has(EXPIRY_FIELD))
+      return false;
     const imported = this.#isTable ? throughTable(plainText(json)) : row.text(column);
     return imported !== '' && imported === textOf(key);
   }

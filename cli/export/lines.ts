@@ -25,7 +25,8 @@ export async function* jsonArray(pages: AsyncIterable<Page>, plan: Plan): AsyncG
 
 function jsonRecords(page: Page, { layout }: Plan): string[] {
   return page.map(([key, value, expiresMs]) => {
-    if (layout === 'entries') return JSON.stringify({ key: jsonOf(key), value: jsonOf(value), [EXPIRY_FIELD]: expiresMs });
+    if (layout === 'entries')
+      return JSON.stringify({ key: jsonOf(key), value: jsonOf(value), [EXPIRY_FIELD]: expiresMs });
     const json = textOf(value)!;
     return /[\r\n]/.test(json) ? compact(json) : json;
   });

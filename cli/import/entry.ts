@@ -38,7 +38,8 @@ export class EntryBuilder {
     const entry = this.#select(row);
     this.#interpretation.key = this.#keyColumn ?? 'key';
     if (this.hasLiteralEntries && this.#keyColumn !== undefined) {
-      const message = 'only some rows consist of "key" and "value"; pass --key to store every row whole, or add --value';
+      const message =
+        'only some rows consist of "key" and "value"; pass --key to store every row whole, or add --value';
       throw new InputError(row.line, message);
     }
     this.#check(row, 'key', entry.key, KEY_BYTES_MAX);
@@ -60,7 +61,10 @@ export class EntryBuilder {
 
   #check(row: Row, part: string, data: string | Uint8Array, bytesMax: number): void {
     if (typeof data === 'string' && !data.isWellFormed())
-      throw new InputError(row.line, `the ${part} has an unpaired surrogate, which UTF-8 cannot encode; remove it`);
+      throw new InputError(
+        row.line,
+        `the ${part} has an unpaired surrogate, which UTF-8 cannot encode; remove it`,
+      );
     const bytes = Buffer.byteLength(data);
     if (bytes <= bytesMax) return;
     const advice =

@@ -53,7 +53,10 @@ export async function importFile(
     interpretation.format = format;
     for (const flag of ignoredFlags(format, options)) {
       if (SELECTING_FLAGS.includes(flag))
-        throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${flag} does not apply to ${format} input; omit it`);
+        throw new FerrisError(
+          'FERRIS_INVALID_ARGUMENT',
+          `${flag} does not apply to ${format} input; omit it`,
+        );
       interpretation.warnings.push(`${flag} is ignored because the input format is ${format}`);
     }
     const prepared =
@@ -91,7 +94,12 @@ async function prepareText(
   const groups =
     interpretation.format === 'csv' || interpretation.format === 'tsv'
       ? tableRows(input, options.encoding, new RowReader(options, interpretation, passFlag))
-      : objectRows(decodeText(input, options.encoding, addWarning), options, interpretation, input.name);
+      : objectRows(
+          decodeText(input, options.encoding, addWarning),
+          options,
+          interpretation,
+          input.name,
+        );
   const builder = new EntryBuilder(options, interpretation);
   const sorter = new Sorter(spill);
   const progress = new Progress('reading', 'row');

@@ -37,7 +37,10 @@ export async function* objectRows(
   const advice = row.containerAdvice();
   // One line of an undeclared format may be JSON Lines, such as the export of a single row.
   if (options.format || /\.json(\.gz)?$/i.test(name) || row.source.includes('\n'))
-    throw new InputError(row.line, `the input is a single object; ${advice}, or --key to store it as one row`);
+    throw new InputError(
+      row.line,
+      `the input is a single object; ${advice}, or --key to store it as one row`,
+    );
   warnings.push(`the input is a single object and was read as one row; ${advice}`);
 }
 

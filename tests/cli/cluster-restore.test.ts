@@ -148,7 +148,9 @@ test('a custom merge must be skipped or resolved by its function', {
   await expect(db.restore([], undefined as never)).rejects.toThrow('FERRIS_INVALID_ARGUMENT');
 });
 
-test('a custom merge over an expiring value is not made permanent', { tags: 'extended' }, async () => {
+test('a custom merge over an expiring value is not made permanent', {
+  tags: 'extended',
+}, async () => {
   const merge = (_key: Uint8Array, _value: Uint8Array | undefined, operand: Uint8Array) => operand;
   const fill = async (db: Database) => {
     await db.put('b', 'base', { ttlMs: HOUR_MS });

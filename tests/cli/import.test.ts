@@ -229,7 +229,9 @@ test('counts existing keys and repeated keys as replaced', async () => {
     ['70x', 'kept'],
   ]);
   const input = `${numberedRows(2500)}7,last\n`;
-  const { stdout } = await cli([data, 'import', '-', '--json', '--key=id', '--value=text'], { input });
+  const { stdout } = await cli([data, 'import', '-', '--json', '--key=id', '--value=text'], {
+    input,
+  });
   expect(JSON.parse(stdout)).toMatchObject({ rows: 2501, replaced: 2, written: 2500 });
   expect((await cli([data, 'get', '7'])).stdout).toBe('last\n');
   expect((await cli([data, 'count'])).stdout).toBe('2501\n');

@@ -139,5 +139,4 @@ test.each([
   expect(JSON.parse((await load()).stdout)).toMatchObject({ rows: 2, warnings: [] });
   copy('', own ? '' : '.gz');
   expect((await load()).stderr).toMatch(own === logs ? /^$/ : /may belong to/);
-}
-);
+});

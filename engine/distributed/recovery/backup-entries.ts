@@ -14,7 +14,8 @@ import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 
 /** Why a cluster cannot store an entry. */
-export type UnsupportedReason = 'key too large' | 'value too large' | 'custom merge' | 'merges over an expiring value';
+export type UnsupportedReason =
+  'key too large' | 'value too large' | 'custom merge' | 'merges over an expiring value';
 
 export interface BackupEntry {
   readonly key: Uint8Array;

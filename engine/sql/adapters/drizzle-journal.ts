@@ -56,14 +56,18 @@ export async function readMigrations(
       `m${String(idx).padStart(4, '0')}`;
     const other = tagsByPath.get(path) ?? tag;
     if (other !== tag)
-      throw invalidMigration(`${other} and ${tag} have the same idx in the journal; renumber one of them`);
+      throw invalidMigration(
+        `${other} and ${tag} have the same idx in the journal; renumber one of them`,
+      );
     tagsByPath.set(path, tag);
     // A merge can repeat an entry.
     migrations.set(`${when} ${tag}`, await toMigration(tag, Number(when), files[path]));
   }
   for (const path of paths)
     if (!tagsByPath.has(path) && /(^|\/)\d+_[^/]*\.sql$|^m\d+$/.test(path))
-      throw invalidMigration(`the journal does not list ${path}; add its entry, or delete the file`);
+      throw invalidMigration(
+        `the journal does not list ${path}; add its entry, or delete the file`,
+      );
   return [...migrations.values()];
 }
 
@@ -73,7 +77,9 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
   if (!Number.isFinite(when))
-    throw invalidMigration(`the journal has no time for ${tag}; set its "when" to a number of milliseconds`);
+    throw invalidMigration(
+      `the journal has no time for ${tag}; set its "when" to a number of milliseconds`,
+    );
   let problem: string | undefined;
   const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
     if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors

@@ -9,7 +9,13 @@
 // 5. A rollback undoes every write since its savepoint, so the nested transactions of one `tx` take
 //    turns. In Node, the statements of that `tx` wait for them too, unless their callback runs them.
 
-import { type Logger, type RelationalSchemaConfig, sql as rawSql, type SQL, type TablesRelationalConfig } from 'drizzle-orm';
+import {
+  type Logger,
+  type RelationalSchemaConfig,
+  sql as rawSql,
+  type SQL,
+  type TablesRelationalConfig,
+} from 'drizzle-orm';
 import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
 import {
   type AsyncBatchRemoteCallback,
