@@ -10,6 +10,7 @@ export {
   type CommitPath,
   joinCluster,
 } from './api/cluster/cluster-database.ts';
+export type { NumberOptions, Operand } from './api/counters.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';
 export type { BorrowOptions } from './api/direct.ts';
 export type {
@@ -26,7 +27,7 @@ export type {
 export { json } from './api/encoding.ts';
 export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
 export { type OpenOptions, open } from './api/open.ts';
-export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
+export type { BatchOperation, KeyRange } from './api/operations.ts';
 export type {
   DatabaseSnapshot,
   Reader,

@@ -31,6 +31,7 @@ export type {
   RestoreProgress,
 } from '../engine/api/cluster/cluster-restore.ts';
 export type { ClusterStatusOptions } from '../engine/api/cluster/cluster-status.ts';
+export type { NumberOptions, Operand } from '../engine/api/counters.ts';
 // Argument and result types.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
 export type { BorrowOptions } from '../engine/api/direct.ts';
@@ -49,7 +50,7 @@ export { json } from '../engine/api/encoding.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export { openLazy } from '../engine/api/open-lazy.ts';
-export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
+export type { BatchOperation, KeyRange } from '../engine/api/operations.ts';
 export type {
   DatabaseSnapshot,
   Reader,
@@ -67,6 +68,7 @@ export type {
   ScanEncodings,
   ScanOptions,
 } from '../engine/api/scan.ts';
+export type { ImportOptions } from '../engine/api/streams.ts';
 export type { SubscribeOptions } from '../engine/api/subscription.ts';
 // Transactions, for `db.transact`.
 export type { TransactOptions, TransactSyncOptions } from '../engine/api/transact.ts';

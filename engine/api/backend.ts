@@ -112,8 +112,6 @@ export interface BackendFacts {
   readonly versionWindowMs?: number;
   /** The last sequence number when the store was opened. Present if the store keeps receipts. */
   readonly receiptsSince?: number | undefined;
-  /** Absent if an embedded store is run by a release that has no change log. */
-  readonly supportsChangeLog?: true;
 }
 
 /** The data operations of an open store. */
@@ -134,11 +132,6 @@ export interface Backend {
   ): Promise<void>;
   /** Returns a copy of the value, which the caller may keep and modify. */
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined>;
-  /**
-   * The same as `direct.getNow`. An earlier release that shares a store in this thread has no
-   * `direct`, and both calls and provides this method.
-   */
-  getNow?(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined;
   /** Returns the values of several keys, in order, from one consistent view. */
   getMany(
     keys: readonly Uint8Array[],
@@ -318,9 +311,12 @@ export interface DirectAccess {
   scanPages(range: ScanRange, snapshot: SnapshotId | undefined): PageSource;
   /**
    * Applies the queued writes, calls `prepare`, and commits its result. No other write can
-   * intervene, so there is never a conflict.
+   * intervene, so there is never a conflict. A `sync` in the result takes precedence.
    */
-  commitNow(prepare: () => CommitRequest, sync: SyncMode | undefined): CommitResult;
+  commitNow(
+    prepare: () => CommitRequest & { sync?: SyncMode },
+    sync: SyncMode | undefined,
+  ): CommitResult;
 }
 
 /** A position in a range. It must be read to the end or closed. */

@@ -8,7 +8,7 @@ import { formatPosition, type Position } from '../lsm/change-log.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_MERGE, KIND_PUT } from '../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { isBefore, type KeySpan } from '../lsm/key-span.ts';
-import { type OperatorName, operatorNameOf } from '../lsm/operators.ts';
+import type { OperatorName } from '../lsm/operators.ts';
 import { type KnownOptions, optionsOf } from './arguments.ts';
 import {
   CHANGE_STREAM_OPTIONS,
@@ -18,6 +18,7 @@ import {
   type DecodedCommits,
   positionIn,
 } from './change-stream.ts';
+import { decodeMerge } from './counters.ts';
 import type { DatabaseEncodings, EncodingPair } from './encoding.ts';
 import { boundsOf, KEY_RANGE, type KeyRange } from './operations.ts';
 import { type LogStep, readLog } from './read-log.ts';
@@ -33,6 +34,8 @@ export type Change<Key = Uint8Array, Value = Key> =
       readonly key: Key;
       readonly operator: OperatorName;
       readonly operand: Uint8Array;
+      /** Present if an 8-byte operand is unsigned; see `NumberOptions`. */
+      readonly unsigned?: boolean | undefined;
     }
   | {
       readonly type: 'deleteRange';
@@ -99,8 +102,7 @@ function changeOf(
   if (kind === KIND_DELETE || kind === KIND_MERGE) {
     const key = encodings.decodeKey(copyOf(keyBytes));
     if (kind === KIND_DELETE) return { type: 'delete', key };
-    const operand = copyOf(stored.subarray(1));
-    return { type: 'merge', key, operator: operatorNameOf(stored), operand };
+    return { type: 'merge', key, ...decodeMerge(stored) };
   }
   const isPlain = kind === KIND_PUT;
   const [key, value] = encodings.decodeEntry(keyBytes, isPlain ? stored : expiringValue(stored));

@@ -6,6 +6,7 @@
 //     a fallback in IndexedDB   wraps it too    an error
 
 import { FerrisError } from '../base/errors.ts';
+import { isThenable } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import { layersOf } from '../env/layers.ts';
 
@@ -25,4 +26,12 @@ export function checkForFallback(source: FilesSource<string>): void {
   if (layersOf(source).customMount === undefined) return;
   const message = `the fallback of "${source.name}" in IndexedDB cannot use your own mount; use wrapFiles, which also wraps a fallback`;
   throw new FerrisError('FERRIS_UNSUPPORTED', message);
+}
+
+/** @throws FERRIS_INVALID_ARGUMENT unless `source` is a storage backend */
+export function checkSource(call: string, source: FilesSource<string> | undefined): void {
+  if (typeof source?.mount === 'function' && !isThenable(source)) return;
+  const example = call === 'open' ? 'open({ files: memoryFiles() })' : "nodeFiles('data')";
+  const detail = isThenable(source) ? 'not a promise; await it first' : `such as ${example}`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${call} requires a storage backend, ${detail}`);
 }

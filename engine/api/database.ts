@@ -33,6 +33,8 @@ import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import type { Backend } from './backend.ts';
 import type { ChangeStream } from './change-stream.ts';
 import { type AnyChangesOptions, type Change, type ChangesOptions, changes } from './changes.ts';
+import { NUMBER_OPTIONS, type NumberOptions, type Operand } from './counters.ts';
+import { checkSource } from './custom-files.ts';
 import type { BorrowOptions } from './direct.ts';
 import {
   type Encodable,
@@ -52,7 +54,6 @@ import {
   encodeOperations,
   type KeyRange,
   NO_VALUES,
-  type Operand,
   UNORDERED_RANGE,
 } from './operations.ts';
 import {
@@ -75,7 +76,14 @@ import {
   type ScanOptions,
 } from './scan.ts';
 import { type Clock, SYSTEM_CLOCK } from './scheduling.ts';
-import { type ByteStream, backupChunks, exportChunks, importChunks, toStream } from './streams.ts';
+import {
+  type ByteStream,
+  backupChunks,
+  exportChunks,
+  type ImportOptions,
+  importChunks,
+  toStream,
+} from './streams.ts';
 import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscription.ts';
 import {
   checkSync,
@@ -86,6 +94,7 @@ import {
   transactSync,
 } from './transact.ts';
 import type { SyncTransaction, Transaction } from './transaction.ts';
+import { Nesting } from './transaction-attempt.ts';
 import { type WatchOptions, watch } from './watch.ts';
 
 export interface WriteOptions {
@@ -105,6 +114,7 @@ const PUT_OPTIONS: KnownOptions<PutOptions & ValueOptions<ValueEncoding>> = {
   sync: true,
   valueEncoding: true,
 };
+const MERGE_OPTIONS = { ...NUMBER_OPTIONS, ...WRITE_OPTIONS };
 const COPIED_RANGE = { ...UNORDERED_RANGE, ...ignoring('sync') };
 const LIVE_QUERY = { ...SCAN_OPTIONS, ...SUBSCRIBE_OPTIONS };
 export const TUNING_OPTIONS: KnownOptions<TuningOptions> = {
@@ -250,22 +260,32 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     key: Encodable<K>,
     operator: OperatorName,
     operand: Operand,
-    options?: WriteOptions,
+    options?: WriteOptions & NumberOptions,
   ): Promise<void> {
-    const operation = { type: 'merge', key, operator, operand } as const;
+    const operation = {
+      type: 'merge',
+      key,
+      operator,
+      operand,
+      unsigned: options?.unsigned,
+    } as const;
     const call = operator === 'own' ? 'merge' : operator;
-    return this.self().#write(call, [operation], options, WRITE_OPTIONS);
+    return this.self().#write(call, [operation], options, MERGE_OPTIONS);
   }
 
   /**
-   * Atomically adds `amount` (default 1) to the 8-byte little-endian integer at `key`, modulo 2^64.
-   * A missing key counts as 0, and a negative amount subtracts. Counters ignore the value encoding,
-   * so do not initialize one with a JSON number. Throws the same errors as `put`.
+   * Atomically adds `amount` (default 1) to the counter at `key`, a signed 8-byte integer that wraps
+   * on overflow. A missing key counts as 0, and a negative amount subtracts. If the key holds another
+   * kind of value, such as a JSON number, later reads of it fail. Throws the same errors as `put`.
    * @example
    * await db.add('visits', 2);
    * await db.getNumber('visits'); // 2n
    */
-  add(key: Encodable<K>, amount: Operand = 1, options?: WriteOptions): Promise<void> {
+  add(
+    key: Encodable<K>,
+    amount: Operand = 1,
+    options?: WriteOptions & NumberOptions,
+  ): Promise<void> {
     return this.merge(key, 'add', amount, options);
   }
 
@@ -273,17 +293,17 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Sets `key` to the bitwise AND of its value and `bits`, or to `bits` if the key is missing.
    * Throws the same errors as `put`.
    */
-  and(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
+  and(key: Encodable<K>, bits: Operand, options?: WriteOptions & NumberOptions): Promise<void> {
     return this.merge(key, 'and', bits, options);
   }
 
   /** Sets `key` to the bitwise OR of its value and `bits`. Throws the same errors as `put`. */
-  or(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
+  or(key: Encodable<K>, bits: Operand, options?: WriteOptions & NumberOptions): Promise<void> {
     return this.merge(key, 'or', bits, options);
   }
 
   /** Sets `key` to the bitwise XOR of its value and `bits`. Throws the same errors as `put`. */
-  xor(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
+  xor(key: Encodable<K>, bits: Operand, options?: WriteOptions & NumberOptions): Promise<void> {
     return this.merge(key, 'xor', bits, options);
   }
 
@@ -291,7 +311,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Sets `key` to `number` if the key is missing or its value is greater. Throws the same errors as
    * `put`.
    */
-  min(key: Encodable<K>, number: Operand, options?: WriteOptions): Promise<void> {
+  min(key: Encodable<K>, number: Operand, options?: WriteOptions & NumberOptions): Promise<void> {
     return this.merge(key, 'min', number, options);
   }
 
@@ -299,7 +319,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Sets `key` to `number` if the key is missing or its value is less. Throws the same errors as
    * `put`.
    */
-  max(key: Encodable<K>, number: Operand, options?: WriteOptions): Promise<void> {
+  max(key: Encodable<K>, number: Operand, options?: WriteOptions & NumberOptions): Promise<void> {
     return this.merge(key, 'max', number, options);
   }
 
@@ -340,8 +360,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.self().#reader.getMany(keys, options);
   }
 
-  getNumber(key: Encodable<K>): Promise<bigint | undefined> {
-    return this.self().#reader.getNumber(key);
+  getNumber(key: Encodable<K>, options?: NumberOptions): Promise<bigint | undefined> {
+    return this.self().#reader.getNumber(key, options);
   }
 
   has(key: Encodable<K>): Promise<boolean>;
@@ -551,11 +571,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   /**
    * Imports an export and resolves with the number of entries once they are durable. An embedded
    * database stores all of them or none; a cluster keeps the batches committed before a failure.
-   * Damaged input fails with FERRIS_CORRUPTION. A warning is printed if both the export and the
-   * database have SQL tables, whose rows the import can overwrite or mix.
+   * @throws FERRIS_CORRUPTION if the input is damaged; FERRIS_EXISTS if the export and the database
+   *   have SQL tables in the same subspace, unless they are the same or `replace` is set
    */
-  import(stream: ByteStream): Promise<number> {
-    return importChunks(this.self().#backend, stream);
+  import(stream: ByteStream, options?: ImportOptions): Promise<number> {
+    return importChunks(this.self().#backend, stream, options);
   }
 
   /**
@@ -577,7 +597,10 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    *   database; FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, where `backup`
    *   works instead
    */
-  checkpoint(target: FilesSource<string>): Promise<CheckpointReport> {
+  checkpoint(target: FilesSource<string>): Promise<CheckpointReport>;
+  async checkpoint(target: FilesSource<string>, surplus?: unknown): Promise<CheckpointReport> {
+    checkSource('checkpoint', target);
+    checkNoOptions('checkpoint', surplus);
     return this.self().#backend.admin.checkpoint(target);
   }
 
@@ -651,6 +674,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     known: KnownOptions<WriteOptions>,
   ): Promise<void> {
     try {
+      Nesting.checkWrite(this.#backend);
       const { sync } = optionsOf<WriteOptions>(call, options, known, this.#encodings);
       const encodings = this.#encodings.with({ valueEncoding: options?.valueEncoding });
       // A cluster measures expiry times from the commit.

@@ -28,9 +28,7 @@ export function directAccess(backend: Backend, call: 'get' | 'scan' | 'transact'
   if (backend.direct !== undefined) return backend.direct;
   const remedy = call === 'scan' ? 'for await with scan()' : `await ${call}()`;
   const reason =
-    backend.getNow === undefined
-      ? 'needs a store in this thread, not one in a worker, shared between tabs or on a cluster'
-      : 'is unavailable because an earlier release of FerrisDB opened this shared store';
+    'needs a store in this thread, not one in a worker, shared between tabs or on a cluster';
   throw new FerrisError('FERRIS_UNSUPPORTED', `${call}Sync ${reason}; use ${remedy}`);
 }
 

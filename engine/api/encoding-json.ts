@@ -5,13 +5,16 @@
 //
 //     the class, or one that it extends                the object is rejected
 //     is built in and has getters (Blob, Map)          always
-//     has getters, private fields or a type tag        if it has no fields of its own
+//     has private fields                               always
+//     has getters or a type tag                        if it has no fields of its own
 //     is Error                                         if its message is not such a field
+//
+// So are NaN, Infinity and an invalid Date, which JSON turns into null, and typed arrays.
 //
 // The rules examine prototypes instead of using `instanceof`, so they hold for classes that this
 // file does not know, for objects from other realms, and for reactive proxies.
 
-import { describeType, warnOnce } from './arguments.ts';
+import { describeType } from '../base/options.ts';
 
 /** The signs that a class, or one that it extends, keeps data outside the fields of its instances. */
 interface Traits {
@@ -29,8 +32,8 @@ const traitsByPrototype = /* @__PURE__ */ new WeakMap<object, Traits>();
 /** Deeper values take the slow path, where `JSON.stringify` detects a cycle. */
 const PLAIN_DEPTH_MAX = 64;
 
-/** Matches the declaration or use of a private field in the source text of a class. */
-const PRIVATE_NAME = /[\s{;}.]#[\p{ID_Start}$_]/u;
+/** Matches the name of a private instance field, but not of a method, in the source of a class. */
+const PRIVATE_FIELD = /(?<![.\w]|static\s+)#[\p{ID_Continue}$]+(?![\p{ID_Continue}$]|\s*\()/gu;
 
 /** Like `JSON.stringify`. @throws TypeError if the contents of an object would be lost */
 export function stringify(value: unknown): string | undefined {
@@ -43,7 +46,7 @@ function isPlainData(value: unknown, depth: number): boolean {
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || value === null) return true;
   const { toJSON } = value as { toJSON?: unknown };
-  if (toJSON !== undefined) return toJSON === Date.prototype.toJSON;
+  if (toJSON !== undefined) return toJSON === Date.prototype.toJSON && !Number.isNaN(+value);
   if (depth === PLAIN_DEPTH_MAX) return false;
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) if (!isPlainData(value[i], depth + 1)) return false;
@@ -56,22 +59,20 @@ function isPlainData(value: unknown, depth: number): boolean {
 }
 
 /** The replacer function. It returns every value unchanged. */
-function checkValue(name: string, value: unknown): unknown {
-  if (typeof value === 'number' && !Number.isFinite(value))
-    warnOnce('JSON stores NaN and Infinity as null; convert them first, or use a custom codec');
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  if (ArrayBuffer.isView(value) && 'length' in value)
-    warnOnce(
-      'JSON stores a typed array as an object with numbered fields; convert it with Array.from(), or use a custom codec',
-    );
-  else if (losesContents(value)) {
-    const place = name === '' ? '' : ` in field "${name}"`;
-    throw new TypeError(`it would lose the contents${place} (${describeType(value)})`);
-  }
-  return value;
+function checkValue(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  const isNumber = typeof value === 'number';
+  const isLost = isNumber
+    ? !Number.isFinite(value)
+    : typeof value === 'object' &&
+      (value === null ? this[name] instanceof Date : losesContents(value));
+  if (!isLost) return value;
+  const place = name === '' ? '' : ` in field "${name}"`;
+  const type = isNumber ? value : value === null ? 'an invalid Date' : describeType(value);
+  throw new TypeError(`it would lose the contents${place} (${type})`);
 }
 
 function losesContents(object: object): boolean {
+  if (Array.isArray(object)) return false;
   const tag = Object.prototype.toString.call(object);
   if (/^\[object (Number|String|Boolean)]$/.test(tag)) return false; // stored as the primitive
   const fields = Object.keys(object);
@@ -80,12 +81,8 @@ function losesContents(object: object): boolean {
   const prototype = Object.getPrototypeOf(object);
   if (prototype === null || isObjectPrototype(prototype)) return false;
   const { isBuiltIn, hasPrivateFields, hasOtherData } = traitsOf(prototype);
-  if (isBuiltIn) return true;
-  if (fields.length === 0)
-    return hasPrivateFields || hasOtherData || Reflect.ownKeys(object).length > 0;
-  if (hasPrivateFields)
-    warnOnce(`JSON omits the private fields of ${describeType(object)}; give it a toJSON method`);
-  return false;
+  if (isBuiltIn || hasPrivateFields || ArrayBuffer.isView(object)) return true;
+  return fields.length === 0 && (hasOtherData || Reflect.ownKeys(object).length > 0);
 }
 
 /** Recognizes `Object.prototype` of any realm. */
@@ -105,9 +102,11 @@ function traitsOf(prototype: object | null): Traits {
   // ECMAScript and Web IDL give the tag of every built-in class these attributes.
   const hasBuiltInTag = tag?.writable === false && tag.configurable === true;
   const source = String(Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value);
+  // A name that the class never uses is part of a string or a comment, such as a color.
+  const privateFields = source.match(PRIVATE_FIELD)?.filter((name) => source.includes(`.${name}`));
   const traits = {
     isBuiltIn: inherited.isBuiltIn || (hasBuiltInTag && hasGetters),
-    hasPrivateFields: inherited.hasPrivateFields || (!hasBuiltInTag && PRIVATE_NAME.test(source)),
+    hasPrivateFields: inherited.hasPrivateFields || (!hasBuiltInTag && !!privateFields?.length),
     hasOtherData: inherited.hasOtherData || hasGetters || hasValues || tag !== undefined,
   };
   traitsByPrototype.set(prototype, traits);

@@ -25,6 +25,7 @@ import {
   utf8,
 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { COUNTER_BYTES, isMisused, originalOf } from '../lsm/counter.ts';
 import { exactItemsOf } from '../txn/exact-items.ts';
 import { pack, packStamped, type TupleItem, unpack, Versionstamp } from '../txn/tuple.ts';
 import type { Stamped } from '../txn/versionstamp.ts';
@@ -167,9 +168,6 @@ type Bounds<Key> = { readonly [Name in 'gte' | 'gt' | 'lte' | 'lt' | 'prefix']?:
 /** No tuple element starts with this byte, whereas the rest of a string after a zero byte does. */
 const AFTER_ELEMENTS = /* @__PURE__ */ Uint8Array.of(0xff);
 
-/** The size of a counter that `add` stores. */
-const COUNTER_BYTES = 8;
-
 /** The key and value encodings of a database, or of one call that overrides them. */
 export class EncodingPair {
   readonly keys: Coder;
@@ -261,6 +259,7 @@ export class EncodingPair {
 
   /** Like `decodeKey`, for a value. @param key identifies the entry in an error message */
   decodeValue(value: Uint8Array, key: Uint8Array): unknown {
+    if (isMisused(value) && this.values.name !== 'bytes') throw misusedError(value, key);
     try {
       return this.values.decode(value);
     } catch (error) {
@@ -279,16 +278,6 @@ export class EncodingPair {
     ];
   }
 
-  /**
-   * Rejects a JSON number, whose digits `getNumber` would misread as a binary integer.
-   * @throws FERRIS_INVALID_ARGUMENT
-   */
-  checkCounter(value: Uint8Array, key: Uint8Array): Uint8Array {
-    if (this.values.name !== 'json' || !/^-?\d[\d.e+-]*$/.test(text(value))) return value;
-    const message = `key ${show(key)} holds a JSON number, not a counter; read it with get, or write it only with add`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-  }
-
   #encodeBound(bound: unknown): Uint8Array | undefined {
     return bound === undefined ? undefined : copyOf(this.keys.encode('bound', bound));
   }
@@ -298,6 +287,13 @@ export class EncodingPair {
 function undecodable(what: string, cause: unknown, remedy: string): FerrisError {
   const message = `cannot decode ${what}: ${reasonOf(cause)}; ${remedy}`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, cause);
+}
+
+/** Returns the error for a value that an atomic operation has marked. */
+export function misusedError(value: Uint8Array, key: Uint8Array): FerrisError {
+  return invalid(
+    `an atomic operation such as add was applied to key ${show(key)}, which held ${show(originalOf(value))} instead of a counter; delete the key and start the counter with add, or put its value again`,
+  );
 }
 
 /** A built-in encoding or a `Codec`. It rejects input that would be stored as something else. */
@@ -402,7 +398,7 @@ function encodeTuple(role: Role, given: unknown): Uint8Array {
     throw invalid(
       `a tuple ${role} must be an array such as ['user', 7], or packed bytes, not ${describeType(given)}`,
     );
-  if (!checkTuple(role, given)) return pack(given);
+  if (!checkTuple(role, given)) return pack(given, role);
   throw invalid('a new Versionstamp() has no value until the commit, so only tx.put accepts one');
 }
 
@@ -415,10 +411,6 @@ function checkTuple(role: Role, items: readonly TupleItem[], depth = 1): boolean
     throw invalid(`a tuple ${role} can nest at most ${TUPLE_DEPTH_MAX} arrays; check for a cycle`);
   let isStamped = false;
   for (const item of exactItemsOf(items)) {
-    if (role !== 'value' && Object.is(item, -0))
-      warnOnce(
-        'a tuple key contains -0, which is a different key from 0; add 0 to the number to make it 0, or pass new tuple.Double(-0)',
-      );
     if (typeof item === 'string' && !item.isWellFormed())
       throw invalid(
         `a tuple ${role} contains a lone surrogate (half a character); call toWellFormed() on the string`,
@@ -435,7 +427,7 @@ function encodeJson(role: Role, given: unknown): Uint8Array {
   try {
     source = isJsonRoot(given) ? stringify(given) : undefined;
   } catch (error) {
-    const remedy = 'convert the value first, or use a custom codec';
+    const remedy = 'convert the value first, give its class a toJSON method, or use a custom codec';
     throw invalid(`cannot encode this ${role} as JSON: ${reasonOf(error)}; ${remedy}`, error);
   }
   if (source !== undefined) return utf8(source);

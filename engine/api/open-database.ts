@@ -25,9 +25,9 @@ import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import { canReachTabs } from '../env/sharing-group.ts';
 import { isWebLockHeld, takeWebLock } from '../env/web-lock.ts';
 import type { StoreOptions } from '../lsm/options.ts';
-import { copyOptions, isThenable, warnOnce } from './arguments.ts';
+import { copyOptions, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
-import { checkForFallback, checkForWorker } from './custom-files.ts';
+import { checkForFallback, checkForWorker, checkSource } from './custom-files.ts';
 import { cloneable, Database } from './database.ts';
 import {
   chooseEncodings,
@@ -64,7 +64,7 @@ export async function openDatabase<
   K extends KeyEncoding,
   V extends ValueEncoding,
 >(modules: OpenModules, options: OpenOptions<D, K, V, string>): Promise<Database<K, V>> {
-  checkSource(options?.files);
+  checkSource('open', options?.files);
   const given = copyOptions('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V, string>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
@@ -136,14 +136,6 @@ async function openOn(
     options: cloneable(remote),
     traced: !!trace,
   });
-}
-
-function checkSource(files: FilesSource<string> | undefined): void {
-  if (typeof files?.mount === 'function' && !isThenable(files)) return;
-  const message = isThenable(files)
-    ? 'open requires a storage backend, not a promise; await it first'
-    : 'open requires a storage backend, such as open({ files: memoryFiles() })';
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 /** Reports missing OPFS support without first starting a worker. */

@@ -1,6 +1,7 @@
 // The options of `open`, the thread in which they make the store run, and the result of opening it.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { ignoring } from '../base/options.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { KnownOptions } from './arguments.ts';
@@ -58,6 +59,7 @@ export const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
   merge: true,
   compactionFilter: true,
   ...TUNING_OPTIONS,
+  ...ignoring('timeoutMs'), // an option of `connect`
 };
 
 /** The options whose functions determine the store's data, and so must not be skipped. */

@@ -1,7 +1,7 @@
 // Encodes the API's write operations as a batch.
 //
 //     { type: 'put', key: 'a', value: '1', ttlMs: 5000 }   ->   expiring put, a, now + 5000, 1
-//     { type: 'merge', key: 'n', operator: 'add', operand: 1 } ->   merge, n, add, 01 00 00 ...
+//     { type: 'merge', key: 'n', operator: 'add', operand: 1 } ->   merge, n, add64, 01 00 00 ...
 //     { type: 'deleteRange', prefix: 'a' }                 ->   range delete, a, b
 //
 // A range with no upper bound has no end key to encode, because there is always a longer key. It is
@@ -16,10 +16,8 @@ import { checkExpiresMs } from '../lsm/expiry.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import { keyAfter } from '../lsm/open-ranges.ts';
 import type { OperatorName, UserMerge } from '../lsm/operators.ts';
-import { type BytesLike, type EncodingPair, toBytes } from './encoding.ts';
-
-/** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
-export type Operand = BytesLike | number | bigint;
+import { encodeMerge, type Operand } from './counters.ts';
+import type { BytesLike, EncodingPair } from './encoding.ts';
 
 /** A range of keys, given by at most one lower bound, one upper bound and one prefix. */
 export interface KeyRange<Key = BytesLike> {
@@ -66,6 +64,8 @@ export type BatchOperation<Key = BytesLike, Value = BytesLike> =
       readonly key: Key;
       readonly operator: OperatorName;
       readonly operand: Operand;
+      /** See `NumberOptions`. */
+      readonly unsigned?: boolean | undefined;
     }
   | ({ readonly type: 'deleteRange' } & KeyRange<Key>);
 
@@ -74,7 +74,7 @@ type AnyOperation = BatchOperation<unknown, unknown>;
 const OPERATION_FIELDS = {
   put: { type: true, key: true, value: true, ttlMs: true, expiresMs: true },
   delete: { type: true, key: true, ...ignoring('value') },
-  merge: { type: true, key: true, operator: true, operand: true },
+  merge: { type: true, key: true, operator: true, operand: true, unsigned: true },
   deleteRange: { type: true, ...UNORDERED_RANGE },
 } as const;
 
@@ -100,27 +100,6 @@ export interface EncodedBatch {
   readonly payload: Uint8Array;
   /** Indexes of the range deletes that have no upper bound, or undefined if there are none. */
   readonly openEnded: readonly number[] | undefined;
-}
-
-/** Encodes an operand. @throws FERRIS_INVALID_ARGUMENT if a number does not fit in 8 bytes */
-export function operandBytes(operator: OperatorName, operand: Operand): Uint8Array {
-  if (typeof operand !== 'number' && typeof operand !== 'bigint')
-    return toBytes('operand', operand);
-  if (typeof operand === 'number' && !Number.isSafeInteger(operand))
-    throw badOperand(operator, operand);
-  const number = BigInt(operand);
-  const low = operator === 'add' ? -(1n << 63n) : 0n; // adding 2^64 - 1 subtracts 1
-  if (number < low || number >= 1n << 64n) throw badOperand(operator, operand);
-  const bytes = new Uint8Array(8);
-  new DataView(bytes.buffer).setBigUint64(0, BigInt.asUintN(64, number), true);
-  return bytes;
-}
-
-/** Decodes an unsigned little-endian integer, as stored by `add` and the other operators. */
-export function numberOf(bytes: Uint8Array): bigint {
-  let number = 0n;
-  for (let i = bytes.length - 1; i >= 0; i--) number = (number << 8n) | BigInt(bytes[i] as number);
-  return number;
 }
 
 /**
@@ -207,21 +186,7 @@ function addOne(
     else if (expiresMs === undefined) batch.put(key, value);
     else batch.putExpiring(key, value, Math.max(0, checkExpiresMs(expiresMs) - originMs));
   } else if (operation.type === 'delete') batch.delete(key);
-  else {
-    const { operator, operand } = operation;
-    checkOperator(operator, merge);
-    batch.merge(key, operator, operandBytes(operator, operand));
-  }
-}
-
-/**
- * Rejects the operator 'own' if there is no merge function, because the key would become
- * unreadable.
- * @throws FERRIS_INVALID_ARGUMENT
- */
-export function checkOperator(operator: OperatorName, merge: UserMerge | undefined): void {
-  if (operator !== 'own' || merge !== undefined) return;
-  throw invalid("the 'own' operator requires the merge option of open");
+  else batch.merge(key, ...encodeMerge(operation, merge));
 }
 
 /** Adds a range delete to a batch, and records its index in `openEnded` if it is unbounded. */
@@ -262,15 +227,6 @@ function badOperation(operation: unknown): FerrisError {
   const { type } = operation as { type?: unknown };
   const types = "'put', 'delete', 'merge' or 'deleteRange'";
   return invalid(`a batch operation's type must be ${types}, not ${String(type)}`);
-}
-
-function badOperand(operator: OperatorName, operand: number | bigint): FerrisError {
-  if (operand < 0 && operator !== 'add')
-    return invalid(
-      `the operand of ${operator} must not be negative, but is ${operand}; stored numbers are unsigned`,
-    );
-  const what = `the operand of ${operator} must be bytes or an integer that fits in 8 bytes`;
-  return invalid(`${what}, not ${operand}; pass larger numbers as a bigint or as bytes`);
 }
 
 function invalid(message: string): FerrisError {

@@ -4,6 +4,7 @@ import { checkNoOptions, ignoring, type KnownOptions, optionsOf } from '../base/
 import { formatPosition } from '../lsm/change-log.ts';
 import { checkIterable, checkSignal } from './arguments.ts';
 import type { Backend, SnapshotId } from './backend.ts';
+import { NUMBER_OPTIONS, type NumberOptions, readCounter } from './counters.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import type {
   Encodable,
@@ -15,7 +16,7 @@ import type {
   ValueOptions,
 } from './encoding.ts';
 import { Handle } from './handle.ts';
-import { NO_VALUES, numberOf } from './operations.ts';
+import { NO_VALUES } from './operations.ts';
 import {
   type AnyScanOptions,
   type Entries,
@@ -75,10 +76,11 @@ export interface Reader<K extends KeyEncoding, V extends ValueEncoding = K> {
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]>;
   /**
-   * Returns the value of `key` as an unsigned little-endian integer, the format that `add` uses.
-   * Throws the same errors as `get`.
+   * Returns the counter at `key`, a signed 8-byte integer that `add` or another atomic operation
+   * has written.
+   * @throws FERRIS_INVALID_ARGUMENT if the key holds another kind of value; the errors of `get`
    */
-  getNumber(key: Encodable<K>): Promise<bigint | undefined>;
+  getNumber(key: Encodable<K>, options?: NumberOptions): Promise<bigint | undefined>;
   /** Reports whether `key` exists. Throws the same errors as `get`. */
   has(key: Encodable<K>): Promise<boolean>;
   /**
@@ -170,10 +172,10 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     options?: ReadOptions<E> & BorrowOptions,
   ): Encoded<E> | undefined {
     const self = this.self();
-    const direct = self.#backend.getNow ? self.#backend : directAccess(self.#backend, 'get');
+    const direct = directAccess(self.#backend, 'get');
     const results = resultEncodings(self.#encodings, 'getSync', options, GET_SYNC_OPTIONS);
     const keyBytes = self.#encodings.encodeKey(key);
-    const view = direct.getNow?.(keyBytes, self.#snapshot);
+    const view = direct.getNow(keyBytes, self.#snapshot);
     if (view === undefined) return undefined;
     const value = bytesToDecode(view, results.values, options?.borrow);
     return self.#decode(results, keyBytes, value) as Encoded<E>;
@@ -193,11 +195,12 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     );
   }
 
-  async getNumber(key: Encodable<K>): Promise<bigint | undefined> {
+  async getNumber(key: Encodable<K>, options?: NumberOptions): Promise<bigint | undefined> {
     const self = this.self();
+    const { unsigned } = optionsOf('getNumber', options, NUMBER_OPTIONS, self.#encodings);
     const keyBytes = self.#encodings.ownKey(key);
     const value = await self.#backend.get(keyBytes, self.#snapshot);
-    return value && numberOf(self.#encodings.checkCounter(value, keyBytes));
+    return value && readCounter(value, keyBytes, unsigned);
   }
 
   has(key: Encodable<K>): Promise<boolean>;

@@ -1,11 +1,12 @@
 // `repair`, for a database that fails to open or in which `verify` finds damage.
 
+import { optionsOf } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import { wrapFiles } from '../env/files-wrapped.ts';
 import { idbFiles } from '../env/idb/files-idb.ts';
 import { layersOf } from '../env/layers.ts';
 import type { RepairReport } from '../lsm/repair.ts';
-import { checkForFallback, checkForWorker } from './custom-files.ts';
+import { checkForFallback, checkForWorker, checkSource } from './custom-files.ts';
 import { type RepairSourceOptions, repairLocal } from './local/repair-local.ts';
 import { isInFallback } from './open-database.ts';
 import { checkWorkerOptions, runsInWorker } from './open-options.ts';
@@ -26,6 +27,8 @@ export async function repair(
   files: FilesSource<string>,
   options: RepairSourceOptions = {},
 ): Promise<RepairReport> {
+  checkSource('repair', files);
+  optionsOf('repair', options, { clock: true, merge: true, force: true });
   if (runsInWorker(files.kind)) checkForWorker('repair', files);
   if (files.kind === 'opfs' && (await isInFallback(files.name))) {
     checkForFallback(files);

@@ -1,8 +1,9 @@
 // `restore`, which turns the stream of a backup into the files of a database.
 
+import { checkNoOptions } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import type { RestoreReport } from '../lsm/backup-stream.ts';
-import { checkForWorker } from './custom-files.ts';
+import { checkForWorker, checkSource } from './custom-files.ts';
 import { Restoration } from './local/restoration.ts';
 import { runsInWorker } from './open-options.ts';
 import { type ByteStream, chunksOf } from './streams.ts';
@@ -16,10 +17,14 @@ import { WorkerClient } from './worker/worker-client.ts';
  * @example
  * await restore(db.backup(), nodeFiles('copy'));
  */
+export function restore(stream: ByteStream, target: FilesSource<string>): Promise<RestoreReport>;
 export async function restore(
   stream: ByteStream,
   target: FilesSource<string>,
+  surplus?: unknown,
 ): Promise<RestoreReport> {
+  checkSource('restore', target);
+  checkNoOptions('restore', surplus);
   if (runsInWorker(target.kind)) return restoreInWorker(stream, target);
   const chunks = chunksOf(stream);
   const restoration = await Restoration.begin(target);

@@ -35,7 +35,7 @@ export interface OrderedRange<Key = BytesLike> extends KeyRange<Key> {
   readonly limit?: number | undefined;
 }
 
-export const ORDERED_RANGE: KnownOptions<OrderedRange> = {
+const ORDERED_RANGE: KnownOptions<OrderedRange> = {
   ...KEY_RANGE,
   reverse: true,
   limit: true,

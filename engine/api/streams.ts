@@ -3,15 +3,15 @@
 // Each page of a scan becomes one chunk of an export, and each chunk is imported as one batch. A
 // backup is read file by file. In all three cases, only one chunk is in memory at a time.
 
-import { concatBytes, copyOf, isBytes, utf8 } from '../base/bytes.ts';
+import { copyOf, isBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { ignoring, optionsOf } from '../base/options.ts';
 import type { Clock } from '../env/clock.ts';
 import { BackupWriter } from '../lsm/backup-stream.ts';
-import { Batch, walkBatch } from '../lsm/batch.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import { warnOnce } from './arguments.ts';
 import type { Backend, OpenBackup } from './backend.ts';
+import { TableGuard } from './import-tables.ts';
 
 /** The input of `import` and `restore`: a stream or any iterable of byte arrays. */
 export type ByteStream =
@@ -37,57 +37,50 @@ export async function* exportChunks(
   }
 }
 
+export interface ImportOptions {
+  /** Deletes the database's SQL tables if the export has tables in the same subspace. Default false. */
+  readonly replace?: boolean | undefined;
+}
+
+/** The most that an import into a cluster holds back while its tables may still be refused. */
+const HELD_BYTES_MAX = 256 << 20;
+
 /** Adds batches to an import as they arrive, and completes it at the end of the stream. */
-export async function importChunks(backend: Backend, stream: ByteStream): Promise<number> {
+export async function importChunks(
+  backend: Backend,
+  stream: ByteStream,
+  options: ImportOptions | undefined,
+): Promise<number> {
+  const { replace } = optionsOf('import', options, { replace: true, ...ignoring('sync') });
   const { admin } = backend;
   const reader = new ExportReader();
   const chunks = chunksOf(stream);
+  const guard = new TableGuard(backend, replace === true);
+  const commitsEachBatch = backend.facts.kind === 'cluster';
   const id = await admin.beginImport();
-  const counters: Uint8Array[] = [];
+  const held: Uint8Array[] = [];
+  let readBytes = 0;
   try {
+    if (commitsEachBatch) await guard.anticipate();
     for await (const chunk of chunks)
       for (const batch of reader.push(chunk)) {
-        counters.push(...(await replacedTableCounters(backend, batch)));
-        await admin.addToImport(id, batch);
+        await guard.check(batch);
+        held.push(batch);
+        readBytes += batch.length;
+        if (commitsEachBatch && guard.mayRefuse && readBytes < HELD_BYTES_MAX) continue;
+        if (commitsEachBatch) await guard.beforeCommit();
+        for (const one of held.splice(0)) await admin.addToImport(id, one);
       }
     const entries = reader.finish();
+    for (const batch of held) await admin.addToImport(id, batch);
+    await guard.beforeCommit();
     await admin.endImport(id);
-    if (counters.length > 0) await deleteTableMarks(backend, counters);
+    await guard.afterImport();
     return entries;
   } catch (error) {
     await admin.cancelImport(id).catch(() => {}); // report the original error
     throw error;
   }
-}
-
-/** Returns the counters of SQL tables that a batch overwrites, and warns if there are any. */
-async function replacedTableCounters(backend: Backend, batch: Uint8Array): Promise<Uint8Array[]> {
-  // Every such subspace has a key that ends in (0, 'tables'); see sql/storage/keys.ts.
-  const suffix = utf8('\x14\x02tables\0');
-  const keys: Uint8Array[] = [];
-  walkBatch(batch, (_kind, keyAt, keyEnd) => {
-    const at = keyEnd - suffix.length;
-    if (at >= keyAt && suffix.every((byte, i) => batch[at + i] === byte))
-      keys.push(copyOf(batch.subarray(keyAt, keyEnd)));
-  });
-  if (keys.length === 0) return keys;
-  // An import can replace damaged data, so it must not depend on this read.
-  const values = await backend.getMany(keys, undefined).catch(() => []);
-  if (values.some(Boolean))
-    warnOnce(
-      'importing SQL tables into a database that already has some can overwrite or mix their rows; run PRAGMA integrity_check, and use a SQL dump to copy tables',
-    );
-  return keys.filter((_, index) => values[index]);
-}
-
-/** Makes the next CREATE TABLE check every table's ID; see sql/schema/unused-ids.ts. */
-async function deleteTableMarks(backend: Backend, counters: readonly Uint8Array[]): Promise<void> {
-  const batch = new Batch();
-  // A mark extends its counter's key with a positive integer, whose type code is in this range.
-  for (const key of counters)
-    batch.deleteRange(concatBytes(key, Uint8Array.of(0x15)), concatBytes(key, Uint8Array.of(0x1d)));
-  // The import has succeeded, and the marks mislead only if an earlier release has created a table.
-  await backend.write(batch.bytes, 'full').catch(() => {});
 }
 
 /** The maximum number of file bytes in one chunk. */

@@ -53,6 +53,11 @@ export interface OpenScan {
 
 type Values = readonly (Uint8Array | undefined)[];
 
+const CANNOT_WAIT =
+  'transactSync cannot wait for an asynchronous call; read with tx.getSync or tx.scanSync, or use db.transact';
+const WRITE_OUTSIDE_TX =
+  'a write through db inside transactSync would not be part of the transaction; write through tx, or in tx.onCommit';
+
 export class Attempt {
   readonly backend: Backend;
   readonly state: TransactionState;
@@ -86,6 +91,8 @@ export class Attempt {
   #isOpen = true;
   #isChecking = false;
   #isAwaitMissing = false;
+  /** Why an asynchronous call aborts `transactSync`. */
+  #misuse = CANNOT_WAIT;
 
   constructor(
     backend: Backend,
@@ -248,11 +255,10 @@ export class Attempt {
   }
 
   /** @throws FERRIS_INVALID_ARGUMENT in `transactSync` */
-  assertAsync(): void {
+  assertAsync(message = this.#misuse): void {
     if (!this.isSync) return;
     this.#isAwaitMissing = true; // an async helper would hide the error from the function
-    const message =
-      'transactSync cannot wait for an asynchronous call; read with tx.getSync or tx.scanSync, or use db.transact';
+    this.#misuse = message;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
@@ -382,6 +388,11 @@ export const Nesting = {
   checkAsync(database: object, remedy?: string): void {
     if (starting?.backend === database) starting.assertAsync();
     Nesting.check(database, remedy);
+  },
+
+  /** A write through the database would outlast an aborted `transactSync`, so it aborts that. */
+  checkWrite(database: object): void {
+    if (starting?.backend === database && starting.isSync) starting.assertAsync(WRITE_OUTSIDE_TX);
   },
 
   /** Runs the first segment of a transaction function. */

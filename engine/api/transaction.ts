@@ -10,8 +10,8 @@
 // Reads see the transaction's own writes. Writes are buffered until the function returns, so they
 // need no `await`, although one does no harm. A write that throws has no effect.
 //
-// Only `put` has options. The other writes accept them in their implementation signature only, to
-// check a JavaScript caller that passes the options of the matching `Database` method.
+// The deletes accept options in their implementation signature only, to check a JavaScript caller
+// that passes the options of the matching `Database` method.
 
 import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -29,6 +29,13 @@ import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import { checkIterable, checkSignal } from './arguments.ts';
+import {
+  encodeMerge,
+  NUMBER_OPTIONS,
+  type NumberOptions,
+  type Operand,
+  readCounter,
+} from './counters.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import {
   type BytesLike,
@@ -47,13 +54,9 @@ import { Handle } from './handle.ts';
 import {
   addRange,
   boundsOf,
-  checkOperator,
   checkTtl,
   type KeyRange,
   NO_VALUES,
-  numberOf,
-  type Operand,
-  operandBytes,
   UNORDERED_RANGE,
 } from './operations.ts';
 import {
@@ -132,13 +135,14 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     );
   }
 
-  getNumber(key: Encodable<K>): Promise<bigint | undefined> {
+  getNumber(key: Encodable<K>, options?: NumberOptions): Promise<bigint | undefined> {
+    const unsigned = options?.unsigned;
     return this.self().#get(
       'getNumber',
       key,
-      undefined,
-      HAS_OPTIONS,
-      (value, keyBytes) => value && numberOf(this.encodings.checkCounter(value, keyBytes)),
+      options,
+      NUMBER_OPTIONS,
+      (value, keyBytes) => value && readCounter(value, keyBytes, unsigned),
     );
   }
 
@@ -317,44 +321,42 @@ export class Transaction<
    * Applies an operator to `key` without reading it, so concurrent merges do not conflict. Throws
    * the same errors as `put`.
    */
-  merge(key: Encodable<K>, operator: OperatorName, operand: Operand): void;
-  merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: object): void {
+  merge(
+    key: Encodable<K>,
+    operator: OperatorName,
+    operand: Operand,
+    options?: NumberOptions,
+  ): void {
     this.self().#merge(key, operator, operand, options);
   }
 
   /** See `Database.add`. */
-  add(key: Encodable<K>, amount?: Operand): void;
-  add(key: Encodable<K>, amount: Operand = 1, options?: object): void {
+  add(key: Encodable<K>, amount: Operand = 1, options?: NumberOptions): void {
     this.self().#merge(key, 'add', amount, options);
   }
 
   /** See `Database.and`. */
-  and(key: Encodable<K>, bits: Operand): void;
-  and(key: Encodable<K>, bits: Operand, options?: object): void {
+  and(key: Encodable<K>, bits: Operand, options?: NumberOptions): void {
     this.self().#merge(key, 'and', bits, options);
   }
 
   /** See `Database.or`. */
-  or(key: Encodable<K>, bits: Operand): void;
-  or(key: Encodable<K>, bits: Operand, options?: object): void {
+  or(key: Encodable<K>, bits: Operand, options?: NumberOptions): void {
     this.self().#merge(key, 'or', bits, options);
   }
 
   /** See `Database.xor`. */
-  xor(key: Encodable<K>, bits: Operand): void;
-  xor(key: Encodable<K>, bits: Operand, options?: object): void {
+  xor(key: Encodable<K>, bits: Operand, options?: NumberOptions): void {
     this.self().#merge(key, 'xor', bits, options);
   }
 
   /** See `Database.min`. */
-  min(key: Encodable<K>, number: Operand): void;
-  min(key: Encodable<K>, number: Operand, options?: object): void {
+  min(key: Encodable<K>, number: Operand, options?: NumberOptions): void {
     this.self().#merge(key, 'min', number, options);
   }
 
   /** See `Database.max`. */
-  max(key: Encodable<K>, number: Operand): void;
-  max(key: Encodable<K>, number: Operand, options?: object): void {
+  max(key: Encodable<K>, number: Operand, options?: NumberOptions): void {
     this.self().#merge(key, 'max', number, options);
   }
 
@@ -388,10 +390,13 @@ export class Transaction<
     this.attempt.onCommit.push(then);
   }
 
-  #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: object): void {
-    this.#writeOptions(`tx.${operator === 'own' ? 'merge' : operator}`, options, WRITE_OPTIONS);
-    checkOperator(operator, this.attempt.merge);
-    const bytes = this.attempt.checkValue(operandBytes(operator, operand));
+  #merge(key: Encodable<K>, name: OperatorName, operand: Operand, options?: NumberOptions): void {
+    const { unsigned } = this.#writeOptions(`tx.${name}`, options, NUMBER_OPTIONS);
+    const [operator, bytes] = encodeMerge(
+      { operator: name, operand, unsigned },
+      this.attempt.merge,
+    );
+    this.attempt.checkValue(bytes);
     this.attempt.state.write((batch) => batch.merge(this.#key(key), operator, bytes));
   }
 

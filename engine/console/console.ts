@@ -10,10 +10,11 @@
 // the seed determines whether unsynced data is kept, lost or torn.
 
 import { optionsOf } from '../api/arguments.ts';
+import type { NumberOptions, Operand } from '../api/counters.ts';
 import { Database, type Properties, type PutOptions, type WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
 import { open } from '../api/open.ts';
-import type { BatchOperation, KeyRange, Operand } from '../api/operations.ts';
+import type { BatchOperation, KeyRange } from '../api/operations.ts';
 import type { DatabaseSnapshot, ReadOptions } from '../api/reader.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
@@ -186,8 +187,8 @@ export class FerrisConsole {
   }
 
   /** Returns the value of a key as an integer, in the format that `add` uses. */
-  async getNumber(key: BytesLike): Promise<bigint | undefined> {
-    return (await this.#database()).getNumber(key);
+  async getNumber(key: BytesLike, options?: NumberOptions): Promise<bigint | undefined> {
+    return (await this.#database()).getNumber(key, options);
   }
 
   /** Reports whether a key exists. */
@@ -211,7 +212,7 @@ export class FerrisConsole {
     key: BytesLike,
     operator: OperatorName,
     operand: Operand,
-    options?: WriteOptions,
+    options?: WriteOptions & NumberOptions,
   ): Promise<Acknowledgment> {
     const database = await this.#database();
     if (typeof operand === 'number' || typeof operand === 'bigint')
@@ -221,12 +222,16 @@ export class FerrisConsole {
   }
 
   /** Adds to the integer stored at a key and returns the new value. */
-  async add(key: BytesLike, amount?: Operand, options?: WriteOptions): Promise<bigint> {
+  async add(
+    key: BytesLike,
+    amount?: Operand,
+    options?: WriteOptions & NumberOptions,
+  ): Promise<bigint> {
     const database = await this.#database();
     await throwIfText(database, key);
     const isDigits = typeof amount === 'string' && /^-?\d+$/.test(amount);
     await database.add(key, isDigits ? BigInt(amount) : amount, options);
-    return (await database.getNumber(key)) ?? 0n;
+    return (await database.getNumber(key, options)) ?? 0n;
   }
 
   /**

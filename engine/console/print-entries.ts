@@ -6,9 +6,9 @@
 
 import { copyOptions } from '../api/arguments.ts';
 import type { Database } from '../api/database.ts';
-import { numberOf } from '../api/operations.ts';
 import { SCAN_OPTIONS, type ScanOptions } from '../api/scan.ts';
 import { show, text } from '../base/bytes.ts';
+import { COUNTER_BYTES } from '../lsm/counter.ts';
 import { printTable } from './messages.ts';
 
 export type Entry = readonly [key: Uint8Array, value: Uint8Array];
@@ -16,7 +16,6 @@ export type Entry = readonly [key: Uint8Array, value: Uint8Array];
 /** The options of a scan, or a prefix. */
 export type ScanArgument = ScanOptions<'utf8'> | string;
 
-const COUNTER_BYTES = 8;
 /** The start of every key of the SQL layer, as text. */
 const SQL_PREFIX = '\x02sql\0';
 
@@ -28,7 +27,9 @@ export function isText(decoded: string): boolean {
 /** Formats a value as text, as a counter or in hexadecimal. */
 function valueText(value: Uint8Array): string {
   const isCounter = value.length === COUNTER_BYTES && !isText(text(value));
-  return isCounter ? `${numberOf(value)} (counter)` : keyText(value);
+  return isCounter
+    ? `${new DataView(value.buffer, value.byteOffset).getBigInt64(0, true)} (counter)`
+    : keyText(value);
 }
 
 function keyText(key: Uint8Array): string {

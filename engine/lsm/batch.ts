@@ -35,7 +35,7 @@ import {
   VALUE_BYTES_MAX,
 } from './entry.ts';
 import { checkExpiresMs, EXPIRY_BYTES, expiresMsOf, writeExpiry } from './expiry.ts';
-import { type OperatorName, operatorId } from './operators.ts';
+import { operatorId, type StoredOperator } from './operators.ts';
 
 export const BatchHeader = layout('batch header', {
   sequence: u64('sequence number of the first entry', 'sequence'),
@@ -115,7 +115,7 @@ export class Batch {
    * Adds a merge, which is applied to the existing value when the key is read (see operators.ts).
    * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT if the operator is unknown
    */
-  merge(key: Uint8Array, operator: OperatorName, operand: Uint8Array): this {
+  merge(key: Uint8Array, operator: StoredOperator, operand: Uint8Array): this {
     const id = operatorId(operator);
     this.#start(KIND_MERGE, key, 1, operand);
     this.#bytes[this.#size++] = id;

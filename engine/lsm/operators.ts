@@ -4,25 +4,44 @@
 //
 //     put n 10      add n 5      add n 1          a read folds:  10 -> 15 -> 16
 //
-// 1. The built-in operators are FoundationDB's atomic operations. They work on unsigned
-//    little-endian integers of the operand's width. A longer existing value is truncated, a shorter
-//    one is padded with zeros, and `add` wraps on overflow. A missing value counts as zero, except
-//    that `and` and `min` then yield the operand.
-// 2. The built-in operators are associative. Adjacent merges with the same operator and width can
+// 1. The raw operators, from `add` to `max`, are FoundationDB's atomic operations. They work on
+//    unsigned little-endian integers of the operand's width. A longer existing value is truncated, a
+//    shorter one is padded with zeros, and `add` wraps on overflow. A missing value yields the
+//    operand.
+// 2. The counter operators, from `add64` to `max64`, do the same to signed 8-byte integers. They
+//    never change the bytes of another kind of value, but mark it as misused (counter.ts).
+// 3. Both kinds are associative. Adjacent merges with the same operator and width can
 //    be combined without the base value (`combine`), which keeps merge chains in tables short.
-// 3. Operator 0 is a user-defined function, passed when the store is opened. It must be pure,
+// 4. Operator 0 is a user-defined function, passed when the store is opened. It must be pure,
 //    because it runs again on every read of the chain.
 //
 // The terminology, and the idea of folding during reads and compactions, come from RocksDB.
 
 import { copyOf, EMPTY_BYTES, isBytes, show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { hasCounterSize, isText, markMisused } from './counter.ts';
 
 /** The operators and their on-disk IDs. 'own' is the user-defined function. */
-export const OPERATORS = { own: 0, add: 1, and: 2, or: 3, xor: 4, min: 5, max: 6 } as const;
+export const OPERATORS = {
+  own: 0,
+  add: 1,
+  and: 2,
+  or: 3,
+  xor: 4,
+  min: 5,
+  max: 6,
+  add64: 7,
+  and64: 8,
+  or64: 9,
+  xor64: 10,
+  min64: 11,
+  max64: 12,
+} as const;
+
+export type StoredOperator = keyof typeof OPERATORS;
 
 /** Names a merge operator. */
-export type OperatorName = keyof typeof OPERATORS;
+export type OperatorName = 'own' | 'add' | 'and' | 'or' | 'xor' | 'min' | 'max';
 
 /**
  * A user-defined merge function. Returns the value of `key` after applying `operand` to `base`,
@@ -38,7 +57,7 @@ export type UserMerge = (
 const { add: ADD, and: AND, or: OR, xor: XOR, min: MIN, max: MAX, own: OWN } = OPERATORS;
 
 /** Returns the ID of an operator. @throws FERRIS_INVALID_ARGUMENT if the name is unknown */
-export function operatorId(name: OperatorName): number {
+export function operatorId(name: StoredOperator): number {
   if (Object.hasOwn(OPERATORS, name)) return OPERATORS[name];
   const names = Object.keys(OPERATORS).join(', ');
   const message = `a merge operator must be one of ${names}, not ${String(name)}`;
@@ -47,7 +66,12 @@ export function operatorId(name: OperatorName): number {
 
 /** Returns false for the user-defined operator and for IDs from newer releases. */
 export function isBuiltIn(id: number): boolean {
-  return id >= ADD && id <= MAX;
+  return id >= ADD && id <= OPERATORS.max64;
+}
+
+/** Returns the raw operator that corresponds to a built-in one. */
+export function rawOperatorOf(id: number): number {
+  return id > MAX ? id - MAX : id;
 }
 
 /** Returns the name of an operator, for messages and figures. */
@@ -56,15 +80,15 @@ export function operatorName(id: number): string {
 }
 
 /** Returns the operator of a merge value. @throws FERRIS_UNSUPPORTED, FERRIS_CORRUPTION */
-export function operatorNameOf(merge: Uint8Array): OperatorName {
+export function operatorNameOf(merge: Uint8Array): StoredOperator {
   const id = idOf(merge);
   const name = nameOf(id);
   if (name !== undefined) return name;
   throw unknownOperator(id);
 }
 
-function nameOf(id: number): OperatorName | undefined {
-  const names = Object.keys(OPERATORS) as OperatorName[];
+function nameOf(id: number): StoredOperator | undefined {
+  const names = Object.keys(OPERATORS) as StoredOperator[];
   return names.find((name) => OPERATORS[name] === id);
 }
 
@@ -87,10 +111,10 @@ export function fold(
   for (const merge of merges) {
     const operand = merge.subarray(1);
     const id = idOf(merge);
-    value =
-      id === OWN
-        ? applyUserMerge(userMerge, key, value, operand)
-        : applyBuiltIn(id, value, operand);
+    if (id === OWN) value = applyUserMerge(userMerge, key, value, operand);
+    else if (!isBuiltIn(id)) throw unknownOperator(id);
+    else if (id > MAX && value && !isCounterFor(id, value, operand)) value = markMisused(value);
+    else value = applyBuiltIn(id, value, operand);
   }
   return value ?? EMPTY_BYTES;
 }
@@ -120,6 +144,14 @@ function idOf(merge: Uint8Array): number {
   throw new FerrisError('FERRIS_CORRUPTION', 'a merge has no operator; the data is corrupt');
 }
 
+/** Bit masks, and sums of large operands such as hashes, can look like text by chance. */
+function isCounterFor(id: number, base: Uint8Array, operand: Uint8Array): boolean {
+  if (!hasCounterSize(base)) return false;
+  if (!isText(base) || [AND, OR, XOR].some((raw) => raw === rawOperatorOf(id))) return true;
+  const highBits = (byte(operand, 7) << 8) | byte(operand, 6);
+  return highBits !== 0 && highBits !== 0xffff;
+}
+
 /** Returns the result in a new array of the operand's width. */
 function applyBuiltIn(
   id: number,
@@ -128,12 +160,11 @@ function applyBuiltIn(
 ): Uint8Array<ArrayBuffer> {
   const value = new Uint8Array(operand.length);
   if (base === undefined) {
-    if (id < ADD || id > MAX) throw unknownOperator(id);
     value.set(operand); // with no base value, every operator yields the operand
     return value;
   }
   value.set(base.length > value.length ? base.subarray(0, value.length) : base);
-  switch (id) {
+  switch (rawOperatorOf(id)) {
     case ADD:
       addInto(value, operand);
       break;
@@ -147,13 +178,11 @@ function applyBuiltIn(
       for (let i = 0; i < value.length; i++) value[i] = byte(value, i) ^ byte(operand, i);
       break;
     case MIN:
-      if (compareNumbers(operand, value) < 0) value.set(operand);
+      if (compareNumbers(operand, value, id > MAX) < 0) value.set(operand);
       break;
     case MAX:
-      if (compareNumbers(operand, value) > 0) value.set(operand);
+      if (compareNumbers(operand, value, id > MAX) > 0) value.set(operand);
       break;
-    default:
-      throw unknownOperator(id);
   }
   return value;
 }
@@ -168,10 +197,11 @@ function addInto(value: Uint8Array, operand: Uint8Array): void {
   }
 }
 
-/** Compares two unsigned little-endian integers of the same width. */
-function compareNumbers(a: Uint8Array, b: Uint8Array): number {
+/** Compares two little-endian integers of the same width. */
+function compareNumbers(a: Uint8Array, b: Uint8Array, isSigned: boolean): number {
   for (let i = a.length - 1; i >= 0; i--) {
-    const difference = byte(a, i) - byte(b, i);
+    const signBit = isSigned && i === a.length - 1 ? 0x80 : 0;
+    const difference = (byte(a, i) ^ signBit) - (byte(b, i) ^ signBit);
     if (difference !== 0) return difference;
   }
   return 0;

@@ -123,8 +123,12 @@ const floatView = new DataView(new ArrayBuffer(8));
  * await db.put(key, 'two coffees');
  * tuple.unpack(key); // ['order', 2026, 7]
  */
-export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
+export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer>;
+/** A value, unlike a key, may contain -0. @internal */
+export function pack(items: readonly TupleItem[], role: string): Uint8Array<ArrayBuffer>;
+export function pack(items: readonly TupleItem[], role?: string): Uint8Array<ArrayBuffer> {
   const packer = new Packer();
+  packer.isKey = role !== 'value';
   const bytes = packer.all(items);
   if (packer.stampAt === undefined) return bytes;
   throw invalid('cannot pack a versionstamp that is unknown until the commit; use packStamped');
@@ -192,6 +196,7 @@ class Packer {
   #buffer = sparePackBuffer ?? new Uint8Array(PACK_BUFFER_BYTES);
   #size = 0;
   stampAt: number | undefined;
+  isKey = true;
 
   /** Returns the encoded items. Call it only once. */
   all(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
@@ -264,7 +269,12 @@ class Packer {
   }
 
   #number(number: number): void {
-    if (Number.isSafeInteger(number) && !Object.is(number, -0)) this.#safeInteger(number);
+    const isNegativeZero = Object.is(number, -0);
+    if (isNegativeZero && this.isKey)
+      throw invalid(
+        'a tuple key contains -0, which would be a different key from 0; add 0 to the number to make it 0, or pass new tuple.Double(-0)',
+      );
+    if (Number.isSafeInteger(number) && !isNegativeZero) this.#safeInteger(number);
     else this.#double(number);
   }
 

@@ -35,12 +35,16 @@ export async function upgradeAndRollBack(
     client(checkout, 'put', `old/${port}`, 'from the old client');
     await expect.poll(() => list.texts.at(-1)).toContain(`old/${port}=`);
     client(ROOT, 'put', `new/${port}`, 'from the new client');
+    await db.add('visits', -1);
+    await expect(db.max('visits', 0)).rejects.toThrow('FERRIS_UNSUPPORTED');
     await released.kill(port);
     await current.start(port);
     expect(client(ROOT, 'get', `old/${port}`)).toBe('from the old client\n');
     expect(client(checkout, 'get', `new/${port}`)).toBe('from the new client\n');
   }
-  expect(client(checkout, 'count')).toBe('6\n');
+  expect(client(checkout, 'count')).toBe('7\n');
+  await expect.poll(() => db.max('visits', -2).catch(String)).toBeUndefined();
+  expect(await db.getNumber('visits')).toBe(-2n);
 
   // An upgraded directory can be rolled back.
   const [a, b] = ports as [number, number];

@@ -46,7 +46,11 @@ export async function commitsOf(
 ): Promise<Commit[]> {
   const commits: Commit[] = [];
   for await (const commit of stream) {
-    commits.push({ ...commit, changes: summaryOf(commit.changes) });
+    // Version 0.8.0 added this field to the merges of earlier versions.
+    const changes = (commit.changes as { unsigned?: true }[]).map(
+      ({ unsigned, ...change }) => change,
+    );
+    commits.push({ ...commit, changes: summaryOf(changes) });
     if (commits.length === limit) break;
   }
   return commits;

@@ -20,7 +20,6 @@ import type { Files, FilesSource } from '../../engine/index.ts';
 import { importFrom } from './checkout.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
-import { recordTabs } from './record-tabs.ts';
 import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 import { writeChanges } from './write-changes.ts';
 import { writeCluster } from './write-cluster.ts';
@@ -413,9 +412,6 @@ await writeSqlVersion2(checkout, target);
 await writeStatistics(checkout, target);
 saveJson('urls.json', urls);
 saveJson('interface.json', await publicNames(checkout));
-// One line for each message.
-const tabs = JSON.stringify(await recordTabs({ owner: checkout, client: checkout }));
-save('tabs.json', `${tabs.replaceAll('{"from":', '\n$&')}\n`);
 await writeCluster(checkout, scratch, target);
 await writeChanges(checkout, scratch, target);
 rmSync(scratch, { recursive: true });

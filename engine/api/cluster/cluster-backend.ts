@@ -247,6 +247,8 @@ export class ClusterBackend implements WatchBackend {
       touched: copyOf(touched),
       writes: copyOf(writes),
     };
+    const { olderServers } = this.#client;
+    if (olderServers?.mayExist) await olderServers.adapt(body.writes, () => this.#begin());
     if (this.#orderedRequests > 0) await this.#begin();
     const response = await this.#client.request({ type: 'commit', body });
     const { outcome, version, key } = accepted(response, unknownOutcome);

@@ -16,12 +16,15 @@ import {
   type ResponseTo,
 } from '../../distributed/client/requests.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { OlderServers } from './older-servers.ts';
 
 export interface ClusterClient {
   /** The voters, as far as the client knows without asking the leader. */
   readonly coordinators?: readonly NodeId[];
   /** Returns the nodes in the client's address book, some of which may have left the cluster. */
   readonly knownNodes?: (() => readonly NodeId[]) | undefined;
+  /** Absent if every server runs the client's own code, as in a simulation. */
+  readonly olderServers?: OlderServers | undefined;
   /**
    * Performs a request. The client keeps the request's buffers, so the caller must not reuse them.
    * @param signal rejects the promise, and cancels the request if it is a watch

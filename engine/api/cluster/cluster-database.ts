@@ -208,6 +208,8 @@ export type ClusterMembership<
   readonly rejection?: (() => string | undefined) | undefined;
   /** Reports whether another cluster has taken this one's addresses, which ends every wait. */
   readonly isReplaced?: (() => boolean) | undefined;
+  /** Adapts commits to servers of an earlier version. @internal */
+  readonly olderServers?: ClusterClient['olderServers'];
   /** Implements `ClusterDatabase.restore`. */
   readonly restore?: Restorer | undefined;
 };
@@ -242,7 +244,13 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
     ...membership,
     volume: await memoryFiles().mount(),
   });
-  const client = { ...clientOf(driven, rejection, isReplaced), coordinators, knownNodes };
+  const { olderServers } = membership;
+  const client = {
+    ...clientOf(driven, rejection, isReplaced),
+    coordinators,
+    knownNodes,
+    olderServers,
+  };
   return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, restore);
 }
 

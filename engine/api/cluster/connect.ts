@@ -15,6 +15,7 @@ import {
 } from '../encoding.ts';
 import { type ClusterDatabase, checkTimeout, joinCluster } from './cluster-database.ts';
 import { restoreCluster } from './cluster-restore.ts';
+import { OlderServers } from './older-servers.ts';
 
 export interface ConnectOptions<
   D extends Encoding = 'bytes',
@@ -78,6 +79,7 @@ export async function connect<
     network,
     encoding: encodings,
     restore: restoreCluster,
+    olderServers: new OlderServers(() => endpoint.roster),
     addressOf: (node) => endpoint.addressOf(node),
     knownNodes: () => Object.keys(endpoint.metadata.book).map(Number),
     rejection: () => endpoint.rejection,

@@ -97,7 +97,6 @@ export class LocalBackend implements Backend, DirectAccess {
       runsIn: 'this thread',
       report: store.report,
       receiptsSince: receipts && store.lastSequence,
-      supportsChangeLog: true,
     };
   }
 

@@ -35,7 +35,7 @@ import type { Pause } from '../../lsm/ingest.ts';
 import { closeRanges } from '../../lsm/open-ranges.ts';
 import type { SyncMode, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
-import { warn, warnOnce } from '../arguments.ts';
+import { warn } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
 import { BackgroundTimer, isYieldDue, later, soon, TaskQueue } from '../scheduling.ts';
 import { DeferredSync } from './deferred-sync.ts';
@@ -138,7 +138,7 @@ export class StoreDriver {
   ): Promise<void> {
     if (this.#ended) return Promise.reject(closed());
     if (this.#isExclusive)
-      warnOnce('a write through db inside transactSync is not part of the transaction; use tx');
+      return Promise.reject(reentered('another write cannot start during transactSync'));
     this.#maintenance?.beforeWrite();
     const confirmed = this.#volume.confirm?.(sync !== 'full');
     const written = new Promise<void>((resolve, reject) => {
@@ -615,9 +615,10 @@ function notDurable(): FerrisError {
   return new FerrisError('FERRIS_IO', message);
 }
 
-function reentered(): FerrisError {
-  const message =
-    'transactSync cannot start during another write to this database; call it afterward';
+function reentered(
+  problem = 'transactSync cannot start during another write to this database',
+): FerrisError {
+  const message = `${problem}; call it afterward`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

@@ -1,7 +1,6 @@
 // The errors that are specific to a shared database.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { Backend } from '../backend.ts';
 
 export function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
@@ -33,15 +32,6 @@ export function movedToMemory(name: string): FerrisError {
 export function notShared(name: string, cause: unknown): FerrisError {
   const message = `the database "${name}" is open in another tab or worker, or already in this page, and is not shared there; close it there, or pass { shared: true } to every open (sharing between tabs requires HTTPS or localhost)`;
   return new FerrisError('FERRIS_LOCKED', message, {}, cause);
-}
-
-/** Returns the backend. @throws FERRIS_UNSUPPORTED if its release has no change log */
-export function withChangeLog(backend: Backend): Backend {
-  // The store may be run by one release, and reached through the backend of another in this page.
-  if (backend.facts.supportsChangeLog && 'positionOf' in backend) return backend;
-  const message =
-    'the database is run by an earlier release of FerrisDB, which has no change log; reload all tabs of this site';
-  throw new FerrisError('FERRIS_UNSUPPORTED', message);
 }
 
 /** For state that only the previous owner had. */

@@ -116,7 +116,7 @@ export class Link<E extends End> {
  * worker protocol, to the messages in this directory or to `Backend`, unless the change is an
  * addition that the other side can ignore.
  */
-const SHARING_VERSION = 1;
+const SHARING_VERSION = 2;
 
 /** A description of a store that another opener started. */
 export interface Terms extends FilesTerms {
@@ -184,13 +184,18 @@ export function acceptTerms(terms: Terms, options: BackendOptions): void {
 
 /** Describes an option that the owner would skip, although the data depends on it. */
 function conflictOf(terms: Terms, wanted: Terms, { files }: BackendOptions): string | undefined {
-  const functions = { merge: 'hasMerge', compactionFilter: 'hasFilter', clock: 'hasClock' } as const;
+  const functions = {
+    merge: 'hasMerge',
+    compactionFilter: 'hasFilter',
+    clock: 'hasClock',
+  } as const;
   for (const [option, has] of Object.entries(functions))
     if (terms[has] === !wanted[has])
       return `${terms[has] ? 'with' : 'without'} a ${option} function; pass the same ${option} option to every open`;
   if (terms.isReadOnly && !wanted.isReadOnly)
     return 'for reading only; close that opener, and open the database for writing first';
   if (storesAlike(terms, files)) return undefined;
-  const wrapper = terms.filesCode === undefined ? 'without a wrapper' : 'with another wrapper or key';
+  const wrapper =
+    terms.filesCode === undefined ? 'without a wrapper' : 'with another wrapper or key';
   return `${wrapper}; pass the same files to every open, or close the other openers first`;
 }

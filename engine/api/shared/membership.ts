@@ -35,7 +35,7 @@ import {
   termsOf,
   type Welcome,
 } from './link.ts';
-import { Session, type SharedStore, withCurrentNames } from './session.ts';
+import { Session, type SharedStore } from './session.ts';
 
 type LobbyMessage =
   | { readonly type: 'hello'; readonly link: string; readonly writer?: string }
@@ -218,8 +218,7 @@ export class Membership {
       postMessage: (requests) => link.post(requests),
       terminate: () => link.close(),
     });
-    const report = withCurrentNames(facts.report);
-    const backend = new RemoteBackend(client, { ...facts, report, runsIn: 'another tab' });
+    const backend = new RemoteBackend(client, { ...facts, runsIn: 'another tab' });
     this.#member.connected(backend, backend.facts, noticeOf(terms));
     return client;
   }

@@ -13,7 +13,6 @@ import type { FilesSource } from '../../env/files.ts';
 import { layersOf } from '../../env/layers.ts';
 import { canReachTabs } from '../../env/sharing-group.ts';
 import { settingsOf } from '../../lsm/options.ts';
-import { type Administration, type Backend, forwardAdmin } from '../backend.ts';
 import {
   type BackendOptions,
   checkWorkerOptions,
@@ -54,7 +53,6 @@ export async function openShared(
     if (current !== undefined) acceptTerms(current.terms, options);
     current?.backend.reopenIfFailed?.();
     const joined = current ?? (await openStore(options, openBackend));
-    bridgeReleases(joined.backend);
     joined.sessions++;
     return joined;
   });
@@ -66,18 +64,6 @@ export async function openShared(
   const refusal = `${files.name} was opened for reading only; open it without readOnly to change it`;
   const backend = layersOf(files).isReadOnly ? readOnly(session, refusal) : session;
   return { backend, notice: noticeOf(store.terms) };
-}
-
-/**
- * An earlier release in the same page or process has no `admin`, and expects those methods on the
- * backend itself. This adds whichever form is missing, so either release can open the store first.
- */
-function bridgeReleases(backend: Backend & Partial<Administration>): void {
-  if (backend.admin === undefined) Object.assign(backend, { admin: backend });
-  else if (backend.flush === undefined) {
-    const methods = forwardAdmin((call) => call(backend));
-    Object.assign(backend, methods);
-  }
 }
 
 /** Checks the options now, because an opener may not run the store until much later. */

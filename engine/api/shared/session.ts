@@ -14,7 +14,6 @@ import { FerrisError } from '../../base/errors.ts';
 import { Batch } from '../../lsm/batch.ts';
 import type { Position } from '../../lsm/change-log.ts';
 import type { SyncMode } from '../../lsm/options.ts';
-import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import {
   type Administration,
   type Backend,
@@ -36,7 +35,7 @@ import {
   type WatchId,
   type WriterReceipts,
 } from '../backend.ts';
-import { closed, withChangeLog } from './errors.ts';
+import { closed } from './errors.ts';
 
 /** The state that all sessions of a store have in common. */
 export interface SharedStore {
@@ -59,9 +58,8 @@ interface Watch {
 type Value = Uint8Array | undefined;
 
 export class Session implements Backend {
-  /** These two members are present if the store has them. */
+  /** Present if the store has it. */
   readonly direct?: DirectAccess;
-  readonly getNow?: (key: Uint8Array, snapshot: SnapshotId | undefined) => Value;
   readonly #store: SharedStore;
   readonly #backend: Backend;
   readonly #ending: Ending | undefined;
@@ -86,15 +84,10 @@ export class Session implements Backend {
     this.#sync = sync;
     this.#ending = ending;
     if (store.backend.direct !== undefined) this.direct = this.#wrapDirect(store.backend.direct);
-    if (store.backend.getNow !== undefined)
-      this.getNow = (key, snapshot) =>
-        this.#callNow((backend) => backend.getNow?.(key, this.#storeSnapshot(snapshot)));
   }
 
   get facts(): BackendFacts {
-    const { facts } = this.#backend;
-    if (facts.report.lostDurableData !== undefined) return facts;
-    return { ...facts, report: withCurrentNames(facts.report) };
+    return this.#backend.facts;
   }
 
   write(
@@ -190,20 +183,17 @@ export class Session implements Backend {
   }
 
   positionOf(id: SnapshotId): Promise<Position> {
-    return this.#call((backend) =>
-      withChangeLog(backend).positionOf(this.#storeSnapshot(id) as SnapshotId),
-    );
+    return this.#call((backend) => backend.positionOf(this.#storeSnapshot(id) as SnapshotId));
   }
 
   readonly admin: Administration = {
     ...forwardAdmin((call) => this.#call(call)),
-    retainChanges: (retention) =>
-      this.#call((backend) => withChangeLog(backend).admin.retainChanges(retention)),
-    changeLog: () => this.#call((backend) => withChangeLog(backend).admin.changeLog()),
+    retainChanges: (retention) => this.#call((backend) => backend.admin.retainChanges(retention)),
+    changeLog: () => this.#call((backend) => backend.admin.changeLog()),
     readChanges: (after, waitMs) =>
       new Promise((resolve, reject) => {
         this.#changeReads.add(reject);
-        this.#call((backend) => withChangeLog(backend).admin.readChanges(after, waitMs))
+        this.#call((backend) => backend.admin.readChanges(after, waitMs))
           .then(resolve, reject)
           .finally(() => this.#changeReads.delete(reject));
       }),
@@ -435,12 +425,4 @@ function ownError(error: unknown): unknown {
     return error;
   const { code, message, place, cause } = error as FerrisError;
   return new FerrisError(code, message.slice(code.length + 2), place, cause);
-}
-
-/** Completes the report of an older owner, which sends only the deprecated field names. */
-export function withCurrentNames(report: RecoveryReport): RecoveryReport {
-  const logs = report.logs.map((log) =>
-    log.bad === undefined ? log : { ...log, bad: { ...log.bad, corrupt: log.bad.vouched } },
-  );
-  return { ...report, logs, lostDurableData: report.vouchedLoss };
 }

@@ -29,7 +29,7 @@ import {
   type WatchId,
 } from '../backend.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
-import { lostInTakeover, withChangeLog } from './errors.ts';
+import { lostInTakeover } from './errors.ts';
 import type { PendingCalls } from './pending-calls.ts';
 import { TabConnection } from './tab-connection.ts';
 
@@ -179,18 +179,17 @@ export class TabBackend implements Backend {
 
   positionOf(id: SnapshotId): Promise<Position> {
     return this.#calls.read((owner) =>
-      withChangeLog(owner).positionOf(this.#readers.snapshotOn(owner, id) as SnapshotId),
+      owner.positionOf(this.#readers.snapshotOn(owner, id) as SnapshotId),
     );
   }
 
   readonly admin: Administration = {
     ...forwardAdmin((call) => this.#calls.read(call)),
     // Repeating any of these on the next owner has the same effect as making the call once.
-    retainChanges: (retention) =>
-      this.#calls.read((owner) => withChangeLog(owner).admin.retainChanges(retention)),
-    changeLog: () => this.#calls.read((owner) => withChangeLog(owner).admin.changeLog()),
+    retainChanges: (retention) => this.#calls.read((owner) => owner.admin.retainChanges(retention)),
+    changeLog: () => this.#calls.read((owner) => owner.admin.changeLog()),
     readChanges: (after, waitMs) =>
-      this.#calls.follow((owner) => withChangeLog(owner).admin.readChanges(after, waitMs), waitMs),
+      this.#calls.follow((owner) => owner.admin.readChanges(after, waitMs), waitMs),
     beginImport: () =>
       this.#calls.read(async (owner) => this.#addJob(owner, await owner.admin.beginImport())),
     addToImport: (id, batch) =>

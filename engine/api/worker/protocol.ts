@@ -42,8 +42,7 @@ import { soon } from '../scheduling.ts';
 type RemoteOptions = Omit<LocalOptions, 'clock' | 'trace' | 'merge' | 'compactionFilter'>;
 
 /** The members of `Backend` that the calling side implements by itself or omits. */
-type Unsent =
-  'facts' | 'admin' | 'getNow' | 'direct' | 'markBackground' | 'begun' | 'isLost' | 'crash';
+type Unsent = 'facts' | 'admin' | 'direct' | 'markBackground' | 'begun' | 'isLost' | 'crash';
 
 /** The methods whose arguments and results are sent as they are. */
 export type Methods = Required<Omit<Backend, Unsent | keyof CustomCalls>> & Administration;

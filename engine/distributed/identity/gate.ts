@@ -130,7 +130,8 @@ export class Gate {
   get hello(): Hello {
     const { storage } = this.#options;
     const isRunning = this.state === 'running';
-    return { ...this.#identity, isRunning, storage, nextNonce: this.#nonce, commitsRoster: true };
+    const features = { commitsRoster: true, hasCounters: true };
+    return { ...this.#identity, isRunning, storage, nextNonce: this.#nonce, ...features };
   }
 
   /** True if this directory may belong to another cluster than the servers around it. */
@@ -280,12 +281,12 @@ export class Gate {
 
   /** A new founder claims nothing, because only rules 2 and 3 can admit it. */
   #noteClaim(server: Hello): void {
-    const { node, disk, storage } = server;
+    const { node, disk, storage, hasCounters } = server;
     if (node === undefined || this.#identity.node === undefined) return;
     const entry = ownEntry(server) ?? (this.#isFounder(node) ? undefined : { incarnation: 0 });
     if (entry === undefined) return;
     const { incarnation, nonce, isUpgraded }: Member = entry;
-    const claim = { disk, incarnation, nonce, isUpgraded, storage };
+    const claim = { disk, incarnation, nonce, isUpgraded, storage, hasCounters };
     const listed = this.#identity.roster?.members ?? {};
     if (isNews(listed, node, claim) && isNews(this.#claims, node, claim))
       this.#claims = { ...this.#claims, [node]: claim };

@@ -29,6 +29,8 @@ export interface Member {
   readonly nonce?: number | undefined;
   /** The directory predates disk IDs, so the server may be rolled back to a release without them. */
   readonly isUpgraded?: boolean | undefined;
+  /** The server's version has the counter operators of lsm/operators.ts. */
+  readonly hasCounters?: boolean | undefined;
   /** The node ID of the server's storage server. Default: the ID under which it is listed. */
   readonly storage?: NodeId | undefined;
   /** The log index at which the leader last recorded the server. */
@@ -79,6 +81,8 @@ export interface Hello extends Identity {
   readonly nextNonce?: number | undefined;
   /** Absent in version 0.1.0, whose leaders commit no roster. */
   readonly commitsRoster?: boolean | undefined;
+  /** See `Member`. */
+  readonly hasCounters?: boolean | undefined;
 }
 
 /** Why a directory may not act as the member that it claims to be. */
@@ -179,7 +183,11 @@ export function isNews(members: Members, node: NodeId, claim: Member): boolean {
   const listed = members[node];
   if (isTaken(members, node, claim)) return false;
   if (listed === undefined || listed.hasLeft || supersedes(claim, listed)) return true;
-  return listed.storage === undefined && claim.storage !== undefined && !isBehind(claim, listed);
+  // A leader of an earlier version records only the fields that it knows.
+  const addsField = (['storage', 'hasCounters'] as const).some(
+    (name) => claim[name] && !listed[name],
+  );
+  return addsField && !isBehind(claim, listed);
 }
 
 function supersedes(entry: Member, known: Member): boolean {

@@ -117,6 +117,10 @@ export class Endpoint {
     return { coordinators, book: this.#book.all };
   }
 
+  get roster(): Gate['identity']['roster'] {
+    return this.#gate.identity.roster;
+  }
+
   /** True if the cluster has no other member. */
   get isOnlyServer(): boolean {
     return Object.keys(this.#book.all).every((id) => this.#options.nodes.includes(Number(id)));

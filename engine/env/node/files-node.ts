@@ -36,6 +36,7 @@ import { dirname, join, resolve } from 'node:path';
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { optionsOf } from '../../base/options.ts';
 import { Directory } from '../directory.ts';
 import type { DestroyOptions, Files, FilesSource, Volume } from '../files.ts';
 import { hasMagic } from '../header.ts';
@@ -80,7 +81,10 @@ export interface NodeFilesOptions {
  * const archive = await open({ files: nodeFiles('archive', { readOnly: true }) });
  */
 export function nodeFiles(directory: string, options: NodeFilesOptions = {}): FilesSource {
-  const { readOnly, syncs } = options;
+  const { readOnly, syncs } = optionsOf('nodeFiles', options, { readOnly: true, syncs: true });
+  // An empty path would resolve to the working directory.
+  if (typeof directory !== 'string' || directory === '')
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', "nodeFiles needs a directory, such as 'data'");
   const path = resolve(directory);
   setNativeCrc32(zlibCrc32);
   const source: FilesSource = {

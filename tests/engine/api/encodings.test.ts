@@ -127,7 +127,7 @@ test('a value that is not JSON fails the read with its key, and remains readable
   await expect(db.transact((tx) => tx.get('visits'))).rejects.toThrow(message);
   expect(await db.getNumber('visits')).toBe(2n);
   expect(await db.get('visits', { valueEncoding: 'bytes' })).toHaveLength(8);
-  await expect(db.getNumber('stock')).rejects.toThrow('JSON number');
+  await expect(db.getNumber('stock')).rejects.toThrow('not a counter');
 });
 
 test('a codec may reuse its buffer, modify its input and throw', async () => {

@@ -1,4 +1,4 @@
-// Input that an encoding cannot store faithfully: what is rejected, and what causes a warning.
+// Input that an encoding cannot store faithfully is rejected.
 
 import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -45,6 +45,11 @@ const LOST: Record<string, unknown> = {
   URLSearchParams: new URLSearchParams('a=b'),
   Response: new Response('text'),
   'private fields': new Secret(),
+  'private and public fields': Object.assign(new Secret(), { id: 1 }),
+  NaN: Number.NaN,
+  Infinity: Number.POSITIVE_INFINITY,
+  'invalid Date': new Date(Number.NaN),
+  'typed array': Uint8Array.of(1),
   'inherited fields': Object.create({ a: 1 }),
 };
 
@@ -67,6 +72,16 @@ const STORED: Record<string, unknown> = {
   'class with fields': new Point(),
   'empty class': new (class {
     run(): void {}
+  })(),
+  'private methods, static fields and colors': new (class Shape {
+    static #count = 0;
+    color = ' #fff';
+    #check(): number {
+      return Shape.#count;
+    }
+    run(): number {
+      return this.#check();
+    }
   })(),
   'class with a tag': new (class extends Point {
     get [Symbol.toStringTag](): string {
@@ -94,22 +109,11 @@ test.each(Object.entries(STORED))('JSON stores %s without a warning', async (_na
   expect(console.warn).not.toHaveBeenCalled();
 });
 
-test.each([
-  ['NaN', [Number.NaN]],
-  ['typed array', [Uint8Array.of(1)]],
-  ['private fields of Secret', Object.assign(new Secret(), { id: 1 })],
-])('JSON stores a value with a warning about %s', async (warning, value) => {
-  const db = await openWith('local', 'tuple', 'json');
-  await db.put([1], value);
-  expect(await db.get([1], { encoding: 'utf8' })).toBe(JSON.stringify(value));
-  expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(warning));
-});
-
-test('-0 in a key causes a warning, and remains a different key from 0', async () => {
-  const db = await openWith('local', 'tuple', 'json');
-  await db.put([new tuple.Double(-0)], 'negative');
-  await db.put([0], 'positive');
-  expect(console.warn).not.toHaveBeenCalled();
-  expect(await db.getMany([[-0], [0]])).toEqual(['negative', 'positive']);
-  expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('-0'));
+test('-0 is refused in a key, but a stored one is readable, and a value keeps it', async () => {
+  const db = await openWith('local', 'tuple', 'tuple');
+  await db.put([new tuple.Double(-0)], [-0]);
+  for (const call of [() => db.put([-0], []), () => db.get([[-0]]), () => tuple.pack([-0])])
+    expect(await outcomeOf(call)).toBe('FERRIS_INVALID_ARGUMENT');
+  const [[key] = []] = await db.scan().all();
+  expect(await db.get(key!)).toEqual([-0]);
 });

@@ -1,12 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { encodeMerge, readCounter } from '../../../engine/api/counters.ts';
 import { Database } from '../../../engine/api/database.ts';
 import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
-import { type BatchOperation, numberOf, operandBytes } from '../../../engine/api/operations.ts';
+import type { BatchOperation } from '../../../engine/api/operations.ts';
 import { compareBytes, text, utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
+import { markMisused } from '../../../engine/lsm/counter.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import { Lender } from '../../support/lent-bytes.ts';
 
@@ -92,6 +94,9 @@ test('snapshots are unaffected by later range deletes, even after flush and comp
   }
 });
 
+const bytesOf = (operand: bigint) => encodeMerge({ operator: 'max', operand }, undefined)[1];
+const numberOf = (bytes: Uint8Array) => readCounter(bytes, utf8('key'));
+
 test('atomic operations on numbers', async () => {
   await using db = await openText();
   await db.add('n');
@@ -100,7 +105,7 @@ test('atomic operations on numbers', async () => {
   await db.add('n', -2);
   expect(await db.getNumber('n')).toBe(40n);
   await db.add('n', -41n);
-  expect(await db.getNumber('n')).toBe((1n << 64n) - 1n);
+  expect(await db.getNumber('n')).toBe(-1n);
   await db.or('flags', 0b1100);
   await db.xor('flags', 0b0110);
   expect(await db.getNumber('flags')).toBe(0b1010n);
@@ -111,8 +116,8 @@ test('atomic operations on numbers', async () => {
   await db.min('low', 7);
   await db.min('low', 5);
   expect(await db.getMany(['high', 'low', 'nothing'], { encoding: 'bytes' })).toEqual([
-    operandBytes('max', 7),
-    operandBytes('min', 5),
+    bytesOf(7n),
+    bytesOf(5n),
     undefined,
   ]);
   await db.merge('wide', 'add', Uint8Array.of(255, 0));
@@ -246,7 +251,7 @@ test('errors name the invalid argument of an advanced operation', async () => {
   expect(await codeOf(db.merge('a', 'times' as never, 1))).toBe(bad);
   for (const amount of [0.5, Number.NaN, 2 ** 60, 1n << 64n, -(1n << 63n) - 1n, null, {}])
     expect(await codeOf(db.add('a', amount as never)), String(amount)).toBe(bad);
-  expect(await codeOf(db.max('a', -1))).toBe(bad);
+  expect(await codeOf(db.max('a', -1, { unsigned: true }))).toBe(bad);
   expect(await codeOf(db.getMany('abc'))).toBe(bad);
   expect(await codeOf(db.getMany(null as never))).toBe(bad);
   expect(await codeOf(db.has(7 as never))).toBe(bad);
@@ -257,8 +262,8 @@ test('errors name the invalid argument of an advanced operation', async () => {
 
 test('numbers convert to and from eight bytes', async () => {
   await fc.assert(
-    fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), (number) => {
-      expect(numberOf(operandBytes('max', number))).toBe(number);
+    fc.property(fc.bigInt({ min: -(1n << 61n), max: (1n << 61n) - 1n }), (number) => {
+      expect(numberOf(bytesOf(number))).toBe(number);
     }),
   );
   expect(numberOf(new Uint8Array(0))).toBe(0n);
@@ -312,10 +317,12 @@ function apply(model: Map<string, Uint8Array>, one: Step): void {
     for (const key of [...model.keys()]) if (isIn(key, one)) model.delete(key);
   } else {
     const below = model.get(one.key) ?? new Uint8Array(0);
-    const base = numberOf(below.slice(0, 8));
+    if (below.length !== 0 && below.length !== 8)
+      return void model.set(one.key, markMisused(below));
+    const base = numberOf(below);
     const operand = BigInt(one.operand);
     const sum = one.operator === 'add' ? base + operand : base > operand ? base : operand;
-    model.set(one.key, operandBytes('max', BigInt.asUintN(64, sum)));
+    model.set(one.key, bytesOf(sum));
   }
 }
 

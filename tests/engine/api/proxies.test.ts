@@ -53,7 +53,7 @@ describe.each(BACKENDS)('%s', (backend) => {
     await db.batch(reactive([{ type: 'delete', key: entries[0]![0] }]));
     expect(await db.scan(reactive(new Subspace(['price'])).range()).all()).toEqual([]);
     await db.put([1], 5);
-    await expect(db.getNumber([1])).rejects.toThrow('JSON number');
+    await expect(db.getNumber([1])).rejects.toThrow('not a counter');
     if (backend !== 'cluster') await db.setOptions(reactive({ codec: ['none', 'none'] }));
   });
 });

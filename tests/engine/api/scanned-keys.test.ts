@@ -82,9 +82,9 @@ test('a modified or copied key packs like any other array, unless it is made exa
 
 const element = fc.letrec<{ any: TupleItem }>((tie) => ({
   any: fc.oneof(
-    fc.constantFrom(null, true, -0, Number.NaN, 2 ** 53, '\0', '\ufffd'),
+    fc.constantFrom(null, true, new Double(-0), Number.NaN, 2 ** 53, '\0', '\ufffd'),
     fc.maxSafeInteger(),
-    fc.double(),
+    fc.double().map((value) => value + 0),
     fc.oneof(fc.integer(), fc.double()).map((value) => new Double(value)),
     fc.bigInt(),
     fc.string({ unit: 'binary' }),

@@ -84,7 +84,7 @@ test('a value expires on time and wakes its watchers on an idle cluster', {
   const goOn = (ms: number) => cluster.act({ do: 'run', ticks: ms * TICKS_PER_MS });
   await db.put('short', '1', { ttlMs: 20_000 });
   await db.put('long', '1', { ttlMs: 60_000 });
-  await db.transact((tx) => tx.merge('long', 'max', '0')); // over something that will expire
+  await db.transact((tx) => tx.merge('long', 'max', Uint8Array.of(48))); // over something that will expire
   const woken: string[] = [];
   const watches = ['short', 'long'].map((key) => db.watch(key).then(() => woken.push(key)));
   for (let i = 0; i < 5; i++) await db.get('short'); // the watches are on their way

@@ -196,12 +196,18 @@ describe('transactSync', () => {
     expect(await db.stats()).toMatchObject({ lastSequence: 1, pinnedRunSets: 0 });
   });
 
-  test('warns about a write that bypasses tx', async () => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+  test('is aborted by a write that bypasses tx, except in onCommit', async () => {
     const db = await openText();
-    db.transactSync(() => void db.put('a', '1'));
-    expect(warn.mock.calls.join()).toContain('not part of the transaction');
+    let written: Promise<unknown> | undefined;
+    const bypass = () =>
+      db.transactSync((tx) => {
+        tx.put('a', '1');
+        written = outcomeOf(() => db.put('b', '1'));
+      });
+    expect(bypass).toThrow('write through tx');
+    expect(await written).toBe('FERRIS_INVALID_ARGUMENT');
+    db.transactSync((tx) => tx.onCommit(() => void db.put('c', '1')));
+    await expect.poll(() => db.scan().all()).toEqual([['c', '1']]);
   });
 
   test('rejects an unknown sync mode instead of committing in the default mode', async () => {

@@ -138,7 +138,7 @@ test.each<[string, Call]>([
   ['onCommit needs a function', (tx) => tx.onCommit(undefined as never)],
   ['addReadConflict needs a range', (tx) => tx.addReadConflict(undefined as never)],
   ['addWriteConflict needs a range', (tx) => tx.addWriteConflict(null as never)],
-  ['the operand of min must not be negative', (tx) => tx.min('a', -1)],
+  ['the operand of min is -1, so omit', (tx) => tx.min('a', -1, { unsigned: true })],
 ])('%s', async (message, call) => {
   const db = await openEmpty('local');
   await expect(db.transact(call)).rejects.toThrow(`FERRIS_INVALID_ARGUMENT: ${message}`);

@@ -257,7 +257,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     const db = await start();
     await db.put('a', 'short', { ttlMs: 1000 }); // a slow machine watches it in time, too
     await db.put('b', '1', { ttlMs: 1000 });
-    await db.transact((tx) => tx.merge('b', 'max', '0'));
+    await db.transact((tx) => tx.merge('b', 'max', Uint8Array.of(48)));
     await Promise.all([db.watch('a'), db.watch('b')]);
     expect([await db.get('a'), await db.get('b')]).toEqual([undefined, '0']);
     await db.close();

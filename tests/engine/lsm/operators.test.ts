@@ -93,7 +93,7 @@ test('operands of different widths, different operators or a custom function are
   expect(combine(merge('add', one), merge('add', Uint8Array.of(1, 0)))).toBeUndefined();
   expect(combine(merge('add', one), merge('or', one))).toBeUndefined();
   expect(combine(merge('own', one), merge('own', one))).toBeUndefined();
-  expect(combine(Uint8Array.of(9, 1), Uint8Array.of(9, 1))).toBeUndefined();
+  expect(combine(Uint8Array.of(99, 1), Uint8Array.of(99, 1))).toBeUndefined();
 });
 
 test('the user function sees key, base and operand, oldest first', () => {
@@ -117,7 +117,7 @@ test('every failure has an error code', () => {
   expect(codeOf(() => fold(KEY, undefined, own, thrower))).toBe('FERRIS_INVALID_ARGUMENT');
   const text = (() => 'text') as unknown as UserMerge;
   expect(codeOf(() => fold(KEY, undefined, own, text))).toBe('FERRIS_INVALID_ARGUMENT');
-  const later = [Uint8Array.of(7, 1)];
+  const later = [Uint8Array.of(99, 1)];
   expect(codeOf(() => fold(KEY, undefined, later, undefined))).toBe('FERRIS_UNSUPPORTED');
   expect(codeOf(() => fold(KEY, utf8('a'), later, undefined))).toBe('FERRIS_UNSUPPORTED');
   const nothing = [new Uint8Array(0)];
@@ -128,7 +128,7 @@ test('operators have names and numbers', () => {
   for (const name of Object.keys(OPERATORS) as OperatorName[]) {
     expect(operatorName(operatorId(name))).toBe(name);
   }
-  expect(operatorName(9)).toBe('operator 9');
+  expect(operatorName(99)).toBe('operator 99');
   for (const bad of ['multiply', 'toString', 3]) {
     expect(codeOf(() => operatorId(bad as OperatorName))).toBe('FERRIS_INVALID_ARGUMENT');
   }

@@ -40,7 +40,7 @@ export function callWrite(to: Database | SyncTransaction, write: Write, options?
     return to.put(key, bytesOf(write.value), { ...options, ttlMs: write.ttlMs });
   const operand = bytesOf(write.operand);
   if (write.operator === 'own') return to.merge(key, 'own', operand, options);
-  return to[write.operator](key, operand, options);
+  return to[write.operator](key, operand, { ...options, unsigned: write.unsigned });
 }
 
 /** Makes one write, or a batch of several, and records the outcome. */
@@ -116,9 +116,13 @@ export function randomRead(session: Session, reader: Reader<'bytes'> & SyncReade
   const seen = random.pick<() => Promise<Seen>>([
     get,
     async () => [[key, (await reader.has(buffer)) ? { not: undefined } : undefined]],
-    async () => [
-      [key, (await reader.getNumber(buffer)) === undefined ? undefined : { not: undefined }],
-    ],
+    async () => {
+      const number = await reader.getNumber(buffer).catch((error: Error) => {
+        if (!/(not|instead of) a counter/.test(error.message)) throw error;
+        return error;
+      });
+      return [[key, number === undefined ? undefined : { not: undefined }]];
+    },
     () => readKeys(reader, [key, random.pick(inputs.keys), random.pick(inputs.keys)]),
     () => readRange(session, reader, randomQuery(session)),
     () => scanSlowly(session, reader),

@@ -98,7 +98,9 @@ export class Inputs {
     if (type === 'delete') return { type, key: this.key() };
     if (type === 'deleteRange') return { type, range: this.range() };
     const operand = textOf(this.#random.bytes(this.#random.pick([0, 1, 8, 8])));
-    return { type, key: this.key(), operator: this.#random.pick(this.#operators), operand };
+    const merge = { type, key: this.key(), operator: this.#random.pick(this.#operators), operand };
+    const isUnsigned = merge.operator !== 'own' && operand.charCodeAt(7) % 2 === 1;
+    return isUnsigned ? { ...merge, unsigned: true } : merge;
   }
 
   sync(): SyncMode | undefined {

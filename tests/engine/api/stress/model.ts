@@ -4,6 +4,7 @@
 // A caller knows only the period in which a value expires, and the period in which a read took
 // place. If the two overlap, the read may return either value.
 
+import { encodeMerge } from '../../../../engine/api/counters.ts';
 import { fold, type OperatorName, operatorId } from '../../../../engine/lsm/operators.ts';
 import { appendBytes, nameOf } from '../../../../engine/sim/store-model.ts';
 
@@ -26,7 +27,13 @@ export type Write =
   | Put
   | { type: 'delete'; key: string }
   | { type: 'deleteRange'; range: Range }
-  | { type: 'merge'; key: string; operator: OperatorName; operand: string };
+  | {
+      type: 'merge';
+      key: string;
+      operator: OperatorName;
+      operand: string;
+      unsigned?: boolean | undefined;
+    };
 
 type Value = string | undefined;
 
@@ -69,7 +76,11 @@ export function applyWrite(contents: Contents, write: Write): void {
   else if (write.type === 'deleteRange') {
     for (const key of contents.keys()) if (contains(write.range, key)) contents.delete(key);
   } else {
-    const merges = [Uint8Array.of(operatorId(write.operator), ...bytesOf(write.operand))];
+    const [operator, operand] = encodeMerge(
+      { ...write, operand: bytesOf(write.operand) },
+      appendBytes,
+    );
+    const merges = [Uint8Array.of(operatorId(operator), ...operand)];
     const merged = (base: Value) =>
       textOf(
         fold(bytesOf(write.key), base === undefined ? base : bytesOf(base), merges, appendBytes),

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type OpenOptions, open } from '../../../../engine/api/open.ts';
 import { memoryFiles } from '../../../../engine/env/files-memory.ts';
 import { nodeFiles } from '../../../../engine/env/node/files-node.ts';
@@ -12,7 +12,10 @@ import { faultyFiles } from '../../../../engine/env/simulated/faulty-source.ts';
 import { Scan } from '../../../../engine/lsm/scan.ts';
 import { checkOut } from '../../../compatibility/checkout.ts';
 
-type Options = Pick<OpenOptions, 'files' | 'sync' | 'merge' | 'memtableBytes' | 'clock' | 'compactionFilter'>;
+type Options = Pick<
+  OpenOptions,
+  'files' | 'sync' | 'merge' | 'memtableBytes' | 'clock' | 'compactionFilter'
+>;
 
 async function openShared(options: Options) {
   const db = await open({ ...options, shared: true, encoding: 'utf8' });
@@ -157,34 +160,15 @@ test('a second instance of the package shares the store and recognizes its error
   await second.close();
 });
 
-async function expectSharedStore(release: string, context: TestContext): Promise<void> {
-  const load = createRequire(join(checkOut(release, context), 'engine/'));
+test('a store of version 0.7.0 is not shared', { tags: 'extended' }, async (context) => {
+  const load = createRequire(join(checkOut('0165111b', context), 'engine/'));
   const openReleased: typeof open = load('./api/open.ts').open;
   for (const [openFirst, openSecond] of [
     [open, openReleased],
     [openReleased, open],
   ] as const) {
-    const options = {
-      files: nodeFiles(temporaryDirectory()),
-      shared: true,
-      encoding: 'utf8',
-    } as const;
-    await using first = await openFirst(options);
-    await using second = await openSecond(options);
-    await first.put('a', '1');
-    await second.transact(async (tx) => tx.put('a', `${await tx.get('a')}2`));
-    expect(second.getSync('a')).toBe('12');
-    expect(second.report.lostDurableData).toBe(false);
-    expect(await second.scan().all()).toEqual([['a', '12']]);
-    await second.compact();
-    expect(await second.import(first.export())).toBe(1);
-    expect((await new Response(second.backup()).blob()).size).toBeGreaterThan(0);
-    expect((await second.verify()).problems).toEqual([]);
+    const options = { files: nodeFiles(temporaryDirectory()), shared: true };
+    await using _first = await openFirst(options);
+    await expect(openSecond(options)).rejects.toThrow('reload all tabs');
   }
-}
-
-test.for(['0165111b', '752fe175', '9ec5d873'])(
-  'release %s shares a store with this version, whichever opens it first',
-  { tags: 'extended' },
-  expectSharedStore,
-);
+});
