@@ -131,7 +131,8 @@ function addImportCommand(program: Command, session: Session): void {
     .option('--map', 'import each field of a JSON object as a key and a value')
     .option('--verbatim', 'do not trim, normalize, unescape formulas or reformat JSON')
     .option('--encoding <name>', 'text encoding, such as windows-1252; default: UTF-8 or UTF-16')
-    .addOption(tableOption.conflicts(['key', 'value', 'path', 'map']))
+    .option('--replace', "delete the database's SQL tables if the input is an export with tables")
+    .addOption(tableOption.conflicts(['key', 'value', 'path', 'map', 'replace']))
     .option(
       '--primary-key <column>',
       'with --table: a primary key column; can be repeated',

@@ -45,7 +45,9 @@ export function failureOf(error: unknown): Failure {
 export function printFailure(error: unknown, isJson: boolean): void {
   const { code, message: original, details, excerpt } = failureOf(error);
   // The SQL commands have already replaced such an option with a flag. The others have no flag.
-  const message = original.replace(/, or raise \w+Max\b( \(except on a cluster\))?/, '');
+  const message = original
+    .replace(/, or raise \w+Max\b( \(except on a cluster\))?/, '')
+    .replace('pass { replace: true }', 'pass --replace');
   if (isJson) tell(JSON.stringify({ error: { code, message, ...details } }));
   else tell(`ferrisdb: ${printable(message)}${excerpt === undefined ? '' : `\n${excerpt}`}`);
 }

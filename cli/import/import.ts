@@ -34,7 +34,7 @@ const SELECTING_FLAGS = ['--key', '--value', '--path', '--map'];
 
 /** Input that is ready to be written. */
 interface Prepared {
-  readonly batches: Batches;
+  batches(): Batches;
   /** The number of rows, for formats in which a key can repeat. */
   readonly rows?: number;
 }
@@ -63,7 +63,7 @@ export async function importFile(
       format === 'ferrisdb'
         ? await prepareBinary(input, spill, session.isLocal)
         : await prepareText(input, spill, options, interpretation);
-    await loader.load(await session.writing(), prepared.batches, session.isLocal);
+    await loader.load(await session.writing(), prepared.batches, session.isLocal, options.replace);
     await reportImport(
       input.name,
       prepared.rows ?? loader.written,
@@ -123,7 +123,7 @@ async function prepareText(
     const message = `${input.name}: the key column ${quoted(column)} has ${quoted(printable(repeated))} more than once; pass --key with a unique column or template, --table to keep every row, or ${flags} to keep the last`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  return { rows, batches: batchesOf(sorter.sorted()) };
+  return { rows, batches: () => batchesOf(sorter.sorted()) };
 }
 
 function* batchesOf(entries: Iterable<SortedEntry>): Generator<Uint8Array> {
@@ -143,7 +143,7 @@ function* batchesOf(entries: Iterable<SortedEntry>): Generator<Uint8Array> {
  * cluster, which cannot undo a commit, and for a pipe, whose writer may have the database open.
  */
 async function prepareBinary(input: Input, spill: SpillFile, isLocal: boolean): Promise<Prepared> {
-  if (isLocal && input.isRegularFile) return { batches: readExport(input) };
+  if (isLocal && input.isRegularFile) return { batches: () => readExport(input) };
   const extents: [offset: number, length: number][] = [];
   for await (const batch of readExport(input)) {
     extents.push([spill.sizeBytes, batch.length]);
@@ -152,7 +152,7 @@ async function prepareBinary(input: Input, spill: SpillFile, isLocal: boolean): 
   function* batches(): Generator<Uint8Array> {
     for (const [offset, length] of extents) yield spill.read(offset, length);
   }
-  return { batches: batches() };
+  return { batches };
 }
 
 async function* readExport(input: Input): AsyncGenerator<Uint8Array> {

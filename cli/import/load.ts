@@ -3,10 +3,12 @@
 // A local database ingests all batches atomically (engine/lsm/ingest.ts). A cluster limits the size
 // of a commit, so it commits one batch at a time, and a failure leaves a prefix of the keys.
 
+import { Database } from '../../engine/api/database.ts';
+import { TableGuard } from '../../engine/api/import-tables.ts';
 import { readBatch } from '../../engine/lsm/batch.ts';
 import { KIND_MERGE } from '../../engine/lsm/entry.ts';
 import { ExportWriter } from '../../engine/lsm/export-stream.ts';
-import { type Database, isFerrisError } from '../../package/node.ts';
+import { isFerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
 import { type Failure, withOutcome } from '../failure.ts';
 import { checkInterrupt, unlessInterrupted } from '../interrupt.ts';
@@ -28,15 +30,27 @@ export class Loader {
   #sent: Extent = { count: 0 };
   #committed: Extent = { count: 0 };
   #isCommitting = false;
+  #mayHaveDeleted = false;
 
   get written(): number {
     return this.#committed.count;
   }
 
-  async load(database: Database, batches: Batches, isLocal: boolean): Promise<void> {
-    const tracked = this.#track(database, batches, isLocal);
-    if (isLocal) await this.#commit(database, tracked, true);
-    else for await (const batch of tracked) await this.#commit(database, [batch], false);
+  /** @param read is called twice for a cluster */
+  async load(
+    database: Database,
+    read: () => Batches,
+    isLocal: boolean,
+    replace = false,
+  ): Promise<void> {
+    const tracked = this.#track(database, read(), isLocal);
+    if (isLocal) return this.#commit(database, tracked, true, replace);
+    // Each batch is a separate import, so the SQL tables must be checked against all of them first.
+    const guard = new TableGuard(Database.backendOf(database), replace);
+    for await (const batch of read()) await unlessInterrupted(guard.check(batch));
+    this.#mayHaveDeleted = replace;
+    await guard.beforeCommit();
+    for await (const batch of tracked) await this.#commit(database, [batch], false);
   }
 
   /** Adds the state in which a failed import left the database to its error. */
@@ -46,6 +60,7 @@ export class Loader {
     const uncertain = this.#isCommitting && !isRejected ? this.#sent.count - written : 0;
     const lastUncertainKey = uncertain > 0 ? this.#sent.lastKey : undefined;
     const parts: string[] = [];
+    if (this.#mayHaveDeleted) parts.push('the replaced SQL tables may have been deleted');
     if (lastKey) parts.push(`wrote the first ${describe(written, lastKey)}`);
     if (lastUncertainKey) {
       const commit = describe(uncertain, lastUncertainKey);
@@ -60,10 +75,15 @@ export class Loader {
     });
   }
 
-  async #commit(database: Database, batches: Batches, isLocal: boolean): Promise<void> {
+  async #commit(
+    database: Database,
+    batches: Batches,
+    isLocal: boolean,
+    replace = false,
+  ): Promise<void> {
     // A cluster commits as soon as it receives a batch; an ingest waits for the trailer.
     this.#isCommitting = !isLocal;
-    await database.import(this.#exportStream(batches));
+    await database.import(this.#exportStream(batches), { replace });
     this.#isCommitting = false;
     this.#committed = this.#sent;
   }

@@ -12,6 +12,7 @@ export interface ImportOptions extends CsvOptions {
   readonly value?: string;
   readonly path?: string;
   readonly map?: boolean;
+  readonly replace?: boolean;
   readonly json?: boolean;
 }
 

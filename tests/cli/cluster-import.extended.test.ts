@@ -9,7 +9,7 @@ import { serve } from '../../engine/drivers/tcp/serve.ts';
 import { FerrisError } from '../../package/node.ts';
 import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
 import { scratch } from './ferrisdb.ts';
-import { cli, fileWith, numberedRows } from './in-process.ts';
+import { cli, contentsOf, fileWith, numberedRows } from './in-process.ts';
 
 const input = numberedRows(2500);
 
@@ -56,6 +56,29 @@ test.each([
   const { stderr } = await cli([cluster, 'import', '-', '--json'], { input });
   expect(JSON.parse(stderr).error).toMatchObject({ code, written: 1000, uncertain });
   expect((await cli([cluster, 'count'])).stdout).toBe('1000\n');
+});
+
+test.each([
+  ['a directory', 'jsonl'],
+  ['a directory', 'ferrisdb'],
+  ['a cluster', 'jsonl'],
+  ['a cluster', 'ferrisdb'],
+])('the SQL tables of %s are replaced from %s only with --replace', async (kind, format) => {
+  const [source, file] = [scratch(), join(scratch(), `all.${format}`)];
+  await cli([source, 'import', '-', '--table', 'notes'], { input });
+  await cli([source, 'put', '01', '00', '--hex']); // sorts before the tables
+  await cli([source, 'export', file]);
+  const target = kind === 'a cluster' ? await startCluster() : scratch();
+  await cli([target, 'sql', "CREATE TABLE users (name TEXT); INSERT INTO users VALUES ('Ada')"]);
+  const before = await contentsOf(target);
+  expect((await cli([target, 'import', file])).stderr).toMatch(
+    /pass --replace.*nothing was written/,
+  );
+  expect(await contentsOf(target)).toBe(before);
+
+  expect((await cli([target, 'import', file, '--replace'])).status).toBe(0);
+  expect(await contentsOf(target)).toBe(await contentsOf(source));
+  expect((await cli([target, 'import', file])).status, 'a repeated import').toBe(0);
 });
 
 test('a truncated binary export writes nothing', async () => {
