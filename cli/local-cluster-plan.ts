@@ -39,7 +39,10 @@ export async function planCluster(
   checkDirectory(directory);
   const states = NAMES.map((name) => readServerFile(join(directory, name)));
   if (states.some((state) => state?.hasSecret))
-    throw invalid(directory, 'has a secret; start each server with "ferrisdb serve DIR --secret FILE"');
+    throw invalid(
+      directory,
+      'has a secret; start each server with "ferrisdb serve DIR --secret FILE"',
+    );
   const saved = states.map((state) => state?.address);
   const planFrom = (firstPort: number): PlannedServer[] =>
     NAMES.map((name, i) => ({

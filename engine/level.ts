@@ -27,7 +27,12 @@ import { openBackend } from './api/open.ts';
 import { type BackendOptions, type OpenedBackend, runsInWorker } from './api/open-options.ts';
 import { returnAfterLookup } from './api/scheduling.ts';
 import { copyOf } from './base/bytes.ts';
-import { checkExistence, refuseExpiry, refuseProtections, refuseUnknownBounds } from './level/checks.ts';
+import {
+  checkExistence,
+  refuseExpiry,
+  refuseProtections,
+  refuseUnknownBounds,
+} from './level/checks.ts';
 import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';
 import { prepareHandles } from './level/handles.ts';

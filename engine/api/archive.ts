@@ -13,6 +13,7 @@ import { inspectArchive, isStarted } from '../archive/reader.ts';
 import { restoreUntil } from '../archive/restore.ts';
 import { ArchiveWriter, BaseWriter } from '../archive/writer.ts';
 import { type ErrorCode, FerrisError, isFerrisError } from '../base/errors.ts';
+import { copyOptions, optionsOf } from '../base/options.ts';
 import type { Files, FilesSource, Volume } from '../env/files.ts';
 import { DirectoryCheck } from '../env/node/directory-check.ts';
 import { mountIgnoringLock, nodeFiles } from '../env/node/files-node.ts';
@@ -23,7 +24,6 @@ import {
   type Position,
   parsePosition,
 } from '../lsm/change-log.ts';
-import { copyOptions, optionsOf } from './arguments.ts';
 import type { Administration, Backend } from './backend.ts';
 import { Database } from './database.ts';
 import type { KeyEncoding, ValueEncoding } from './encoding.ts';
@@ -96,7 +96,13 @@ export async function writeArchive<K extends KeyEncoding, V extends ValueEncodin
   directory: string,
   options?: WriteArchiveOptions,
 ): Promise<ArchivePoint> {
-  const known = { follow: true, unencrypted: true, signal: true, onCaughtUp: true, onRetry: true } as const;
+  const known = {
+    follow: true,
+    unencrypted: true,
+    signal: true,
+    onCaughtUp: true,
+    onRetry: true,
+  } as const;
   const given = copyOptions('writeArchive', options, known);
   const backend = Database.backendOf(db);
   const volume = await lockArchive(directory);

@@ -2,15 +2,6 @@
 
 import { FerrisError } from '../base/errors.ts';
 
-export {
-  copyIfArray,
-  copyOptions,
-  describeType,
-  isThenable,
-  type KnownOptions,
-  optionsOf,
-} from '../base/options.ts';
-
 const printed = new Set<string>();
 
 /** Prints `message` to the console unless this thread has already printed it. */

@@ -6,8 +6,9 @@
 // would then expire if its range were idle, so the stream occasionally yields an empty commit.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { describeType, type KnownOptions } from '../base/options.ts';
 import { type Position, parsePosition } from '../lsm/change-log.ts';
-import { checkSignal, describeType, type KnownOptions } from './arguments.ts';
+import { checkSignal } from './arguments.ts';
 import { Handle } from './handle.ts';
 import type { SubscriptionHome } from './subscription.ts';
 

@@ -2,14 +2,13 @@
 // operation, so `batch` can apply a commit's changes to another database.
 
 import { compareBytes, copyOf } from '../base/bytes.ts';
-import { ignoring } from '../base/options.ts';
+import { ignoring, type KnownOptions, optionsOf } from '../base/options.ts';
 import { readBatch } from '../lsm/batch.ts';
 import { formatPosition, type Position } from '../lsm/change-log.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE, KIND_MERGE, KIND_PUT } from '../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { isBefore, type KeySpan } from '../lsm/key-span.ts';
 import type { OperatorName } from '../lsm/operators.ts';
-import { type KnownOptions, optionsOf } from './arguments.ts';
 import {
   CHANGE_STREAM_OPTIONS,
   ChangeStream,

@@ -25,11 +25,12 @@ import {
   utf8,
 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { describeType, isThenable } from '../base/options.ts';
 import { COUNTER_BYTES, isMisused, originalOf } from '../lsm/counter.ts';
 import { exactItemsOf } from '../txn/exact-items.ts';
 import { pack, packStamped, type TupleItem, unpack, Versionstamp } from '../txn/tuple.ts';
 import type { Stamped } from '../txn/versionstamp.ts';
-import { describeType, isThenable, warnOnce } from './arguments.ts';
+import { warnOnce } from './arguments.ts';
 import { stringify } from './encoding-json.ts';
 
 /** A key or value, as bytes or as a string that is stored as UTF-8. */

@@ -18,6 +18,7 @@
 // docs/decisions/0044 gives the reasons.
 
 import { FerrisError } from '../base/errors.ts';
+import { copyOptions } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import { describeIdb, setIdbRole } from '../env/idb/role.ts';
 import { layersOf } from '../env/layers.ts';
@@ -25,7 +26,7 @@ import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import { canReachTabs } from '../env/sharing-group.ts';
 import { isWebLockHeld, takeWebLock } from '../env/web-lock.ts';
 import type { StoreOptions } from '../lsm/options.ts';
-import { copyOptions, warnOnce } from './arguments.ts';
+import { warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { checkForFallback, checkForWorker, checkSource } from './custom-files.ts';
 import { cloneable, Database } from './database.ts';

@@ -1,10 +1,9 @@
 // The options of `open`, the thread in which they make the store run, and the result of opening it.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
-import { ignoring } from '../base/options.ts';
+import { ignoring, type KnownOptions } from '../base/options.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
-import type { KnownOptions } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { TUNING_OPTIONS } from './database.ts';
 import type { DatabaseEncodings, Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';

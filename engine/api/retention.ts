@@ -1,8 +1,8 @@
 // `db.retainChanges` and `db.changeLog`, which control and describe the change log.
 
 import { FerrisError } from '../base/errors.ts';
+import { describeType, optionsOf } from '../base/options.ts';
 import { formatPosition, type Retention } from '../lsm/change-log.ts';
-import { describeType, optionsOf } from './arguments.ts';
 import type { Administration } from './backend.ts';
 import { TaskQueue } from './scheduling.ts';
 

@@ -12,10 +12,10 @@
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
+import type { KnownOptions } from '../base/options.ts';
 import { readBatch } from '../lsm/batch.ts';
 import { boundsOf, type KeySpan, limitOf, successor } from '../lsm/key-span.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import type { KnownOptions } from './arguments.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, PageRange, WatchId } from './backend.ts';
 import { sleep } from './scheduling.ts';

@@ -14,13 +14,13 @@
 
 import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import { ignoring, optionsOf } from '../base/options.ts';
+import { ignoring, isThenable, type KnownOptions, optionsOf } from '../base/options.ts';
 import { Xoshiro } from '../base/xoshiro.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
 import { DEFAULT_RETRY_LIMITS, Retries, type RetryLimits } from '../txn/retries.ts';
 import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
-import { checkSignal, isThenable, type KnownOptions, warnOnce } from './arguments.ts';
+import { checkSignal, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { directAccess } from './direct.ts';
 import type { EncodingPair, KeyEncoding, ValueEncoding } from './encoding.ts';

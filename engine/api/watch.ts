@@ -10,8 +10,7 @@
 // bytes of short lossy values, and the next watch on the key takes them.
 
 import { copyOf, equalBytes, hex, text, utf8 } from '../base/bytes.ts';
-import { ignoring, optionsOf } from '../base/options.ts';
-import type { KnownOptions } from './arguments.ts';
+import { ignoring, type KnownOptions, optionsOf } from '../base/options.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, WatchId } from './backend.ts';
 import type { BytesLike, Coder, EncodingPair, ValueEncoding, ValueOptions } from './encoding.ts';

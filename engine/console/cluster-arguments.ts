@@ -1,7 +1,7 @@
 // Argument validation for the cluster consoles. Each error message shows what to type instead.
 
-import { describeType } from '../api/arguments.ts';
 import { FerrisError } from '../base/errors.ts';
+import { describeType } from '../base/options.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { parseWorldAction, SURVIVALS, type Survival, type WorldAction } from '../sim/actions.ts';
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';

@@ -10,7 +10,7 @@
 // Time is virtual, so every call is synchronous. Each call is also recorded as an action, and a
 // share link holds these actions for a figure to replay.
 
-import type { KnownOptions } from '../api/arguments.ts';
+import type { KnownOptions } from '../base/options.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { Survival, WorldAction } from '../sim/actions.ts';
 import { BEHAVIOR_VERSION } from '../sim/behavior.ts';

@@ -9,7 +9,6 @@
 // `open({ simulate: { seed } })` uses a simulated disk instead. `crash` then cuts the power, and
 // the seed determines whether unsynced data is kept, lost or torn.
 
-import { optionsOf } from '../api/arguments.ts';
 import type { NumberOptions, Operand } from '../api/counters.ts';
 import { Database, type Properties, type PutOptions, type WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
@@ -20,6 +19,7 @@ import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import type { WatchOptions } from '../api/watch.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { optionsOf } from '../base/options.ts';
 import { Random } from '../base/random.ts';
 import type { FilesKind, FilesSource, FileWrapper } from '../env/files.ts';
 import { type MemoryOptions, memoryFiles } from '../env/files-memory.ts';

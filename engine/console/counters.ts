@@ -11,5 +11,7 @@ export async function throwIfText(database: Database<'utf8'>, key: BytesLike): P
   const value = bytes && text(bytes);
   if (!value || /[\p{C}\uFFFD]/u.test(value)) return;
   const held = JSON.stringify(value.slice(0, 40));
-  throw invalid(`this key holds the text ${held}, not a number; delete it first or use another key`);
+  throw invalid(
+    `this key holds the text ${held}, not a number; delete it first or use another key`,
+  );
 }

@@ -10,13 +10,13 @@
 //     d.system()                    the cluster's metadata, as keys and values
 //     d.link()                      the same run, as a figure on a page
 
-import type { KnownOptions } from '../api/arguments.ts';
 import type { Database, PutOptions, WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import { text } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import type { KnownOptions } from '../base/options.ts';
 import type { AdminCall } from '../distributed/client/admin.ts';
 import type { CoordinatorView } from '../distributed/coordinator/coordinator.ts';
 import type { CoordinatorState } from '../distributed/coordinator/state.ts';

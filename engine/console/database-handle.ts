@@ -7,9 +7,9 @@
 // 3. A write resolves with its guarantee, and a scan that the reader does not use prints its entries.
 // 4. It has the calls that only the console adds, such as `sql` and `dump`.
 
-import { isThenable } from '../api/arguments.ts';
 import { Database, type WriteOptions } from '../api/database.ts';
 import { FerrisError } from '../base/errors.ts';
+import { isThenable } from '../base/options.ts';
 import type { DatabaseOwner } from './console.ts';
 import { printScan, type ScanArgument } from './print-entries.ts';
 

@@ -124,7 +124,9 @@ export function withRemedy(
 /** Reports whether a message shows a call, is about one option, or ends with its own remedy. */
 function isComplete(reason: string): boolean {
   if (/\w\(|^\w+ must |^specify /.test(reason)) return true;
-  const mayLackArgument = / needs |^there is no server|^open has no option .*its options/.test(reason);
+  const mayLackArgument = / needs |^there is no server|^open has no option .*its options/.test(
+    reason,
+  );
   return reason.includes('; ') && !mayLackArgument;
 }
 

@@ -4,10 +4,10 @@
 // 2. A returned object, such as a database or a cluster, is replaced by a facade. The facade
 //    previews as a description instead of private fields, and presents its own results in turn.
 
-import { isThenable } from '../api/arguments.ts';
 import { Database } from '../api/database.ts';
 import { DatabaseSnapshot } from '../api/reader.ts';
 import { EntryScan } from '../api/scan.ts';
+import { isThenable } from '../base/options.ts';
 import { ClusterConsole } from './cluster-console.ts';
 import { DatabaseConsole } from './database-console.ts';
 import { FigureConsole } from './figure/figure-console.ts';

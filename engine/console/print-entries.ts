@@ -4,10 +4,10 @@
 //     visits     2 (counter)
 //     pets/1     id: 1, name: 'crab', legs: 10
 
-import { copyOptions } from '../api/arguments.ts';
 import type { Database } from '../api/database.ts';
 import { SCAN_OPTIONS, type ScanOptions } from '../api/scan.ts';
 import { show, text } from '../base/bytes.ts';
+import { copyOptions } from '../base/options.ts';
 import { COUNTER_BYTES } from '../lsm/counter.ts';
 import { printTable } from './messages.ts';
 

@@ -1,7 +1,7 @@
 // Lists files, and prints one as an annotated hex dump, as the `ferrisdb dump` command does.
 
-import { type KnownOptions, optionsOf } from '../api/arguments.ts';
 import { FerrisError } from '../base/errors.ts';
+import { type KnownOptions, optionsOf } from '../base/options.ts';
 import type { FaultyFiles } from '../env/simulated/files-faulty.ts';
 import { dumpLines } from '../lsm/dump-file.ts';
 import { useDeflate } from '../lsm/table/deflate.ts';

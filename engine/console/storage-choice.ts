@@ -2,9 +2,9 @@
 //
 //     open('pets')    open({ files: 'memory' })    open({ files: idbFiles('pets') })    open(source)
 
-import { copyOptions, isThenable, type KnownOptions } from '../api/arguments.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import { OPEN_OPTIONS, type OpenOptions } from '../api/open-options.ts';
+import { copyOptions, isThenable, type KnownOptions } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import { memoryFiles } from '../env/files-memory.ts';
 import { idbFiles } from '../env/idb/files-idb.ts';
@@ -54,7 +54,9 @@ export function chooseOptions(argument: OpenArgument | undefined): ChosenOptions
   if (simulate) throw invalid('simulate has its own disk; type ferrisdb.open({ simulate: true })');
   if (isSource(files)) {
     if (options.name === undefined || name === files.name) return { ...options, files };
-    throw invalid(`a backend has its own name; pass it there, as in opfsFiles(${JSON.stringify(name)})`);
+    throw invalid(
+      `a backend has its own name; pass it there, as in opfsFiles(${JSON.stringify(name)})`,
+    );
   }
   if (Object.hasOwn(BACKENDS, files)) return { ...options, files: BACKENDS[files](name) };
   throw invalid(`files must be a storage backend; type ${CHOOSE_STORAGE}`);

@@ -22,7 +22,10 @@ export function filesKind(location: LevelLocation): string {
   return isNode() ? 'node' : 'opfs';
 }
 
-export async function filesAt(location: LevelLocation, mayCreate = true): Promise<FilesSource<string>> {
+export async function filesAt(
+  location: LevelLocation,
+  mayCreate = true,
+): Promise<FilesSource<string>> {
   if (typeof location !== 'string') return location;
   if (!isNode()) return opfsFiles(location);
   if (!mayCreate && !process.getBuiltinModule('node:fs').existsSync(location))

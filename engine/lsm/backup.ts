@@ -28,7 +28,12 @@ import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { listWithoutSystemFiles } from '../env/system-files.ts';
 import { parseFileName, tableName } from './file-names.ts';
 import type { TableRecord } from './manifest/edit.ts';
-import { checkpointLineage, isCheckpointOf, type Lineage, NO_LINEAGE } from './manifest/identity.ts';
+import {
+  checkpointLineage,
+  isCheckpointOf,
+  type Lineage,
+  NO_LINEAGE,
+} from './manifest/identity.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 import { isUnreadable } from './unreadable.ts';
@@ -179,7 +184,10 @@ export function isSuperblock(name: string): boolean {
 export function isTransformed({ version, files }: PinnedTables): boolean {
   const stored = files.underlying;
   if (stored === undefined) return false;
-  const names = [...files.list().filter(isSuperblock), ...version.tables.map(({ number }) => tableName(number))];
+  const names = [
+    ...files.list().filter(isSuperblock),
+    ...version.tables.map(({ number }) => tableName(number)),
+  ];
   return names.some((name) => !sameEnds(files, stored, name));
 }
 

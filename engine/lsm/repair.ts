@@ -119,7 +119,12 @@ class Repair {
       for (const number of tables) this.#readTable(number);
       this.#readLogs(state === 'sound' ? version.logNumber : 0);
       if (state !== 'lost' && lossAfter(this.#options.files, this.#lastSequence))
-        this.#report.push({ name: 'the end of the log', state: 'missing', read: 0, lost: undefined });
+        this.#report.push({
+          name: 'the end of the log',
+          state: 'missing',
+          read: 0,
+          lost: undefined,
+        });
       this.#write(manifest);
       unseal(this.#options.files, this.#lastSequence);
       const isValid = this.#report.every((file) => file.state === 'sound');

@@ -10,13 +10,13 @@
 // This file assembles the parts in api/ around a driver (drivers/transact.ts). The types in
 // api/types.ts document the methods.
 
-import { describeType, type KnownOptions, optionsOf } from '../api/arguments.ts';
 import type { ChangeStreamOptions } from '../api/change-stream.ts';
 import { Database } from '../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { describeType, type KnownOptions, optionsOf } from '../base/options.ts';
 import { Subspace } from '../txn/subspace.ts';
 import { streamChanges } from './api/changes.ts';
 import { ConnectionScope } from './api/connection.ts';

@@ -6,4 +6,8 @@ import type { OpenBackend } from '../../engine/api/open-options.ts';
 import * as shared from '../../engine/api/shared/open-shared.ts';
 
 export const openStore: OpenBackend = (options, owner) =>
-  openFirstAvailable({ inThread: async () => inThread, shared: async () => shared }, options, owner);
+  openFirstAvailable(
+    { inThread: async () => inThread, shared: async () => shared },
+    options,
+    owner,
+  );

@@ -8,13 +8,13 @@
 // The simulator runs the same client; here drivers/driver.ts supplies its clock and network.
 
 import { FerrisError } from '../../base/errors.ts';
+import { optionsOf } from '../../base/options.ts';
 import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
 import { type ClientCommand, ClientProgram } from '../../distributed/client/client-program.ts';
 import { COMMIT_PATHS, type CommitPath } from '../../distributed/records.ts';
 import { type Connected, type Driven, drive } from '../../drivers/driver.ts';
 import { memoryFiles } from '../../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import { optionsOf } from '../arguments.ts';
 import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
 import {

@@ -8,6 +8,7 @@
 
 import { compareBytes, EMPTY_BYTES, equalBytes, show } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { copyOptions } from '../../base/options.ts';
 import { isRejected } from '../../distributed/client/requests.ts';
 import {
   BackupEntries,
@@ -20,7 +21,6 @@ import type { RestoreReport } from '../../lsm/backup-stream.ts';
 import { Batch, checkBatch, readBatch } from '../../lsm/batch.ts';
 import type { UserMerge } from '../../lsm/operators.ts';
 import { ReadSet } from '../../txn/read-set.ts';
-import { copyOptions } from '../arguments.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../restore.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';

@@ -26,11 +26,7 @@ import { Ingest, type Pause } from '../../lsm/ingest.ts';
 import type { Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
-import {
-  UNREADABLE_CAUSES,
-  unreadableFiles,
-  unrecognizedFiles,
-} from '../../lsm/unreadable.ts';
+import { UNREADABLE_CAUSES, unreadableFiles, unrecognizedFiles } from '../../lsm/unreadable.ts';
 import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
 import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { TaskQueue, yieldIfDue } from '../scheduling.ts';
@@ -136,7 +132,10 @@ export class LocalAdmin implements Administration {
     const files = new BackupFiles(pinned, this.#clock);
     this.#backups.set(++this.#lastBackupId, files);
     const position = pinned.version.changeLog?.flushed;
-    const facts = { ...(position && { position }), ...(isTransformed(pinned) && { isTransformed: true as const }) };
+    const facts = {
+      ...(position && { position }),
+      ...(isTransformed(pinned) && { isTransformed: true as const }),
+    };
     return { id: this.#lastBackupId, files: files.list, ...facts };
   }
 

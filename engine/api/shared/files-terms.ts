@@ -43,7 +43,8 @@ export function withFilesTerms<T>(terms: T, source: FilesSource<string>): T & Fi
 /** Reports whether the owner stores data as `source` would. */
 export function storesAlike(owner: FilesTerms, source: FilesSource<string>): boolean {
   const { filesCode, hasOwnMount } = withFilesTerms({}, source);
-  if (filesCode === undefined || owner.filesCode === undefined) return filesCode === owner.filesCode;
+  if (filesCode === undefined || owner.filesCode === undefined)
+    return filesCode === owner.filesCode;
   const { sample } = owner;
   return sample === undefined || (owner.hasOwnMount === hasOwnMount && canRead(sample, source));
 }

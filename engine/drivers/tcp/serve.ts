@@ -124,7 +124,11 @@ export async function serve(options: ServeOptions): Promise<Server> {
     options.log?.('warning: this server has no coordinator, which only a new directory can get');
   const ownListen = address === formatAddress(listen) ? undefined : formatAddress(listen);
   const start = async (first: ServerState): Promise<ServerProcess> => {
-    const files = new ServerDirectory(directory, { ...first, listen: ownListen, hasSecret: key && true });
+    const files = new ServerDirectory(directory, {
+      ...first,
+      listen: ownListen,
+      hasSecret: key && true,
+    });
     const started = new ServerProcess(files, { ...options, key, seeds });
     await started.start(listen);
     return started;

@@ -126,8 +126,7 @@ export function decodeBranches(bytes: Uint8Array): Branch[] | undefined {
   if (bytes.length === 0) return [];
   const [view, size] = [viewOf(bytes), bytes.length - 4];
   if (size <= 0 || size % StoredBranch.size !== 0) return undefined;
-  if (view.getUint32(size, true) !== crc32(bytes, 0, size))
-    return undefined;
+  if (view.getUint32(size, true) !== crc32(bytes, 0, size)) return undefined;
   const length = size / StoredBranch.size;
   return Array.from({ length }, (_, i) => StoredBranch.read(view, i * StoredBranch.size));
 }

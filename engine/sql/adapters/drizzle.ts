@@ -14,9 +14,9 @@ import {
   SqliteRemoteDatabase,
 } from 'drizzle-orm/sqlite-proxy';
 import { npmVersion } from 'drizzle-orm/version';
-import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { type KnownOptions, optionsOf } from '../../base/options.ts';
 import { subscribeToQuery } from '../api/live-query.ts';
 import { bind } from '../api/script.ts';
 import type { QueryResult, SqlDatabase } from '../api/types.ts';

@@ -1,6 +1,5 @@
 // `sql.changes`: a change stream whose commits are decoded as rows.
 
-import { optionsOf } from '../../api/arguments.ts';
 import {
   CHANGE_STREAM_OPTIONS,
   ChangeStream,
@@ -10,6 +9,7 @@ import {
 } from '../../api/change-stream.ts';
 import { readLog } from '../../api/read-log.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { optionsOf } from '../../base/options.ts';
 import { formatPosition } from '../../lsm/change-log.ts';
 import type { TransactDriver } from '../drivers/transact.ts';
 import { listTables } from '../storage/catalog.ts';

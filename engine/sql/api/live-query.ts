@@ -12,7 +12,6 @@
 // A query whose ranges depend on the clock or on `random()` might repeat forever, so after two
 // misses in a row, the next run watches all tables.
 
-import { optionsOf } from '../../api/arguments.ts';
 import {
   covers,
   type Reading,
@@ -22,6 +21,7 @@ import {
   startSubscription,
 } from '../../api/subscription.ts';
 import { hex } from '../../base/bytes.ts';
+import { optionsOf } from '../../base/options.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { SqlContext } from '../context.ts';
 import type { Bound, TransactDriver } from '../drivers/transact.ts';

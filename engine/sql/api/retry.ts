@@ -1,10 +1,10 @@
 // `retryConflicts`, which gives the transactions of connections and ORMs the retry policy of
 // `db.transact`.
 
-import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import { sleep } from '../../api/scheduling.ts';
 import { limitsOf } from '../../api/transact.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { type KnownOptions, optionsOf } from '../../base/options.ts';
 import { Xoshiro } from '../../base/xoshiro.ts';
 import { Retries, type RetryLimits } from '../../txn/retries.ts';
 import { SYSTEM_ENV } from './system-env.ts';

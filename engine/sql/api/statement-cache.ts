@@ -4,8 +4,8 @@
 // the texts as well as by their number. The oldest statement is evicted first: a hit then costs only
 // a lookup, and evicting a frequent statement costs only one more parse.
 
-import { describeType } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { describeType } from '../../base/options.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parse } from '../syntax/parse.ts';
 

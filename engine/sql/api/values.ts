@@ -5,9 +5,9 @@
 //     7.5, 1e300, Infinity       REAL           7.5
 //     undefined, NaN, a Date     rejected, because any conversion would hide a mistake
 
-import { describeType } from '../../api/arguments.ts';
 import { copyOf, isBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { describeType } from '../../base/options.ts';
 import { checkParameterCount } from '../drivers/common.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { fitsInteger, type Row, type SqlValue } from '../values/value.ts';

@@ -11,7 +11,6 @@
 // On a store in this thread, a statement runs synchronously until it is due to yield. A SELECT on a
 // snapshot also yields while it only computes. In a transaction, that could make it run out of time.
 
-import { optionsOf } from '../../api/arguments.ts';
 import type { Backend, SnapshotId } from '../../api/backend.ts';
 import { Database } from '../../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
@@ -21,6 +20,7 @@ import { runAttempts, TRANSACT_OPTIONS, type TransactOptions } from '../../api/t
 import { Transaction } from '../../api/transaction.ts';
 import { type Attempt, Nesting } from '../../api/transaction-attempt.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { optionsOf } from '../../base/options.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
 import { InsertQueues } from '../api/insert-queues.ts';
 import { OuterWrites } from '../api/outer-writes.ts';

@@ -4,8 +4,8 @@
 // No single script suits both SQLite and PostgreSQL, because they disagree on the types and literals
 // for blobs and infinities. sqlite.ts and postgresql/ define the two dialects.
 
-import { copyOptions, type KnownOptions } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { copyOptions, type KnownOptions } from '../../base/options.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import type { SqlContext } from '../context.ts';
 import { type Steps, scanAll } from '../requests.ts';

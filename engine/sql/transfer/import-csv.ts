@@ -6,8 +6,8 @@
 //    table is therefore marked as incomplete until it is filled and analyzed (load-session.ts).
 // 3. If an import fails, it drops the table that it created. An error says what remains.
 
-import { copyIfArray, copyOptions, type KnownOptions } from '../../api/arguments.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { copyIfArray, copyOptions, type KnownOptions } from '../../base/options.ts';
 import { autocommitScope } from '../api/scopes.ts';
 import { StatementCache } from '../api/statement-cache.ts';
 import { createStatements } from '../api/statements.ts';

@@ -68,7 +68,9 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   [
     "open({ db: 'other' })",
     (f) => f['open']!({ db: 'other' }),
-    refused(expect.stringContaining('no option "db"; its options are name, simulate, watch, files')),
+    refused(
+      expect.stringContaining('no option "db"; its options are name, simulate, watch, files'),
+    ),
   ],
   [
     'open({ simulate: { sede: 7 } })',

@@ -330,14 +330,17 @@ test('functions and storage backends that a worker cannot use are rejected', asy
   await expect(db.checkpoint(idbFiles(fresh()))).rejects.toThrow('FERRIS_UNSUPPORTED');
 });
 
-test.each([opfsFiles, idbFiles])('closing leaves a seal, even after unsynced writes: %#', async (at) => {
-  const name = fresh();
-  for (const sequence of [1, 2]) {
-    const db = await opening(name, { files: at(name), sync: 'none' });
-    await db.put('crab', 'orange');
-    await db.close();
-    const again = await opening(name, { files: at(name) });
-    expect((await again.verify()).files.map(({ name }) => name)).toContain(`sealed-${sequence}`);
-    await again.close();
-  }
-});
+test.each([opfsFiles, idbFiles])(
+  'closing leaves a seal, even after unsynced writes: %#',
+  async (at) => {
+    const name = fresh();
+    for (const sequence of [1, 2]) {
+      const db = await opening(name, { files: at(name), sync: 'none' });
+      await db.put('crab', 'orange');
+      await db.close();
+      const again = await opening(name, { files: at(name) });
+      expect((await again.verify()).files.map(({ name }) => name)).toContain(`sealed-${sequence}`);
+      await again.close();
+    }
+  },
+);

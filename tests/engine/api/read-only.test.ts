@@ -115,7 +115,8 @@ describe('a shared directory', () => {
   function openers(): (readOnly: boolean) => Promise<Db> {
     const directory = mkdtempSync(join(tmpdir(), 'ferris-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
-    return (readOnly) => open({ files: nodeFiles(directory, { readOnly }), encoding, shared: true });
+    return (readOnly) =>
+      open({ files: nodeFiles(directory, { readOnly }), encoding, shared: true });
   }
 
   test('a read-only opener cannot write through a writer', async () => {

@@ -4,10 +4,17 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
+import { faultyFiles, Random, utf8 } from '../../../engine/index.ts';
 import { describeFile } from '../../../engine/lsm/describe-file.ts';
 import { verifyFiles } from '../../../engine/lsm/verify.ts';
-import { faultyFiles, Random, utf8 } from '../../../engine/index.ts';
-import { FerrisError, type FilesSource, memoryFiles, nodeFiles, open, repair } from '../../../package/node.ts';
+import {
+  FerrisError,
+  type FilesSource,
+  memoryFiles,
+  nodeFiles,
+  open,
+  repair,
+} from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { sampleSize } from '../../support/tiers.ts';
 
@@ -140,7 +147,9 @@ test.each(['at-once', 'manual'] as const)(
         if (value === 'shipped') files.disk.cutAtCall(1 + (seed % 30));
         await db.close().catch(() => {});
       }
-      await openIn(files).then((db) => db.close()).catch(() => {});
+      await openIn(files)
+        .then((db) => db.close())
+        .catch(() => {});
       files.disk.powerCut();
       files.restart();
       expect((await verifyClosed(files)).problems).toEqual([]);

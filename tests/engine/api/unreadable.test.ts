@@ -302,7 +302,9 @@ test('a checkpoint does not store the tables of an encrypted database unwrapped'
     expect(existsSync(directory)).toBe(false);
     await db.checkpoint(memoryFiles());
   }
-  await using logged = await openIn(wrapFiles(memoryFiles(), (file) => ({ read: (offset, into) => file.read(offset, into) })));
+  await using logged = await openIn(
+    wrapFiles(memoryFiles(), (file) => ({ read: (offset, into) => file.read(offset, into) })),
+  );
   await logged.put('order', 'two coffees');
   await logged.checkpoint(nodeFiles(directory));
 });

@@ -88,13 +88,16 @@ test.each([
   ['the same', scrambled, scrambled, 0],
   ['the same mount', withOwnMount, withOwnMount, 0],
   ['other code that stores the same bytes', scrambled, reloaded, 1],
-])('two openers share a database with these wrappers: %s', async (name, first, second, warnings) => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await using _first = await open({ files: first(memoryFiles(name)), shared: true });
-  await using _second = await open({ files: second(memoryFiles(name)), shared: true });
-  expect(warn).toHaveBeenCalledTimes(warnings);
-});
+])(
+  'two openers share a database with these wrappers: %s',
+  async (name, first, second, warnings) => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    await using _first = await open({ files: first(memoryFiles(name)), shared: true });
+    await using _second = await open({ files: second(memoryFiles(name)), shared: true });
+    expect(warn).toHaveBeenCalledTimes(warnings);
+  },
+);
 
 test.each([
   ['only the second', plain, scrambled],

@@ -234,7 +234,10 @@ test('flush and stats wait for the automatic open', async () => {
 
 async function openCode(location: string | FilesSource, options: object): Promise<unknown> {
   const db = new FerrisLevel(location, options);
-  return db.open().then(() => db.close(), (error) => error.cause.code);
+  return db.open().then(
+    () => db.close(),
+    (error) => error.cause.code,
+  );
 }
 
 test('createIfMissing and errorIfExists apply, even to a database without writes', async () => {

@@ -113,9 +113,24 @@ test('a version can be rebuilt from its snapshot edit', () => {
 test('superblocks alternate, and one survives the corruption of the other', () => {
   const files = new MemoryFiles();
   const branches = [{ id: 5, afterSequence: 3 }];
-  const one = writeSuperblock(files, undefined, { manifestNumber: 7, identity: 0, branches: [] }, 0).superblock;
-  const two = writeSuperblock(files, one, { manifestNumber: 9, identity: 5, branches }, 0).superblock;
-  const three = writeSuperblock(files, two, { manifestNumber: 11, identity: 5, branches }, 0).superblock;
+  const one = writeSuperblock(
+    files,
+    undefined,
+    { manifestNumber: 7, identity: 0, branches: [] },
+    0,
+  ).superblock;
+  const two = writeSuperblock(
+    files,
+    one,
+    { manifestNumber: 9, identity: 5, branches },
+    0,
+  ).superblock;
+  const three = writeSuperblock(
+    files,
+    two,
+    { manifestNumber: 11, identity: 5, branches },
+    0,
+  ).superblock;
   expect([one, two, three].map(({ slot }) => slot)).toEqual([0, 1, 0]);
   expect(readSuperblocks(files).valid.map(({ manifestNumber }) => manifestNumber)).toEqual([11, 9]);
   files.delete('superblock-0');

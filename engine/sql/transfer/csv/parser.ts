@@ -41,7 +41,7 @@ export class CsvParser {
       newline: '\n',
       fastMode: quotes ? undefined : true, // fast mode treats quotes as ordinary characters
     });
-    const edge = RegExp.escape(delimiter);
+    const edge = delimiter.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
     if (quotes && delimiter !== ' ' && delimiter !== NO_DELIMITER)
       this.#quotedCell = new RegExp(
         `(?<=^|${edge}) *("[^"]*(?:""[^"]*)*")(?= *(?:${edge}|$))`,

@@ -3,9 +3,9 @@
 //
 //     file or dump ──open.ts──> staging database ──steps.ts──> statements ──run.ts──> FerrisDB
 
-import { describeType, type KnownOptions, optionsOf } from '../../../api/arguments.ts';
 import { isBytes } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
+import { describeType, type KnownOptions, optionsOf } from '../../../base/options.ts';
 import type { SqlDatabase } from '../../api/types.ts';
 import { openSqlite } from './open.ts';
 import { runLoad } from './run.ts';
