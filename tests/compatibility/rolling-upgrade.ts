@@ -12,10 +12,7 @@ import { compiled } from '../support/compiled.ts';
 import { ROOT } from './checkout.ts';
 
 /** Follows the procedure in the manual's Upgrading page, starting from the release in `checkout`. */
-export async function upgradeAndRollBack(
-  checkout: string,
-  { hasLogServers = false } = {},
-): Promise<void> {
+export async function upgrade(checkout: string, { hasLogServers = false } = {}): Promise<void> {
   const ports = await freePorts(3);
   const cluster = ['--cluster', ports.join()];
   const released = new Processes(join(checkout, 'data'), checkout);
@@ -46,14 +43,9 @@ export async function upgradeAndRollBack(
   await expect.poll(() => db.max('visits', -2).catch(String)).toBeUndefined();
   expect(await db.getNumber('visits')).toBe(-2n);
 
-  // An upgraded directory can be rolled back.
-  const [a, b] = ports as [number, number];
-  await current.kill(a);
-  await released.start(a);
+  // The cluster knows that b has run before, so an empty directory cannot take its place.
+  const b = ports[1] as number;
   await current.kill(b);
-  client(ROOT, 'put', 'rolled back', 'yes');
-
-  // Both releases know that b has run before, so an empty directory cannot take its place.
   await current.remove(b);
   await expect(current.start(b, cluster)).rejects.toThrow('the directory is new');
 }

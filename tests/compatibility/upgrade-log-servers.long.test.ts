@@ -2,9 +2,9 @@
 
 import { test } from 'vitest';
 import { checkOut } from './checkout.ts';
-import { upgradeAndRollBack } from './rolling-upgrade.ts';
+import { upgrade } from './rolling-upgrade.ts';
 
 test.for(['0165111b', 'f130a809', '917b23dc', 'e2ddbb87', '53801935', '752fe175'])(
   'a cluster of %s on log servers serves clients during a rolling upgrade',
-  (release, context) => upgradeAndRollBack(checkOut(release, context), { hasLogServers: true }),
+  (release, context) => upgrade(checkOut(release, context), { hasLogServers: true }),
 );

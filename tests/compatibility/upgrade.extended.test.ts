@@ -2,8 +2,8 @@
 
 import { test } from 'vitest';
 import { checkOut } from './checkout.ts';
-import { upgradeAndRollBack } from './rolling-upgrade.ts';
+import { upgrade } from './rolling-upgrade.ts';
 
 test('a rolling upgrade from 0165111b serves old and new clients at every step', async (context) => {
-  await upgradeAndRollBack(checkOut('0165111b', context));
+  await upgrade(checkOut('0165111b', context));
 });
