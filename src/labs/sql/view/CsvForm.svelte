@@ -12,7 +12,8 @@ let { imported, onimport }: { imported: ImportAction; onimport: (action: ImportA
 let action = $derived(imported);
 
 function setHeader(line: number | null | undefined): void {
-  action = { ...action, header: Number.isSafeInteger(line) && line! >= 0 ? line! : undefined };
+  const { header: _, ...others } = action;
+  action = Number.isSafeInteger(line) && line! >= 0 ? { ...others, header: line! } : others;
 }
 </script>
 
