@@ -18,7 +18,7 @@
 // docs/decisions/0044 gives the reasons.
 
 import { FerrisError } from '../base/errors.ts';
-import { copyOptions } from '../base/options.ts';
+import { checkNoOptions, copyOptions } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
 import { describeIdb, setIdbRole } from '../env/idb/role.ts';
 import { layersOf } from '../env/layers.ts';
@@ -64,8 +64,13 @@ export async function openDatabase<
   D extends Encoding,
   K extends KeyEncoding,
   V extends ValueEncoding,
->(modules: OpenModules, options: OpenOptions<D, K, V, string>): Promise<Database<K, V>> {
+>(
+  modules: OpenModules,
+  options: OpenOptions<D, K, V, string>,
+  surplus?: unknown,
+): Promise<Database<K, V>> {
   checkSource('open', options?.files);
+  if (typeof surplus === 'object') checkNoOptions('open', surplus);
   const given = copyOptions('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V, string>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });

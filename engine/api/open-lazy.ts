@@ -18,12 +18,13 @@ export function openLazy<
   D extends Encoding = 'bytes',
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
->(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>> {
+>(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>>;
+export function openLazy(options: OpenOptions, surplus?: unknown): Promise<unknown> {
   const modules: OpenModules = {
     inThread: () => import('./in-thread.ts').catch(notLoaded),
     shared: () => import('./shared/open-shared.ts').catch(notLoaded),
   };
-  return openDatabase(modules, options);
+  return openDatabase(modules, options, surplus);
 }
 
 /** A failed download is not FERRIS_UNSUPPORTED, which would cause a fallback to an empty database. */

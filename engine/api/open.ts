@@ -25,8 +25,9 @@ export function open<
   D extends Encoding = 'bytes',
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
->(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>> {
-  return openDatabase(MODULES, options);
+>(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>>;
+export function open(options: OpenOptions, surplus?: unknown): Promise<unknown> {
+  return openDatabase(MODULES, options, surplus);
 }
 
 /** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */

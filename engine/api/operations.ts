@@ -184,6 +184,8 @@ function addOne(
     const { ttlMs, expiresMs } = operation;
     if (ttlMs !== undefined) batch.putExpiring(key, value, nowMs() + checkTtl(ttlMs));
     else if (expiresMs === undefined) batch.put(key, value);
+    else if (expiresMs < EXPIRES_MS_MIN && nowMs() + originMs > 10 * EXPIRES_MS_MIN)
+      throw invalid(`expiresMs must be milliseconds since 1970, not ${expiresMs}; or use ttlMs`);
     else batch.putExpiring(key, value, Math.max(0, checkExpiresMs(expiresMs) - originMs));
   } else if (operation.type === 'delete') batch.delete(key);
   else batch.merge(key, ...encodeMerge(operation, merge));
@@ -197,7 +199,8 @@ export function addRange(
   openEnded: number[],
 ): void {
   const { gte, gt, lte, lt, prefix } = range;
-  if ((gte ?? gt ?? lte ?? lt ?? prefix) === undefined) {
+  // An empty prefix is usually a variable that was never set.
+  if ((gte ?? gt ?? lte ?? lt ?? (prefix === '' ? undefined : prefix)) === undefined) {
     const all = encodings.keys.name === 'tuple' ? '{ prefix: [] }' : "{ gte: '' }";
     throw invalid(`deleteRange needs a bound or a prefix; to delete everything, pass ${all}`);
   }
@@ -213,8 +216,13 @@ export function addRange(
 /** @throws FERRIS_INVALID_ARGUMENT unless `ttlMs` is a positive integer */
 export function checkTtl(ttlMs: number): number {
   if (Number.isSafeInteger(ttlMs) && ttlMs > 0 && ttlMs <= TTL_MS_MAX) return ttlMs;
-  throw invalid(`ttlMs must be a positive integer, not ${String(ttlMs)}`);
+  throw invalid(
+    `ttlMs must be a positive integer, not ${typeof ttlMs === 'string' ? 'a string' : String(ttlMs)}`,
+  );
 }
+
+/** A time before 1973 is a duration or is in seconds, unless the database has a clock of its own. */
+const EXPIRES_MS_MIN = 1e11;
 
 /** About 140,000 years. A larger value must be a mistake. */
 const TTL_MS_MAX = 2 ** 52;

@@ -23,6 +23,9 @@ export interface DefaultEncodings {
 /** A call that lacks one of these options has nothing to cancel, lend, isolate, retry or report. */
 const HARMLESS = ['signal', 'borrow', 'isolation', 'triesMax', 'retryMsMax', 'onProgress'];
 
+/** A string, such as an environment variable, would turn these options on even if it is "false". */
+const SWITCHES = /* @__PURE__ */ new Set(['reverse', 'unsigned', 'readOnly', 'force', 'replace']);
+
 /** Returns table entries for options of other calls, which a call accepts and does not read. */
 export function ignoring(...names: readonly string[]): object {
   return Object.fromEntries(names.map((name) => [name, false]));
@@ -42,8 +45,10 @@ export function optionsOf<T extends object>(
   if (given === undefined || given === null || (given as unknown) === false) return {};
   if (!isRecord(given)) throw notOptions(call, given, namesIn(known));
   for (const name in given) {
-    if (name in known) continue;
     const value = given[name];
+    if (typeof value === 'string' && SWITCHES.has(name))
+      throw invalid(`${name} must be true or false, not the string "${value}"`);
+    if (name in known) continue;
     if (value === undefined || value === null || HARMLESS.includes(name)) continue;
     if (!encodings?.isSelectedBy(name, value))
       throw invalid(`${call} has no option "${name}"; ${remedyFor(name, namesIn(known))}`);
@@ -131,7 +136,10 @@ function remedyFor(name: string, names: readonly string[]): string {
   const similar = synonym ? [synonym] : names.filter((one) => one.toLowerCase().startsWith(start));
   if (similar.length > 0) return `use ${similar.join(' or ')}`;
   const elsewhere = ELSEWHERE.find(([pattern]) => pattern.test(name))?.[1];
-  return elsewhere ?? (names.length > 0 ? `its options are ${names.join(', ')}` : 'remove it');
+  return (
+    elsewhere ??
+    (names.length > 0 ? `its options are ${names.join(', ')}` : 'this argument is surplus')
+  );
 }
 
 function invalid(message: string): FerrisError {

@@ -2,6 +2,7 @@
 // in the cache, binds the parameters, and converts the result.
 
 import type { SubscribeOptions } from '../../api/subscription.ts';
+import { checkNoOptions } from '../../base/options.ts';
 import { type Bound, isReadOnly, type RowBatch, type TransactDriver } from '../drivers/transact.ts';
 import { invalid } from '../errors.ts';
 import type { SqlLimits } from '../limits.ts';
@@ -26,8 +27,13 @@ export function createStatements(scope: Scope, cache: StatementCache): SqlStatem
         () => sink.rows as R[],
       );
     });
-  const query = <R>(text: string, parameters?: unknown): Promise<QueryResult<R>> =>
+  const query = <R>(
+    text: string,
+    parameters?: unknown,
+    surplus?: unknown,
+  ): Promise<QueryResult<R>> =>
     rejectErrors(() => {
+      checkNoOptions('sql.query', surplus);
       const sink = new RowCollector(toResultArray, limits.memoryBytesMax);
       const bound = bind(cache.parse(text, limits.memoryBytesMax), parameters);
       return scope.run(bound, sink, (result) => toQueryResult(result, sink.rows as R[]));

@@ -21,7 +21,12 @@ import type { ResultRow, ResultValue } from './types.ts';
 export function bindParameters({ parameters }: Statement, given: unknown = []): SqlValue[] {
   if (Array.isArray(given)) {
     checkParameterCount(parameters.length, given.length);
-    return parameters.map((_, i) => toSqlValue(given[i], i + 1));
+    // `$2` is the second value, as in PostgreSQL. SQLite would count the names in order of appearance.
+    const isNumbered = parameters.every((name) => name !== undefined && Number(name) - 1 in given);
+    return parameters.map((name, i) => {
+      const position = isNumbered ? Number(name) : i + 1;
+      return toSqlValue(given[position - 1], position);
+    });
   }
   if (typeof given !== 'object' || given === null || isBytes(given))
     throw invalid(`parameters must be an array or an object, not ${describeType(given)}`);

@@ -2,7 +2,14 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Database, isFerrisError, memoryFiles, open } from '../../../engine/index.ts';
-import { connect, idbFiles, opfsFiles, Subspace } from '../../../package/node.ts';
+import {
+  connect,
+  idbFiles,
+  nodeFiles,
+  opfsFiles,
+  repair,
+  Subspace,
+} from '../../../package/node.ts';
 import { captureWarnings } from '../../support/warnings.ts';
 
 /** A database that takes anything, as one does that is called from JavaScript. */
@@ -35,6 +42,8 @@ const MISUSED: [method: string, given: unknown[], sentence: string][] = [
   ['deleteRange', [{ prefix: 'a', limit: 0 }], 'its options are gte, gt, lte, lt, prefix'],
   ['deleteRange', ['a', 'b'], `expects ${RANGE}, not string`],
   ['deleteRange', [{ gte: 'a' }, { lt: 'a' }], 'has no option "lt"'],
+  ['deleteRange', [{ prefix: '' }], 'needs a bound or a prefix'],
+  ['scan', [{ reverse: 'false' }], 'reverse must be true or false'],
   ['get', ['a', { enc: 'utf8' }], 'has no option "enc"; use encoding'],
   ['get', ['missing', () => {}], 'not function'],
   ['getSync', ['a', { keyEncoding: 'tuple' }], 'has no option "keyEncoding"'],
@@ -79,6 +88,7 @@ test.each<[method: string, given: unknown[], sentence: string]>([
   ['batch', [[{ ...puts[0], ttl: 5 }]], 'put in a batch has no option "ttl"; use ttlMs'],
   ['batch', [[...puts, unbounded]], 'deleteRange in a batch has no option "end"'],
   ['batch', [new Set([unbounded])], 'deleteRange in a batch has no option "end"'],
+  ['batch', [[{ ...puts[0], expiresMs: 1_800_000_000 }]], 'milliseconds since 1970'],
   ['batch', [puts, { ttlMs: 5 }], ONLY_PUT],
   ['batch', [puts, { valueEncoding: 'json' }], 'has no option "valueEncoding"'],
   ['transact', [() => {}, { sync: true }], 'sync must be one of'],
@@ -125,6 +135,10 @@ test.each<[sentence: string, call: () => unknown]>([
   [ONLY_PUT, () => anyOpen({ ttlMs: 5 })],
   ['has no option "timeout"; use timeoutMs', () => connect('', { timeout: 1 } as never)],
   ['a name, and then options', () => memoryFiles({ capacityBytes: 1 } as never)],
+  ['surplus', () => Reflect.apply(open, null, [{ files: memoryFiles() }, { encoding: 'utf8' }])],
+  ['nodeFiles has no option "readonly"', () => nodeFiles('a', { readonly: true } as never)],
+  ['nodeFiles needs a directory', () => nodeFiles('')],
+  ['repair has no option "forced"', () => repair(memoryFiles(), { forced: true } as never)],
   ['use capacityBytes', () => memoryFiles('a', { capacity: 1 } as never)],
   ['opfsFiles has no option', () => Reflect.apply(opfsFiles, null, ['a', { readOnly: true }])],
   ['idbFiles has no option', () => Reflect.apply(idbFiles, null, ['a', { readOnly: true }])],
