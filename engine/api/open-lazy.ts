@@ -19,7 +19,10 @@ export function openLazy<
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
 >(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>>;
-export function openLazy(options: never, surplus?: unknown): Promise<unknown> {
+export function openLazy(
+  options: OpenOptions<Encoding, KeyEncoding, ValueEncoding, string>,
+  surplus?: unknown,
+): Promise<unknown> {
   const modules: OpenModules = {
     inThread: () => import('./in-thread.ts').catch(notLoaded),
     shared: () => import('./shared/open-shared.ts').catch(notLoaded),

@@ -26,7 +26,10 @@ export function open<
   K extends KeyEncoding = D,
   V extends ValueEncoding = D,
 >(options: OpenOptions<D, K, V, string>): Promise<Database<NoInfer<K>, NoInfer<V>>>;
-export function open(options: never, surplus?: unknown): Promise<unknown> {
+export function open(
+  options: OpenOptions<Encoding, KeyEncoding, ValueEncoding, string>,
+  surplus?: unknown,
+): Promise<unknown> {
   return openDatabase(MODULES, options, surplus);
 }
 

@@ -84,21 +84,25 @@ describe.each(fixtureNames(RELEASED))('version %s', (version) => {
     expect(await contentsOf(files, hourLater)).toEqual(contents.afterAnHour);
   });
 
-  test.runIf(releasesWith('sealed').includes(version))('a closed database', async () => {
-    expect(await contentsOf(nodeFiles(copyOf('sealed')), contents.writtenMs)).toEqual(contents.now);
-  });
+  if (releasesWith('sealed').includes(version))
+    test('a closed database', async () => {
+      expect(await contentsOf(nodeFiles(copyOf('sealed')), contents.writtenMs)).toEqual(
+        contents.now,
+      );
+    });
 
-  test.runIf(releasesWith('counters').includes(version))('merges on other values', async () => {
-    const files = nodeFiles(copyOf('counters'));
-    expect(await contentsOf(files, contents.writtenMs)).toEqual(readJson('counters.json'));
-    const db = await open({ files });
-    await db.compact();
-    const copy = memoryFiles();
-    const imported = await open({ files: copy });
-    await imported.import(db.export());
-    await Promise.all([db.close(), imported.close()]);
-    expect(await contentsOf(copy, contents.writtenMs)).toEqual(readJson('counters.json'));
-  });
+  if (releasesWith('counters').includes(version))
+    test('merges on other values', async () => {
+      const files = nodeFiles(copyOf('counters'));
+      expect(await contentsOf(files, contents.writtenMs)).toEqual(readJson('counters.json'));
+      const db = await open({ files });
+      await db.compact();
+      const copy = memoryFiles();
+      const imported = await open({ files: copy });
+      await imported.import(db.export());
+      await Promise.all([db.close(), imported.close()]);
+      expect(await contentsOf(copy, contents.writtenMs)).toEqual(readJson('counters.json'));
+    });
 
   test('an export and a backup', async () => {
     const files = memoryFiles();
