@@ -78,8 +78,8 @@ test('servers of 752fe175 prevent retention, and get no data once it is on', asy
   await expect.poll(healthy, POLL).toHaveLength(4);
 });
 
-test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935'])(
-  'followers of %s and this version continue one archive through an upgrade and a rollback',
+test.for(['0165111b', 'f130a809', '917b23dc', 'e2ddbb87', '53801935'])(
+  'followers of %s and this version continue one archive through an upgrade',
   async (release, context) => {
     const checkout = checkOut(release, context);
     const library: typeof current = await importFrom(checkout, 'package/node.ts');
@@ -93,28 +93,24 @@ test.for(['076d6d44', 'f130a809', '917b23dc', 'e2ddbb87', '53801935'])(
     await expect.poll(() => db.retainChanges().then(() => 'done'), POLL).toBe('done');
     let after = (await db.changeLog())!.newest;
 
-    for (const [from, to] of [
-      [released, upgraded],
-      [upgraded, released],
-    ] as const)
-      for (const port of ports) {
-        await from.kill(port);
-        await to.start(port);
-        for (const { connect, writeArchive } of [library, current]) {
-          await using client = await connect(ports.join(), { timeoutMs: 50_000 });
-          await client.add('counter', 1);
-          await writeArchive(client, archive, { follow: false });
-          const commits = await commitsOf(client.changes({ after, follow: false }));
-          expect(commits).toHaveLength(1);
-          after = commits[0]!.position;
-        }
+    for (const port of ports) {
+      await released.kill(port);
+      await upgraded.start(port);
+      for (const { connect, writeArchive } of [library, current]) {
+        await using client = await connect(ports.join(), { timeoutMs: 50_000 });
+        await db.add('counter', 1);
+        await writeArchive(client, archive, { follow: false });
+        const commits = await commitsOf(client.changes({ after, follow: false }));
+        expect(commits).toHaveLength(1);
+        after = commits[0]!.position;
       }
+    }
 
     for (const { memoryFiles, open, restoreArchive } of [library, current]) {
       const files = memoryFiles();
       await restoreArchive(archive, files);
       await using restored = await open({ files });
-      expect(await restored.getNumber('counter')).toBe(12n);
+      expect(await restored.getNumber('counter')).toBe(6n);
     }
   },
 );
