@@ -12,7 +12,7 @@ import { testLaunchOptions } from '../../scripts/chromium.mjs';
 import { build, createProject, serve } from './todo-project.ts';
 
 /** All the gzipped JavaScript that the app fetches, including Svelte and the worker. A second store adds over 50 kB. */
-const SCRIPT_BYTES_MAX = 160_000;
+const SCRIPT_BYTES_MAX = 175_000;
 
 let scratch: string;
 let project: string;

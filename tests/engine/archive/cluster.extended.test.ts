@@ -22,7 +22,7 @@ test.each(['direct', 'log-servers'])(
     await writeArchive(db, archive, { follow: false });
     const count = (key: string, ttlMs: number) =>
       db.batch([
-        { type: 'put', key, value: '\x0a', ttlMs },
+        { type: 'put', key, value: '\x0a'.padEnd(8, '\0'), ttlMs },
         { type: 'merge', key, operator: 'add', operand: 1 },
       ]);
     await Promise.all([count('expired', 200), count('live', 3_600_000), db.put('y', '')]);
