@@ -66,6 +66,8 @@ test('idb: copying the data out, destroying the files and writing it back recove
     const kept = await db.scan({ lt: 'key 120' }).all();
     await rejects('FERRIS_NO_SPACE', db.close());
     await files.destroy();
+    // The message prescribes this wait, because Chromium frees the space a few seconds later.
+    await new Promise((resolve) => setTimeout(resolve, 5000));
     const again = await open({ files, fallback: false });
     for (const [key, value] of kept) await again.put(key, value);
     await again.put('after', new Uint8Array(VALUE_BYTES));
