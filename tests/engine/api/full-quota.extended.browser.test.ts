@@ -65,12 +65,14 @@ test('idb: copying the data out, destroying the files and writing it back recove
     expect(said).toMatch(/FERRIS_NO_SPACE.*scan\(\).*destroy\(.*write the data back/);
     const kept = await db.scan({ lt: 'key 120' }).all();
     await rejects('FERRIS_NO_SPACE', db.close());
-    await files.destroy();
-    // The message prescribes this wait, because Chromium frees the space a few seconds later.
-    await new Promise((resolve) => setTimeout(resolve, 5000));
-    const again = await open({ files, fallback: false });
-    for (const [key, value] of kept) await again.put(key, value);
-    await again.put('after', new Uint8Array(VALUE_BYTES));
-    expect(await again.scan().all()).toHaveLength(21);
-    await again.close();
+    // Chromium counts a deleted database against the quota for several seconds, so retry.
+    const writeBack = async () => {
+      await files.destroy({ force: true });
+      await new Promise((resolve) => setTimeout(resolve, 5000));
+      await using again = await open({ files, fallback: false });
+      for (const [key, value] of kept) await again.put(key, value);
+      await again.put('after', new Uint8Array(VALUE_BYTES));
+      return (await again.scan().all()).length;
+    };
+    await expect.poll(writeBack, { timeout: 120_000 }).toBe(21);
   }));
