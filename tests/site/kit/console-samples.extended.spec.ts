@@ -27,7 +27,9 @@ async function press(sample: Locator): Promise<string> {
   });
   await sample.getByRole('button', { name: /^Run/ }).click();
   await expect(sample.locator('.output:not([aria-busy]) > .input').first()).toBeVisible();
-  return withoutNoise(await sample.locator('.output').textContent());
+  const output = (await sample.locator('.output').textContent()) ?? '';
+  // Playwright prints this warning when the page is idle, which can be during a run.
+  return withoutNoise(output.replace('Service Worker registration blocked by Playwright', ''));
 }
 
 /** Returns the lines that each statement printed. */
