@@ -1,6 +1,6 @@
 // Compares screenshots of every figure between two commits, at 1280 and 390 px.
 //
-//     npx node scripts/compare-figures.mjs BEFORE [AFTER] [--pages PATTERN]
+//     node scripts/compare-figures.mjs BEFORE [AFTER] [--pages PATTERN]
 //
 // Each version is a commit, which is built with this checkout's dependencies, or the directory of a
 // built site. AFTER defaults to `dist`. The script lists the figures that differ, and shows them side

@@ -18,7 +18,7 @@ mentions a filter. Vitest's options are also accepted.`;
 const NOT_RECORDED = `These are recorded separately:
   benchmarks                         npm run bench -- --record (see bench/README.md)
   large storage measurements         npm run record -- tests/site/chapters/recorded.long
-  Rust, Go, Python and Java samples  npx node scripts/record-ports.ts`;
+  Rust, Go, Python and Java samples  node scripts/record-ports.ts`;
 
 const SITE_TESTS = globSync('tests/site/**/*.test.ts').map((path) => path.replaceAll('\\', '/'));
 const SNAPSHOT_TESTS = SITE_TESTS.filter((path) => readFileSync(path).includes('InlineSnapshot'));

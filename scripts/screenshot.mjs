@@ -1,6 +1,6 @@
 // Takes the pictures of src/site/pictures/pictures.ts, and the README's animation, from a running site.
 //
-//     npx node scripts/screenshot.mjs [ADDRESS] [NAME...]
+//     node scripts/screenshot.mjs [ADDRESS] [NAME...]
 //
 // ADDRESS defaults to http://localhost:4321/ferrisdb/. The animation's name is "readme".
 

@@ -2,7 +2,7 @@
 // reading time, and saves one image with the figure before the press and after each step, at
 // 1280 px in the light theme and at 390 px in the dark theme.
 //
-//     npx node scripts/storyboard.mjs URL [--figure ID] [--press NAME]... [--out FILE]
+//     node scripts/storyboard.mjs URL [--figure ID] [--press NAME]... [--out FILE]
 //
 // URL is a page of the running site (`npm start`). The default figure is the page's first.
 

@@ -1,6 +1,6 @@
 // Measures the longest gap between a client's acknowledged writes while the owner stops.
 //
-//     npx node bench/browser/takeover.ts [ROUNDS] [PATTERN]     for example: 9 'opfs (close|crash)'
+//     node bench/browser/takeover.ts [ROUNDS] [PATTERN]     for example: 9 'opfs (close|crash)'
 
 import { FAULTS, openTabs, startBrowser } from '../../tests/engine/api/tabs/tabs.ts';
 

@@ -1,4 +1,4 @@
-// npx node bench/site/phone.mjs [--visits N | --figures | --tabs | --live | --tour] [page ...]   `npm run build` first
+// node bench/site/phone.mjs [--visits N | --figures | --tabs | --live | --tour] [page ...]   `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. A reader leaves the page untouched for five seconds from the

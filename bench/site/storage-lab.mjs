@@ -1,4 +1,4 @@
-// npx node bench/site/storage-lab.mjs        `npm run build` first
+// node bench/site/storage-lab.mjs        `npm run build` first
 //
 // Measures the storage lab's response with at least 200 keys in its store: the time from a click
 // until the end of the frame that shows its first event. Each row is the median of nine presses,

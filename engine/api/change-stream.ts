@@ -9,6 +9,7 @@ import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { describeType, type KnownOptions } from '../base/options.ts';
 import { type Position, parsePosition } from '../lsm/change-log.ts';
 import { checkSignal } from './arguments.ts';
+import { ASYNC_DISPOSE } from './dispose.ts';
 import { Handle } from './handle.ts';
 import type { SubscriptionHome } from './subscription.ts';
 
@@ -121,7 +122,7 @@ export class ChangeStream<C> extends Handle implements AsyncIterable<ChangeCommi
     if (!isWaiting) await returned;
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
+  [ASYNC_DISPOSE](): Promise<void> {
     return this.close();
   }
 

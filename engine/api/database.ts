@@ -36,6 +36,7 @@ import { type AnyChangesOptions, type Change, type ChangesOptions, changes } fro
 import { NUMBER_OPTIONS, type NumberOptions, type Operand } from './counters.ts';
 import { checkSource } from './custom-files.ts';
 import type { BorrowOptions } from './direct.ts';
+import { ASYNC_DISPOSE } from './dispose.ts';
 import {
   type Encodable,
   type Encoded,
@@ -658,7 +659,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.self().#backend.crash();
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
+  [ASYNC_DISPOSE](): Promise<void> {
     return this.close();
   }
 

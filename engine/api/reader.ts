@@ -6,6 +6,7 @@ import { checkIterable, checkSignal } from './arguments.ts';
 import type { Backend, SnapshotId } from './backend.ts';
 import { NUMBER_OPTIONS, type NumberOptions, readCounter } from './counters.ts';
 import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
+import { ASYNC_DISPOSE } from './dispose.ts';
 import type {
   Encodable,
   Encoded,
@@ -296,7 +297,7 @@ export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K
     return this.self().#backend.releaseSnapshot(this.self().#id);
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
+  [ASYNC_DISPOSE](): Promise<void> {
     return this.release();
   }
 }

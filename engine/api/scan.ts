@@ -15,6 +15,7 @@ import type { ScanRange } from '../lsm/scan.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, PageSource, ScanId, SnapshotId } from './backend.ts';
+import { ASYNC_DISPOSE } from './dispose.ts';
 import type {
   BytesLike,
   Encoded,
@@ -236,7 +237,7 @@ class EntryIterator<T> implements AsyncGenerator<T, void, void> {
     });
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  async [ASYNC_DISPOSE](): Promise<void> {
     await this.return();
   }
 

@@ -12,6 +12,7 @@
 
 import type { ChangeStreamOptions } from '../api/change-stream.ts';
 import { Database } from '../api/database.ts';
+import { ASYNC_DISPOSE } from '../api/dispose.ts';
 import type { KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import { copyOf } from '../base/bytes.ts';
@@ -114,7 +115,7 @@ function createConnection(driver: TransactDriver, cache: StatementCache): SqlCon
     stream: createStream(scope, cache, driver.context.limits),
     inTransaction: false,
     close,
-    [Symbol.asyncDispose]: close,
+    [ASYNC_DISPOSE]: close,
   });
   scopes.set(connection.stream, scope);
   return Object.defineProperty(connection, 'inTransaction', { get: () => scope.inTransaction });

@@ -1,8 +1,7 @@
 // The oldest browsers that the site and the library support. Vite transpiles syntax and prefixes
-// CSS for them, but adds no polyfills, so `lib` in tsconfig.json lists only the APIs that they all
-// have.
+// CSS for them, but adds no polyfills; tests/conventions/browsers.check.ts finds newer APIs.
 
-export const target = ['safari16.4', 'ios16.4', 'chrome111', 'firefox121'];
+export const target = ['safari18.4', 'ios18.4', 'chrome140', 'firefox134'];
 
 /** Engine modules have no side effects, so a bundle includes only those that it uses. */
 export const treeshake = {

@@ -17,7 +17,7 @@ export function checkFiles(paths: readonly string[]): CheckedFiles {
   // The project's own configuration would load every file and package.
   const files = paths.map((path) => resolve(path));
   const api = new API();
-  const project = api.createProgram(files, { lib: ['es2023'], types: [] }).getProject();
+  const project = api.createProgram(files, { lib: ['esnext'], types: [] }).getProject();
   return {
     checker: project.checker,
     treeOf(path) {

@@ -87,7 +87,7 @@ test.each(GUIDES)('%s names only files and npm scripts that exist', (guide) => {
   const paths = [
     ...matches(/\]\((?!https?:)([^)#]+)/g).map((link) => join(dirname(guide), link)),
     ...matches(/`((?:engine|src|content|tests|docs|scripts)\/[\w./-]*)`/g),
-    ...matches(/npx node ([\w./-]+\.(?:ts|mjs))/g),
+    ...matches(/\bnode ([\w-]+\/[\w./-]+\.(?:ts|mjs))/g),
   ];
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
   expect(matches(/npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
