@@ -1,13 +1,13 @@
-// A link to a win that a release shared still replays that win, unless the behavior version has
-// been raised since. A saved win always counts.
+// An attempt at a challenge is the reader's work, so a link to a win that a release shared still
+// opens with all its moves, and still wins. A saved win always counts.
 
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import { challengeOf, progressIdOf } from '../../src/labs/challenges/challenges.ts';
 import { challengeScenario, winOf } from '../../src/labs/challenges/scenario.ts';
 import { readFixture, releasesWithDistinct } from './fixtures.ts';
-import { expectOutdated } from './link-version.ts';
+import { contentsOf } from './link-version.ts';
 
 describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) => {
   for (const { id, progressId, link, moves, balances } of readFixture(release, 'challenges.json'))
@@ -16,7 +16,8 @@ describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) =
       expect(progressIdOf(challenge)).toBe(progressId);
       const scenario = challengeScenario(challenge);
       const opened = decodeLink(link, scenario);
-      if (!opened.ok) return expectOutdated(link, scenario.version, opened.refusal.message);
+      assert(opened.ok, 'A released attempt must open. Do not raise the version of challenges.');
+      expect(opened.shared.history.actions).toEqual(contentsOf(link).actions);
       const { entries } = run(scenario, opened.shared.history);
       const state = entries.reduce(scenario.project, scenario.initial);
       expect(winOf(challenge, state)).toMatchObject({ moves, balances });
