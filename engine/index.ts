@@ -135,7 +135,6 @@ export {
 } from './console/share-link.ts';
 export { SimulatedCluster } from './console/simulated-cluster.ts';
 export type { ConsoleOpenOptions } from './console/storage-choice.ts';
-export * from './deprecated.ts';
 export type { AdminCall } from './distributed/client/admin.ts';
 export { DATABASE_CODEC, describeDatabaseMessage } from './distributed/codec.ts';
 export {

@@ -95,11 +95,6 @@ export class SimulatedCluster extends Handle {
     return this.self().#backends.reduce((sum, backend) => sum + backend.openSnapshots, 0);
   }
 
-  /** @deprecated Renamed to `openSnapshots`. */
-  get heldMoments(): number {
-    return this.openSnapshots;
-  }
-
   /**
    * Returns the coordinators' view of the range map, membership and health, and every node's
    * metrics, as entries under `/system`.

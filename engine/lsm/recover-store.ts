@@ -44,7 +44,7 @@ interface FileNumbers {
   readonly manifest: number[];
 }
 
-const LOSS = { lossy: true, lostDurableData: true, vouchedLoss: true };
+const LOSS = { lossy: true, lostDurableData: true };
 
 /** Recovers a store from its files. Throws the same errors as `Store.open`. */
 export function recoverStore(settings: Settings): RecoveredStore {

@@ -62,8 +62,6 @@ export interface VerifiedFile {
 export interface VerifyReport {
   /** True when there are no problems. */
   readonly valid: boolean;
-  /** @deprecated Renamed to `valid`. */
-  readonly sound: boolean;
   readonly files: readonly VerifiedFile[];
   readonly problems: readonly Problem[];
   readonly tables: number;
@@ -204,7 +202,6 @@ class FilesVerifier {
     const files = [...names].sort().map((name) => this.#fileOf(name, version));
     return {
       valid: this.#problems.length === 0,
-      sound: this.#problems.length === 0,
       files,
       problems: this.#problems,
       tables: version?.tables.length ?? 0,

@@ -73,8 +73,6 @@ export interface ServerView<S extends ReplicatedState, D = unknown> extends Runn
   readonly storage: RaftStorage | undefined;
   /** The service's request handler. */
   readonly handler: D | undefined;
-  /** @deprecated Renamed to `handler`. */
-  readonly desk: D | undefined;
   /** True from the `transfer leadership` command until the transfer completes or is abandoned. */
   readonly isTransferringLeadership: boolean;
 }
@@ -122,10 +120,6 @@ class RestartingServerView<
 
   get handler(): D | undefined {
     return this.server?.handler;
-  }
-
-  get desk(): D | undefined {
-    return this.handler;
   }
 
   get isTransferringLeadership(): boolean {

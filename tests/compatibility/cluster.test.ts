@@ -89,7 +89,7 @@ describe.each(CLUSTERS)('%s.zip of release %s', (fixture, release) => {
       onTestFinished(() => server.stop());
       addresses.push(server.address);
     }
-    const db = await connect(addresses, { patienceMs: 50_000 });
+    const db = await connect(addresses, { timeoutMs: 50_000 });
     onTestFinished(() => db.close());
 
     expect(plainJson(await db.scan().all())).toEqual(cluster.entries);

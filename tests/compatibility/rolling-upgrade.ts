@@ -23,7 +23,7 @@ export async function upgrade(checkout: string, { hasLogServers = false } = {}):
     String(execFileSync(process.execPath, [compiled('cli/main.ts', source), ...cluster, ...args]));
 
   await Promise.all(ports.map((port) => released.start(port, cluster)));
-  const db = await connect(ports.map(String), { encoding: 'utf8', patienceMs: 50_000 });
+  const db = await connect(ports.map(String), { encoding: 'utf8', timeoutMs: 50_000 });
   onTestFinished(() => db.close());
   if (hasLogServers) await switchToLogServers(db);
   const list = new Subscriber(db, { prefix: 'old/' });

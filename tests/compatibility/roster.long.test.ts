@@ -21,7 +21,7 @@ test('servers join across versions, and a cluster is rolled back and upgraded ag
   const ports = await freePorts(5);
   const [a, b, c, d, e] = ports as [number, number, number, number, number];
   await Promise.all([a, b, c].map((port) => released.start(port, ['--cluster', `${[a, b, c]}`])));
-  const db = await connect(`${[a, b, c]}`, { encoding: 'utf8', patienceMs: 50_000 });
+  const db = await connect(`${[a, b, c]}`, { encoding: 'utf8', timeoutMs: 50_000 });
   onTestFinished(() => db.close());
   await db.put('first', 'kept');
 

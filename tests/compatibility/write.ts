@@ -23,7 +23,6 @@ import { poolDirectory } from './pool-directory.ts';
 import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 import { writeChanges } from './write-changes.ts';
 import { writeCluster } from './write-cluster.ts';
-import { publicNames } from './write-interface.ts';
 import {
   databaseLinks,
   raftLabLinks,
@@ -411,7 +410,6 @@ await writeSql(checkout, target);
 await writeSqlVersion2(checkout, target);
 await writeStatistics(checkout, target);
 saveJson('urls.json', urls);
-saveJson('interface.json', await publicNames(checkout));
 await writeCluster(checkout, scratch, target);
 await writeChanges(checkout, scratch, target);
 rmSync(scratch, { recursive: true });

@@ -218,7 +218,6 @@ export async function verifyCluster(
   problems.push(...(await verifyChangeLog(client, addressOf)));
   return {
     valid: problems.length === 0,
-    sound: problems.length === 0,
     files: [],
     problems,
     tables: 0,

@@ -77,7 +77,6 @@ const NO_RECOVERY: RecoveryReport = {
   records: 0,
   lossy: false,
   lostDurableData: false,
-  vouchedLoss: false,
   lastLog: 0,
   lastEndBytes: 0,
 };

@@ -198,8 +198,6 @@ export type ClusterMembership<
   readonly encoding: (K & Encoding) | EncodingChoice<K, V>;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly timeoutMs?: number | undefined;
-  /** @deprecated Renamed to `timeoutMs`. */
-  readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
   readonly addressOf?: AddressLookup | undefined;
   /** Returns the nodes that have addresses. `status` looks for non-voters among them. */
@@ -232,7 +230,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
   const { coordinators, network, addressOf, knownNodes, rejection, isReplaced, restore } =
     membership;
   checkTimeout(membership.timeoutMs);
-  const timeoutMs = membership.timeoutMs ?? membership.patienceMs ?? DEFAULT_TIMEOUT_MS;
+  const timeoutMs = membership.timeoutMs ?? DEFAULT_TIMEOUT_MS;
   const encoding = checkEncoding(membership.encoding);
   const options = {
     coordinators,

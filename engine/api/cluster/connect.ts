@@ -26,8 +26,6 @@ export interface ConnectOptions<
   readonly secret?: string | undefined;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly timeoutMs?: number | undefined;
-  /** @deprecated Renamed to `timeoutMs`. */
-  readonly patienceMs?: number | undefined;
 }
 
 const CONNECT_OPTIONS = {
@@ -36,7 +34,6 @@ const CONNECT_OPTIONS = {
   valueEncoding: true,
   secret: true,
   timeoutMs: true,
-  patienceMs: true,
   // A program may pass the same options to `open`.
   ...ignoring(...Object.keys(TUNING_OPTIONS), 'blockCacheBytes', 'fallback', 'shared'),
 } as const;
@@ -57,11 +54,7 @@ export async function connect<
   cluster: string | readonly string[],
   options: ConnectOptions<D, K, V> = {},
 ): Promise<ClusterDatabase<NoInfer<K>, NoInfer<V>>> {
-  const { secret, timeoutMs, patienceMs, ...given } = optionsOf(
-    'connect',
-    options,
-    CONNECT_OPTIONS,
-  );
+  const { secret, timeoutMs, ...given } = optionsOf('connect', options, CONNECT_OPTIONS);
   checkTimeout(timeoutMs);
   const encodings = chooseEncodings(given);
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
@@ -85,6 +78,5 @@ export async function connect<
     rejection: () => endpoint.rejection,
     isReplaced: () => endpoint.isClusterReplaced,
     timeoutMs,
-    ...(patienceMs && { patienceMs }),
   });
 }

@@ -202,10 +202,7 @@ export class Session implements Backend {
       this.#sync = options.sync ?? this.#sync;
       return { ...tuning, sync: this.#sync };
     },
-    verify: async () => {
-      const report = await this.#call(({ admin }) => admin.verify());
-      return { ...report, valid: report.sound }; // an older owner sends only `sound`
-    },
+    verify: () => this.#call(({ admin }) => admin.verify()),
     beginImport: async () => {
       const id = await this.#call(({ admin }) => admin.beginImport());
       this.#hold(this.#imports, id);

@@ -49,8 +49,6 @@ export interface DatabaseClientOptions extends Partial<CallOptions> {
   readonly coordinators: readonly NodeId[];
   /** The deadline of a call, including its retries. Default 10 s. */
   readonly totalTimeoutTicks?: number;
-  /** @deprecated Renamed to `totalTimeoutTicks`, which it overrides. */
-  readonly patienceTicks?: number;
   /** The time after which the coordinators expire an idle session. Default 10 minutes. */
   readonly sessionMs?: number;
   /** A held version is released if it is not read for this long. Default one day. */
@@ -111,7 +109,7 @@ export class DatabaseClient implements ClientContext {
     const all = { ...DEFAULTS, ...options };
     this.calls = new Calls(outbox, all, random.below(1 << 30) * 0x100000);
     this.random = random;
-    this.totalTimeoutTicks = all.patienceTicks ?? all.totalTimeoutTicks;
+    this.totalTimeoutTicks = all.totalTimeoutTicks;
     this.timeoutTicks = all.timeoutTicks;
     this.heldIdleTicks = all.heldIdleTicks;
     this.coordinators = options.coordinators;
@@ -322,7 +320,7 @@ export class DatabaseClient implements ClientContext {
 }
 
 function locationOf({ start, end, changed, places }: MessageOf<'located'>): Location {
-  return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places, places };
+  return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places };
 }
 
 function decisionIn(response: DatabaseMessage): Decision | undefined {

@@ -12,8 +12,6 @@ export interface Location extends KeySpan {
   /** The version that changed the range last. */
   readonly changed: Version;
   readonly replicas: readonly ReplicaLocation[];
-  /** @deprecated Renamed to `replicas`. */
-  readonly places: readonly ReplicaLocation[];
 }
 
 /** The capacity of the cache. */

@@ -11,10 +11,7 @@ import { COORDINATOR_MACHINE, type CoordinatorMachine } from './machine.ts';
 import { CoordinatorRequestHandler, type RequestHandlerOptions } from './request-handler.ts';
 
 /** The options of a coordinator, which must be the same on all of them. */
-export interface CoordinatorOptions extends ServerOptions, Partial<RequestHandlerOptions> {
-  /** @deprecated Renamed to `replicationFactor`, which it overrides. */
-  readonly copies?: number;
-}
+export type CoordinatorOptions = ServerOptions & Partial<RequestHandlerOptions>;
 
 /** A read-only view of a coordinator. */
 export type CoordinatorView = ServerView<CoordinatorMachine, CoordinatorRequestHandler>;
@@ -61,7 +58,6 @@ export function coordinator(
   options: CoordinatorOptions,
 ): (environment: NodeEnvironment) => CoordinatorView {
   const handlerOptions = { ...DEFAULTS, ...SERVER_DEFAULTS, ...options };
-  if (options.copies !== undefined) handlerOptions.replicationFactor = options.copies;
   const service: Service<CoordinatorMachine, DatabaseMessage, CoordinatorRequestHandler> = {
     machine: COORDINATOR_MACHINE,
     codec: DATABASE_CODEC,

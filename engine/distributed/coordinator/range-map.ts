@@ -44,15 +44,7 @@ export interface Range extends KeySpan {
   /** The version at which the range last changed. */
   readonly changed: Version;
   readonly replicas: readonly Replica[];
-  /** @deprecated Renamed to `replicas`. */
-  readonly copies: readonly Replica[];
   readonly former: readonly FormerReplica[];
-}
-
-export type RangeFields = Omit<Range, 'copies'>;
-
-function withAlias(range: RangeFields): Range {
-  return { ...range, copies: range.replicas };
 }
 
 /** The role of the first replicas. `DATABASE_CODEC` exposes the value, so it cannot change. */
@@ -84,8 +76,8 @@ export class RangeMap {
   /** Cached until the next change. */
   #concerned: ReadonlySet<ServerId> | undefined;
 
-  constructor(ranges: readonly RangeFields[] = []) {
-    this.#ranges = ranges.map(withAlias);
+  constructor(ranges: readonly Range[] = []) {
+    this.#ranges = [...ranges];
   }
 
   get ranges(): readonly Range[] {
@@ -172,7 +164,7 @@ export class RangeMap {
       replaces: 0,
     }));
     const all = { start: EMPTY_BYTES, end: undefined };
-    this.#ranges = [withAlias({ ...all, changed: version, replicas, former: [] })];
+    this.#ranges = [{ ...all, changed: version, replicas, former: [] }];
     return servers.map((server) => ({ ...all, server, role: BOOTSTRAPS }));
   }
 
@@ -266,7 +258,7 @@ export class RangeMap {
   }
 
   #put(range: Range): void {
-    this.#ranges[this.#indexOf(range.start)] = withAlias(range);
+    this.#ranges[this.#indexOf(range.start)] = range;
   }
 
   #indexOf(key: Uint8Array): number {

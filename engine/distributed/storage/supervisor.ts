@@ -105,10 +105,6 @@ export class Supervisor implements StorageView {
     return this.#runner?.current?.replicas ?? [];
   }
 
-  get copies(): readonly StoredReplica[] {
-    return this.replicas;
-  }
-
   get applied(): Version {
     return this.#runner?.current?.applied ?? 0;
   }

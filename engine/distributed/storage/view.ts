@@ -47,8 +47,6 @@ export interface StorageView extends RunningProgram {
   /** Undefined until the server has registered. */
   readonly id: ServerId | undefined;
   readonly replicas: readonly StoredReplica[];
-  /** @deprecated Renamed to `replicas`. */
-  readonly copies: readonly StoredReplica[];
   /** The newest and the oldest version that the server can serve. */
   readonly applied: Version;
   readonly oldest: Version;
@@ -62,7 +60,7 @@ export interface StorageView extends RunningProgram {
 }
 
 /** A storage server on one open store. */
-export interface SupervisedServer extends Omit<StorageView, 'copies'>, Stoppable {}
+export interface SupervisedServer extends StorageView, Stoppable {}
 
 /** The services that the supervisor provides to the server that it runs. */
 export interface Supervision {

@@ -103,10 +103,9 @@ export class Table implements Blocks {
    * Fills `found` with the newest entry for `key` at or below `sequence`, ignoring range deletes.
    * Returns false if there is none. The value can be a view that keeps its whole block in memory,
    * so copy it if you keep it for long.
-   * @param _sharedBytes deprecated and ignored
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
-  find(key: Uint8Array, sequence: number, found: LookupResult, _sharedBytes?: number): boolean {
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     if (!this.#mayContain(key) || this.index.count === 0) return false;
     const index = this.index.find(key, sequence);
     const block = this.#cachedBlock(index);

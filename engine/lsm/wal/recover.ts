@@ -201,7 +201,6 @@ class Recovery {
           offset: first.offset,
           reason: first.reason,
           corrupt: first.corrupt,
-          vouched: first.corrupt,
         },
       }),
       droppedRecords,
@@ -228,7 +227,6 @@ class Recovery {
       records: logs.reduce((sum, log) => sum + log.records, 0),
       lossy: logs.some((log) => log.droppedBytes > 0 || log.bad?.corrupt === true),
       lostDurableData,
-      vouchedLoss: lostDurableData,
       lastLog: last?.log ?? 0,
       lastEndBytes: last?.endBytes ?? 0,
     };

@@ -27,8 +27,6 @@ export interface LogReport {
   /** The first invalid record. `corrupt` means that it had been durable or has valid checksums. */
   readonly bad?: Pick<BadRecord, 'offset' | 'reason'> & {
     readonly corrupt: boolean;
-    /** @deprecated Renamed to `corrupt`. */
-    readonly vouched: boolean;
   };
   /** Number of valid records that were not replayed because of an earlier invalid one. */
   readonly droppedRecords: number;
@@ -46,8 +44,6 @@ export interface RecoveryReport {
   readonly lossy: boolean;
   /** True if data was lost that a power failure cannot explain; see `LogReport.bad`. */
   readonly lostDurableData: boolean;
-  /** @deprecated Renamed to `lostDurableData`. */
-  readonly vouchedLoss: boolean;
   /** The last log that was used, or 0. The next log's header links to it and `lastEndBytes`. */
   readonly lastLog: number;
   readonly lastEndBytes: number;

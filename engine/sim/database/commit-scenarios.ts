@@ -73,7 +73,7 @@ function withSlowLinks(
   const setup = {
     ...plan.setup,
     network: { bandwidthBytesPerMs },
-    client: { ...client, patienceTicks: totalTimeoutTicks, timeoutTicks },
+    client: { ...client, totalTimeoutTicks, timeoutTicks },
     server: { ...server, totalTimeoutTicks },
     coordinator: { ...coordinator, ...snapshots, tailBytesMax: 8 * sizeBytes, raft },
   };

@@ -128,8 +128,7 @@ function drawSetup(random: Random): DatabaseSetup {
   const windowTicks = 500 * TICKS_PER_MS;
   const sessionMs = random.pick([2_000, 600_000]);
   return {
-    // Released programs read `patienceTicks` and `copies` from a plan, so it uses these aliases.
-    client: { sessionMs, patienceTicks: random.pick([500, 2_000]) * TICKS_PER_MS },
+    client: { sessionMs, totalTimeoutTicks: random.pick([500, 2_000]) * TICKS_PER_MS },
     coordinators: 3,
     storage: random.between(REPLICATION_FACTOR, REPLICATION_FACTOR + 3),
     clients: 3,
@@ -139,7 +138,7 @@ function drawSetup(random: Random): DatabaseSetup {
       windowTicks,
       sessionMs,
       dutyTicks: random.pick([20, 100]) * TICKS_PER_MS,
-      copies: REPLICATION_FACTOR,
+      replicationFactor: REPLICATION_FACTOR,
       silentTicks: random.pick([300, 1_000]) * TICKS_PER_MS,
       rangeBytesMax: random.pick([500, 2_000, 1 << 20]),
       rangePerSecondMax: random.pick([5, 30, 1_000]),

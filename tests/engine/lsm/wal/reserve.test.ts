@@ -109,8 +109,6 @@ describe.each(MODES)('%s', (mode) => {
       const { report, error } = recover(filesOf(withFile(IMAGE, FIRST, bytes)), mode);
       const refuses = mode === 'absolute' || mode === 'tolerate-torn-tail';
       expect(report?.lostDurableData, `from ${from}`).toBe(refuses ? undefined : true);
-      expect(report?.vouchedLoss).toBe(report?.lostDurableData);
-      for (const { bad } of report?.logs ?? []) expect(bad?.vouched).toBe(bad?.corrupt);
       if (refuses) expect(error).toMatchObject({ code: 'FERRIS_CORRUPTION' });
     }
   });
