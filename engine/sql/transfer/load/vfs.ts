@@ -2,7 +2,7 @@
 // contains only scratch files, so SQL in the input cannot read or write any other file. It serves
 // one connection, so it needs no locks, and its files are temporary, so it never syncs.
 
-import type { Sqlite3Static } from '@sqlite.org/sqlite-wasm';
+import type { Sqlite3Result, Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import { FerrisError } from '../../../base/errors.ts';
 import type { ScratchFile } from './scratch.ts';
 
@@ -35,7 +35,7 @@ export class ScratchVfs {
     this.#io = Object.assign(new capi.sqlite3_io_methods(), { $iVersion: 1 });
     this.#vfs = Object.assign(new capi.sqlite3_vfs(), {
       $iVersion: 2,
-      $szOsFile: wasm.ptrSizeof,
+      $szOsFile: wasm.sizeofIR('*')!,
       $mxPathname: PATH_BYTES_MAX,
     });
     this.name = `scratch-${this.#vfs.pointer}`;
@@ -128,7 +128,7 @@ export class ScratchVfs {
   }
 
   /** Runs a file operation, and returns its result code. */
-  #attempt(operation: () => void): number {
+  #attempt(operation: () => void): Sqlite3Result {
     try {
       operation();
       return OK;

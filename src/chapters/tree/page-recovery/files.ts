@@ -49,7 +49,7 @@ export function decodeFiles(disk: RecordingDisk): Files {
     page: pageOf(database, index + 1),
   }));
   const [journal, wal] = [disk.read(JOURNAL), disk.read(WAL)];
-  const log = journal ? decodeJournal(journal) : wal && decodeWal(wal);
+  const log = journal ? decodeJournal(journal) : wal && decodeWal(wal, disk.calls.at(-1));
   const pending = unsynced.filter(({ file }) => file === 'log');
   const present = pending.length > 0 ? 'unsynced' : 'synced';
   const missing = pending.some(({ op }) => op === 'delete') ? 'deleted' : 'absent';
@@ -76,11 +76,16 @@ function decodeJournal(journal: Uint8Array): Decoded {
   return { slots, validCount: Math.min(declared, slots.filter(({ page }) => page).length) };
 }
 
-/** A frame is valid if it has the header's salt, and its checksum continues the previous one. */
-function decodeWal(wal: Uint8Array): Decoded {
+/**
+ * A frame is valid if it has the header's salt, and its checksum continues the previous one. SQLite
+ * writes a frame's page before its header, so the frame is incomplete between those two calls.
+ */
+function decodeWal(wal: Uint8Array, last: Call | undefined): Decoded {
+  const wrotePage = last?.file === WAL && last.op === 'write' && last.bytes.length === PAGE_BYTES;
+  const incomplete = wrotePage ? slotAt(WAL, last.offset) : -1;
   let sum = checksum([0, 0], wal.subarray(0, 24));
-  const slots = split(WAL, wal).map((frame): Partial<Slot> => {
-    if (!frame) return {};
+  const slots = split(WAL, wal).map((frame, index): Partial<Slot> => {
+    if (!frame || index === incomplete || wordAt(frame, 0) === 0) return {};
     const bytes = frame.subarray(FRAME_HEADER_BYTES);
     const page = decodePage(bytes, wordAt(frame, 0));
     sum = checksum(checksum(sum, frame.subarray(0, 8)), bytes);

@@ -37,7 +37,7 @@ export class Machine {
     const { capi, wasm } = sqlite;
     this.#sqlite = sqlite;
     const io = Object.assign(new capi.sqlite3_io_methods(), { $iVersion: 1 });
-    const sizes = { $iVersion: 1, $szOsFile: wasm.ptrSizeof, $mxPathname: PATH_BYTES_MAX };
+    const sizes = { $iVersion: 1, $szOsFile: wasm.sizeofIR('*')!, $mxPathname: PATH_BYTES_MAX };
     const struct = Object.assign(new capi.sqlite3_vfs(), sizes);
     // SQLite seeds its random numbers from the default VFS.
     sqlite.vfs.installVfs({

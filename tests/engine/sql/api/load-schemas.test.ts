@@ -1,32 +1,28 @@
 // Loads unusual schemas. Each must give SQLite's results, or a warning that says what differs.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { expect, onTestFinished, test } from 'vitest';
 import type { SqlDatabase } from '../../../../engine/sql/index.ts';
 import { loadSqlite } from '../../../../engine/sql/transfer/load/index.ts';
-import { scratch } from '../../../cli/ferrisdb.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { replaced } from './sqlite-sample.ts';
 import { comparable, emptySql } from './transfer-sample.ts';
 
 /** Runs a script as an application that adds the function `slug`, and has its own `upper`. */
 function application(script: string) {
-  const path = join(scratch(), 'source.db');
-  const options = { enableDoubleQuotedStringLiterals: true, readBigInts: true, returnArrays: true };
-  const sqlite = new DatabaseSync(path, options);
-  onTestFinished(() => sqlite.close());
+  const sqlite = new Sqlite();
+  onTestFinished(() => sqlite[Symbol.dispose]());
+  sqlite.allowDoubleQuotedStrings();
   for (const name of ['slug', 'upper'])
-    sqlite.function(name, { deterministic: true }, (text) => String(text).toUpperCase());
-  sqlite.exec(`PRAGMA synchronous = OFF; ${script}`);
-  return { sqlite, file: readFileSync(path) };
+    sqlite.defineFunction(name, (text) => String(text).toUpperCase());
+  sqlite.exec(script);
+  return { sqlite, file: sqlite.export() };
 }
 
-async function expectSame(sql: SqlDatabase, sqlite: DatabaseSync, query: string, label = query) {
-  const statement = sqlite.prepare(query);
+async function expectSame(sql: SqlDatabase, sqlite: Sqlite, query: string, label = query) {
+  const expected = sqlite.query(query);
   const { columns, rows } = await sql.query(query);
-  expect(comparable(rows), label).toEqual(comparable(statement.all() as unknown as unknown[][]));
-  expect(columns, label).toEqual(statement.columns().map(({ name }) => name));
+  expect(comparable(rows), label).toEqual(comparable(expected.rows));
+  expect(columns, label).toEqual(expected.columns);
 }
 
 test.each(['file', 'dump'])('strings in double quotes load from a %s', async (kind) => {
@@ -59,11 +55,10 @@ test.each([
     /column "g" of table "t" differs .* 2 of its 3 rows.* row 2 has 'é' instead of 'É'/,
   ],
   [
-    "CREATE TABLE t (a, g AS ((a * 3) || '')); INSERT INTO t VALUES (1.1)",
-    /column "g" .* '3.3000000000000003' instead of '3.3'/,
+    'CREATE TABLE t (a, g NUMERIC AS (a)); INSERT INTO t VALUES (-0.0)',
+    /column "g" .* 0 instead of 0.0/,
   ],
-  ["CREATE TABLE t (a DEFAULT ((1.1 * 3) || ''))", /default of column "a" .* instead of '3.3'/],
-  ['CREATE TABLE t (a TEXT DEFAULT (1.1 * 3))', /default of column "a" .* instead of '3.3'/],
+  ["CREATE TABLE t (a DEFAULT (printf('')))", /default of column "a" .* NULL instead of ''/],
   ['CREATE TABLE t (a, g "" AS (a)); INSERT INTO t VALUES (2.0)', /"g" .* 2.0 instead of 2$/],
   // The type of this column is edited to TEXT after the row was written.
   ['CREATE TABLE t (a EDIT); INSERT INTO t VALUES (7)', /column "a" .* '7' instead of 7/],
@@ -89,7 +84,7 @@ test.each([
 ])('skipUnsupported loads %s', async (definition, kept, cause) => {
   const script = `CREATE TABLE t ${definition}; INSERT INTO t (a) VALUES ('a'), ('B'), ('c')`;
   const { sqlite, file } = application(script);
-  const expected = sqlite.prepare(`SELECT ${kept} FROM t ORDER BY hex(a)`).all();
+  const expected = sqlite.rows(`SELECT ${kept} FROM t ORDER BY hex(a)`);
   const dumps = cause === 'slug' ? [] : [script.replace('NOCASE', 'german')];
   for (const input of [replaced(file, 'NOCASE', 'german'), ...dumps]) {
     const sql = await emptySql();
@@ -118,7 +113,11 @@ const VALUES = `1|2.0|-0.0|2.5|'3'|' 4 '|'5.0'|'1e3'|'0x10'|''|'a'|x'36'|9007199
 const DEFAULTS = `-1|+'1'|-'a'|1.50|0x10|007|TRUE|"true"|word|[1]|x'31'|(1)|-9223372036854775808|NULL`;
 
 test.each(TYPES)('a column of type %s has the same values', { tags: 'extended' }, async (type) => {
-  const rows = VALUES.split('|').map((value) => `(${value})`);
+  using probe = new Sqlite(`CREATE TABLE t (a ${type}); INSERT INTO t VALUES ('1')`);
+  const prefersIntegers = probe.rows('SELECT a FROM t')[0]![0] === 1n;
+  // Such a column stores -0.0 as 0, but not in SQLite. An earlier test checks the warning.
+  const values = VALUES.split('|').filter((value) => !(prefersIntegers && value === '-0.0'));
+  const rows = values.map((value) => `(${value})`);
   const added = DEFAULTS.split('|').map((value, i) => `d${i} ${type} DEFAULT ${value}`);
   const { sqlite, file } = application(`
     CREATE TABLE plain (a ${type}); INSERT INTO plain VALUES ${rows};
