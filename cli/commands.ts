@@ -80,7 +80,7 @@ function addSqlCommands(program: Command, session: Session): void {
   const sql = program
     .command('sql [statements]')
     .description('run SQL; without an argument, start a SQL prompt or read a piped script')
-    .option('--encoding <name>', 'text encoding of a piped script; default: UTF-8 or UTF-16')
+    .option('--encoding <name>', 'text encoding of a piped script; default: UTF-8')
     .option('--json', 'print each row as JSON')
     .action(async (statements, options) => {
       const { runSql } = await import('./sql/command.ts');
@@ -89,7 +89,7 @@ function addSqlCommands(program: Command, session: Session): void {
   const load = program
     .command('load <file>')
     .description('load a SQLite database file or dump, optionally gzipped; - is standard input')
-    .option('--encoding <name>', 'text encoding of a dump; default: UTF-8 or UTF-16')
+    .option('--encoding <name>', 'text encoding of a dump; default: UTF-8')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
       const { loadFile } = await import('./sql/load.ts');
@@ -130,7 +130,7 @@ function addImportCommand(program: Command, session: Session): void {
     .option('--path <field>', 'location of the rows in a JSON document, such as data.items')
     .option('--map', 'import each field of a JSON object as a key and a value')
     .option('--verbatim', 'do not trim, normalize, unescape formulas or reformat JSON')
-    .option('--encoding <name>', 'text encoding, such as windows-1252; default: UTF-8 or UTF-16')
+    .option('--encoding <name>', 'text encoding, such as windows-1252; default: UTF-8')
     .option('--replace', "delete the database's SQL tables if the input is an export with tables")
     .addOption(tableOption.conflicts(['key', 'value', 'path', 'map', 'replace']))
     .option(

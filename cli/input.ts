@@ -7,7 +7,7 @@ import { createGunzip } from 'node:zlib';
 import { FerrisError } from '../package/node.ts';
 import { unlessInterrupted } from './interrupt.ts';
 
-/** Enough bytes to detect the format and the encoding. */
+/** Enough bytes to detect the format. */
 const HEAD_BYTES = 1024;
 const STANDARD_INPUT = ['-', '/dev/stdin', '/dev/fd/0'];
 

@@ -11,6 +11,7 @@ import { syncDirectory } from '../engine/env/node/sync-directory.ts';
 import { parseFileName } from '../engine/lsm/file-names.ts';
 import { FerrisError } from '../package/node.ts';
 import { withOutcome } from './failure.ts';
+import { BYTE_ORDER_MARK } from './formats.ts';
 import { checkInterrupt, interruptible } from './interrupt.ts';
 import { isOutputClosed, warn, write } from './terminal.ts';
 
@@ -116,7 +117,10 @@ async function copy(
   isClosed?: () => boolean,
 ): Promise<number> {
   let bytes = 0;
-  for await (const chunk of chunks) {
+  for await (let chunk of chunks) {
+    // Import accepts a NUL in the first line, as in a column's name, only after a byte-order mark.
+    if (bytes === 0 && typeof chunk === 'string' && chunk.includes('\0'))
+      chunk = BYTE_ORDER_MARK + chunk;
     await checkInterrupt();
     if (isClosed?.()) break;
     await sink(chunk);

@@ -1,7 +1,8 @@
 // Determines the format of the input: a binary signature first, then --format, the file extension,
 // and finally the first character.
 
-import { binaryProblem, previewText } from '../../engine/sql/transfer/csv/text.ts';
+import { previewText } from '../../engine/base/file-text.ts';
+import { binaryProblem } from '../../engine/sql/transfer/csv/binary.ts';
 import { foreignDumpError, startsLikeDump } from '../../engine/sql/transfer/load/recognize.ts';
 import { FerrisError } from '../../package/node.ts';
 import { type Format, formatOfName } from '../formats.ts';
@@ -18,7 +19,7 @@ export function detectFormat(input: Input, options: ImportOptions): Format {
   if (declared !== undefined && declared !== 'ferrisdb') return declared;
   const isTruncatedSignature = start !== '' && 'FDB_EXP'.startsWith(start);
   if (declared === 'ferrisdb' && isTruncatedSignature) return declared;
-  const head = previewText(input, options.encoding);
+  const head = previewText(input.head, options.encoding);
   if (startsLikeDump(head)) {
     const message = `${input.name} is a SQLite dump: ferrisdb DIR load FILE`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);

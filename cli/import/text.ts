@@ -1,12 +1,10 @@
 // Streams the input through the decoder and the CSV reader, which the SQL lab also uses.
 
+import { fileDecoder } from '../../engine/base/file-text.ts';
 import { NO_DELIMITER, type Remedy } from '../../engine/sql/transfer/csv/options.ts';
 import type { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
-import { ChunkDecoder, type Warn } from '../../engine/sql/transfer/csv/text.ts';
 import { FerrisError } from '../../package/node.ts';
 import type { Input } from '../input.ts';
-
-export { previewText } from '../../engine/sql/transfer/csv/text.ts';
 
 export const passFlag: Remedy = (option, value) => {
   if (value === undefined) return `pass --${option}`;
@@ -15,23 +13,24 @@ export const passFlag: Remedy = (option, value) => {
   return `pass --delimiter ${value === '\t' ? 'tab' : `'${value}'`}`;
 };
 
-/** @throws InputError for invalid bytes, FERRIS_INVALID_ARGUMENT for empty input */
+/** @throws FERRIS_INVALID_ARGUMENT for invalid bytes or empty input */
 export async function* decodeText(
   input: Input,
   encoding: string | undefined,
-  warn: Warn,
+  warn: (message: string) => void,
 ): AsyncGenerator<string> {
-  const decoder = new ChunkDecoder(input.head, encoding, passFlag, warn);
+  const remedy = (name: string): string => passFlag('encoding', name);
+  const decode = fileDecoder(input.head, { name: input.name, encoding, remedy, warn });
   let isEmpty = true;
   for await (const chunk of input.chunks) {
     isEmpty &&= Buffer.from(chunk).toString('latin1').trim() === '';
-    yield decoder.decode(chunk);
+    yield decode(chunk);
   }
   if (isEmpty) {
     const message = `${input.name} is empty; check the program that produced it`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  yield decoder.decode();
+  yield decode();
 }
 
 /** Yields the rows of a table, in groups. @throws the errors of `decodeText` and the reader */

@@ -1,17 +1,17 @@
 // The sql command. It runs its argument or a piped script, and stops at the first error. On a
 // terminal, it starts a prompt instead. A piped SQLite dump is passed to the load command.
 
+import { previewText } from '../../engine/base/file-text.ts';
 import {
   foreignDumpError,
   isSqliteFile,
   startsLikeDump,
 } from '../../engine/sql/transfer/load/recognize.ts';
 import { piecesOf, type TextChunks } from '../../engine/sql/transfer/splitter.ts';
-import { FerrisError } from '../../package/node.ts';
+import { FerrisError, isFerrisError } from '../../package/node.ts';
 import { Failure } from '../failure.ts';
-import { InputError } from '../import/row.ts';
 import { SpillFile } from '../import/spill-file.ts';
-import { decodeText, previewText } from '../import/text.ts';
+import { decodeText } from '../import/text.ts';
 import { type Input, withInput } from '../input.ts';
 import type { Session } from '../session.ts';
 import { warn } from '../terminal.ts';
@@ -35,23 +35,19 @@ export async function runSql(
   }
   if (session.isPrompt) throw invalid('in this prompt, pass the statement: sql "SELECT 1"');
   if (process.stdin.isTTY) return sqlPrompt(session, options);
-  try {
-    await withInput('-', false, (input) => runPiped(session, input, options));
-  } catch (error) {
-    throw error instanceof InputError ? invalid(`line ${error.line}: ${error.message}`) : error;
-  }
+  await withInput('-', false, (input) => runPiped(session, input, options));
 }
 
 async function runPiped(session: Session, input: Input, options: LoadOptions): Promise<void> {
   if (isSqliteFile(input.head)) return loadInput(session, input, options);
   const { encoding } = options;
   const shell = new Shell(session, { ...options, confirms: false, isScript: true });
-  const head = previewText(input, encoding);
+  const head = previewText(input.head, encoding);
   if (!startsLikeDump(head)) {
     // Another system's dump may have been edited so that it runs, so it is not rejected in advance.
     return runScript(shell, decodeText(input, encoding, warn)).catch((error: unknown) => {
       const isMalformed =
-        error instanceof InputError ||
+        isFerrisError(error, 'FERRIS_INVALID_ARGUMENT') ||
         (error instanceof Failure &&
           ['FERRIS_SQL_SYNTAX', 'FERRIS_UNSUPPORTED'].includes(error.code));
       throw (isMalformed && foreignDumpError(head)) || error;

@@ -3,8 +3,8 @@
 
 import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, win32 } from 'node:path';
+import { previewText } from '../../engine/base/file-text.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
-import type { Warn } from '../../engine/sql/transfer/csv/text.ts';
 import {
   type DatabaseFiles,
   openDatabase,
@@ -15,9 +15,8 @@ import { runLoad } from '../../engine/sql/transfer/load/run.ts';
 import type { SqliteSource } from '../../engine/sql/transfer/load/source.ts';
 import type { LoadPolicy } from '../../engine/sql/transfer/load/types.ts';
 import { FerrisError } from '../../package/node.ts';
-import { InputError } from '../import/row.ts';
 import { SpillFile } from '../import/spill-file.ts';
-import { decodeText, previewText } from '../import/text.ts';
+import { decodeText } from '../import/text.ts';
 import { gunzip, type Input, withInput } from '../input.ts';
 import { checkInterrupt, interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
@@ -64,9 +63,6 @@ export function loadInput(
         checkUnchanged?.();
       }
       await loadSource(session, source, input.name, options, warnings);
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      throw new FerrisError(error.code, `${input.name}, line ${error.line}: ${error.message}`);
     } finally {
       source?.close();
     }
@@ -77,7 +73,7 @@ function openInput(
   session: Session,
   input: Input,
   { encoding }: LoadOptions,
-  addWarning: Warn,
+  addWarning: (message: string) => void,
 ): Promise<SqliteSource> {
   const createFile = (): SpillFile => new SpillFile(session.temporaryDirectories);
   const chunks = readWithProgress(input);
@@ -86,7 +82,7 @@ function openInput(
     const logs = input.isRegularFile ? logsOf(realpathSync(input.name)) : {};
     return openDatabase({ database: chunks, ...logs }, createFile);
   }
-  const error = notScriptError(previewText(input, encoding), input.head);
+  const error = notScriptError(previewText(input.head, encoding), input.head);
   if (error !== undefined) throw error;
   return openScript(decodeText({ ...input, chunks }, encoding, addWarning), createFile);
 }

@@ -63,7 +63,13 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['padded.csv', 'a,b,,\n1,2,,\n\n', ONE_ROW, /^$/],
   ['formula.csv', "'=a\n'=1+1\n", [{ '=a': '=1+1' }], /^$/],
   ['title.csv', 'Report\na,b\n1,2\n', ONE_ROW, /skipped 1 line above the table/],
-  ['cyrillic.csv', utf16('имя\nИван\n'), [{ имя: 'Иван' }], /^$/],
+  [
+    'cyrillic.csv',
+    utf16('имя\nИван\n'),
+    undefined,
+    /line 1: the text has a NUL.*encoding.*utf-16le;/i,
+  ],
+  ['zero.csv', 'a,b\r\n\0,\0\0\r\n', [{ a: '\0', b: '\0\0' }], /^$/],
   ['empty-rows.csv', 'a,b\n,\n1,2\n,\n', ONE_ROW, /skipped 2 empty rows, first on line 2/],
   ['short.csv', 'a,b\n1,2\n3\n', [...ONE_ROW, { a: 3, b: null }], /fewer cells.*line 3/],
   ['twice.csv', 'a,a\n1,2\n', [{ a: 1, a_2: 2 }], /is named "a_2"/],
@@ -102,18 +108,23 @@ const DOUBTFUL: [kind: string, file: Contents, CsvSettings, message: RegExp][] =
     'UTF-16 lines after UTF-8',
     Buffer.concat([latin1(`a,b\r\n1,${'x'.repeat(60)}\r\n`), utf16('2,y\r\n3,z\r\n')]),
     {},
-    /^line 3 may be garbled.*mixes encodings/,
+    /^line 3 may be garbled.*convert each part/,
   ],
   [
     'UTF-8 lines after UTF-16',
     Buffer.concat([utf16('\ufeffa\r\nx\r\n'), latin1('yy\r\n')]),
     {},
-    /^line 3 may be garbled.*mixes encodings/,
+    /^line 3 may be garbled.*convert each part/,
   ],
   // Node's decoders lack the extensions of these two encodings.
   ['extended Korean', latin1('a\n\x8c\x63\n'), { encoding: 'euc-kr' }, /^line 2 may be garbled/],
   ['Hong Kong characters', latin1('a\n\x9d\xcc\n'), { encoding: 'big5' }, /^line 2 may be garbled/],
-  ['rejected Korean', latin1('a\n\x98\xde\n'), { encoding: 'euc-kr' }, /EUC-KR; convert the file/],
+  [
+    'rejected Korean',
+    latin1('a\n\x98\xde\n'),
+    { encoding: 'euc-kr' },
+    /EUC-KR; save the file as UTF-8/,
+  ],
 ];
 
 const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: unknown[]][] = [
@@ -123,6 +134,20 @@ const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: un
     'pass --encoding windows-1252',
     { encoding: 'windows-1252' },
     [{ a: 'Zoë €' }],
+  ],
+  [
+    utf16('a\nZoë\n'),
+    'set Encoding to UTF-16LE',
+    'pass --encoding utf-16le',
+    { encoding: 'utf-16le' },
+    [{ a: 'Zoë' }],
+  ],
+  [
+    utf16('a\nx\n').swap16(),
+    'set Encoding to UTF-16BE',
+    'pass --encoding utf-16be',
+    { encoding: 'utf-16be' },
+    [{ a: 'x' }],
   ],
   ['a\n"x" y\n', 'set Quotes to Off', 'pass --no-quotes', { quotes: false }, [{ a: '"x" y' }]],
   [

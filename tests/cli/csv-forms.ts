@@ -17,7 +17,6 @@ export const CSV_FORMS: Record<string, string | Buffer> = {
   'byte-order-mark.csv': `\ufeff${CLEAN}`,
   'utf16.csv': utf16(`\ufeff${CLEAN}`),
   'utf16-other-order.csv': utf16(`\ufeff${CLEAN}`).swap16(),
-  'utf16-unmarked.csv': utf16(CLEAN),
   'semicolons.csv': withoutCommas(';'),
   'tabs.tsv': withoutCommas('\t'),
   'declared.csv': `sep=;\n${withoutCommas(';')}`,

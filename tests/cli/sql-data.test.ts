@@ -75,6 +75,34 @@ describe('load', () => {
   );
 });
 
+describe('a NUL in the first line', () => {
+  const script = 'CREATE TABLE t (a); INSERT INTO t VALUES (1);\n';
+
+  test.each([
+    [['load', '-'], script],
+    [['sql'], script],
+    [['import', '-'], '{"id":"a"}\n'],
+  ])('makes %s ask for the encoding', async (words, text) => {
+    const input = [Buffer.from(text, 'utf16le')];
+    const command = [newDirectory(), ...words];
+    expect((await cli(command, { input })).stderr).toContain('pass --encoding utf-16le');
+    expect((await cli([...command, '--encoding=utf-16le'], { input })).status).toBe(0);
+  });
+
+  test.each([
+    ['csv', ['import', '-', '--table=t']],
+    ['sql', ['sql']],
+  ])('is accepted in a piped %s export', async (format, words) => {
+    const [source, copy] = [newDirectory(), newDirectory()];
+    await cli([source, 'sql', 'CREATE TABLE t ("a\0b" TEXT); INSERT INTO t VALUES (char(0))']);
+    const exportOf = (data: string) => cli([data, 'export', '--table=t', '--format', format]);
+    const { stdout: input } = await exportOf(source);
+    expect(input).toContain('a\0b');
+    expect((await cli([copy, ...words], { input })).status).toBe(0);
+    expect((await exportOf(copy)).stdout).toContain(format === 'sql' ? input : '\r\n\0\r\n');
+  });
+});
+
 describe('sql', () => {
   test('loads a piped dump that exceeds one transaction', async () => {
     const inserts = `INSERT INTO notes VALUES(NULL,'${'x'.repeat(500)}');\n`.repeat(50);

@@ -2,6 +2,7 @@
 
 import { hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { fileText, markedEncoding, NUL_IN_FIRST_LINE } from '../../base/file-text.ts';
 
 /** Migrations in a directory, for Node. */
 export interface MigrationFolder {
@@ -32,6 +33,7 @@ export interface Migration {
   readonly problem: string | undefined;
 }
 
+const NOT_DECODED = 'contains characters that could not be decoded; save it as UTF-8';
 const BREAKPOINT = '--> statement-breakpoint';
 /** Matches a breakpoint, or a comment, string or quoted name, in which a breakpoint is only text. */
 const BREAKPOINT_OR_TEXT =
@@ -80,13 +82,12 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
     throw invalidMigration(
       `the journal has no time for ${tag}; set its "when" to a number of milliseconds`,
     );
-  let problem: string | undefined;
+  let problem = NUL_IN_FIRST_LINE.test(text) ? NOT_DECODED : undefined;
   const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
     if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors
     if (match.startsWith('--') && match.split(BREAKPOINT)[1]?.trim())
       problem = 'has a statement-breakpoint inside a comment; start each statement on a new line';
-    if (!/^[-/]/.test(match) && match.includes('\ufffd'))
-      problem = 'contains characters that could not be decoded; save it as UTF-8';
+    if (!/^[-/]/.test(match) && match.includes('\ufffd')) problem = NOT_DECODED;
     return match;
   });
   const lines = text.split(/\r?\n/);
@@ -106,11 +107,14 @@ function readFolder({ migrationsFolder: folder }: MigrationFolder): MigrationBun
   // Importing node:fs, as Drizzle's own reader does, would break browser bundles.
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs === undefined) throw usageError();
-  const read = (name: string): string => fs.readFileSync(`${folder}/${name}`, 'utf8');
+  const read = (name: string): Uint8Array => fs.readFileSync(`${folder}/${name}`);
+  // As in Drizzle, the recorded hash covers a byte-order mark, and U+FFFD for each invalid byte.
+  const textOf = (bytes: Uint8Array): string =>
+    new TextDecoder(markedEncoding(bytes), { ignoreBOM: true }).decode(bytes);
   try {
     const names = fs.readdirSync(folder).filter((name) => name.endsWith('.sql'));
-    const migrations = Object.fromEntries(names.map((name) => [name, read(name)]));
-    return { journal: JSON.parse(read('meta/_journal.json')), migrations };
+    const migrations = Object.fromEntries(names.map((name) => [name, textOf(read(name))]));
+    return { journal: JSON.parse(fileText(read('meta/_journal.json'))), migrations };
   } catch (error) {
     const message = `cannot read the migrations in ${folder} (${(error as Error).message}); pass the output directory of drizzle-kit 0.31`;
     throw new FerrisError('FERRIS_NOT_FOUND', message, {}, error);

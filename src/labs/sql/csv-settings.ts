@@ -24,6 +24,9 @@ const ENCODINGS = [
   'GBK',
   'Big5',
   'EUC-KR',
+  'UTF-16LE',
+  'UTF-16BE',
+  'UTF-8',
 ];
 
 export const CSV_FIELDS: Record<keyof CsvSettings, Field> = {

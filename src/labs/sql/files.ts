@@ -1,11 +1,8 @@
 // Turns a file that the reader has chosen into an action. A file that is too large is rejected
 // after reading only its first bytes.
 
-import {
-  binaryProblem,
-  detectEncoding,
-  previewText,
-} from '../../../engine/sql/transfer/csv/text.ts';
+import { fileText, previewText } from '../../../engine/base/file-text.ts';
+import { binaryProblem } from '../../../engine/sql/transfer/csv/binary.ts';
 import { crc32, FerrisError, utf8 } from '../../kit/engine.ts';
 import {
   FILE_NAME_LENGTH_MAX,
@@ -47,12 +44,11 @@ export async function readFiles(
   const head = await bytesOf(file.slice(0, HEAD_BYTES)).catch(() => new Uint8Array());
   if (head.length === 0) throw notOpened('is empty or cannot be read');
   const wal = files.find(({ name }) => name === `${file.name}-wal`);
-  if (previewText({ head }, 'utf-8').startsWith('SQLite format 3\0'))
-    return readDatabase(file, wal);
+  const text = previewText(head);
+  if (text.startsWith('SQLite format 3\0')) return readDatabase(file, wal);
   const problem = binaryProblem(head);
   if (problem) throw notOpened(problem);
   if (CSV_NAME.test(file.name)) return readCsv(file, taken);
-  const text = previewText({ head });
   if (DATABASE_NAME.test(file.name) || DATABASE_HEAD.test(text)) return readDatabase(file, wal);
   if (/^[\s[]*\{\s*"/.test(text)) throw notOpened('is JSON; convert it to CSV');
   return readCsv(file, taken);
@@ -95,10 +91,10 @@ async function readCsv(file: File, taken: readonly string[]): Promise<ChosenFile
   return { action: { do: 'import', table, checksum, ...(isTsv && { isTsv }) }, contents };
 }
 
-/** As in released links, the checksum covers the text. Only a legacy file is identified by its bytes. */
+/** Saved runs name a file by the checksum of its text, or of its bytes if it needs an encoding. */
 function checksumOf(bytes: Uint8Array): number {
   try {
-    return crc32(utf8(new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes)));
+    return crc32(utf8(fileText(bytes)));
   } catch {
     return crc32(bytes);
   }

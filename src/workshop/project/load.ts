@@ -1,7 +1,8 @@
 // Loads the reader's code from a downloaded project or a single source file. The code is only
 // placed in the editor, and does not run until the reader presses Run.
 
-import { strFromU8, unzipSync } from 'fflate';
+import { unzipSync } from 'fflate';
+import { fileText } from '../../../engine/base/file-text.ts';
 import { PROJECTS, type ProjectKind } from './kinds.ts';
 
 /** Size limits, well above those of any handwritten program. */
@@ -25,10 +26,12 @@ export async function codeIn(kind: ProjectKind, file: File): Promise<Loaded> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const code = isZip ? sourceIn(bytes, source) : bytes;
   if (!code) return refused(`${name} contains no readable ${source}.ts.`);
-  return {
-    code: strFromU8(code),
-    message: `${name} is in the editor. Press Run to see if it passes.`,
-  };
+  try {
+    const message = `${name} is in the editor. Press Run to see if it passes.`;
+    return { code: fileText(code, { name }), message };
+  } catch (error) {
+    return refused(`${(error as Error).message}.`);
+  }
 }
 
 function refused(why: string): Loaded {

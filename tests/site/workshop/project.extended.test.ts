@@ -92,7 +92,8 @@ test('the bundled types match the engine’s', () => {
 describe('importing a project', () => {
   test('the code can be imported from the zip or from store.ts alone', async () => {
     expect((await codeIn('storage', zipFile)).code).toBe(CODE);
-    expect((await codeIn('storage', new File([CODE], 'store.ts'))).code).toBe(CODE);
+    for (const saved of [CODE, `\ufeff${CODE}`, Buffer.from(`\ufeff${CODE}`, 'utf16le')])
+      expect((await codeIn('storage', new File([saved], 'store.ts'))).code).toBe(CODE);
   });
 
   test('a Raft project can be imported only into the Raft workshop', async () => {
@@ -113,6 +114,8 @@ describe('importing a project', () => {
       new File([zipSync({ 'a.txt': strToU8('a') })], 'a.zip'),
       /contains no readable store/,
     ],
+    ['a legacy encoding', new File([Buffer.from('// é\n', 'latin1')], 'a.ts'), /line 1.*as UTF-8/],
+    ['unmarked UTF-16', new File([Buffer.from(CODE, 'utf16le')], 'a.ts'), /NUL.*as UTF-8/],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
   ])('%s is rejected with an explanation and changes nothing', async (_, file, message) => {
     const loaded = await codeIn('storage', file);

@@ -4,9 +4,9 @@
 // parsed with LF endings, and the original endings are restored inside quoted cells.
 
 import Papa from 'papaparse';
+import { LINE_ENDING } from '../../../base/file-text.ts';
 import { InputError, NO_DELIMITER } from './options.ts';
 import { cleanCell, isBlank, TOTAL, toNfc, unescapeIndented } from './rules.ts';
-import { LINE_ENDING } from './text.ts';
 
 /** Unpaired surrogates cannot occur in decoded text. */
 const NEVER_MATCHES = '\udc00\udc00';
@@ -41,7 +41,7 @@ export class CsvParser {
       newline: '\n',
       fastMode: quotes ? undefined : true, // fast mode treats quotes as ordinary characters
     });
-    const edge = delimiter.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+    const edge = RegExp.escape(delimiter);
     if (quotes && delimiter !== ' ' && delimiter !== NO_DELIMITER)
       this.#quotedCell = new RegExp(
         `(?<=^|${edge}) *("[^"]*(?:""[^"]*)*")(?= *(?:${edge}|$))`,

@@ -1,6 +1,6 @@
 // Reads CSV and TSV for the command line and the SQL lab. It performs no I/O.
 //
-//     bytes ──► text.ts ──► dialect.ts, parser.ts ──► CsvReader ──► rows
+//     bytes ──► base/file-text.ts ──► dialect.ts, parser.ts ──► CsvReader ──► rows
 //
 // Every cell is text: 007 stays 007, and dates are not interpreted.
 

@@ -3,6 +3,7 @@
 
 import { copyOf } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
+import { fileDecoder, previewText } from '../../../base/file-text.ts';
 import { type Piece, piecesOf, type TextChunks } from '../splitter.ts';
 import { checkHeader, explainRejection } from './header.ts';
 import { HEAD_LENGTH, isSqliteFile, notScriptError } from './recognize.ts';
@@ -55,23 +56,21 @@ export async function openSqlite(
       },
       createFile,
     );
-  if (!isText) return openScriptBytes(input, [copyOf(input)], createFile);
+  if (!isText) return openScriptBytes(input.subarray(0, HEAD_LENGTH), [copyOf(input)], createFile);
   const error = notScriptError(input.substring(0, HEAD_LENGTH));
   if (error !== undefined) throw error;
   return openScript([input], createFile);
 }
 
-/** Opens a script in UTF-8 or UTF-16. @param head at least its first `HEAD_LENGTH` bytes */
+/** @param head the script's first `HEAD_LENGTH` bytes */
 export async function openScriptBytes(
   head: Uint8Array,
   chunks: ByteChunks,
   createFile: CreateFile,
 ): Promise<SqliteSource> {
-  const encoding = encodingOf(head);
-  const start = new TextDecoder(encoding).decode(head.subarray(0, HEAD_LENGTH));
-  const error = notScriptError(start, head);
+  const error = notScriptError(previewText(head), head);
   if (error !== undefined) throw error;
-  return openScript(decode(chunks, encoding), createFile);
+  return openScript(decode(head, chunks), createFile);
 }
 
 export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Promise<SqliteSource> {
@@ -170,23 +169,8 @@ function withInfinities(statement: string): string {
   return statement.replace(quotedOrInfinity, (match) => (match === 'Inf' ? '9e999' : match));
 }
 
-/** Windows PowerShell saves redirected output as UTF-16 with a byte-order mark. */
-function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-}
-
-async function* decode(chunks: ByteChunks, encoding: string): AsyncGenerator<string> {
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  function textOf(bytes?: Uint8Array): string {
-    try {
-      return decoder.decode(bytes, { stream: bytes !== undefined });
-    } catch {
-      throw invalid(
-        `the script is not valid ${decoder.encoding.toUpperCase()}; convert it to UTF-8, or load the database file`,
-      );
-    }
-  }
+async function* decode(head: Uint8Array, chunks: ByteChunks): AsyncGenerator<string> {
+  const textOf = fileDecoder(head);
   for await (const bytes of chunks)
     for (let at = 0; at < bytes.length; at += DECODED_CHUNK_BYTES)
       yield textOf(bytes.subarray(at, at + DECODED_CHUNK_BYTES));

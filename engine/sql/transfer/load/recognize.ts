@@ -73,13 +73,16 @@ export function notScriptError(head: string, bytes?: Uint8Array): FerrisError | 
   if (start.startsWith(MAGIC)) return convertedToText();
   if (/^\s*<(!doctype|html)/i.test(head))
     return inputIs('a web page; check the address from which it was downloaded');
-  const isBinary = (head.slice(0, 128).match(/[^\P{Cc}\s]/gu) ?? []).length >= 3;
+  const controls = head.slice(0, 128).match(/[^\P{Cc}\s]/gu) ?? [];
   // No script starts with a signature, but a script can contain one.
   const other = OTHER_FILES.find(
-    ([offset, signature]) => start.startsWith(signature, offset) && (offset === 0 || isBinary),
+    ([offset, signature]) =>
+      start.startsWith(signature, offset) && (offset === 0 || controls.length >= 3),
   );
   if (other !== undefined) return inputIs(other[2]);
   const foreign = foreignDumpError(head);
+  // The decoder explains NULs, which may be UTF-16.
+  const isBinary = controls.filter((control) => control !== '\0').length >= 3;
   if (foreign !== undefined || !isBinary) return foreign;
   return inputIs(
     'neither a SQLite database nor SQL text; if it is encrypted or compressed, decrypt or extract it first',

@@ -1,9 +1,9 @@
 // Converts a CSV file into the statements that import it.
 
+import { fileText } from '../../../../engine/base/file-text.ts';
 import type { Remedies } from '../../../../engine/sql/transfer/column-survey.ts';
 import { type CsvReport, InputError } from '../../../../engine/sql/transfer/csv/options.ts';
 import { TableReader } from '../../../../engine/sql/transfer/csv/table-reader.ts';
-import { ChunkDecoder } from '../../../../engine/sql/transfer/csv/text.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
 import { FerrisError } from '../../../kit/engine.ts';
 import type { ImportAction } from '../actions.ts';
@@ -27,12 +27,14 @@ export function planCsv(
   warnings: string[] = [],
 ): ImportPlan {
   const report: CsvReport = { format: settings.isTsv ? 'tsv' : 'csv', warnings };
-  const decoder = new ChunkDecoder(bytes, settings.encoding, setField, (text) =>
-    warnings.push(text),
-  );
+  const text = fileText(bytes, {
+    encoding: settings.encoding,
+    remedy: (encoding) => setField('encoding', encoding),
+    warn: (message) => warnings.push(message),
+  });
   const reader = new TableReader(settings, report, setField);
   try {
-    const rows = reader.push(decoder.decode(bytes) + decoder.decode()).concat(reader.finish());
+    const rows = reader.push(text).concat(reader.finish());
     if (rows.length > CSV_ROWS_MAX) {
       const message = `it has more than ${CSV_ROWS_MAX.toLocaleString('en')} rows; open a smaller copy, or use the command line`;
       throw new FerrisError('FERRIS_TOO_LARGE', message);

@@ -1,9 +1,12 @@
 // Every migration and statement either runs once or is reported.
 
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { warnOnce } from '../../../../engine/api/arguments.ts';
 import { drizzle, migrate } from '../../../../engine/sql/adapters/drizzle.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
+import { scratch } from '../../../cli/ferrisdb.ts';
 import { openEmpty } from '../../api/backends.ts';
 
 vi.mock('../../../../engine/api/arguments.ts', { spy: true });
@@ -96,6 +99,7 @@ test.each([
   [`-- ${log('a')};${BREAK}\n${log('b')}`, 'b', ''],
   [`${log('a')}; -- note ${BREAK} ${log('b')}`, '', 'inside a comment'],
   [log('caf\ufffd'), '', 'save it as UTF-8'],
+  [[...log('a')].join('\0'), '', 'save it as UTF-8'],
   [`${log('a')} -- caf\ufffd`, 'a', ''],
   [`${log('x')}; ROLLBACK; BEGIN; ${log('y')}`, '', 'remove ROLLBACK'],
   [`ROLLBACK; BEGIN; ${log('y')}`, 'y', ''],
@@ -104,6 +108,24 @@ test.each([
   await expectOutcome(migrate(orm, bundle('a1', { 'a1.sql': script })), error);
   expect(await logged()).toBe(expected);
 });
+
+test.each(['utf8', 'utf16le'] as const)(
+  'a folder in %s with byte-order marks',
+  async (encoding) => {
+    const { orm, logged } = await setUp();
+    const folder = scratch();
+    const save = (name: string, text: string) => writeFileSync(join(folder, name), text, encoding);
+    const source = bundle('a1', { 'a1.sql': `\ufeff${log('é')}` });
+    mkdirSync(join(folder, 'meta'));
+    save('meta/_journal.json', `\ufeff${JSON.stringify(source.journal)}`);
+    save('a1.sql', source.migrations['a1.sql']);
+    await migrate(orm, { migrationsFolder: folder });
+    // The recorded hash covers the mark, or this would report a changed migration.
+    await migrate(orm, source);
+    expect(await logged()).toBe('é');
+    expectWarning('');
+  },
+);
 
 test('a file that the journal omits is rejected', async () => {
   const { orm, logged } = await setUp();
