@@ -34,6 +34,7 @@ const REMEDIES: Remedies = {
 
 interface Spooled {
   readonly count: number;
+  readonly quotedColumns: ReadonlySet<number>;
   /** Yields the header and then the rows. */
   rows(): Generator<TextRow>;
 }
@@ -50,7 +51,7 @@ export async function importTable(
 
   async function importInput(input: Input): Promise<void> {
     const { table, primaryKey, text, append, decimal, missing } = options;
-    const { count, rows } = await spool(input, spill, options, interpretation);
+    const { count, quotedColumns, rows } = await spool(input, spill, options, interpretation);
     const settings: ImportCsvOptions = {
       primaryKey,
       append,
@@ -64,8 +65,8 @@ export async function importTable(
       },
     };
     const sql = sqlDatabase(await session.writing(), sqlOptionsOf(session, options));
-    const result = await importRows(sql, table, rows, settings, REMEDIES).finally(() =>
-      progress.end(),
+    const result = await importRows(sql, table, rows, settings, REMEDIES, quotedColumns).finally(
+      () => progress.end(),
     );
     const { columns } = result;
     warnings.push(...(result.warnings ?? []));
@@ -118,5 +119,5 @@ async function spool(
     yield reader.header;
     for (const extent of extents) yield* JSON.parse(spill.read(...extent).toString());
   }
-  return { count: reader.rowCount, rows };
+  return { count: reader.rowCount, quotedColumns: reader.quotedColumns, rows };
 }

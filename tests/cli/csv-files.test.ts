@@ -95,6 +95,8 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['narrow-header.csv', 'a,b\nx,y,1\nz,w,2\n', undefined, /could start here or on line 2/],
   ['bank.csv', 'a,b\nx,"-2,56"\n', [{ a: 'x', b: -2.56 }], /^$/],
   ['thousands.csv', 'a,b\n"1,500",1.250\n', [{ a: 1500, b: 1.25 }], /^$/],
+  ['marked.csv', 'a;b\n"1.500";2\n', [{ a: '1.500', b: 2 }], /is ambiguous, so the column is TEXT/],
+  ['all-quoted.csv', '"a";"b"\n"1.500";"2"\n', undefined, /is ambiguous; for 1.5/],
   ['utf32.csv', latin1('\xff\xfe\0\0a\0\0\0'), undefined, /is UTF-32 text/],
   ['unclosed.csv', 'a,b\n1,"2\n', undefined, /line 2: a quoted cell is never closed/],
   ['wide.csv', 'a,b\n1,2\n1,2\n1,2,3\n', undefined, /line 4: the row has 3 cells/],
@@ -321,6 +323,13 @@ test.each([
   ['SELECT 1.125 AS a', ','],
   ['SELECT 1.125 AS a, 2 AS b', ';'],
   ['SELECT 1.125 AS a, 2 AS b', '\t'],
+  [`SELECT '1.500' AS a UNION ALL SELECT '2.500'`, ','],
+  [`SELECT '1,500' AS a`, ','],
+  [`SELECT '1.125' AS a, 2 AS b UNION ALL SELECT 'Total', 2`, ';'],
+  [`SELECT '1.125' AS a, 2 AS b`, ';'],
+  [`SELECT '+1.500' AS a, '1,500' AS b`, '\t'],
+  [`SELECT '# 1' AS "#", 'x' AS b UNION ALL SELECT '2', 'y'`, ','],
+  [`SELECT '#' AS "# of items" UNION ALL SELECT 'y'`, ','],
 ])('the export of %s with %j imports without options', async (query, delimiter) => {
   const data = await databaseWith([['a', 'b']]);
   const { stdout, stderr } = await cli([

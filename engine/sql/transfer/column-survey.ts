@@ -4,7 +4,8 @@
 // 2. Codes stay text: +4420 unless the column has a negative number, and versions such as 1.1, 1.10.
 // 3. The cell 1.500 is 1.5 or 1500, depending on the file's decimal mark. Unless an option gives
 //    the mark, it comes from the other cells, such as 9,50, or from a comma as the delimiter.
-// 4. If nothing settles the mark of such a cell, the import fails and names the option.
+// 4. If nothing settles the mark of such a cell, the import fails and names the option. If the
+//    file marks the cell as text with quotes, the column stays text instead.
 
 import { FerrisError } from '../../base/errors.ts';
 import {
@@ -47,6 +48,8 @@ export interface ColumnRule extends Pick<CellFormat, 'isEmptyNull'> {
   readonly isKey?: boolean;
   /** If true, even a cell that is listed in `missing` is stored as it is. */
   readonly isVerbatim?: boolean;
+  /** If true, an ambiguous number makes the column TEXT instead of failing the import. */
+  readonly isQuoted?: boolean | undefined;
 }
 
 interface Example {
@@ -85,6 +88,7 @@ export class ColumnSurvey {
   readonly #readings = { plain: new Reading(), '.': new Reading(), ',': new Reading() };
   #marker: Example | undefined;
   #ambiguous: Example | undefined;
+  #isUnsettled = false;
   #valueCount = 0;
   #amountCount = 0;
   #hasOnlyCodes = true;
@@ -168,7 +172,7 @@ export class ColumnSurvey {
     const isCode = rule.type ? rule.type === 'TEXT' : this.#isCode;
     const mark = isCode ? undefined : this.#chooseMark(columns, rule, remedies);
     const reading = this.#readings[mark ?? 'plain'];
-    const isText = isCode || reading.misfit || (rule.isKey && this.#marker);
+    const isText = isCode || this.#isUnsettled || reading.misfit || (rule.isKey && this.#marker);
     const type = rule.type ?? (isText ? 'TEXT' : reading.types.type);
     const format = { type, mark, isEmptyNull: rule.isEmptyNull };
     if (missing && !rule.isVerbatim)
@@ -179,6 +183,11 @@ export class ColumnSurvey {
   /** Explains a column that looks numeric but stays text, and the cells that become NULL. */
   *warnings({ type, mark, isMissing }: CellFormat, remedies: Remedies): Generator<string> {
     const { misfit } = this.#readings[mark ?? 'plain'];
+    if (this.#isUnsettled) {
+      const remedy = `if it is a number, ${remedies.decimal('.')} or ${remedies.decimal(',')}`;
+      yield this.#describe(this.#ambiguous!, `is ambiguous, so the column is TEXT; ${remedy}`);
+      return;
+    }
     const keepText = `to keep the column as text, ${remedies.text(this.name)}`;
     if (type === 'TEXT' && this.#version) {
       yield `column ${JSON.stringify(this.name)} is TEXT, so that ${this.#version} differs from ${Number(this.#version)}; if they are numbers, ${remedies.decimal('.')}`;
@@ -201,7 +210,7 @@ export class ColumnSurvey {
 
   #chooseMark(
     columns: readonly ColumnSurvey[],
-    { type, isKey }: ColumnRule,
+    { type, isKey, isQuoted }: ColumnRule,
     remedies: Remedies,
   ): DecimalMark | undefined {
     const { decimal } = this.#options;
@@ -226,6 +235,8 @@ export class ColumnSurvey {
     if (mark && (cell.includes(mark) || witnesses.some(({ isCertain }) => isCertain))) return mark;
     // This is how programs print a fraction, and how an export writes it.
     if (witnesses.length === 0 && delimiter !== ';' && /\.\d\d[1-9]$/.test(cell)) return '.';
+    this.#isUnsettled = isQuoted === true && !type;
+    if (this.#isUnsettled) return undefined;
     const choice = (mark: DecimalMark): string =>
       `for ${Number(plainNumber(cell, mark))}, ${remedies.decimal(mark)}`;
     const problem = `is ambiguous; ${choice('.')}; ${choice(',')}`;

@@ -87,6 +87,7 @@ export async function importRows(
   source: CsvSource,
   options: ImportCsvOptions | undefined,
   remedies: Remedies,
+  quotedColumns?: ReadonlySet<number>,
 ): Promise<ImportCsvResult> {
   const { primaryKey, types, append, onProgress, ...format } = copyOptions(
     'importCsv',
@@ -113,6 +114,7 @@ export async function importRows(
   const layout = survey.conclude(
     rules,
     append ? { ...remedies, text: () => 'declare it as TEXT' } : remedies,
+    quotedColumns,
   );
   const { columns, warnings } = layout;
   const { rows } = survey;

@@ -65,10 +65,11 @@ export function planImport(
   [header = [], ...rows]: readonly TextRow[],
   options: CsvFormatOptions = {},
   remedies: Remedies = LIBRARY_REMEDIES,
+  quotedColumns?: ReadonlySet<number>,
 ): ImportPlan {
   const survey = new TableSurvey(header, options);
   for (const row of rows) survey.add(row);
-  const layout = survey.conclude([], remedies);
+  const layout = survey.conclude([], remedies, quotedColumns);
   const { columns, warnings } = layout;
   const batcher = new InsertBatcher(table, layout);
   const inserts = rows.flatMap((row) => batcher.add(row) ?? []).concat(batcher.flush() ?? []);
@@ -106,11 +107,15 @@ export class TableSurvey {
   }
 
   /** Decides how to read each column. `rules` is in the order of the header. */
-  conclude(rules: readonly ColumnRule[], remedies: Remedies): TableLayout {
+  conclude(
+    rules: readonly ColumnRule[],
+    remedies: Remedies,
+    quotedColumns?: ReadonlySet<number>,
+  ): TableLayout {
     const mayBeNumeric = (index: number): boolean => rules[index]?.type !== 'TEXT';
     const candidates = this.#columns.filter((_, index) => mayBeNumeric(index));
     const formats = this.#columns.map((column, index) =>
-      column.format(candidates, rules[index] ?? {}, remedies),
+      column.format(candidates, { ...rules[index], isQuoted: quotedColumns?.has(index) }, remedies),
     );
     return {
       columns: this.names.map((name, index) => ({

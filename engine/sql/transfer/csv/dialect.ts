@@ -8,6 +8,7 @@ import {
   commonWidth,
   findStart,
   firstFullRecord,
+  hasQuotedNames,
   lacksFirstName,
   type TableStart,
 } from './header.ts';
@@ -106,8 +107,8 @@ function parseSample(sample: string, delimiter: string, options: CsvOptions): Ca
   if (/^"?sep=.?"?[,;\t|]*[\r\n]/.test(sample)) parsed.shift();
   const filled = parsed.filter(({ line, isEmpty }) => line >= (options.header ?? 0) && !isEmpty);
   // The last of the leading comments is kept, because some programs write the header as a comment.
-  const comments =
-    options.header === undefined ? filled.findIndex(({ source }) => !COMMENT.test(source)) : 0;
+  const isHeaderKnown = options.header !== undefined || (filled[0] && hasQuotedNames(filled));
+  const comments = isHeaderKnown ? 0 : filled.findIndex(({ source }) => !COMMENT.test(source));
   const records = filled.slice(Math.max(comments - 1, 0)).slice(0, SAMPLE_RECORDS);
   const { width, count } = commonWidth(records.map(({ cells }) => cells.length));
   return { delimiter, records, width, score: count };

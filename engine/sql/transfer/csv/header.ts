@@ -69,7 +69,7 @@ export function firstFullRecord(records: Records): CsvRecord {
 }
 
 /** R quotes every name, and so does an export whose names could be mistaken for values. */
-function hasQuotedNames(records: Records): boolean {
+export function hasQuotedNames(records: Records): boolean {
   const [first, ...rows] = records;
   const isFullyQuoted = (record: CsvRecord): boolean =>
     record.cells.every((cell) => isQuoted(record, cell)) && hasOptionalQuotes(record);

@@ -5,6 +5,7 @@
 
 import Papa from 'papaparse';
 import { LINE_ENDING } from '../../../base/file-text.ts';
+import { AMBIGUOUS } from '../cells.ts';
 import { InputError, NO_DELIMITER } from './options.ts';
 import { cleanCell, isBlank, TOTAL, toNfc, unescapeIndented } from './rules.ts';
 
@@ -127,6 +128,12 @@ export function hasOptionalQuotes(record: CsvRecord): boolean {
   const isPlain = (cell: string): boolean =>
     !/^$|^\s|\s$|[,;|\t\r\n"]/.test(cell) && !TOTAL.test(cell);
   return record.cells.some((cell) => isPlain(cell) && isQuoted(record, cell));
+}
+
+/** Like `hasOptionalQuotes` for a row, in which an export also quotes text such as 1.500. */
+export function quotesPlainCell(record: CsvRecord): boolean {
+  const cells = record.cells.filter((cell) => !AMBIGUOUS.test(cleanCell(cell)));
+  return hasOptionalQuotes({ ...record, cells });
 }
 
 export function filledWidth({ cells }: CsvRecord): number {

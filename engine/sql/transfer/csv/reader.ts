@@ -13,7 +13,7 @@ import {
   NO_DELIMITER,
   type Remedy,
 } from './options.ts';
-import { CsvParser, type CsvRecord, filledWidth, hasOptionalQuotes, isQuoted } from './parser.ts';
+import { CsvParser, type CsvRecord, filledWidth, isQuoted, quotesPlainCell } from './parser.ts';
 import { areEntryColumns, cleanCell, isBlank, TOTAL } from './rules.ts';
 
 /** A longer run of lines is part of the table. */
@@ -74,7 +74,7 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
 
   /** An export quotes a doubtful cell, but quotes mean nothing in a file that has them everywhere. */
   protected isMarkedAsData(record: CsvRecord, cell: string): boolean {
-    return isQuoted(record, cell) && !(this.#lastRow && hasOptionalQuotes(this.#lastRow));
+    return isQuoted(record, cell) && !(this.#lastRow && quotesPlainCell(this.#lastRow));
   }
 
   protected cleanNames(cells: readonly string[]): readonly string[] {

@@ -1,14 +1,17 @@
 // Reads a CSV file as the header and the rows of a SQL table.
 
+import { AMBIGUOUS } from '../cells.ts';
 import { columnNames, type TextRow } from '../import-plan.ts';
 import { counted, quoted } from '../printable.ts';
-import { type CsvRecord, cellText } from './parser.ts';
+import { type CsvRecord, cellText, isQuoted, quotesPlainCell } from './parser.ts';
 import { CsvReader } from './reader.ts';
 
 export class TableReader extends CsvReader<TextRow> {
   /** Complete after `finish`, because a row can add an unnamed column. */
   header: string[] = [];
   rowCount = 0;
+  /** The positions of the columns that quote a cell such as 1.500, as an export does for text. */
+  readonly quotedColumns = new Set<number>();
   #emptyRows = 0;
   #firstEmptyLine = 0;
 
@@ -39,6 +42,9 @@ export class TableReader extends CsvReader<TextRow> {
     const row = withoutPadding(
       this.options.verbatim ? cells : cells.map((cell) => cellText(record, cell)),
     );
+    for (const [index, cell] of row.entries())
+      if (AMBIGUOUS.test(cell) && isQuoted(record, cells[index]!) && !quotesPlainCell(record))
+        this.quotedColumns.add(index);
     while (this.header.length < row.length) this.header.push('');
     this.rowCount++;
     return row;

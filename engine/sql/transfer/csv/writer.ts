@@ -4,7 +4,7 @@ import Papa from 'papaparse';
 import { formatHex } from '../../values/format.ts';
 import type { SqlValue } from '../../values/value.ts';
 import { AMBIGUOUS } from '../cells.ts';
-import { COMMON_NAME, DELIMITERS, escapeFormula, TOTAL } from './rules.ts';
+import { COMMON_NAME, DELIMITERS, escapeFormula, TOTAL, unescapeFormula } from './rules.ts';
 
 const ANY_DELIMITER = new RegExp(`[${DELIMITERS.join('')}]`);
 
@@ -28,11 +28,16 @@ export function csvLines(
 ): string {
   // Without quotes, a reader would split one column, trim a cell, and doubt a blank row or a total.
   const isGenerous = quoting === 'generous' || rows[0]?.length === 1;
+  // Quotes keep 1.500 as text. A number that `cellOf` wrote is not quoted, and needs no help.
+  const isAmbiguous = (cell: string): boolean =>
+    AMBIGUOUS.test(unescapeFormula(cell)) && (delimiter === ';' || cell.endsWith('0'));
   const quotes = (cell: string, index: number): boolean =>
     (index === 0 && cell === '') ||
     cell !== cell.trim() ||
     TOTAL.test(cell) ||
-    (isGenerous ? cell === '' || ANY_DELIMITER.test(cell) : hidesFormula(cell));
+    (isGenerous
+      ? cell === '' || ANY_DELIMITER.test(cell) || isAmbiguous(cell)
+      : hidesFormula(cell));
   // Most programs skip a blank line, so a lone NULL is written like empty text.
   const cellsOf = (row: readonly SqlValue[]) =>
     row.map((value) => cellOf(value, delimiter) ?? (row.length === 1 ? '' : null));

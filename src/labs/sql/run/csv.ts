@@ -40,7 +40,13 @@ export function planCsv(
       throw new FerrisError('FERRIS_TOO_LARGE', message);
     }
     const format = { delimiter: report.delimiter, decimal: settings.decimal };
-    const plan = planImport(table, [reader.header, ...rows], format, REMEDIES);
+    const plan = planImport(
+      table,
+      [reader.header, ...rows],
+      format,
+      REMEDIES,
+      reader.quotedColumns,
+    );
     for (const warning of plan.warnings) warnings.push(warning);
     return { ...plan, warnings };
   } catch (error) {
