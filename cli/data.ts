@@ -3,7 +3,7 @@
 //     UTF-8 text     "order/1"
 //     other bytes    { "hex": "00ff" }
 
-import { compareBytes, hex, utf8 } from '../engine/base/bytes.ts';
+import { compareBytes, utf8 } from '../engine/base/bytes.ts';
 import { FerrisError, type KeyRange } from '../package/node.ts';
 import { quoted, textOf } from './terminal.ts';
 
@@ -26,10 +26,12 @@ export function typed(text: string, isHex: boolean | undefined): Uint8Array {
 
 /** @throws FERRIS_INVALID_ARGUMENT */
 export function fromHex(digits: string): Uint8Array {
-  if (digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits))
-    return new Uint8Array(Buffer.from(digits, 'hex'));
-  const message = `${quoted(digits)} is not hexadecimal; write two digits for each byte, such as 00ff`;
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  try {
+    return Uint8Array.fromHex(digits);
+  } catch {
+    const message = `${quoted(digits)} is not hexadecimal; write two digits for each byte, such as 00ff`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
 }
 
 /** Converts the range options to a key range. @throws FERRIS_INVALID_ARGUMENT */
@@ -45,6 +47,6 @@ export type JsonData = string | { readonly hex: string };
 
 /** Returns a string for valid UTF-8, and hexadecimal otherwise. */
 export function jsonOf(bytes: Uint8Array, isHex?: boolean): JsonData {
-  if (isHex) return hex(bytes);
-  return textOf(bytes) ?? { hex: hex(bytes) };
+  if (isHex) return bytes.toHex();
+  return textOf(bytes) ?? { hex: bytes.toHex() };
 }

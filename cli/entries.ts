@@ -1,7 +1,6 @@
 // The get, put, delete, scan and count commands.
 
 import { fstatSync } from 'node:fs';
-import { hex } from '../engine/base/bytes.ts';
 import { VALUE_BYTES_MAX } from '../engine/lsm/entry.ts';
 import { FerrisError } from '../package/node.ts';
 import { emptyArgument } from './arguments.ts';
@@ -25,7 +24,7 @@ export async function get(
   }
   if (options.raw) await write(value);
   else if (options.json) await write(`${JSON.stringify(jsonOf(value, options.hex))}\n`);
-  else if (options.hex) await write(`${hex(value)}\n`);
+  else if (options.hex) await write(`${value.toHex()}\n`);
   else if (process.stdout.isTTY) await write(`${printable(value)}\n`);
   else await write(Buffer.concat([value, Buffer.from('\n')]));
   return true;
@@ -126,7 +125,7 @@ function lineOf(key: Uint8Array, value: Uint8Array | undefined, options: DataOpt
     const entry = { key: jsonOf(key, options.hex), value: value && jsonOf(value, options.hex) };
     return JSON.stringify(entry);
   }
-  const shown = options.hex ? hex : printable;
+  const shown = options.hex ? (bytes: Uint8Array) => bytes.toHex() : printable;
   return value === undefined ? shown(key) : `${shown(key)}\t${shown(value)}`;
 }
 

@@ -132,11 +132,4 @@ export class Pglite implements Peer {
 }
 
 /** Formats bytes as a PostgreSQL bytea literal. */
-const literal = (bytes: Uint8Array) => `'\\x${hex(bytes)}'`;
-
-const DIGITS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-
-function hex(bytes: Uint8Array & { toHex?: () => string }): string {
-  if (bytes.toHex) return bytes.toHex();
-  return Array.from(bytes, (byte) => DIGITS[byte]).join('');
-}
+const literal = (bytes: Uint8Array) => `'\\x${bytes.toHex()}'`;

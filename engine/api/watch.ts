@@ -9,7 +9,7 @@
 // Comparing decoded text would miss an increment between the two calls. Reads therefore record the
 // bytes of short lossy values, and the next watch on the key takes them.
 
-import { copyOf, equalBytes, hex, text, utf8 } from '../base/bytes.ts';
+import { copyOf, equalBytes, text, utf8 } from '../base/bytes.ts';
 import { ignoring, type KnownOptions, optionsOf } from '../base/options.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, WatchId } from './backend.ts';
@@ -111,15 +111,15 @@ export function recordLossyRead(backend: Backend, key: Uint8Array, value: Uint8A
   if (key.length + value.length > ENTRY_BYTES_MAX) return;
   const values = lossyReads.get(backend) ?? new Map<string, Uint8Array>();
   lossyReads.set(backend, values);
-  values.set(hex(key), copyOf(value));
+  values.set(key.toHex(), copyOf(value));
   if (values.size > KEYS_MAX) values.delete(values.keys().next().value as string);
 }
 
 /** Returns the recorded or current value of `key` if it decodes to `seen`, else `seen` as UTF-8. */
 async function originalBytes(backend: Backend, key: Uint8Array, seen: string): Promise<Uint8Array> {
   const values = lossyReads.get(backend);
-  const recorded = values?.get(hex(key));
-  values?.delete(hex(key)); // a stale record must not resolve more than one watch
+  const recorded = values?.get(key.toHex());
+  values?.delete(key.toHex()); // a stale record must not resolve more than one watch
   if (recorded !== undefined && text(recorded) === seen) return recorded;
   const current = await currentValue(backend, key);
   return current !== undefined && text(current) === seen ? current : utf8(seen);

@@ -1,4 +1,4 @@
-// Helpers to compare, copy and concatenate byte arrays and to convert them to text and hexadecimal.
+// Helpers to compare, copy and concatenate byte arrays and to convert them to and from text.
 // Keys are ordered as by memcmp: as unsigned bytes, with a prefix before its extensions.
 
 const encoder = new TextEncoder();
@@ -178,20 +178,6 @@ export function hex(bytes: Uint8Array): string {
   return text(digits);
 }
 
-/** Decodes hexadecimal in either case. The input is not validated. */
-export function fromHex(digits: string): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(digits.length >> 1);
-  for (let i = 0; i < bytes.length; i++)
-    bytes[i] = (digitAt(digits, 2 * i) << 4) | digitAt(digits, 2 * i + 1);
-  return bytes;
-}
-
-/** In ASCII, only letters have bit 6 set, and their low bits count from 1 for `a` or `A`. */
-function digitAt(digits: string, index: number): number {
-  const code = digits.charCodeAt(index);
-  return (code & 15) + (code >> 6) * 9;
-}
-
 /**
  * Formats a key or value for messages and transcripts: as quoted text if every byte is printable
  * ASCII, and as hexadecimal otherwise. The output is truncated after `maxBytes`.
@@ -200,5 +186,5 @@ export function show(bytes: Uint8Array, maxBytes = 32): string {
   const cut = bytes.length > maxBytes ? bytes.subarray(0, maxBytes) : bytes;
   const tail = bytes.length > maxBytes ? `... (${bytes.length} bytes)` : '';
   const printable = cut.every((byte) => byte >= 0x20 && byte < 0x7f);
-  return printable ? `"${text(cut)}"${tail}` : `0x${hex(cut)}${tail}`;
+  return printable ? `"${text(cut)}"${tail}` : `0x${cut.toHex()}${tail}`;
 }

@@ -36,7 +36,7 @@ export function shareLink(figure: string, history: LinkedHistory): string {
   const { version, seed, actions, cursor } = history;
   if (cursor > LINK_EVENTS_MAX) throw tooLarge(`${cursor} events`);
   const json = JSON.stringify([LINK_FORMAT, version, seed, actions, cursor]);
-  const fragment = `${figure}.${toBase64Url(utf8(json))}`;
+  const fragment = `${figure}.${utf8(json).toBase64({ alphabet: 'base64url', omitPadding: true })}`;
   if (fragment.length <= LINK_CHARACTERS_MAX && actions.length <= LINK_ACTIONS_MAX)
     return `#f=${fragment}`;
   throw tooLarge(`${actions.length} actions`);
@@ -45,10 +45,4 @@ export function shareLink(figure: string, history: LinkedHistory): string {
 function tooLarge(size: string): FerrisError {
   const message = `this history of ${size} is too long for a link; share a shorter one`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }

@@ -9,7 +9,7 @@
 // 3. `=` followed by anything other than hexadecimal is never an escaped name, so backends can use
 //    such names for their own files.
 
-import { fromHex, hex, text, utf8 } from '../base/bytes.ts';
+import { text, utf8 } from '../base/bytes.ts';
 
 const PLAIN = /^[a-z0-9_-](?:[a-z0-9_.-]*[a-z0-9_-])?$/;
 // Windows treats these names as devices, with or without an extension.
@@ -18,12 +18,12 @@ const ESCAPED = /^=((?:[0-9a-f]{2})+)$/;
 
 /** Returns the host file name for `name`. */
 export function escapeName(name: string): string {
-  return PLAIN.test(name) && !DEVICE.test(name) ? name : `=${hex(utf8(name))}`;
+  return PLAIN.test(name) && !DEVICE.test(name) ? name : `=${utf8(name).toHex()}`;
 }
 
 /** Reverses `escapeName`. Returns undefined if `escapeName` cannot have produced `escaped`. */
 export function unescapeName(escaped: string): string | undefined {
   const digits = ESCAPED.exec(escaped)?.[1];
-  const name = digits === undefined ? escaped : text(fromHex(digits));
+  const name = digits === undefined ? escaped : text(Uint8Array.fromHex(digits));
   return escapeName(name) === escaped ? name : undefined;
 }

@@ -3,7 +3,6 @@
 //    00000000  46 44 42 5f 57 41 4c 00                            magic     FDB_WAL\0  what kind ...
 //    00000008  01 00                                              version   1          version of ...
 
-import { hex } from '../base/bytes.ts';
 import type { Span } from '../base/layout.ts';
 
 const BYTES_A_LINE = 16;
@@ -53,7 +52,7 @@ function hexOffset(offset: number): string {
 }
 
 function spaced(bytes: Uint8Array): string {
-  return hex(bytes).replace(/..(?=.)/g, '$& ');
+  return bytes.toHex().replace(/..(?=.)/g, '$& ');
 }
 
 /** Prints checksums in hexadecimal, and other values as text with unprintable bytes escaped. */
@@ -61,6 +60,6 @@ function printedValue({ kind, value }: Span): string {
   if (value === undefined) return '';
   if (kind === 'checksum' && typeof value === 'number') return `0x${hexOffset(value)}`;
   return String(value).replace(/[^\x20-\x7e]/g, (character) => {
-    return character === '\0' ? '\\0' : `\\x${hex(Uint8Array.of(character.charCodeAt(0)))}`;
+    return character === '\0' ? '\\0' : `\\x${Uint8Array.of(character.charCodeAt(0)).toHex()}`;
   });
 }

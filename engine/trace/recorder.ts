@@ -4,7 +4,7 @@
 // can be compared by one number. The same scenario, seed and actions give the same trace hash in
 // Node and in every browser.
 
-import { hex, isBytes, utf8 } from '../base/bytes.ts';
+import { isBytes, utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
 import type { EngineEvent } from './events.ts';
 
@@ -52,6 +52,6 @@ export class Recorder<E extends { readonly type: string } = EngineEvent> {
 export function canonical(value: unknown): string {
   return JSON.stringify(value, (_key, inner) => {
     if (typeof inner === 'bigint') return `${inner}n`;
-    return isBytes(inner) ? `0x${hex(inner)}` : inner;
+    return isBytes(inner) ? `0x${inner.toHex()}` : inner;
   });
 }

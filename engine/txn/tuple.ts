@@ -17,7 +17,7 @@
 // number 4, which is an integer. `unpack` attaches the exact form of such elements to the array
 // that it returns (exact-items.ts), so `pack(unpack(key))` always equals `key`.
 
-import { concatBytes, copyAt, copyOf, fromHex, hex, isBytes, textAt, utf8 } from '../base/bytes.ts';
+import { concatBytes, copyAt, copyOf, isBytes, textAt, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { assertBinaryKey } from './binary-key.ts';
 import { exactItemsOf, rememberExactItems } from './exact-items.ts';
@@ -64,14 +64,14 @@ export class Uuid {
   constructor(uuid: string | Uint8Array) {
     this.bytes =
       typeof uuid === 'string'
-        ? fromHex((uuid.replaceAll('-', '').match(/[0-9a-f]{2}/gi) ?? []).join(''))
+        ? Uint8Array.fromHex((uuid.replaceAll('-', '').match(/[0-9a-f]{2}/gi) ?? []).join(''))
         : copyOf(uuid);
     if (this.bytes.length !== UUID_BYTES)
       throw invalid('a UUID must have 16 bytes or 32 hexadecimal digits');
   }
 
   toString(): string {
-    return hex(this.bytes).replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+    return this.bytes.toHex().replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   }
 }
 
@@ -291,7 +291,7 @@ class Packer {
   #bigint(number: bigint): void {
     const magnitude = number < 0n ? -number : number;
     const digits = number === 0n ? '' : magnitude.toString(16);
-    const bytes = fromHex(digits.padStart(digits.length + (digits.length % 2), '0'));
+    const bytes = Uint8Array.fromHex(digits.padStart(digits.length + (digits.length % 2), '0'));
     const { length } = bytes;
     if (length > 255) throw invalid(`a tuple integer can have at most 255 bytes, not ${length}`);
     const flip = number < 0n ? 0xff : 0;

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Sorter } from '../../cli/import/sorter.ts';
 import { SpillFile } from '../../cli/import/spill-file.ts';
-import { hex, text } from '../../engine/base/bytes.ts';
+import { text } from '../../engine/base/bytes.ts';
 import { sampleSize } from '../support/tiers.ts';
 import { scratch } from './ferrisdb.ts';
 
@@ -20,9 +20,9 @@ test('sorts by bytes across runs and keeps the last value of each key', async ()
     for (const [index, [key, size]] of entries.entries()) {
       const value = ''.padEnd(size, `${index},`);
       sorter.add({ key, value });
-      model.set(hex(Buffer.from(key)), value);
+      model.set(Buffer.from(key).toHex(), value);
     }
-    const sorted = Array.from(sorter.sorted(), ([key, value]) => [hex(key), text(value)]);
+    const sorted = Array.from(sorter.sorted(), ([key, value]) => [key.toHex(), text(value)]);
     expect(sorter.repeatedKey() !== undefined).toBe(model.size < entries.length);
     file.close();
     expect(sorted).toEqual([...model].sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -2,7 +2,7 @@
 // open.test.ts, laid out as that version laid them out.
 
 import { expect, test } from 'vitest';
-import { hex, idbFiles, open, opfsFiles, useDeflate } from '../../engine/index.ts';
+import { idbFiles, open, opfsFiles, useDeflate } from '../../engine/index.ts';
 import { isSystemFile } from '../support/system-files.ts';
 import { ownMerge } from './own-merge.ts';
 
@@ -67,7 +67,7 @@ test.each([...VERSIONS])('version %s in IndexedDB', async (version) => {
   const clock = { nowMs: () => contents.writtenMs };
   const files = idbFiles(name);
   const db = await open({ files, clock, merge: ownMerge, fallback: false });
-  const found = (await db.scan().all()).map(([key, value]) => [hex(key), hex(value)]);
+  const found = (await db.scan().all()).map(([key, value]) => [key.toHex(), value.toHex()]);
   await db.close();
   await files.destroy();
   expect(found).toEqual(contents.now);
@@ -89,11 +89,14 @@ test.each([...VERSIONS])('version %s in the private file system', async (version
   const db = await open({ files, fallback: false });
   // Values that expire are gone by now, and a worker can't be given the merge function.
   const prefix = 'flushed/0';
-  const found = (await db.scan({ prefix }).all()).map(([key, value]) => [hex(key), hex(value)]);
+  const found = (await db.scan({ prefix }).all()).map(([key, value]) => [
+    key.toHex(),
+    value.toHex(),
+  ]);
   await db.close();
   await files.destroy();
   const all: Entries = await (await responseOf(`${version}/pool.json`)).json();
-  const start = hex(new TextEncoder().encode(prefix));
+  const start = new TextEncoder().encode(prefix).toHex();
   const expected = all.filter(([key]) => key.startsWith(start));
   expect(expected.length).toBeGreaterThan(20);
   expect(found).toEqual(expected);

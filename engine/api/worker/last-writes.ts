@@ -10,7 +10,6 @@
 //
 // docs/decisions/0014-opfs-write-buffering.md gives the reasons.
 
-import { hex } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import { holdPage } from '../../env/leaving-page.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
@@ -114,7 +113,7 @@ export class LeavingNote {
       bytes += batch.length;
       if (bytes > SAVED_BYTES_MAX) break;
       writes.push({
-        batch: hex(batch),
+        batch: batch.toHex(),
         hasReads: snapshot !== undefined,
         openEnded,
         stamps,

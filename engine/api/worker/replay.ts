@@ -8,7 +8,7 @@
 //    an opener that could not read the note, the saved writes are discarded.
 // 3. A transaction that has read is not applied, because its snapshot is gone.
 
-import { equalBytes, fromHex } from '../../base/bytes.ts';
+import { equalBytes } from '../../base/bytes.ts';
 import type { Files } from '../../env/files.ts';
 import { Batch, checkBatch, stampBatch } from '../../lsm/batch.ts';
 import { RECORDS_AT, WAL_FORMAT } from '../../lsm/wal/format.ts';
@@ -97,7 +97,7 @@ function indexOf(
 
 /** Returns a write's batch as the store would log it at this sequence number. */
 function batchAt({ batch, stamps = [] }: SavedWrite, sequence: number): Uint8Array {
-  const bytes = fromHex(batch);
+  const bytes = Uint8Array.fromHex(batch);
   stampBatch(bytes, sequence);
   writeVersionstamps(bytes, stamps, sequence);
   return bytes;

@@ -6,7 +6,6 @@
 // The simulator takes requests in this form so that it can record and replay them. Share links
 // contain it, so its field names cannot change. `connect` and `joinCluster` do not use it.
 
-import { fromHex, hex } from '../../base/bytes.ts';
 import type { Position } from '../../lsm/change-log.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { EntryForm, ReadPoint } from '../messages.ts';
@@ -74,9 +73,9 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
         readVersion,
         stamps,
         openEnded,
-        reads: hex(reads),
-        touched: hex(touched),
-        writes: hex(writes),
+        reads: reads.toHex(),
+        touched: touched.toHex(),
+        writes: writes.toHex(),
       };
     }
     case 'watch': {
@@ -85,7 +84,7 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
         return { ask, ...toJsonSpan(request.span), moment: request.readPoint };
       }
       const { key, seen, readPoint } = request;
-      return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment: readPoint };
+      return { ask: 'watch', key: key.toHex(), seen: toOptionalHex(seen), moment: readPoint };
     }
     case 'hold':
       return { ask: 'hold', hold: request.hold, ...toJsonSpan(request.span) };
@@ -103,7 +102,7 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     case 'changes':
       return { ask: 'changes', after: request.after, waitMs: request.waitMs };
     case 'compare':
-      return { ask: 'compare', start: hex(request.start) };
+      return { ask: 'compare', start: request.start.toHex() };
     case 'probe':
       return { ask: 'probe', node: request.node };
     case 'administer':
@@ -127,15 +126,20 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
         readVersion: json.readVersion,
         stamps: json.stamps,
         openEnded: json.openEnded,
-        reads: fromHex(json.reads),
-        touched: fromHex(json.touched),
-        writes: fromHex(json.writes),
+        reads: Uint8Array.fromHex(json.reads),
+        touched: Uint8Array.fromHex(json.touched),
+        writes: Uint8Array.fromHex(json.writes),
       };
       return { type: 'commit', body };
     }
     case 'watch': {
       const { key, seen, moment: readPoint } = json;
-      return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), readPoint };
+      return {
+        type: 'watch',
+        key: Uint8Array.fromHex(key),
+        seen: fromOptionalHex(seen),
+        readPoint,
+      };
     }
     case 'watch writes':
       return {
@@ -163,7 +167,7 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
     case 'changes':
       return { type: 'changes', after: json.after, waitMs: json.waitMs };
     case 'compare':
-      return { type: 'compare', start: fromHex(json.start) };
+      return { type: 'compare', start: Uint8Array.fromHex(json.start) };
     case 'probe':
       return { type: 'probe', node: json.node };
     case 'administer':
@@ -174,17 +178,17 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
 }
 
 function toJsonSpan({ start, end }: KeySpan): JsonSpan {
-  return { start: hex(start), end: toOptionalHex(end) };
+  return { start: start.toHex(), end: toOptionalHex(end) };
 }
 
 function fromJsonSpan({ start, end }: JsonSpan): KeySpan {
-  return { start: fromHex(start), end: fromOptionalHex(end) };
+  return { start: Uint8Array.fromHex(start), end: fromOptionalHex(end) };
 }
 
 function toOptionalHex(bytes: Uint8Array | undefined): string | null {
-  return bytes === undefined ? null : hex(bytes);
+  return bytes === undefined ? null : bytes.toHex();
 }
 
 function fromOptionalHex(digits: string | null): Uint8Array | undefined {
-  return digits === null ? undefined : fromHex(digits);
+  return digits === null ? undefined : Uint8Array.fromHex(digits);
 }

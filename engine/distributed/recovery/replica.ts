@@ -5,7 +5,7 @@
 // in, and a range that moved out but has not been deleted yet.
 
 import { assert } from '../../base/assert.ts';
-import { copyOf, equalBytes, hex } from '../../base/bytes.ts';
+import { copyOf, equalBytes } from '../../base/bytes.ts';
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
 import { Batch, readBatch } from '../../lsm/batch.ts';
@@ -73,10 +73,10 @@ export class Replica {
     for (const { writes, gap } of commits)
       readBatch(writes.batch, (kind, key, value) => {
         if (kind === KIND_DELETE_RANGE) expected.clear();
-        else if (gap !== undefined) expected.delete(hex(key));
-        else if (kind === KIND_PUT) expected.set(hex(key), { key, value });
-        else if (kind === KIND_DELETE) expected.set(hex(key), { key });
-        else expected.delete(hex(key)); // the result depends on the old value or on the time
+        else if (gap !== undefined) expected.delete(key.toHex());
+        else if (kind === KIND_PUT) expected.set(key.toHex(), { key, value });
+        else if (kind === KIND_DELETE) expected.set(key.toHex(), { key });
+        else expected.delete(key.toHex()); // the result depends on the old value or on the time
       });
     const current = this.fragments.filter(({ version }) => version === this.version);
     return [...expected.values()].every(({ key, value }) => {

@@ -1,7 +1,7 @@
 // The checks of the read scenarios (read-scenarios.ts). A check of a slow read writes its data over
 // fast links, slows the links down, and then limits the bytes that the read moves and its duration.
 
-import { hex, utf8 } from '../../base/bytes.ts';
+import { utf8 } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
 import type { RangeComparison } from '../../distributed/client/compare-replicas.ts';
 import type { JsonRequest } from '../../distributed/client/json-requests.ts';
@@ -238,7 +238,7 @@ export function checkComparison(cluster: Deployment, random: Random): void {
       const isStopped = stopped !== undefined && node === nodesOf(stopped)[1];
       ensure(isStopped, 'verify', `node ${node} was not compared: ${reason}`);
     }
-    start = end === undefined ? '' : hex(end);
+    start = end === undefined ? '' : end.toHex();
   }
   if (stopped !== undefined) cluster.start(stopped);
 }
@@ -325,8 +325,8 @@ function readOf(index: number, readPoint: ReadPoint): Extract<JsonRequest, { ask
   const key = utf8(keyOf(index));
   return {
     ask: 'read',
-    start: hex(key),
-    end: hex(successor(key)),
+    start: key.toHex(),
+    end: successor(key).toHex(),
     reverse: false,
     limit: 1,
     moment: readPoint,

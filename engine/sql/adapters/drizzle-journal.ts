@@ -1,6 +1,5 @@
 // Reads the output of drizzle-kit: a journal that lists the migrations, and an SQL file for each.
 
-import { hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { fileText, markedEncoding, NUL_IN_FIRST_LINE } from '../../base/file-text.ts';
 
@@ -98,9 +97,9 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
 /** The hash is empty on a page without HTTPS, which cannot compute it. */
 async function hashOf(script: string): Promise<string> {
   if (crypto.subtle === undefined) return '';
-  return hex(
-    new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script))),
-  );
+  return new Uint8Array(
+    await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script)),
+  ).toHex();
 }
 
 function readFolder({ migrationsFolder: folder }: MigrationFolder): MigrationBundle {

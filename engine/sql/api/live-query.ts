@@ -20,7 +20,6 @@ import {
   type SubscriptionSource,
   startSubscription,
 } from '../../api/subscription.ts';
-import { hex } from '../../base/bytes.ts';
 import { optionsOf } from '../../base/options.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { SqlContext } from '../context.ts';
@@ -129,7 +128,7 @@ class LiveQuery<R> implements SubscriptionSource<R[]> {
 function identityOf(values: readonly SqlValue[]): string {
   const parts = values.map((value) => {
     if (typeof value === 'string') return `${value.length}'${value}`;
-    return value !== null && typeof value === 'object' ? `x${hex(value)}` : String(value);
+    return value !== null && typeof value === 'object' ? `x${value.toHex()}` : String(value);
   });
   return parts.join();
 }

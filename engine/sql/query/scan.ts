@@ -11,7 +11,7 @@
 //
 // The first batch is as small as LIMIT allows. If a filter discards rows, later batches double.
 
-import { ByteRange, copyAt, hex } from '../../base/bytes.ts';
+import { ByteRange, copyAt } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { isValueError } from '../errors.ts';
 import type { IndexAdvice, OperatorName, PlanNode } from '../plan/explain/plan-node.ts';
@@ -234,7 +234,7 @@ export class Scan extends Operator {
     const requested = mayRepeat ? new Map<string, number>() : undefined;
     const positions = entries.map(({ key }) => {
       if (requested === undefined) return keys.push(key) - 1;
-      const name = hex(key);
+      const name = key.toHex();
       if (!requested.has(name)) requested.set(name, keys.push(key) - 1);
       return requested.get(name)!;
     });

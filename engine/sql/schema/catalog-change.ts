@@ -2,7 +2,6 @@
 // parents, its children and its views, and one table can be several of those. A statement writes
 // only once, at its end, so each step reads through this buffer to see the steps before it.
 
-import { hex } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
 import type { SqlWrite, Steps } from '../requests.ts';
 import { isTable, putDescriptor, readDescriptor, requireTable } from '../storage/catalog.ts';
@@ -55,7 +54,7 @@ export class CatalogChange {
   *preview<T>(steps: Steps<T>): Steps<T> {
     const values = new Map<string, Uint8Array | undefined>();
     for (const write of this.writes())
-      if ('key' in write) values.set(hex(write.key), 'value' in write ? write.value : undefined);
+      if ('key' in write) values.set(write.key.toHex(), 'value' in write ? write.value : undefined);
     let step = steps.next();
     while (!step.done) {
       const request = step.value;
@@ -63,7 +62,7 @@ export class CatalogChange {
       if (request.kind === 'get') {
         const stored = response as (Uint8Array | undefined)[];
         response = request.keys
-          .map(hex)
+          .map((bytes) => bytes.toHex())
           .map((id, i) => (values.has(id) ? values.get(id) : stored[i]));
       }
       step = steps.next(response);

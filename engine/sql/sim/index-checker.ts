@@ -6,7 +6,7 @@
 // 2. A write-only index may lack entries, but each entry that it has belongs to a row.
 // 3. A table's range contains nothing else but its statistics, so a dropped index has no entries.
 
-import { compareBytes, copyOf, equalBytes, hex } from '../../base/bytes.ts';
+import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import type { WorldEvent } from '../../trace/events.ts';
@@ -46,9 +46,10 @@ export class IndexChecker {
   #apply(batch: Uint8Array): void {
     const entries = this.#entries;
     readBatch(batch, (kind, key, value) => {
-      if (kind === KIND_DELETE) entries.delete(hex(key));
-      else if (kind !== KIND_DELETE_RANGE) entries.set(hex(key), [copyOf(key), copyOf(value)]);
-      else for (const [old] of this.#within({ start: key, end: value })) entries.delete(hex(old));
+      if (kind === KIND_DELETE) entries.delete(key.toHex());
+      else if (kind !== KIND_DELETE_RANGE) entries.set(key.toHex(), [copyOf(key), copyOf(value)]);
+      else
+        for (const [old] of this.#within({ start: key, end: value })) entries.delete(old.toHex());
     });
   }
 
@@ -63,7 +64,7 @@ export class IndexChecker {
         const entry = indexEntry(table, index, row);
         if (entry === undefined) continue;
         const [key, value] = entry;
-        const found = this.#entries.get(hex(key));
+        const found = this.#entries.get(key.toHex());
         if (found !== undefined && equalBytes(found[1], value)) matching++;
         else if (index.state === 'readable')
           return `index ${index.name} has no entry for the row (${row.join(', ')})`;
@@ -72,7 +73,7 @@ export class IndexChecker {
         return `index ${index.name} has an entry that matches no row`;
       explained += matching;
     }
-    if (this.#entries.has(hex(statisticsKey(DEFAULT_PREFIX, table.id)))) explained++;
+    if (this.#entries.has(statisticsKey(DEFAULT_PREFIX, table.id).toHex())) explained++;
     const all = this.#within(prefixRange(dataPrefix(DEFAULT_PREFIX, table.id)));
     return all.length > explained ? `table ${table.name} has entries of no index` : undefined;
   }

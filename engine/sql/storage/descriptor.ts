@@ -1,7 +1,6 @@
 // The stored form of a table or a view: the format version, followed by the definition as JSON. The
 // version is repeated in every descriptor so that checking it costs a statement no extra read.
 
-import { fromHex, hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { ForeignKeyAction, Select } from '../syntax/ast.ts';
 import { parse } from '../syntax/parse.ts';
@@ -44,7 +43,10 @@ export function encodeDescriptor(descriptor: TableDefinition | View | MissingTab
   const isVersion1 = fitsVersion1(descriptor);
   const stored: StoredTable = {
     ...descriptor,
-    columns: columns.map((column) => ({ ...column, missing: hex(encodeValues([column.missing])) })),
+    columns: columns.map((column) => ({
+      ...column,
+      missing: encodeValues([column.missing]).toHex(),
+    })),
     primaryKey: storedIndex(primaryKey),
     indexes: indexes.map(storedIndex),
     foreignKeys: isVersion1 ? foreignKeys.map(toVersion1) : foreignKeys,
@@ -64,7 +66,7 @@ export function decodeDescriptor(prefix: Uint8Array, value: Uint8Array): Descrip
         : { ...stored, select: parse(stored.sql) as Select };
     const columns = stored.columns.map((column) => ({
       ...column,
-      missing: decodeValues(fromHex(column.missing))[0] as SqlValue,
+      missing: decodeValues(Uint8Array.fromHex(column.missing))[0] as SqlValue,
     }));
     const foreignKeys = stored.foreignKeys.map((key) =>
       'restricts' in key ? fromVersion1(key) : key,

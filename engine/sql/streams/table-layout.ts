@@ -4,7 +4,6 @@
 // ALTER TABLE never moves a field of the key or the value: it renames a field, stops using one, or
 // appends one. Comparing two layouts field by field therefore shows exactly what was altered.
 
-import { fromHex, hex } from '../../base/bytes.ts';
 import type { ResultRow, ResultValue, TableChange } from '../api/types.ts';
 import { toResultArray, toResultObject } from '../api/values.ts';
 import { decodeValues, encodeValues, type ValueReader } from '../storage/codec.ts';
@@ -35,7 +34,7 @@ export function layoutOf(table: Table): TableLayout {
     columns: visible.map(({ name }) => name),
     key: parts.map(({ column, descending }) => [table.columns[column]!.name, descending]),
     fields: stored.map((column) => visible.indexOf(table.columns[column]!)),
-    missing: hex(encodeValues(visible.map(({ missing }) => missing))),
+    missing: encodeValues(visible.map(({ missing }) => missing)).toHex(),
   };
 }
 
@@ -82,5 +81,5 @@ export function alterations(old: TableLayout, layout: TableLayout): TableChange[
 }
 
 function missingValues({ missing }: TableLayout): Row {
-  return decodeValues(fromHex(missing));
+  return decodeValues(Uint8Array.fromHex(missing));
 }

@@ -1,7 +1,6 @@
 // The lexer, which splits SQL text into tokens and skips white space and comments. It does not
 // distinguish keywords from names, because most keywords are also valid names.
 
-import { fromHex } from '../../base/bytes.ts';
 import { type Position, SqlError } from '../errors.ts';
 import { readNumber } from '../values/convert.ts';
 import type { SqlValue } from '../values/value.ts';
@@ -101,7 +100,7 @@ export class Lexer {
     if (!text || digits === undefined || digits.length % 2 !== 0) {
       throw this.#error("a BLOB literal consists of pairs of hexadecimal digits, as in X'01FF'");
     }
-    return this.#token('literal', text, fromHex(digits));
+    return this.#token('literal', text, Uint8Array.fromHex(digits));
   }
 
   #number(text: string): bigint | number {

@@ -2,7 +2,7 @@
 //
 //   NULL  <  INTEGER and REAL, by value  <  TEXT, by UTF-8 bytes  <  BLOB, by bytes
 
-import { compareBytes, hex } from '../../base/bytes.ts';
+import { compareBytes } from '../../base/bytes.ts';
 import type { SqlValue } from './value.ts';
 
 /** Returns a negative number if `a` sorts first, a positive number if `b` does, and otherwise 0. */
@@ -53,7 +53,7 @@ export function hashKey(value: SqlValue): string {
       // The length keeps a comma in the text from being mistaken for a separator in `rowHashKey`.
       return `t${value.length}:${value}`;
     default:
-      return value === null ? 'null' : `b${hex(value)}`;
+      return value === null ? 'null' : `b${value.toHex()}`;
   }
 }
 

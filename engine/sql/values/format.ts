@@ -1,6 +1,5 @@
 // Formats values as text.
 
-import { hex } from '../../base/bytes.ts';
 import { formatExponent, fromDecimal, roundToDigits, roundToPlaces } from './decimal.ts';
 import type { SqlValue } from './value.ts';
 
@@ -43,5 +42,5 @@ export function formatLiteral(value: SqlValue): string {
 
 /** Returns two uppercase hexadecimal digits for each byte. */
 export function formatHex(bytes: Uint8Array): string {
-  return hex(bytes).toUpperCase();
+  return bytes.toHex().toUpperCase();
 }

@@ -1,6 +1,6 @@
 // Formats a watched value as the drawings do, in a few characters.
 
-import { hex, text } from '../engine.ts';
+import { text } from '../engine.ts';
 import { grouped } from '../ui/format.ts';
 import { msText } from '../worlds/time.ts';
 import type { Watch } from './breakpoint.ts';
@@ -34,7 +34,7 @@ const itemText: typeof valueText = (value, format, nodeName) => {
   if (typeof value === 'string') return format === 'text' ? cut(value) : `'${cut(value)}'`;
   if (!(value instanceof Uint8Array)) return Object(value) === value ? '{…}' : String(value);
   if (!UNPRINTABLE.test(text(value))) return itemText(text(value), format, nodeName);
-  return value.length > HEX_BYTES_MAX ? `${value.length} bytes` : `0x${hex(value)}`;
+  return value.length > HEX_BYTES_MAX ? `${value.length} bytes` : `0x${value.toHex()}`;
 };
 
 function cut(whole: string): string {

@@ -3,7 +3,7 @@
 // Each object's hash is computed from the hashes of its members. Consecutive states share their
 // unchanged objects, so with a cache, hashing a run costs time proportional to its changes.
 
-import { crc32, hex, utf8 } from '../engine.ts';
+import { crc32, utf8 } from '../engine.ts';
 
 /** A cache of object hashes. It does not detect later mutation of a cached object. */
 export type HashMemory = WeakMap<object, string>;
@@ -24,7 +24,7 @@ function textOf(value: object, memory: HashMemory): string {
       ? `#${stateHash(inner, memory)}`
       : JSON.stringify(inner);
   const list = (items: Iterable<unknown>) => Array.from(items, (item) => part(item) ?? '').join();
-  if (value instanceof Uint8Array) return `0x${hex(value)}`;
+  if (value instanceof Uint8Array) return `0x${value.toHex()}`;
   if (value instanceof Map) return `map ${list([...value].flat())}`;
   if (value instanceof Set) return `set ${list(value)}`;
   if (Array.isArray(value)) return `[${list(value)}]`;

@@ -14,7 +14,6 @@ import {
   Batch,
   ClusterDatabase,
   coordinator,
-  hex,
   joinCluster,
   memoryFiles,
   storageServer,
@@ -81,7 +80,7 @@ test('a commit is not affected by a caller that reuses its buffer', async () => 
   const backend = new ClusterBackend('a cluster', client);
   const writes = new Batch().put(utf8('a'), utf8('1')).bytes;
   await new Lender().during((lender) => backend.write(lender.lend(writes), undefined, undefined));
-  expect(requests.map(toJsonRequest)).toMatchObject([{ ask: 'commit', writes: hex(writes) }]);
+  expect(requests.map(toJsonRequest)).toMatchObject([{ ask: 'commit', writes: writes.toHex() }]);
 });
 
 test.each(['watch', 'snapshot'])('a %s precedes a write that is called after it', async (call) => {
@@ -117,7 +116,7 @@ test('ClusterDatabase accepts a function that performs JSON requests', async () 
   };
   await using db = new ClusterDatabase('utf8', transport, async () => {});
   await db.put('a', '1');
-  const writes = hex(new Batch().put(utf8('a'), utf8('1')).bytes);
+  const writes = new Batch().put(utf8('a'), utf8('1')).bytes.toHex();
   expect(requests).toEqual([
     { ask: 'commit', readVersion: 0, stamps: [], openEnded: [], reads: '', touched: '', writes },
   ]);

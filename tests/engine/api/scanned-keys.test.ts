@@ -4,7 +4,7 @@ import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { concatBytes, hex } from '../../../engine/base/bytes.ts';
+import { concatBytes } from '../../../engine/base/bytes.ts';
 import { json, Subspace, tuple } from '../../../engine/index.ts';
 import type { TupleItem } from '../../../engine/txn/tuple.ts';
 import { sampleSize } from '../../support/tiers.ts';
@@ -126,10 +126,12 @@ test('every decoded key packs to the same bytes, and so does each part of its ex
   const parts = fc.array(fc.oneof(packed, foreign, text, nested), { maxLength: 4 });
   const roundTrip = fc.property(parts, (elements) => {
     const key = concatBytes(...elements);
-    expect(hex(pack(unpack(key)))).toBe(hex(key));
-    expect(exact(unpack(key)).map((item) => hex(pack([item])))).toEqual(elements.map(hex));
+    expect(pack(unpack(key)).toHex()).toBe(key.toHex());
+    expect(exact(unpack(key)).map((item) => pack([item]).toHex())).toEqual(
+      elements.map((bytes) => bytes.toHex()),
+    );
     const inSpace = concatBytes(space.prefix, key);
-    expect(hex(space.pack(space.unpack(inSpace)))).toBe(hex(inSpace));
+    expect(space.pack(space.unpack(inSpace)).toHex()).toBe(inSpace.toHex());
   });
   await fc.assert(roundTrip, { numRuns, seed: 1 });
 });

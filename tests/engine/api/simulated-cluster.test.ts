@@ -2,7 +2,6 @@
 // Import, export and backup work as on a local database, and unsupported calls are rejected.
 
 import { expect, test, vi } from 'vitest';
-import { hex } from '../../../engine/base/bytes.ts';
 import {
   type Database,
   memoryFiles,
@@ -42,7 +41,7 @@ test('a backup captures one version under concurrent writes and restores to a lo
   const stamp = (db: Database<'utf8'>) =>
     db.transact((tx) => {
       tx.put('last', 'x');
-      tx.onCommit(({ versionstamp = EMPTY }) => stamps.push(hex(versionstamp)));
+      tx.onCommit(({ versionstamp = EMPTY }) => stamps.push(versionstamp.toHex()));
     });
   await stamp(cluster);
   const pieces: Uint8Array[] = [];

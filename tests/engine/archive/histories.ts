@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { inspectArchive } from '../../../engine/archive/reader.ts';
 import { restoreUntil, runSteps, type Until } from '../../../engine/archive/restore.ts';
 import { ArchiveWriter, BaseWriter } from '../../../engine/archive/writer.ts';
-import { hex, text, utf8 } from '../../../engine/base/bytes.ts';
+import { text, utf8 } from '../../../engine/base/bytes.ts';
 import type { Files } from '../../../engine/env/files.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { readWholeFile } from '../../../engine/env/read-file.ts';
@@ -90,7 +90,7 @@ export function restored(archive: Files, until?: Until, nowMs = 0): Store {
 export function entriesOf(store: Store): string[] {
   const entries: string[] = [];
   for (const scan = store.scan(); scan.next();)
-    entries.push(`${text(scan.key)}=${hex(scan.value)}`);
+    entries.push(`${text(scan.key)}=${scan.value.toHex()}`);
   return entries;
 }
 

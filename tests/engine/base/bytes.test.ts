@@ -4,8 +4,6 @@ import {
   compareBytes,
   concatBytes,
   equalBytes,
-  fromHex,
-  hex,
   prefixEnd,
   sharedPrefixBytes,
   show,
@@ -68,11 +66,7 @@ test('a byte order mark is preserved', () => {
   expect(text(utf8('\uFEFFa'))).toBe('\uFEFFa');
 });
 
-test('hexadecimal and the printable form', () => {
-  expect(hex(Uint8Array.of(1, 255))).toBe('01ff');
-  const all = Uint8Array.from({ length: 256 }, (_, i) => i);
-  expect(fromHex(hex(all))).toEqual(all);
-  expect(fromHex(hex(all).toUpperCase())).toEqual(all);
+test('the printable form', () => {
   expect(show(utf8('red'))).toBe('"red"');
   expect(show(utf8(''))).toBe('""');
   expect(show(Uint8Array.of(0, 10))).toBe('0x000a');

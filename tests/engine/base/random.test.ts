@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hex } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 
 function draw(random: Random, count: number): number[] {
@@ -14,7 +13,7 @@ test('the first numbers never change: shared links and named seeds depend on the
   ]);
   expect(draw(new Random(0), 3)).toEqual([1789933344, 44971166, 2521387044]);
   expect(draw(new Random(1).fork('disk'), 3)).toEqual([3662519791, 3313256860, 1666043013]);
-  expect(hex(new Random(7).bytes(8))).toBe('0c2aeef365a34e1b');
+  expect(new Random(7).bytes(8).toHex()).toBe('0c2aeef365a34e1b');
 });
 
 test('only the low 32 bits of a seed matter', () => {

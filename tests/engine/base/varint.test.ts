@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hex } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import {
   readVarint,
@@ -30,7 +29,7 @@ test('known encodings', () => {
     [2 ** 32 - 1, 'ffffffff0f'],
   ] as const;
   for (const [value, digits] of known) {
-    expect(hex(encoded(value))).toBe(digits);
+    expect(encoded(value).toHex()).toBe(digits);
     expect(readVarint(encoded(value), 0)).toBe(value);
     expect(varintSize(value)).toBe(digits.length / 2);
   }

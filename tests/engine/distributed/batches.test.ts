@@ -1,7 +1,7 @@
 // Tests the decisions on batches, and the writes that reach the storage servers.
 
 import { expect, test } from 'vitest';
-import { concatBytes, EMPTY_BYTES, hex, utf8 } from '../../../engine/base/bytes.ts';
+import { concatBytes, EMPTY_BYTES, utf8 } from '../../../engine/base/bytes.ts';
 import {
   encodeContents,
   resolveContents,
@@ -76,14 +76,14 @@ test('the commits of a batch are decided in order, and stamped with their positi
   expect(skipped).toEqual([1, 2]);
   const { batch, openEnded } = cluster.state.tail.writesAt(version)!;
   const entries: string[][] = [];
-  readBatch(batch, (_kind, key, value) => entries.push([hex(key), hex(value)]));
-  const stamp = hex(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, version, 0, 3));
+  readBatch(batch, (_kind, key, value) => entries.push([key.toHex(), value.toHex()]));
+  const stamp = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, version, 0, 3).toHex();
   expect(entries).toHaveLength(7);
   expect(entries[2]).toEqual([stamp, stamp]);
   expect(openEnded).toEqual([4]);
 
   const retry = cluster.apply({ type: 'commit', ...commits[3]! });
-  expect(hex(versionstampOf(retry.version, positionIn(retry.key)))).toBe(stamp);
+  expect(versionstampOf(retry.version, positionIn(retry.key)).toHex()).toBe(stamp);
 });
 
 test('a batch has the same effect with and without its values, also after a snapshot', () => {

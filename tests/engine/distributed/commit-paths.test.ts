@@ -1,7 +1,7 @@
 // Six simulated servers with commit proxies and log servers, and their failures.
 
 import { expect, test } from 'vitest';
-import { hex, text } from '../../../engine/base/bytes.ts';
+import { text } from '../../../engine/base/bytes.ts';
 import { COMMIT_PATHS } from '../../../engine/distributed/records.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import type { DatabaseSetup } from '../../../engine/sim/database/database-world.ts';
@@ -157,7 +157,7 @@ test('a drained log server deletes its last file', () => {
 test('each empty commit gets its own version', () => {
   const cluster = scaled();
   const body = { readVersion: 0, stamps: [], openEnded: [], reads: '', touched: '' };
-  const writes = hex(new Batch().bytes);
+  const writes = new Batch().bytes.toHex();
   const { version } = cluster.state;
   for (let id = 1; id <= 300; id++) cluster.send({ id, ask: 'commit', ...body, writes });
   cluster.until(() => cluster.events('database.answer').length === 300);

@@ -1,7 +1,7 @@
 // A simulated cluster with shortcuts for tests of its change log.
 
 import { expect } from 'vitest';
-import { EMPTY_BYTES, hex, text, utf8 } from '../../../engine/base/bytes.ts';
+import { EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
 import { toJsonRequest } from '../../../engine/distributed/client/json-requests.ts';
 import type { ClientRequest, ResponseTo } from '../../../engine/distributed/client/requests.ts';
 import type { Decision } from '../../../engine/distributed/coordinator/state.ts';
@@ -77,7 +77,7 @@ export class LoggingCluster extends TestCluster {
     for (let rest: object | undefined = { ...ALL, limit }; rest !== undefined;) {
       const span = rest as typeof ALL & { limit: number };
       const page = ok(this.ask({ type: 'read', span, reverse, limit: span.limit, readPoint }));
-      readBatch(page.entries, (_kind, key) => void keys.push(hex(key)));
+      readBatch(page.entries, (_kind, key) => void keys.push(key.toHex()));
       rest = page.rest;
     }
     return keys;

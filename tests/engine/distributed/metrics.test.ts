@@ -1,7 +1,6 @@
 // Compares metrics with the events of the same run.
 
 import { beforeEach, expect, test, vi } from 'vitest';
-import { hex } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import {
   type AdminCall,
@@ -102,7 +101,7 @@ test('a paused server shows lag, and the log is retained for it', () => {
   world.act({ do: 'pause', node: slow });
   const put = (name: string) => {
     for (let i = 0; i < 20; i++) {
-      ask({ run: 'put', key: `${name}${i}`, value: hex(new Random(i).bytes(60)) });
+      ask({ run: 'put', key: `${name}${i}`, value: new Random(i).bytes(60).toHex() });
       run(10);
     }
   };

@@ -2,7 +2,6 @@
 // show in its results.
 
 import { expect, test } from 'vitest';
-import { hex } from '../../../engine/base/bytes.ts';
 import { Subspace } from '../../../engine/txn/subspace.ts';
 import { pack, unpack } from '../../../engine/txn/tuple.ts';
 
@@ -18,7 +17,7 @@ test('a safe integer has the same bytes as the equal bigint', () => {
   for (let bits = 0; bits <= 53; bits++)
     for (const number of [2 ** bits - 1, 2 ** bits, 1 - 2 ** bits, -(2 ** bits)])
       if (Number.isSafeInteger(number))
-        expect(hex(pack([number]))).toBe(hex(pack([BigInt(number)])));
+        expect(pack([number]).toHex()).toBe(pack([BigInt(number)]).toHex());
 });
 
 test('an item may be computed by a getter that packs another tuple', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareBytes, hex, utf8 } from '../../../engine/base/bytes.ts';
+import { compareBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { Subspace } from '../../../engine/txn/subspace.ts';
 import {
@@ -14,21 +14,21 @@ import {
 } from '../../../engine/txn/tuple.ts';
 
 const bytes = (...parts: (string | number)[]) =>
-  hex(
-    Uint8Array.from(parts.flatMap((part) => (typeof part === 'number' ? [part] : [...utf8(part)]))),
-  );
+  Uint8Array.from(
+    parts.flatMap((part) => (typeof part === 'number' ? [part] : [...utf8(part)])),
+  ).toHex();
 
 test("the examples of FoundationDB's specification", () => {
-  expect(hex(pack([utf8('foo\0bar')]))).toBe(bytes(1, 'foo', 0, 0xff, 'bar', 0));
-  expect(hex(pack(['F\u00d4O\0bar']))).toBe(bytes(2, 'F', 0xc3, 0x94, 'O', 0, 0xff, 'bar', 0));
-  expect(hex(pack([[utf8('foo\0bar'), null, []]]))).toBe(
+  expect(pack([utf8('foo\0bar')]).toHex()).toBe(bytes(1, 'foo', 0, 0xff, 'bar', 0));
+  expect(pack(['F\u00d4O\0bar']).toHex()).toBe(bytes(2, 'F', 0xc3, 0x94, 'O', 0, 0xff, 'bar', 0));
+  expect(pack([[utf8('foo\0bar'), null, []]]).toHex()).toBe(
     bytes(5, 1, 'foo', 0, 0xff, 'bar', 0, 0, 0xff, 5, 0, 0),
   );
-  expect(hex(pack([-5551212]))).toBe(bytes(0x11, 0xab, 'K', 0x93));
-  expect(hex(pack([-1, 0, null, true, false]))).toBe('13fe14002726');
+  expect(pack([-5551212]).toHex()).toBe(bytes(0x11, 0xab, 'K', 0x93));
+  expect(pack([-1, 0, null, true, false]).toHex()).toBe('13fe14002726');
   expect(unpack(Uint8Array.of(0x20, 0x3d, 0xd7, 0xff, 0xff))).toEqual([-42]);
-  expect(hex(pack([2n ** 64n]))).toBe('1d09010000000000000000');
-  expect(hex(pack([-(2n ** 64n)]))).toBe('0bf6feffffffffffffffff');
+  expect(pack([2n ** 64n]).toHex()).toBe('1d09010000000000000000');
+  expect(pack([-(2n ** 64n)]).toHex()).toBe('0bf6feffffffffffffffff');
 });
 
 const uuid = new Uuid('00112233-4455-6677-8899-aabbccddeeff');
@@ -89,8 +89,8 @@ test('numbers sort as numbers, text as text', () => {
 
 test('an incomplete versionstamp reserves space for the stamp, followed by its user version', () => {
   const stamped = packStamped(['log', new Versionstamp(undefined, 258)]);
-  expect(hex(stamped.before)).toBe(bytes(2, 'log', 0, 0x33));
-  expect(hex(stamped.after)).toBe('0102');
+  expect(stamped.before.toHex()).toBe(bytes(2, 'log', 0, 0x33));
+  expect(stamped.after.toHex()).toBe('0102');
   expect(() => pack([new Versionstamp()])).toThrow('packStamped');
   const known = new Versionstamp(new Uint8Array(10).fill(7), 1);
   expect(unpack(pack([known]))).toEqual([known]);

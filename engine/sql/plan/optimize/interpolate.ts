@@ -1,7 +1,6 @@
 // Locates a value between two others, so that part of a range can be counted without reading it:
 // 25 is a quarter of the way from 0 to 100, and 'ac' is halfway from 'aa' to 'ae'.
 
-import { hex } from '../../../base/bytes.ts';
 import type { SqlValue } from '../../values/value.ts';
 
 /** Later characters would exceed the precision of a number. */
@@ -22,7 +21,9 @@ function asNumbers(values: readonly SqlValue[]): number[] {
   if (values.every((value) => typeof value === 'bigint' || typeof value === 'number'))
     return values.map(Number);
   if (values.every((value) => typeof value === 'string')) return textAsNumbers(values);
-  return values.every((value) => value instanceof Uint8Array) ? textAsNumbers(values.map(hex)) : [];
+  return values.every((value) => value instanceof Uint8Array)
+    ? textAsNumbers(values.map((bytes) => bytes.toHex()))
+    : [];
 }
 
 /**

@@ -9,7 +9,6 @@
 // The rows that a probe of the table has read also serve as a small sample for the conditions that
 // no index serves. A probe joins no read set, so its entries never become rows of the result.
 
-import { hex } from '../../../base/bytes.ts';
 import { scanRanges } from '../../query/key-ranges.ts';
 import { nullRow } from '../../query/operator.ts';
 import { type Entry, type KeyRange, rangeAfter, type Source, type Steps } from '../../requests.ts';
@@ -166,7 +165,7 @@ function* probe(
   earlier?: Facts['probes'],
   page = PAGE_ENTRIES,
 ): Steps<Probe> {
-  const name = earlier && `${hex(range.start)} ${hex(range.end)} ${page}`;
+  const name = earlier && `${range.start.toHex()} ${range.end.toHex()} ${page}`;
   if (name && earlier.has(name)) return earlier.get(name)!;
   const first = yield* readPage(index, range, page, false);
   const rest = first.isFull && rangeAfter(range, first.entries.at(-1)![0]);

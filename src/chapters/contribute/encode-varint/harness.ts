@@ -1,7 +1,7 @@
 // Test cases for the varint exercise. They decode the output of `encodeVarint(value)` with the
 // engine's `readVarint`.
 
-import { hex, Random, readVarint, varintSize } from '../../../kit/engine.ts';
+import { Random, readVarint, varintSize } from '../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../kit/runner/harness.ts';
 import { listOf, shown } from '../../../kit/runner/shown.ts';
 
@@ -28,7 +28,7 @@ function wrong(value: number, answer: Answer): string | undefined {
 
 /** Formats bytes as the page does: `ac 02`. */
 function hexText(bytes: Uint8Array): string {
-  return bytes.length === 0 ? 'no bytes' : hex(bytes).replace(/..(?=.)/g, '$& ');
+  return bytes.length === 0 ? 'no bytes' : bytes.toHex().replace(/..(?=.)/g, '$& ');
 }
 
 function all(title: string, values: readonly number[]): Case {

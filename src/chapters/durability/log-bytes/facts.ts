@@ -3,7 +3,6 @@
 import {
   describeBatch,
   FileHeader,
-  hex,
   RecordFrame,
   type RecoveryMode,
   WAL_FORMAT,
@@ -68,5 +67,5 @@ export function varintText(value: number): string {
 }
 
 function spaced(bytes: Uint8Array): string {
-  return hex(bytes).replace(/..(?=.)/g, '$& ');
+  return bytes.toHex().replace(/..(?=.)/g, '$& ');
 }

@@ -1,6 +1,6 @@
 // The scenario of the log bytes figure: a log that the reader extends, damages and recovers.
 
-import { equalBytes, hex } from '../../../kit/engine.ts';
+import { equalBytes } from '../../../kit/engine.ts';
 import { anyText, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
@@ -62,7 +62,7 @@ export const logBytes = defineScenario<LogWorld, LogAction, LogBytesState, LogEv
     tear: { label: 'Cut the power', fields: { key: isText, value: isText } },
     recover: 'Open the store',
     set: {
-      label: ({ offset, value }) => `Set byte ${offset} to 0x${hex(Uint8Array.of(value))}`,
+      label: ({ offset, value }) => `Set byte ${offset} to 0x${Uint8Array.of(value).toHex()}`,
       fields: { offset: position, value: integer(0, 255) },
     },
     truncate: { label: ({ size }) => `Truncate at ${size}`, fields: { size: position } },
@@ -111,7 +111,7 @@ function describeChange({ offset, bytes, size }: LogChange, { written }: LogStat
   const original = written.subarray(offset, offset + bytes.length);
   if (equalBytes(bytes, original))
     return `${plural(bytes.length, 'byte')} at offset ${offset} ${bytes.length === 1 ? 'is' : 'are'} restored.`;
-  return sentence`Byte ${offset} is now ${code(hex(bytes))} instead of ${code(hex(original))}.`;
+  return sentence`Byte ${offset} is now ${code(bytes.toHex())} instead of ${code(original.toHex())}.`;
 }
 
 /** Returns the action that flips the lowest bit of the last byte of a write's record. */

@@ -2,7 +2,7 @@
 // A figure that sorts the reader's keys in byte order, as the engine does.
 
 import Cells from '../../../kit/draw/Cells.svelte';
-import { compareBytes, hex, text, utf8 } from '../../../kit/engine.ts';
+import { compareBytes, text, utf8 } from '../../../kit/engine.ts';
 import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 
@@ -13,7 +13,7 @@ let typed = $state('9 10 100 1 2 11');
 const words = $derived(typed.split(/\s+/).filter(Boolean).slice(0, KEYS_MAX));
 const longest = $derived(Math.max(0, ...words.map((word) => word.length)));
 const padded = $derived(words.map((word) => word.padStart(longest, '0')));
-const spacedHex = (key: Uint8Array) => hex(key).replace(/..\B/g, '$& ');
+const spacedHex = (key: Uint8Array) => key.toHex().replace(/..\B/g, '$& ');
 </script>
 
 {#snippet sorted(label: string, names: readonly string[])}

@@ -1,6 +1,6 @@
 // Byte-level illustrations of past bugs, computed with the engine at build time.
 
-import { crc32, FaultyFiles, hex, Random } from '../../../kit/engine.ts';
+import { crc32, FaultyFiles, Random } from '../../../kit/engine.ts';
 
 /** The original, buggy computation of a prefix's upper bound. */
 function firstPrefixEnd(prefix: Uint8Array): Uint8Array {
@@ -11,9 +11,9 @@ function firstPrefixEnd(prefix: Uint8Array): Uint8Array {
 
 /** Returns the array type, the prefix, its upper bound, and the prefix after the call. */
 function prefixTrace(kind: string, prefix: Uint8Array): readonly [string, string, string, string] {
-  const given = hex(prefix);
-  const end = hex(firstPrefixEnd(prefix));
-  return [kind, given, end, hex(prefix)];
+  const given = prefix.toHex();
+  const end = firstPrefixEnd(prefix).toHex();
+  return [kind, given, end, prefix.toHex()];
 }
 
 export const PREFIXES = [

@@ -7,7 +7,7 @@ import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { Entry, Outcome, SqlRequest } from '../../../../engine/sql/requests.ts';
 import { schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { findIndex, type IndexState } from '../../../../engine/sql/storage/schema.ts';
-import { Committer, FaultyFiles, hex, Random, Store } from '../../../kit/engine.ts';
+import { Committer, FaultyFiles, Random, Store } from '../../../kit/engine.ts';
 import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { showKey } from '../../../kit/worlds/sql/request-events.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
@@ -190,7 +190,7 @@ export class BuildWorld {
     }));
     const saved = index && store.get(schemaKey(DEFAULT_PREFIX, 'build', table.id, index.id));
     const position =
-      saved && storedKeys(store, 'orders').filter((key) => key.hex < hex(saved)).length;
+      saved && storedKeys(store, 'orders').filter((key) => key.hex < saved.toHex()).length;
     return { state: index?.state ?? 'absent', orders, position };
   }
 }

@@ -16,7 +16,7 @@ import { appendWrites } from '../../../../engine/sql/drivers/common.ts';
 import type { SqlWrite } from '../../../../engine/sql/requests.ts';
 import { executeStatement } from '../../../../engine/sql/statement.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
-import { Committer, hex, LockManager, type Store, StoreTransaction } from '../../../kit/engine.ts';
+import { Committer, LockManager, type Store, StoreTransaction } from '../../../kit/engine.ts';
 
 export interface QueryResult {
   readonly rows: readonly Readonly<Record<string, unknown>>[];
@@ -73,7 +73,7 @@ export class LockingTransaction {
   /** Returns false at the first lock that the transaction must wait for. */
   #lock(writes: readonly SqlWrite[], mode: 'shared' | 'exclusive'): boolean {
     return writes.every((write) => {
-      const row = hex('key' in write ? write.key : write.start);
+      const row = ('key' in write ? write.key : write.start).toHex();
       return this.#locks.acquire({ transaction: this.#id, row, mode }) === 'granted';
     });
   }

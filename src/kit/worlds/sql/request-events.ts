@@ -4,7 +4,6 @@ import { createContext } from '../../../../engine/sql/context.ts';
 import type { Entry, Source, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { ValueReader } from '../../../../engine/sql/storage/codec.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
-import { hex } from '../../engine.ts';
 import type { ReadEvent, ShownKey, ShownWrite, SqlEvent } from './events.ts';
 
 /** The number of keys or rows that one event lists. Its counts and ranges are always complete. */
@@ -36,7 +35,7 @@ export function requestEvent(
 
 /** Decodes a key, without the two leading values that identify its table and index. */
 export function showKey(key: Uint8Array): ShownKey {
-  return { hex: hex(key), values: literalsOf(key, PREFIX_BYTES).slice(2) };
+  return { hex: key.toHex(), values: literalsOf(key, PREFIX_BYTES).slice(2) };
 }
 
 /** Decodes the values in `bytes` as SQL literals. */
@@ -51,7 +50,7 @@ export function literalsOf(bytes: Uint8Array, at = 0): string[] {
 }
 
 function getEvent(who: string, { source, keys }: SqlRequest & { kind: 'get' }): ReadEvent {
-  const ranges = keys.map((key) => ({ start: hex(key), end: successorOf(key) }));
+  const ranges = keys.map((key) => ({ start: key.toHex(), end: successorOf(key) }));
   return { type: 'sql.read', who, kind: 'get', source, ranges, ...listed(keys) };
 }
 
@@ -63,8 +62,8 @@ function scanEvent(
   const keys = entries.map(([key]) => key);
   const stop = keys.length < limit ? undefined : keys.at(-1);
   const range = {
-    start: stop && reverse ? hex(stop) : hex(start),
-    end: stop && !reverse ? successorOf(stop) : hex(end),
+    start: stop && reverse ? stop.toHex() : start.toHex(),
+    end: stop && !reverse ? successorOf(stop) : end.toHex(),
   };
   return { type: 'sql.read', who, kind: 'scan', source, ranges: [range], ...listed(keys) };
 }
@@ -87,5 +86,5 @@ function holdsRows({ kind }: Source): boolean {
 
 /** Returns the smallest key after `key`, in hexadecimal. */
 function successorOf(key: Uint8Array): string {
-  return `${hex(key)}00`;
+  return `${key.toHex()}00`;
 }

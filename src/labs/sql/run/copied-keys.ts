@@ -2,10 +2,9 @@
 
 import type { SqlWrite } from '../../../../engine/sql/requests.ts';
 import type { Index } from '../../../../engine/sql/storage/schema.ts';
-import { hex } from '../../../kit/engine.ts';
 import { countBefore, DESCRIPTOR_PREFIX, KeySpace } from './key-space.ts';
 
-const DESCRIPTOR_HEX = hex(DESCRIPTOR_PREFIX);
+const DESCRIPTOR_HEX = DESCRIPTOR_PREFIX.toHex();
 
 export class CopiedKeys extends KeySpace {
   /** Keys are in hexadecimal, which sorts like their bytes. */
@@ -18,10 +17,10 @@ export class CopiedKeys extends KeySpace {
   apply(writes: readonly SqlWrite[]): void {
     this.changed();
     for (const write of writes) {
-      if (write.kind === 'put') this.#put(hex(write.key), write.value);
-      else if (write.kind === 'delete') this.#delete(hex(write.key));
+      if (write.kind === 'put') this.#put(write.key.toHex(), write.value);
+      else if (write.kind === 'delete') this.#delete(write.key.toHex());
       else {
-        const [start, end] = [hex(write.start), hex(write.end)];
+        const [start, end] = [write.start.toHex(), write.end.toHex()];
         for (const key of this.#keys) if (start <= key && key < end) this.#delete(key);
       }
     }
@@ -32,7 +31,7 @@ export class CopiedKeys extends KeySpace {
   }
 
   protected rank(index: Index, key: Uint8Array): number {
-    return this.#position(hex(key)) - this.#position(hex(index.prefix));
+    return this.#position(key.toHex()) - this.#position(index.prefix.toHex());
   }
 
   #put(key: string, value: Uint8Array): void {

@@ -5,7 +5,7 @@
 import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { prefixRange } from '../../../../engine/sql/storage/keys.ts';
 import type { Index } from '../../../../engine/sql/storage/schema.ts';
-import { compareBytes, hex, type Store } from '../../../kit/engine.ts';
+import { compareBytes, type Store } from '../../../kit/engine.ts';
 import { countBefore, DESCRIPTOR_PREFIX, KeySpace } from './key-space.ts';
 
 const SAMPLED_KEYS_MAX = 1024;
@@ -73,7 +73,7 @@ export class SampledKeys extends KeySpace {
   }
 
   protected rank(index: Index, key: Uint8Array): number {
-    const name = hex(index.prefix);
+    const name = index.prefix.toHex();
     const sample = this.#samples.get(name) ?? this.#sample(prefixRange(index.prefix));
     this.#samples.set(name, sample);
     const before = countBefore(sample.keys, (other) => compareBytes(other, key) < 0);
@@ -82,7 +82,7 @@ export class SampledKeys extends KeySpace {
   }
 
   #track(key: Uint8Array): void {
-    const name = hex(key);
+    const name = key.toHex();
     if (this.#trackedKeys.has(name)) return;
     this.#trackedKeys.set(name, { key, exists: this.#store.get(key) !== undefined });
   }

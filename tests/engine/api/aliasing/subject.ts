@@ -1,7 +1,7 @@
 // The form of the table of calls that accept bytes, and the ways in which a row is run.
 
 import { expect } from 'vitest';
-import { type Database, hex, isFerrisError, utf8 } from '../../../../engine/index.ts';
+import { type Database, isFerrisError, utf8 } from '../../../../engine/index.ts';
 
 export type Db = Database<'utf8'>;
 
@@ -44,7 +44,7 @@ export async function runRow<T>(row: Row<T>, target: T, db: Db, memory: Memory):
     const bytes = reused ?? allocate(source.length, memory);
     if (memory === 'garbage') bytes.fill(GARBAGE);
     else bytes.set(source);
-    lent.set(bytes, hex(bytes));
+    lent.set(bytes, bytes.toHex());
     return bytes;
   };
   function* each(...contents: string[]): Generator<Uint8Array> {
@@ -56,7 +56,7 @@ export async function runRow<T>(row: Row<T>, target: T, db: Db, memory: Memory):
   }
   const result = row(target, Object.assign(lend, { each }), db);
   for (const [bytes, content] of lent) {
-    expect(hex(bytes), 'the bytes of the caller').toBe(content);
+    expect(bytes.toHex(), 'the bytes of the caller').toBe(content);
     if (memory !== 'kept') bytes.fill(GARBAGE);
   }
   return settle(result);
@@ -70,7 +70,7 @@ function allocate(length: number, memory: Memory): Uint8Array {
 export async function settle(given: unknown): Promise<unknown> {
   const value: unknown = await given;
   if (typeof value === 'function') return settle(value());
-  if (value instanceof Uint8Array) return hex(value);
+  if (value instanceof Uint8Array) return value.toHex();
   if (typeof value !== 'object' || value === null) return value;
   if (Symbol.iterator in value || Symbol.asyncIterator in value) {
     const items: unknown[] = [];

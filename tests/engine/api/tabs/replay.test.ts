@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { openLocal } from '../../../../engine/api/local/open-local.ts';
 import { replay } from '../../../../engine/api/worker/replay.ts';
-import { hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { utf8 } from '../../../../engine/base/bytes.ts';
 import { memoryFiles } from '../../../../engine/env/files-memory.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 
@@ -12,7 +12,7 @@ const batchOf = (letter: string) => new Batch().put(utf8(letter.toLowerCase()), 
 
 function note(after: object, letters: string): string {
   const writes = [...letters].map((letter) => ({
-    batch: hex(batchOf(letter)),
+    batch: batchOf(letter).toHex(),
     hasReads: letter < 'a',
   }));
   return JSON.stringify({ savedMs: 0, after, writes });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { utf8 } from '../../../../engine/base/bytes.ts';
 import { viewOf } from '../../../../engine/base/layout.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { KIND_PUT } from '../../../../engine/lsm/entry.ts';
@@ -138,7 +138,7 @@ test('compressed blocks and range deletes of version 1 stay readable', () => {
   verifyTable(table);
   expect(entriesOf(table)).toEqual(example());
   expect(table.rangeDeletes).toEqual([rangeDelete('page 01', 'page 02', 99)]);
-  expect(hex(exampleTable()), FORMAT_CHANGED).toBe(hex(bytes));
+  expect(exampleTable().toHex(), FORMAT_CHANGED).toBe(bytes.toHex());
 });
 
 test('spans tile a compressed table and the contents of its blocks', () => {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EMPTY_BYTES, hex, show, text, utf8 } from '../../../../engine/base/bytes.ts';
+import { EMPTY_BYTES, show, text, utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { KIND_DELETE, KIND_PUT, SEQUENCE_MAX } from '../../../../engine/lsm/entry.ts';
@@ -75,7 +75,7 @@ test('the worked example at the head of block-builder.ts', () => {
   const block = new BlockBuilder(4096, 16);
   block.add(utf8('apple'), 0, 2, KIND_PUT, utf8('1'));
   block.add(utf8('apply'), 4, 3, KIND_PUT, EMPTY_BYTES);
-  expect(hex(block.finish())).toBe('000501116170706c6531' + '0401001979' + '0000000001000000');
+  expect(block.finish().toHex()).toBe('000501116170706c6531' + '0401001979' + '0000000001000000');
 });
 
 test('a separator is the shortest key that divides two blocks', () => {
@@ -98,7 +98,7 @@ test('tags take one to eight bytes and survive a round trip', () => {
   }
   expect([tagSize(15), tagSize(16), tagSize(SEQUENCE_MAX)]).toEqual([1, 2, TAG_BYTES_MAX]);
   writeTag(into, 0, 300, KIND_PUT);
-  expect(hex(into.subarray(0, 2))).toBe('e112'); // as the head of format.ts has it
+  expect(into.subarray(0, 2).toHex()).toBe('e112'); // as the head of format.ts has it
 });
 
 test('spans cover a table and agree with the reader', () => {

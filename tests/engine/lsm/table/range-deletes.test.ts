@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EMPTY_BYTES, hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { EMPTY_BYTES, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { KIND_PUT, SEQUENCE_MAX } from '../../../../engine/lsm/entry.ts';
@@ -37,7 +37,7 @@ function put(key: string, sequence: number): Entry {
 }
 
 test('the worked example at the head of meta-blocks.ts', () => {
-  expect(hex(encodeRangeDeletes([rangeDelete('b', 'd', 5)]))).toBe('01012c6264' + '01000000');
+  expect(encodeRangeDeletes([rangeDelete('b', 'd', 5)]).toHex()).toBe('01012c6264' + '01000000');
 });
 
 test('range deletes are read back sorted from a table that also has entries', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareBytes, concatBytes, hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { compareBytes, concatBytes, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../../engine/lsm/entry.ts';
@@ -69,11 +69,11 @@ test.each(SEEDS)(
         ...random.pick(stems),
         ...Array.from({ length: random.below(12) }, () => random.pick(letters)),
       ]);
-    const stored = new Map(Array.from({ length: KEYS }, draw).map((key) => [hex(key), key]));
+    const stored = new Map(Array.from({ length: KEYS }, draw).map((key) => [key.toHex(), key]));
     const versions = new Map(
       [...stored.keys()].map((name) => [name, random.below(200) === 0 ? 60 : 1 + random.below(2)]),
     );
-    const versionsOf = (key: Uint8Array) => versions.get(hex(key)) ?? 0;
+    const versionsOf = (key: Uint8Array) => versions.get(key.toHex()) ?? 0;
     const sorted = [...stored.values()].sort((a, b) => compareBytes(a, b));
     // With such a filter most keys that are missing are looked for.
     const { get, disk, cache } = tableOf(sorted, { bloomBitsPerKey: 1 }, versionsOf);
@@ -85,7 +85,7 @@ test.each(SEEDS)(
     // Compared at the end: a value has to outlive the reads after it.
     const wrong = answers.filter(
       ({ key, sequence, value }) =>
-        (value && hex(value)) !== (sequence === 0 ? undefined : hex(valueFor(key, sequence))),
+        (value && value.toHex()) !== (sequence === 0 ? undefined : valueFor(key, sequence).toHex()),
     );
     expect(wrong.slice(0, 1)).toEqual([]);
     expect(disk.reads.filter((size) => size < SECTION_BYTES_MAX).length).toBeGreaterThan(2000);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { concatBytes, hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { concatBytes, utf8 } from '../../../../engine/base/bytes.ts';
 import { crc32 } from '../../../../engine/base/crc32.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
@@ -108,7 +108,7 @@ test('format version 1 stays readable', () => {
   const seen: string[] = [];
   const { report } = recover(files, 'absolute', {
     fromLog: 7,
-    visit: (payload, { offset }) => seen.push(`${offset} ${hex(payload)}`),
+    visit: (payload, { offset }) => seen.push(`${offset} ${payload.toHex()}`),
   });
   expect(report).toMatchObject({ records: 3, lastLog: 7, lastEndBytes: bytes.length });
   expect(seen).toEqual([

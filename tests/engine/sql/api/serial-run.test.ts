@@ -9,7 +9,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Kysely, sql as raw } from 'kysely';
 import { expect, test } from 'vitest';
-import { Database, hex, memoryFiles, open, Random, text } from '../../../../engine/index.ts';
+import { Database, memoryFiles, open, Random, text } from '../../../../engine/index.ts';
 import { drizzle } from '../../../../engine/sql/adapters/drizzle.ts';
 import { FerrisDialect } from '../../../../engine/sql/adapters/kysely.ts';
 import type {
@@ -204,7 +204,7 @@ function recordCommits(db: Database<'utf8'>): Map<string, string> {
   backend.commit = async (request, ...rest) => {
     const [mark] = /<mark \d+>/.exec(text(request.writes)) ?? [];
     const result = await commit(request, ...rest);
-    if (mark && result.versionstamp) stamps.set(mark, hex(result.versionstamp));
+    if (mark && result.versionstamp) stamps.set(mark, result.versionstamp.toHex());
     return result;
   };
   return stamps;

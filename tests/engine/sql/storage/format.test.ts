@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { compareBytes, fromHex, hex } from '../../../../engine/base/bytes.ts';
+import { compareBytes } from '../../../../engine/base/bytes.ts';
 import { createContext, DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import { listTables } from '../../../../engine/sql/storage/catalog.ts';
 import { decodeValues, encodeValues } from '../../../../engine/sql/storage/codec.ts';
@@ -20,7 +20,7 @@ const VALUES: Record<string, SqlValue[]> = {
   INTEGER: [0n, -(2n ** 63n), 2n ** 63n - 1n, ...MAGNITUDES.flatMap((n) => [n, -n])],
   REAL: [0, ...[5e-324, 1, 1.5, 2 ** 53, 2 ** 63, Infinity].flatMap((n) => [n, -n])],
   TEXT: ['', '\0', '\0\0', '\x01', '\x02', 'a', 'a\0', 'a\x01b', 'ab', 'é', '\uffff', '😀'],
-  BLOB: ['', '00', '0000', '00ff', '01', '0101', '02', 'fe', 'ff', 'ffff'].map(fromHex),
+  BLOB: ['', '00', '0000', '00ff', '01', '0101', '02', 'fe', 'ff', 'ffff'].map(Uint8Array.fromHex),
 };
 const KEYS = Object.keys(VALUES).flatMap((type) => [
   [type, 'ASC'],
@@ -121,9 +121,9 @@ function openFixture(name: string, script: string): TestDatabase {
   const db = new TestDatabase();
   const fixture = readFileSync(new URL(name, import.meta.url), 'utf8');
   const entries = fixture.split('\n').flatMap((line) => (line ? [line.split(':')] : []));
-  for (const [key, value] of entries) db.put(fromHex(key!), fromHex(value!));
+  for (const [key, value] of entries) db.put(Uint8Array.fromHex(key!), Uint8Array.fromHex(value!));
   expect(
-    new TestDatabase(script).entries().map((entry) => entry.map((bytes) => hex(bytes))),
+    new TestDatabase(script).entries().map((entry) => entry.map((bytes) => bytes.toHex())),
   ).toEqual(entries);
   return db;
 }
@@ -180,7 +180,7 @@ test('an unknown format version is an error, not an empty database', () => {
 
 test('a malformed row or descriptor is reported as corruption', () => {
   const db = new TestDatabase(SCRIPT);
-  db.put(rowKey(tablesOf(db)[0]!, [1n]), fromHex('026162'));
+  db.put(rowKey(tablesOf(db)[0]!, [1n]), Uint8Array.fromHex('026162'));
   db.put(schemaKey(DEFAULT_PREFIX, 'table', 'notes'), encodeValues([1n, '{']));
   for (const table of ['users', 'notes'])
     expect(errorCode(() => db.sql.run(`SELECT * FROM ${table}`))).toBe('FERRIS_CORRUPTION');

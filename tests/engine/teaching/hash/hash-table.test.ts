@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { hex, text, utf8 } from '../../../../engine/base/bytes.ts';
+import { text, utf8 } from '../../../../engine/base/bytes.ts';
 import { Murmur3 } from '../../../../engine/base/murmur3.ts';
 import { HashTable, type HashTableOptions } from '../../../../engine/teaching/hash/hash-table.ts';
 import type { EngineEvent } from '../../../../engine/trace/events.ts';
@@ -35,7 +35,7 @@ function bucketOf(key: Uint8Array, buckets: number): number {
 /** Checks everything the head of the file states of one table. */
 function expectValid(table: HashTable, model: ReadonlyMap<string, Uint8Array>): void {
   const entries = [...table.entries()];
-  expect(new Map(entries.map(({ key, value }) => [hex(key), value]))).toEqual(model);
+  expect(new Map(entries.map(({ key, value }) => [key.toHex(), value]))).toEqual(model);
   expect(entries).toHaveLength(model.size);
   expect(table.count).toBe(model.size);
   const buckets = entries.map(({ key }) => bucketOf(key, table.bucketCount));
@@ -50,7 +50,7 @@ describe('contents', () => {
         const table = new HashTable(given);
         const model = new Map<string, Uint8Array>();
         for (const step of operations) {
-          const name = hex(step.key);
+          const name = step.key.toHex();
           if (step.do === 'get') expect(table.get(step.key)).toEqual(model.get(name));
           if (step.do === 'delete') expect(table.delete(step.key)).toBe(model.delete(name));
           if (step.do === 'put') {
@@ -76,7 +76,7 @@ describe('contents', () => {
         }
         const told = replay(events);
         const held = [...table.entries()];
-        expect(told).toEqual(new Map(held.map(({ key }) => [hex(key), table.bucketOf(key)])));
+        expect(told).toEqual(new Map(held.map(({ key }) => [key.toHex(), table.bucketOf(key)])));
       }),
     );
   });
@@ -96,11 +96,11 @@ describe('contents', () => {
 function replay(events: readonly EngineEvent[]): Map<string, number> {
   const places = new Map<string, number>();
   for (const event of events) {
-    if (event.type === 'hash.put') places.set(hex(event.key), event.bucket);
-    if (event.type === 'hash.delete') places.delete(hex(event.key));
+    if (event.type === 'hash.put') places.set(event.key.toHex(), event.bucket);
+    if (event.type === 'hash.delete') places.delete(event.key.toHex());
     if (event.type === 'hash.move') {
-      expect(places.get(hex(event.key))).toBe(event.from);
-      places.set(hex(event.key), event.to);
+      expect(places.get(event.key.toHex())).toBe(event.from);
+      places.set(event.key.toHex(), event.to);
     }
   }
   return places;

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hex, utf8 } from '../../../../engine/base/bytes.ts';
+import { utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { encodeConfiguration } from '../../../../engine/raft/configuration.ts';
 import type { Configuration, Entry } from '../../../../engine/raft/message.ts';
@@ -288,7 +288,7 @@ test('version 1 of the messages stays readable', () => {
   const path = join(import.meta.dirname, '../../../fixtures/messages-v1.hex');
   const lines = readFileSync(path, 'utf8').trim().split('\n');
   const written = Object.values(EXAMPLES).map((example) =>
-    hex(CLUSTER_CODEC.encode(1, 2, example)),
+    CLUSTER_CODEC.encode(1, 2, example).toHex(),
   );
   expect(lines).toEqual(written);
   const read = lines.map((line) => decodeMessage(Uint8Array.from(Buffer.from(line, 'hex')), 1, 2));

@@ -3,7 +3,7 @@
 //     Ann   BEGIN  statement                            COMMIT    aborts if Bob wrote what she read
 //     Bob                     BEGIN  statements  COMMIT
 
-import { Committer, hex, type Store } from '../../../../kit/engine.ts';
+import { Committer, type Store } from '../../../../kit/engine.ts';
 import {
   isData,
   type ReadEvent,
@@ -64,7 +64,7 @@ function begin(
   const committer = new Committer(store, (event) => {
     if (event.type === 'transaction.commit') trace({ type: 'race.commit', who });
     if (event.type === 'transaction.conflict')
-      trace({ type: 'race.commit', who, conflict: hex(event.key) });
+      trace({ type: 'race.commit', who, conflict: event.key.toHex() });
   });
   // The figure shows only the reads and writes of rows and index entries.
   const traceShown = (event: SqlEvent) => {
