@@ -44,13 +44,10 @@ export async function supervise(child) {
   return { status, signal, received };
 }
 
-/**
- * Runs Node. If it fails, this process ends in the same way.
- * @param {string[]} args
- * @param {string} [node] the executable
- */
-export async function runNode(args, node = process.execPath) {
-  const { status, signal } = await supervise(spawn(node, args, { cwd: ROOT, stdio: 'inherit' }));
+/** Runs Node. If it fails, this process ends in the same way. @param {string[]} args */
+export async function runNode(args) {
+  const child = spawn(process.execPath, args, { cwd: ROOT, stdio: 'inherit' });
+  const { status, signal } = await supervise(child);
   if (signal) exitBySignal(signal);
   if (status !== 0) process.exit(status);
 }

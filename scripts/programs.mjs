@@ -5,7 +5,6 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fromEnv, isExecutable, onPath, PATH, WINDOWS_FOLDERS } from './executables.mjs';
 
-const USES_WINE = process.platform === 'linux' && process.arch === 'x64';
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 const FIREFOX_PLACES = [
   '/Applications/Firefox.app/Contents/MacOS/firefox',
@@ -43,11 +42,6 @@ export function findPostgres() {
   ].find((directory) => directory && existsSync(join(directory, 'initdb')));
 }
 
-/** Returns the path of Wine, or undefined. The tests use it only on x64 Linux. */
-export function findWine() {
-  return USES_WINE ? findOnPath('wine') : undefined;
-}
-
 /** Returns the path of Prometheus's promtool, or undefined. */
 export function findPromtool() {
   return findOnPath('promtool');
@@ -68,5 +62,4 @@ export const PROGRAMS = {
   },
   postgres: { name: 'PostgreSQL', find: findPostgres, packages: ['postgresql'] },
   sqlite: { name: 'sqlite3', find: findSqlite, packages: ['sqlite3'] },
-  wine: { name: 'Wine', find: findWine, packages: ['wine', 'wine64'], isUnused: !USES_WINE },
 };

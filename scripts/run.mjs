@@ -1,6 +1,6 @@
 // node scripts/run.mjs SCRIPT [ARGUMENT ...]
 //
-// The launcher of the npm scripts. Installs missing packages, then runs SCRIPT on the pinned Node.
+// The launcher of the npm scripts. Installs missing packages, then runs SCRIPT.
 
 import { fail, ROOT, runNode } from './processes.mjs';
 import { ensureToolchain } from './toolchain.mjs';
@@ -10,4 +10,5 @@ const [delimiter] = /[#?]/.exec(ROOT) ?? [];
 if (delimiter && /\b(site|test|vitest|record)\.(mjs|ts)$/.test(process.argv[2]))
   fail(`Vite cannot run in ${ROOT}, because the path contains "${delimiter}". Move the project.`);
 
-await runNode(process.argv.slice(2), await ensureToolchain());
+await ensureToolchain();
+await runNode(process.argv.slice(2));

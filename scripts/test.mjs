@@ -45,9 +45,8 @@ function stepsOf(...names) {
 
 /** Returns the command that repeats a step. A test file's path can be appended. @param {Step} step */
 function repeatCommand({ stage, tests }) {
-  const { tier, slice, others } = tests?.run ?? run;
-  const isRotation = others === 'rotation' && tier === 'long';
-  const words = ['npm test --', isRotation ? '--ci' : `--tier=${tier}`];
+  const { tier, slice, isRotation } = tests?.run ?? run;
+  const words = ['npm test --', isRotation && tier === 'long' ? '--ci' : `--tier=${tier}`];
   if (tier === 'long' && slice) words.push(`--slice=${slice}`);
   if (slice && process.env.TEST_SLICES) words.unshift(`TEST_SLICES=${process.env.TEST_SLICES}`);
   if (!tests) words.push(stage);
@@ -117,7 +116,7 @@ async function runNamedStages() {
   await runSteps(steps);
 }
 
-const scope = run.others === 'rotation' ? 'The rotation' : `The ${run.tier} tier`;
+const scope = run.isRotation ? 'The rotation' : `The ${run.tier} tier`;
 const slice = run.slice ? `, slice ${run.slice}` : '';
 console.log(`${scope}${slice}. Each step writes its output to .reports/.\n`);
 limitNativeHeaps();

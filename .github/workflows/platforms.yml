@@ -1,4 +1,4 @@
-# Runs the tests on the systems that site.yml does not cover, and on the oldest Node that a release supported.
+# Runs the tests on the systems that site.yml does not cover.
 # Publishing the site does not depend on these jobs.
 # In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: platforms
@@ -67,19 +67,3 @@ jobs:
       - name: Let git read the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm test
-
-  # This Node and its npm install the project and build the package, which then runs on it.
-  oldest-node:
-    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 20.19.0
-          cache: npm
-      - name: Build the package without the pinned Node
-        run: npm install --no-save
-      - run: npm run setup -- --browser
-      - run: npx vitest run tests/scripts/start tests/package/runtimes tests/package/install

@@ -20,10 +20,6 @@ concurrency:
   group: site-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-env:
-  # The pinned Node of package.json takes over once the packages are installed.
-  NODE_VERSION: 26
-
 jobs:
   test:
     if: ${{ !inputs.skip_tests }}
@@ -37,7 +33,7 @@ jobs:
           fetch-depth: 0 # the compatibility tests run earlier releases
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ env.NODE_VERSION }}
+          node-version: 26
           cache: npm
       - run: npm run setup
       - name: Install the Chromium that the Playwright package pins
@@ -82,7 +78,7 @@ jobs:
           fetch-depth: 0 # pages show when they were last changed
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ env.NODE_VERSION }}
+          node-version: 26
           cache: npm
       - run: npm run setup
       - run: npm run build

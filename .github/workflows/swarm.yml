@@ -15,10 +15,6 @@ concurrency:
   group: swarm
   cancel-in-progress: false
 
-env:
-  # The pinned Node of package.json takes over once the packages are installed.
-  NODE_VERSION: 26
-
 jobs:
   sweep:
     if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch'
@@ -28,7 +24,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ env.NODE_VERSION }}
+          node-version: 26
           cache: npm
       - run: npm run setup
       - run: npm run sim -- --scenario all --seeds 20000 --from date --minutes 45 --shrink
@@ -62,7 +58,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ env.NODE_VERSION }}
+          node-version: 26
           cache: npm
       - run: npm run setup
       - run: ${{ matrix.command }}

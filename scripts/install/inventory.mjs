@@ -36,8 +36,8 @@ function libcFamily() {
 const allows = (requirement, value) => !requirement || [requirement].flat().includes(value);
 
 /**
- * Returns the names of this platform's optional packages that are not installed. The pinned Node
- * and the native tools are optional packages, and npm reports success even if it omits one.
+ * Returns the names of this platform's optional packages that are not installed. The native tools
+ * are optional packages, and npm reports success even if it omits one.
  */
 export function missingOptionalPackages() {
   /** @type {[string, LockedPackage][]} */

@@ -11,16 +11,15 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { exitBySignal, fail, ROOT, supervise } from '../processes.mjs';
 import { hasDependencies, MODULES, missingOptionalPackages } from './inventory.mjs';
 import { withInstallLock } from './lock.mjs';
-import { tryPinnedNode } from './pinned-node.mjs';
 
 const STAMP = join(MODULES, '.setup-stamp');
 const INSTALLING = 'installing';
 /** Includes the site's workspace, which .npmrc excludes by default. */
-export const ALL_WORKSPACES = '--workspaces --include-workspace-root';
+const ALL_WORKSPACES = '--workspaces --include-workspace-root';
 
 function readStamp() {
   try {
@@ -34,23 +33,18 @@ function readStamp() {
  * Runs npm, and returns whether it succeeded. If it is interrupted, this process ends after it.
  * The caller must hold the lock.
  * @param {string} command words without quotes
- * @param {string} [node] the executable that runs npm, instead of npm's own choice
  */
-export async function runNpm(command, node) {
-  // The only script would build lib/, which the site does not use, on a Node that may not run.
+async function runNpm(command) {
+  // The only script would build lib/, which the site does not use.
   const words = `${command} --ignore-scripts --loglevel=error`;
   console.error(`> npm ${words}`);
-  const { NODE_OPTIONS = '', npm_execpath: npm } = process.env;
+  const { NODE_OPTIONS = '' } = process.env;
   const preload = `--import=${new URL('share-lock.mjs', import.meta.url)}`;
   const env = { ...process.env, NODE_OPTIONS: `${NODE_OPTIONS} ${preload}` };
-  const options = { cwd: ROOT, stdio: [0, 2, 2], env };
   // npm is a batch file on Windows, so it needs a shell. Elsewhere, `exec` lets signals reach it.
   const inShell = `${process.platform === 'win32' ? '' : 'exec '}npm ${words}`;
-  const { status, signal, received } = await supervise(
-    node && npm?.endsWith('npm-cli.js')
-      ? spawn(node, [npm, ...words.split(' ')], options)
-      : spawn(inShell, { ...options, shell: true }),
-  );
+  const child = spawn(inShell, { cwd: ROOT, stdio: [0, 2, 2], env, shell: true });
+  const { status, signal, received } = await supervise(child);
   if (received) exitBySignal(received);
   if (signal) fail(`npm was ended by ${signal}. Run the command again.`);
   return status === 0;
@@ -59,23 +53,16 @@ export async function runNpm(command, node) {
 /** npm would accept a partly extracted package, because it only reads the package's manifest. */
 async function removePackages() {
   console.error('The previous installation was interrupted, so its packages are installed again.');
-  for (const name of readdirSync(MODULES)) {
-    const path = join(MODULES, name);
-    if (!name.startsWith('.setup-') && !process.execPath.startsWith(path + sep))
-      await rm(path, { recursive: true, force: true, maxRetries: 5 });
-  }
+  for (const name of readdirSync(MODULES).filter((name) => !name.startsWith('.setup-')))
+    await rm(join(MODULES, name), { recursive: true, force: true, maxRetries: 5 });
 }
 
-/**
- * Installs packages without changing the lock file.
- * @param {string} options
- * @param {string} [node]
- */
-async function npmInstall(options, node) {
+/** Installs packages without changing the lock file. @param {string} options */
+async function npmInstall(options) {
   if (readStamp() === INSTALLING) await removePackages();
   writeFileSync(STAMP, INSTALLING);
   const common = '--include=dev --include=optional --no-save --no-audit --no-fund';
-  const succeeded = await runNpm(`install ${options} ${common}`, node);
+  const succeeded = await runNpm(`install ${options} ${common}`);
   rmSync(STAMP, { force: true }); // npm rolls back after an error
   if (!succeeded)
     fail('Could not install the packages. Correct the error above, and run the command again.');
@@ -86,7 +73,7 @@ async function npmInstall(options, node) {
  * @param {() => boolean} isDone
  * @param {() => Promise<unknown>} install
  */
-export async function installUnless(isDone, install) {
+async function installUnless(isDone, install) {
   if (isDone()) return;
   await withInstallLock(async () => {
     if (!isDone()) await install();
@@ -114,9 +101,6 @@ export function ensurePackages() {
   return installUnless(isDone, async () => {
     console.error('Installing the tools of the site and the tests. This can take a minute or two.');
     await npmInstall(ALL_WORKSPACES);
-    // npm also omits an optional package that requires a newer Node than the one that runs npm.
-    if (missingOptionalPackages().length > 0)
-      await npmInstall(ALL_WORKSPACES, tryPinnedNode().path);
     const missing = missingOptionalPackages().join(', ');
     if (!missing) return writeFileSync(STAMP, wanted);
     console.error(

@@ -24,10 +24,6 @@ const OPTIONS = {
   slice: { type: 'string' },
   ci: { type: 'boolean' },
   strict: { type: 'boolean' },
-  // Deprecated forms of --tier=long. The last two omit the static checks.
-  extended: { type: 'boolean' },
-  'extended-only': { type: 'boolean' },
-  'long-only': { type: 'boolean' },
 } as const;
 
 export interface Request {
@@ -45,18 +41,13 @@ export function parseArguments(args: string[]): Request {
   const hasPaths = paths.length > 0;
   const selection = selectAll(paths);
 
-  const isAllExtended = values.extended || values['extended-only'];
-  const isLong = values.ci || isAllExtended || values['long-only'];
-  const tier = parseTier(values.tier ?? (isLong ? 'long' : selection.tier));
-  const slice = parseSlice(values.slice) ?? (values.ci ? sliceOfHead() : undefined);
-  const others = values.ci ? 'rotation' : isAllExtended ? 'extended' : undefined;
+  const isRotation = Boolean(values.ci);
+  const tier = parseTier(values.tier ?? (isRotation ? 'long' : selection.tier));
+  const slice = parseSlice(values.slice) ?? (isRotation ? sliceOfHead() : undefined);
 
-  if (stages.length === 0 && (hasPaths || values['extended-only'] || values['long-only'])) {
-    if (!hasPaths && values['extended-only']) stages.push('example-types');
-    stages.push('node', 'browser', 'build', 'e2e');
-  }
+  if (stages.length === 0 && hasPaths) stages.push('node', 'browser', 'build', 'e2e');
   const isStrict = Boolean(values.strict || values.ci);
-  return { run: { ...selection, tier, slice, others, isStrict }, stages, hasPaths };
+  return { run: { ...selection, tier, slice, isRotation, isStrict }, stages, hasPaths };
 }
 
 function selectAll(paths: readonly string[]): Selection {

@@ -41,8 +41,8 @@ export interface Coverage {
   readonly tier: Tier;
   /** Limits `tier` to one slice. */
   readonly slice?: number | undefined;
-  /** What runs in the other slices. By default, nothing does. */
-  readonly others?: 'rotation' | 'extended' | undefined;
+  /** Whether the lower tiers run in the other slices, as in `.ci/run`. */
+  readonly isRotation?: boolean;
 }
 
 /** Returns a number from 1 to `SLICES`. */
@@ -54,7 +54,7 @@ export function sliceOfCommit(hash: string): number {
 export function limitOf(coverage: Coverage, path: string, slice: number): Tier | undefined {
   if (coverage.slice === undefined || coverage.slice === slice || DIVIDED.includes(path))
     return coverage.tier;
-  if (coverage.others !== 'rotation') return coverage.others;
+  if (!coverage.isRotation) return undefined;
   const isNear = (slice - coverage.slice + SLICES) % SLICES < EXTENDED_SLICES;
   return isNear || NEVER_ROTATED.some((prefix) => path.startsWith(prefix)) ? 'extended' : 'default';
 }

@@ -119,7 +119,6 @@ function commands(table: Record<string, string>): Stage {
 export const setup: Stage = ({ tier, isStrict }) => {
   const options = ['--browser'];
   if (tier !== 'default') options.push('--firefox', '--webkit', '--postgres', '--sqlite');
-  if (tier === 'long') options.push('--wine');
   if (isStrict) options.push('--strict');
   return [{ name: 'setup', command: `node scripts/setup.mjs ${options.join(' ')}` }];
 };
@@ -130,11 +129,8 @@ export function staticChecksOf({ tier }: Run): string[] {
 }
 
 /** Returns a stage that has a tier of its own, and omits some files. */
-function preset(stage: Stage, tier: Tier, omitted?: RegExp): Stage {
-  return (run) => {
-    const slice = tier === 'long' ? run.slice : undefined;
-    return stage(filter({ ...run, tier, slice }, (path) => !omitted?.test(path)));
-  };
+function preset(stage: Stage, tier: Tier, omitted: RegExp): Stage {
+  return (run) => stage(filter({ ...run, tier, slice: undefined }, (path) => !omitted.test(path)));
 }
 
 /** These tests are in the extended tier, but they need no browser. */
@@ -174,15 +170,4 @@ export const STAGES: Record<string, Stage> = {
   quick: preset(node, 'default', /\/(cli|crash|damage|examples|fuzz|model|stress|swarm)[/.]/),
   // The extended tier of the files in `npm test`, which need no other program.
   'unit-tagged': preset(unit, 'extended', /\.extended\./),
-
-  // Deprecated names for a stage in a tier.
-  'setup-extended': preset(setup, 'extended'),
-  'setup-long': preset(setup, 'long'),
-  'unit-extended': preset(unit, 'extended', /^(?!.*\.extended\.)/),
-  'unit-long': preset(unit, 'long'),
-  'build-root': () => [ROOT_BUILD],
-  'e2e-extended': preset(e2e, 'extended'),
-  'e2e-long': preset(e2e, 'long', /\.root\./),
-  'e2e-mouse': preset((run) => e2e({ ...run, slice: undefined }), 'long', /\.long\./),
-  'e2e-root': preset((run) => e2e({ ...run, slice: undefined }), 'long', /^(?!.*\.root\.)/),
 };

@@ -1,4 +1,4 @@
-// Runs `npm start` as a new reader does: in a fresh clone, with the system's Node.
+// Runs `npm start` as a new reader does: in a fresh clone.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -44,10 +44,9 @@ export async function expectPage(url: string, content: string): Promise<void> {
 }
 
 /** Checks that this version of npm serves the home page, and leaves the lock file unchanged. */
-export async function startFreshClone(major: 10 | 11 | 12) {
+export async function startFreshClone(major: 11 | 12) {
   const clone = freshClone();
   const home = await npmStart(clone, withNpm(major));
-  expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(true);
   await expectPage(home, 'data-figure=');
   // Astro records its check for updates here. The advice that it prints would unpin the packages.
   expect(existsSync(join(clone, '.astro/settings.json'))).toBe(false);

@@ -4,11 +4,11 @@ import { freshClone, withNpm } from '../package/clone.ts';
 import { run } from '../package/project.ts';
 import { startFreshClone, TIMEOUT_MS } from './fresh-start.ts';
 
-test.skipIf(!existsSync('.git')).each([11, 12] as const)(
-  'npm %i serves the site from a fresh clone',
+test.skipIf(!existsSync('.git'))(
+  'npm 12 serves the site from a fresh clone',
   { timeout: TIMEOUT_MS },
-  async (major) => {
-    await startFreshClone(major);
+  async () => {
+    await startFreshClone(12);
   },
 );
 

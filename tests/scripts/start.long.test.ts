@@ -1,4 +1,4 @@
-// Reads and edits the site in a fresh clone, with the oldest supported npm.
+// Reads and edits the site in a fresh clone, with the npm that comes with Node 26.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -52,10 +52,10 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
 }
 
 test.skipIf(!existsSync('.git'))(
-  'npm 10 serves the site from a fresh clone',
+  'npm 11 serves the site from a fresh clone',
   { timeout: TIMEOUT_MS },
   async () => {
-    const { clone, home } = await startFreshClone(10);
+    const { clone, home } = await startFreshClone(11);
     await expectPage(`${home}distribution/messages/`, 'data-sweep=');
     await expectPage(`${home}ferrisdb.js`, 'FERRIS_LOCKED');
     await expectToWorkInBrowser(clone, home);

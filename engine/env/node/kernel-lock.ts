@@ -4,12 +4,12 @@
 // locks the file, and a reader then gets SQLITE_BUSY. Nothing is ever written to the file.
 //
 // 1. The lock works between containers on one machine, because they share the kernel.
-// 2. It is unavailable before Node 22.13, which added SQLite, and on file systems without locks.
+// 2. It is unavailable on file systems without locks.
 // 3. It is a POSIX lock, which a process loses when it closes any descriptor for the file, for
 //    example while copying the directory. It is therefore not relied on within one container.
 
 import { existsSync } from 'node:fs';
-import type { DatabaseSync } from 'node:sqlite';
+import { DatabaseSync } from 'node:sqlite';
 
 /** SQLITE_BUSY, which means that another connection holds a lock. */
 const BUSY = 5;
@@ -27,11 +27,9 @@ export class KernelLock {
 
   /** Locks an empty file. Returns undefined if the lock is unavailable. */
   static take(path: string): KernelLock | undefined {
-    const sqlite = loadSqlite();
-    if (sqlite === undefined) return undefined;
     let database: DatabaseSync | undefined;
     try {
-      database = new sqlite.DatabaseSync(path);
+      database = new DatabaseSync(path);
       // An on-disk journal would add another file to the directory.
       database.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
       return new KernelLock(database);
@@ -47,13 +45,11 @@ export class KernelLock {
   }
 }
 
-/** Reports whether another process has locked the file, or undefined if SQLite is unavailable. */
-export function isLocked(path: string): boolean | undefined {
-  const sqlite = loadSqlite();
-  if (sqlite === undefined) return undefined;
+/** Reports whether another process has locked the file. */
+export function isLocked(path: string): boolean {
   let database: DatabaseSync | undefined;
   try {
-    database = new sqlite.DatabaseSync(path, { readOnly: true });
+    database = new DatabaseSync(path, { readOnly: true });
     database.exec('SELECT 1 FROM sqlite_schema');
     return false;
   } catch (error) {
@@ -61,18 +57,5 @@ export function isLocked(path: string): boolean | undefined {
     return existsSync(path); // an unreadable file may be locked, unless it was removed
   } finally {
     database?.close();
-  }
-}
-
-function loadSqlite(): typeof import('node:sqlite') | undefined {
-  // Suppress the experimental-feature warning of Node 22 and 24, which users cannot act on.
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    return process.getBuiltinModule?.('node:sqlite');
-  } catch {
-    return undefined; // Node was built without SQLite
-  } finally {
-    process.emitWarning = emitWarning;
   }
 }

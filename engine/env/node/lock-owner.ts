@@ -93,10 +93,8 @@ export function isAlive(
   name: string,
 ): boolean {
   const { pid, namespace, descriptor } = owner;
-  if (owner.hasKernelLock && namespace !== undefined && namespace !== self.namespace) {
-    const locked = isLocked(join(directory, name));
-    if (locked !== undefined) return locked;
-  }
+  if (owner.hasKernelLock && namespace !== undefined && namespace !== self.namespace)
+    return isLocked(join(directory, name));
   if (!isRunning(owner)) return false;
   if (owner.startTicks === 0 && isPidReused(pid, join(directory, name))) return false;
   if (descriptor === undefined) return true;

@@ -1,6 +1,6 @@
-// Tests of the installed package and its CLI that depend on the operating system or on the version
-// of Node. runtimes.long.test.ts strips the types from this file and runs it in an application's
-// directory, so it uses Node's own test runner and imports nothing from the project.
+// Tests of the installed package and its CLI that depend on the operating system.
+// runtimes.long.test.ts copies this file into an application's directory and runs it there, so it
+// uses Node's own test runner and imports nothing from the project.
 
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';

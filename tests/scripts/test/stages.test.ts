@@ -119,14 +119,6 @@ test('a chapter runs in the long tier, on a new build', () => {
   expect(names).not.toContain('build under /');
 });
 
-test('released stages and flags still run tests', () => {
-  const stages = `sync types example-types lint quick node browser build e2e setup-extended
-    unit-tagged unit-extended e2e-extended setup-long unit-long build-root e2e-long e2e-mouse e2e-root`;
-  for (const stage of stages.split(/\s+/)) expect(stepsOf(stage), stage).not.toEqual([]);
-  for (const flag of ['--extended', '--extended-only', '--long-only --strict'])
-    expect(filesOf(flag), flag).toEqual(UNIT_FILES);
-});
-
 test.each([
   '--tier=all',
   '--slice=0',
