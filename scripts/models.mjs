@@ -9,7 +9,7 @@
 // models a flawed protocol, and is expected to violate that invariant.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -70,8 +70,7 @@ function report(name, folder, config, expected) {
 }
 
 function checkModels() {
-  for (const path of readdirSync(SPEC, { recursive: true }).sort()) {
-    if (!path.endsWith('.cfg')) continue;
+  for (const path of globSync('**/*.cfg', { cwd: SPEC }).sort()) {
     const config = readFileSync(join(SPEC, path), 'utf8');
     report(path, dirname(join(SPEC, path)), config, /breaks \w+/.exec(config)?.[0] ?? 'holds');
   }

@@ -54,8 +54,7 @@ async function runTests(filters: string[], options: CliOptions = {}): Promise<bo
   const vitest = await startVitest(filters, { ...options, ...fixed });
   const failures = new Map<string, string[]>();
   const add = (name: string, errors: readonly { message: string }[] = []): void => {
-    for (const { message } of errors)
-      failures.set(message, [...(failures.get(message) ?? []), name]);
+    for (const { message } of errors) failures.getOrInsert(message, []).push(name);
   };
   let passed = 0;
   for (const file of vitest.state.getTestModules()) {

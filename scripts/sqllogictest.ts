@@ -7,7 +7,7 @@
 // is wrong. Statements that are rejected as unsupported are counted separately. With --analyze,
 // the queries run with fresh statistics.
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { connect } from '../tests/engine/sql/query/connect.ts';
@@ -19,8 +19,7 @@ const FAILURES_SHOWN_PER_FILE = 5;
 function findFiles(path: string): string[] {
   if (!existsSync(path)) usageError(`${path} does not exist`);
   if (!statSync(path).isDirectory()) return [path];
-  const names = readdirSync(path, { recursive: true, encoding: 'utf8' });
-  return names.filter((name) => /\.test(\.gz)?$/.test(name)).map((name) => join(path, name));
+  return globSync('**/*.test{,.gz}', { cwd: path }).map((name) => join(path, name));
 }
 
 function summarize({ queries, passed, failures }: Report): string {

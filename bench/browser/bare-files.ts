@@ -34,8 +34,7 @@ export class BareFiles {
   /** Opens all files concurrently, and reads their headers. */
   async open(): Promise<void> {
     const root = await navigator.storage.getDirectory();
-    const files: FileSystemHandle[] = [];
-    for await (const file of (await root.getDirectoryHandle(DIRECTORY)).values()) files.push(file);
+    const files = await Array.fromAsync((await root.getDirectoryHandle(DIRECTORY)).values());
     this.#handles = await Promise.all(files.map(handleOf));
     for (const handle of this.#handles) handle.read(new Uint8Array(HEADER_BYTES), { at: 0 });
   }

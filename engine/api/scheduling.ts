@@ -104,17 +104,15 @@ export class TaskQueue {
 
   async run<T>(task: () => Promise<T>): Promise<T> {
     const previous = this.#last;
-    let onEnd = (): void => {};
+    const end = Promise.withResolvers<void>();
     // This is set first, because the task may call `run` before it returns.
-    this.#last = new Promise<void>((resolve) => {
-      onEnd = resolve;
-    });
+    this.#last = end.promise;
     if (this.#length++ > 0) await previous;
     try {
       return await task();
     } finally {
       this.#length--;
-      onEnd();
+      end.resolve();
     }
   }
 }

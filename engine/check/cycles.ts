@@ -53,7 +53,7 @@ function shortest(
   edges: readonly Dependency[],
   first: readonly Dependency[],
 ): readonly Dependency[] | undefined {
-  const graph = graphOf(edges);
+  const graph = Map.groupBy(edges, ({ from }) => from);
   let best: readonly Dependency[] | undefined;
   for (const edge of first) {
     const back = path(graph, edge.to, edge.from, best === undefined ? undefined : best.length - 2);
@@ -61,16 +61,6 @@ function shortest(
     if (best?.length === 2) return best;
   }
   return best;
-}
-
-function graphOf(edges: readonly Dependency[]): Graph {
-  const graph = new Map<TransactionRecord, Dependency[]>();
-  for (const edge of edges) {
-    const out = graph.get(edge.from);
-    if (out === undefined) graph.set(edge.from, [edge]);
-    else out.push(edge);
-  }
-  return graph;
 }
 
 /** Finds the shortest path of at most `lengthMax` edges by breadth-first search. */

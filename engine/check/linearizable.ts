@@ -174,14 +174,8 @@ function searchRegister(
 
 /** Groups operations by key, omitting failed operations and reads of unknown outcome. */
 function byKey(history: readonly Operation[]): Map<string, Operation[]> {
-  const keys = new Map<string, Operation[]>();
-  for (const operation of history) {
-    const { call, outcome } = operation;
-    const saysNothing = outcome === 'unknown' && writtenBy(call) === undefined;
-    if (outcome === 'failed' || saysNothing) continue;
-    const known = keys.get(call.key);
-    if (known === undefined) keys.set(call.key, [operation]);
-    else known.push(operation);
-  }
-  return keys;
+  const informative = history.filter(({ call, outcome }) =>
+    outcome === 'unknown' ? writtenBy(call) !== undefined : outcome !== 'failed',
+  );
+  return Map.groupBy(informative, ({ call }) => call.key);
 }

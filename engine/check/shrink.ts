@@ -78,15 +78,8 @@ export function without(
 }
 
 function writersByValue(operations: readonly Operation[]): Map<Value, Operation[]> {
-  const writers = new Map<Value, Operation[]>();
-  for (const operation of operations) {
-    const value = writtenBy(operation.call);
-    if (value === undefined || isRefused(operation)) continue;
-    const known = writers.get(value);
-    if (known === undefined) writers.set(value, [operation]);
-    else known.push(operation);
-  }
-  return writers;
+  const writers = operations.filter((one) => writtenBy(one.call) !== undefined && !isRefused(one));
+  return Map.groupBy(writers, ({ call }) => writtenBy(call) as Value);
 }
 
 /** Returns the writes that `operation` may have observed, judging by its call and result. */

@@ -9,7 +9,7 @@
 //    as the live cluster, lists the figures that it can open in `data-opens`.
 // 4. A link to the repository (REPOSITORY_URL) names a file or directory of the project.
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { base, outDir, repositoryUrl, site } from '../../scripts/build/address.mjs';
 
@@ -21,10 +21,7 @@ const origin = new URL(site).origin;
 const decodeEntities = (text) =>
   text.replaceAll('&amp;', '&').replaceAll('&#38;', '&').replaceAll('&quot;', '"');
 
-const htmlFiles = readdirSync(outDir, { recursive: true })
-  .map(String)
-  .filter((file) => file.endsWith('.html'))
-  .sort();
+const htmlFiles = globSync('**/*.html', { cwd: outDir }).sort();
 
 /** Returns the page without its scripts, styles and comments, whose contents are not markup. */
 const markup = (file) =>
@@ -41,11 +38,8 @@ if (notFound) pages.set('404.html', notFound.replace(/<link rel="canonical"[^>]*
 
 const idsByPage = new Map();
 function idsOf(file) {
-  if (!idsByPage.has(file)) {
-    const ids = [...pages.get(file).matchAll(ID)].map((m) => decodeEntities(m[1] ?? m[2] ?? m[3]));
-    idsByPage.set(file, new Set(ids));
-  }
-  return idsByPage.get(file);
+  const idOf = (m) => decodeEntities(m[1] ?? m[2] ?? m[3]);
+  return idsByPage.getOrInsertComputed(file, () => new Set(pages.get(file).matchAll(ID).map(idOf)));
 }
 
 const figuresOf = (file) => [...pages.get(file).matchAll(FIGURES)].flatMap((m) => m[1].split(' '));

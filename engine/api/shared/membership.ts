@@ -80,13 +80,13 @@ export class Membership {
   );
   #link: Link<'client'> | undefined;
   /** Set while the link has an owner. Resolves when that owner is gone. */
-  #ownerGone: Deferred | undefined;
+  #ownerGone: PromiseWithResolvers<void> | undefined;
   #hasMetOwner = false;
   #dialedMs = 0;
   #welcomeWaitMs = WELCOME_WAIT_MS;
   #owner: Owner | undefined;
   /** Set while this member holds the lock. Resolving it releases the lock. */
-  #tenure: Deferred | undefined;
+  #tenure: PromiseWithResolvers<void> | undefined;
   /** Resolves when the current attempt to open the store has ended. Never rejects. */
   #opening: Promise<void> | undefined;
 
@@ -206,7 +206,7 @@ export class Membership {
     this.#hasMetOwner = true;
     this.#unwelcomed.stop();
     this.#welcomeWaitMs = WELCOME_WAIT_MS;
-    this.#ownerGone = deferred();
+    this.#ownerGone = Promise.withResolvers<void>();
     link.watchPeer();
     try {
       acceptTerms(terms, this.#member.options);
@@ -252,7 +252,7 @@ export class Membership {
     await this.#ownerGone?.promise;
     if (this.#leaving.signal.aborted) return;
     this.#hangUp(false);
-    const tenure = deferred();
+    const tenure = Promise.withResolvers<void>();
     this.#tenure = tenure;
     this.#unwelcomed.stop();
     const opening = this.#takeOver();
@@ -386,17 +386,4 @@ class Owner {
     this.crash().catch(() => {});
     if (kind === 'idb') surrenderWebLock(kind, name);
   }
-}
-
-interface Deferred {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-}
-
-function deferred(): Deferred {
-  let resolve = (): void => {};
-  const promise = new Promise<void>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
 }

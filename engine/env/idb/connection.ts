@@ -56,14 +56,13 @@ export async function connect(
 
 /** Reports whether it is certain that a database does not exist. */
 export async function isAbsentFromIdb(name: string): Promise<boolean> {
-  if (indexedDB.databases === undefined) return false;
   const existing = await limitWait('IndexedDB', indexedDB.databases()).catch(rethrowTimeout);
   return existing?.every((found) => found.name !== databaseName(name)) ?? false;
 }
 
 /** Returns the names of this site's databases in IndexedDB, or none if it cannot list them. */
 export async function namesInIdb(): Promise<string[]> {
-  if (globalThis.indexedDB?.databases === undefined) return [];
+  if (globalThis.indexedDB === undefined) return [];
   const existing = await limitWait('IndexedDB', indexedDB.databases()).catch(rethrowTimeout);
   const prefix = databaseName('');
   return (existing ?? []).flatMap(({ name }) =>

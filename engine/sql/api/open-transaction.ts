@@ -16,16 +16,15 @@ export class OpenTransaction {
   /** Undefined if `transact` rejected its options. */
   #attempt: Attempt | undefined;
   /** Settles the promise that the transaction's function returned. */
-  #finish: { resolve(): void; reject(reason: unknown): void } | undefined;
+  #finish: PromiseWithResolvers<void> | undefined;
   #isAborted = false;
 
   constructor(driver: TransactDriver) {
     this.#driver = driver;
     this.#outcome = driver.transactOnce((attempt) => {
       this.#attempt = attempt;
-      return new Promise<void>((resolve, reject) => {
-        this.#finish = { resolve, reject };
-      });
+      this.#finish = Promise.withResolvers();
+      return this.#finish.promise;
     });
     this.#outcome.catch(() => {
       this.#isAborted = true; // the next statement reports the error

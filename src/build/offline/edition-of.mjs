@@ -77,11 +77,7 @@ function markPage(page) {
 
 /** Returns a function that finds the assets mentioned in a text. */
 function namesIn(root, assets) {
-  const byName = new Map();
-  for (const file of assets) {
-    const name = file.slice(file.lastIndexOf('/') + 1);
-    byName.set(name, [...(byName.get(name) ?? []), file]);
-  }
+  const byName = Map.groupBy(assets, (file) => file.slice(file.lastIndexOf('/') + 1));
   const found = new Map();
   return (text, file) => {
     if (file && found.has(file)) return found.get(file);

@@ -72,8 +72,8 @@ export async function* chunksOf(blob: Blob, onChunk?: () => void): AsyncGenerato
       },
     );
     yield chunk;
-    // An idle thread would keep the memory for long, so it is freed now where the browser can.
-    (chunk.buffer as { transfer?(bytes: number): unknown }).transfer?.(0);
+    // An idle thread would keep the memory for long, so it is freed now.
+    (chunk.buffer as ArrayBuffer).transfer(0);
   }
 }
 

@@ -26,7 +26,7 @@ export class LoadGenerator {
   #pace: Pace;
   readonly #clients = new Set<number>();
   #ended = false;
-  #pause: { readonly over: Promise<void>; readonly end: () => void } | undefined;
+  #pause: PromiseWithResolvers<void> | undefined;
   #yielding: Promise<void> | undefined;
   #yieldedMs = 0;
 
@@ -56,17 +56,12 @@ export class LoadGenerator {
 
   /** Starts no new operations until `resume` is called. */
   pause(): void {
-    if (this.#pause !== undefined) return;
-    let end = () => {};
-    const over = new Promise<void>((resolve) => {
-      end = resolve;
-    });
-    this.#pause = { over, end };
+    this.#pause ??= Promise.withResolvers();
   }
 
   resume(): void {
     this.#pace = new Pace(this.#load.rate, performance.now());
-    this.#pause?.end();
+    this.#pause?.resolve();
     this.#pause = undefined;
   }
 
@@ -108,7 +103,7 @@ export class LoadGenerator {
     for (;;) {
       if (this.#ended) return 0;
       const nowMs = performance.now();
-      if (this.#pause !== undefined) await this.#pause.over;
+      if (this.#pause !== undefined) await this.#pause.promise;
       else if (nowMs - this.#yieldedMs > YIELD_INTERVAL_MS) await this.#yieldTogether();
       else {
         const waitMs = this.#pace.waitMs(nowMs);

@@ -82,29 +82,27 @@ function place(element: HTMLElement, term: HTMLElement): void {
   element.style.top = `${scrollY + top}px`;
 }
 
-if ('showPopover' in HTMLElement.prototype) {
-  const canPoint = matchMedia('(hover: hover)');
-  document.addEventListener('pointerover', ({ target, pointerType, isTrusted }) => {
-    // The page starts a figure by sending it this event, although the pointer has not moved.
-    if (pointerType === 'touch' || !isTrusted) return;
-    const term = termAt(target);
-    if (term) later(() => show(term), shown ? 0 : SHOW_AFTER_MS);
-    else if (isInBox(target)) clearTimeout(timer);
-    else if (shown !== document.activeElement) later(hide, HIDE_AFTER_MS);
-  });
-  document.addEventListener('focusin', ({ target }) => {
-    const term = termAt(target);
-    if (term?.matches(':focus-visible')) show(term);
-    else if (!isInBox(target)) hide();
-  });
-  document.addEventListener('click', (event) => {
-    const term = termAt(event.target);
-    if (!term && !isInBox(event.target)) hide();
-    if (!term || canPoint.matches || shown === term) return;
-    event.preventDefault();
-    show(term);
-  });
-  document.addEventListener('keydown', ({ key }) => {
-    if (key === 'Escape') hide();
-  });
-}
+const canPoint = matchMedia('(hover: hover)');
+document.addEventListener('pointerover', ({ target, pointerType, isTrusted }) => {
+  // The page starts a figure by sending it this event, although the pointer has not moved.
+  if (pointerType === 'touch' || !isTrusted) return;
+  const term = termAt(target);
+  if (term) later(() => show(term), shown ? 0 : SHOW_AFTER_MS);
+  else if (isInBox(target)) clearTimeout(timer);
+  else if (shown !== document.activeElement) later(hide, HIDE_AFTER_MS);
+});
+document.addEventListener('focusin', ({ target }) => {
+  const term = termAt(target);
+  if (term?.matches(':focus-visible')) show(term);
+  else if (!isInBox(target)) hide();
+});
+document.addEventListener('click', (event) => {
+  const term = termAt(event.target);
+  if (!term && !isInBox(event.target)) hide();
+  if (!term || canPoint.matches || shown === term) return;
+  event.preventDefault();
+  show(term);
+});
+document.addEventListener('keydown', ({ key }) => {
+  if (key === 'Escape') hide();
+});

@@ -111,7 +111,7 @@ function faultTimes(entries: Entries): number[] {
     if (event.type === 'node.crash') ticks.push(timeTicks);
     if (event.type !== 'net.links') continue;
     const now = new Set(event.severed.map(String));
-    if ([...now].some((link) => !severed.has(link))) ticks.push(timeTicks);
+    if (!now.isSubsetOf(severed)) ticks.push(timeTicks);
     severed = now;
   }
   return ticks;

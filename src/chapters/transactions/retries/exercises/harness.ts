@@ -84,7 +84,7 @@ async function runTrial(db: Db, program: Program, trial: Trial): Promise<string 
       try {
         const counting = count(network.client, `click ${click}`);
         if (isRacing) void other.count(1);
-        await Promise.race([counting, network.overrun]);
+        await Promise.race([counting, network.overrun.promise]);
         await other.finished;
       } catch (thrown) {
         if (thrown instanceof ProgramError) throw thrown;

@@ -48,14 +48,13 @@ export class LossyNetwork {
   /** The writes that the client has attempted. */
   readonly calls: Call[] = [];
   /** Rejects if the client retries forever. */
-  readonly overrun: Promise<never>;
+  readonly overrun: PromiseWithResolvers<never> = Promise.withResolvers();
   /** Called for every request, including reads. */
   onRequest: () => void = () => {};
   readonly #db: Db;
   readonly #time: VirtualTime;
   readonly #fates: readonly Fate[];
   readonly #onLoss: () => Promise<void>;
-  #reportOverrun: (error: Error) => void = () => {};
   #lastError: unknown;
   #responses = 0;
   #isClosed = false;
@@ -71,10 +70,7 @@ export class LossyNetwork {
     this.#time = time;
     this.#fates = fates;
     this.#onLoss = onLoss;
-    this.overrun = new Promise((_, reject) => {
-      this.#reportOverrun = reject;
-    });
-    this.overrun.catch(() => {}); // the harness may not be waiting for the client
+    this.overrun.promise.catch(() => {}); // the harness may not be waiting for the client
     this.client = new Proxy(db, {
       get: (target, name) => {
         const member: unknown = Reflect.get(target, name);
@@ -138,7 +134,7 @@ export class LossyNetwork {
     this.close();
     const cause = this.#lastError ? ` The last error was ${thrownText(this.#lastError)}` : '';
     const calls = CALLS_MAX.toLocaleString('en-US');
-    this.#reportOverrun(
+    this.overrun.reject(
       new ProgramError(`Your code is still running after ${calls} writes.${cause}`),
     );
   }
