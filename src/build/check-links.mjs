@@ -57,12 +57,8 @@ function problem(address, pageUrl) {
   const source = sourcePathOf(address);
   if (source !== undefined)
     return existsSync(decodeURIComponent(source)) ? undefined : 'names no file of the project';
-  let url;
-  try {
-    url = new URL(address, pageUrl);
-  } catch {
-    return 'is not an address';
-  }
+  const url = URL.parse(address, pageUrl);
+  if (url === null) return 'is not an address';
   if (url.origin !== origin || !/^https?:$/.test(url.protocol)) return;
   if (!url.pathname.startsWith(base)) return `lies outside the base path ${base}`;
   const path = decodeURIComponent(url.pathname.slice(base.length));

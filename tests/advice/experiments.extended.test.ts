@@ -51,8 +51,8 @@ function expectOutputs(slug: string, turns: readonly Turn[], outputs: (string | 
     const lines = output.map(({ parts }) =>
       parts.map((part, at) => (at % 2 ? '#' : part)).join(''),
     );
-    const literal = normalize(lines.join('\n')).replace(/[^\w\s#]/g, '\\$&');
-    const pattern = new RegExp(`^${literal.replaceAll('#', '([\\d.]+)')}$`);
+    const literals = normalize(lines.join('\n')).split('#').map(RegExp.escape);
+    const pattern = new RegExp(`^${literals.join('([\\d.]+)')}$`);
     expect(normalize(actual ?? ''), purpose).toMatch(pattern);
     return pattern
       .exec(normalize(actual ?? ''))!

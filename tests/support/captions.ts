@@ -53,7 +53,7 @@ export function promptOf(scenario: AnyScenario): string {
  * words in any order. It serves the figures whose captions cannot be computed from a scenario.
  */
 export function mentioning(...facts: readonly (string | number)[]): RegExp {
-  const escaped = facts.map((fact) => String(fact).replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const escaped = facts.map((fact) => RegExp.escape(String(fact)));
   return new RegExp(escaped.map((fact) => `(?=.*(?<![\\w,])${fact}(?!,?\\w))`).join(''), 's');
 }
 

@@ -77,12 +77,7 @@ export class BatchFetcher {
   }
 
   #requestAll(job: Job, wanted: readonly StoredEntry[]): void {
-    const byNode = new Map<NodeId, StoredEntry[]>();
-    for (const entry of wanted) {
-      const node = this.#choose(entry.stored.logServers);
-      if (!byNode.has(node)) byNode.set(node, []);
-      byNode.get(node)?.push(entry);
-    }
+    const byNode = Map.groupBy(wanted, ({ stored }) => this.#choose(stored.logServers));
     for (const [node, entries] of byNode) this.#request(job, node, entries);
   }
 

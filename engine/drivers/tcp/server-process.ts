@@ -57,12 +57,12 @@ export class ServerProcess {
   #hasStarted = false;
   #claims: Gate['claims'] | undefined;
   #stopped: Promise<void> | undefined;
-  #resolveEnded: (error: unknown) => void = () => {};
+  readonly #end = Promise.withResolvers<unknown>();
 
   constructor(directory: ServerDirectory, options: ServerProcessOptions) {
     const { cluster, coordinators, book, coordinator, storage, identity } = directory.state;
     const { key, log = () => {} } = options;
-    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
+    this.ended = this.#end.promise;
     this.#directory = directory;
     this.#options = options;
     this.#warn = withoutRepeats(log);
@@ -150,7 +150,7 @@ export class ServerProcess {
     await this.#endpoint.close();
     await this.#directory.close();
     const errors = await Promise.all(drivers.map((driver) => driver.ended));
-    this.#resolveEnded(error ?? errors.find((one) => one !== undefined));
+    this.#end.resolve(error ?? errors.find((one) => one !== undefined));
   }
 
   /** A coordinator that has moved publishes its address only once it runs, too late for a client. */

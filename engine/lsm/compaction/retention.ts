@@ -144,12 +144,8 @@ export class RetentionPolicy {
     const { rangeDeletes, stripes } = this.#rules;
     const { list } = rangeDeletes;
     const parts = list.length <= CUT_DELETES_MAX ? [...rangeDeletes] : list;
-    const byStripe = new Map<number, RangeDelete[]>();
-    for (const range of parts.toSorted((a, b) => a.sequence - b.sequence)) {
-      const top = stripes.topOf(range.sequence);
-      if (!byStripe.has(top)) byStripe.set(top, []);
-      byStripe.get(top)?.push(range);
-    }
+    const oldestFirst = parts.toSorted((a, b) => a.sequence - b.sequence);
+    const byStripe = Map.groupBy(oldestFirst, ({ sequence }) => stripes.topOf(sequence));
     return [...byStripe.values()].flatMap(skylineOf).filter((range) => !this.#isObsolete(range));
   }
 

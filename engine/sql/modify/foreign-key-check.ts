@@ -22,7 +22,7 @@ export function* foreignKeyViolations(
   child: Table,
   visit: (rows: Row[]) => Steps<void> | undefined,
 ): Steps<void> {
-  const foreignKeys = [...child.foreignKeys].reverse();
+  const foreignKeys = child.foreignKeys.toReversed();
   if (foreignKeys.length === 0) return;
   const references: (Reference | undefined)[] = [];
   for (const foreignKey of foreignKeys) {

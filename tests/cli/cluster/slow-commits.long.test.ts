@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, connect as dial, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { COMMIT_BYTES_MAX } from '../../../engine/distributed/records.ts';
 import { connect, memoryFiles, nodeFiles, open } from '../../../package/node.ts';
@@ -57,7 +58,7 @@ class SlowLinks {
     const schedule = (sizeBytes: number, deliver: () => void): void => {
       idleAtMs = Math.max(idleAtMs, performance.now()) + sizeBytes / BYTES_PER_MS;
       const delayMs = idleAtMs + LATENCY_MS - performance.now();
-      const due = new Promise((resolve) => setTimeout(resolve, delayMs));
+      const due = sleep(delayMs);
       delivered = Promise.all([delivered, due]).then(deliver);
       this.forwardedBytes += sizeBytes;
     };

@@ -1,5 +1,6 @@
 // Money that moves between accounts all the time, and what each transaction saw of it.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type ClusterDatabase,
   isFerrisError,
@@ -65,7 +66,7 @@ export class Transfers {
   async untilGoingOn(many = 10): Promise<number> {
     const [from, startedMs] = [this.committed, performance.now()];
     while (this.committed < from + many) {
-      await new Promise((resolve) => setTimeout(resolve, 5));
+      await sleep(5);
       if (performance.now() - startedMs > PAUSE_MS_MAX) throw new Error('nothing is committed');
     }
     return performance.now() - startedMs;

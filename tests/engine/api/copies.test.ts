@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
 import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
@@ -22,8 +23,7 @@ const codeOf = async (promise: Promise<unknown>) => {
 };
 
 async function bytesOf(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  for await (const part of stream) parts.push(part);
+  const parts = await Array.fromAsync(stream);
   return concatBytes(...parts);
 }
 
@@ -147,7 +147,7 @@ test('writes issued while an import commits wait and then succeed', async () => 
   const written = [];
   for (let i = 0; i < 50; i++) {
     written.push(copy.put(`more ${i}`, 'x'));
-    if (i % 5 === 0) await new Promise((wake) => setTimeout(wake));
+    if (i % 5 === 0) await sleep();
   }
   const entries = await imported;
   await Promise.all(written);

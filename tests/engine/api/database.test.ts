@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
 import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
@@ -186,7 +187,7 @@ test('a synced write resolves when the watermark has passed it, not before', asy
   const put = db.put('a', '1').then(() => {
     resolved = true;
   });
-  await new Promise((resolve) => setTimeout(resolve, 20));
+  await sleep(20);
   expect(resolved).toBe(false);
   expect(await db.get('a')).toBe('1');
   files.completeSync();

@@ -28,8 +28,7 @@ test('pages hold every entry once, with a transaction’s writes applied', async
 
 test('an unread page is skipped, and cannot be read later', async () => {
   await using db = await filled();
-  const pages = [];
-  for await (const page of db.scan().pages()) pages.push(page);
+  const pages = await Array.fromAsync(db.scan().pages());
   for (const page of pages) expect(() => [...page]).toThrow('FERRIS_CLOSED');
 });
 

@@ -243,8 +243,7 @@ test('a change stream does not show a seal', async () => {
     if (key === 'b') await db.flush();
   }
   await using db = await openIn(files);
-  const commits = [];
-  for await (const commit of db.changes({ after, follow: false })) commits.push(commit);
+  const commits = await Array.fromAsync(db.changes({ after, follow: false }));
   expect(commits.map(({ changes }) => changes)).toMatchObject([...'abc'].map((key) => [{ key }]));
   expect(commits.at(-1)!.position).toBe((await db.changeLog())!.newest);
   expect((await db.verify()).valid).toBe(true);

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { memoryFiles, open } from '../../../engine/index.ts';
 
@@ -34,8 +35,7 @@ test('background work continues without writes until none is due', async () => {
   const db = await open({ files: memoryFiles(), ...tiny, sync: 'none' });
   const puts = Array.from({ length: 300 }, (_, i) => db.put(`key ${i}`, 'x'.repeat(40)));
   await Promise.all(puts);
-  for (let i = 0; i < 2000 && ((await db.stats()).levels[0]?.tables ?? 0) >= 2; i++)
-    await new Promise((resolve) => setTimeout(resolve, 1));
+  for (let i = 0; i < 2000 && ((await db.stats()).levels[0]?.tables ?? 0) >= 2; i++) await sleep(1);
   expect((await db.stats()).levels[0]?.tables).toBeLessThan(2);
   await db.close();
 });

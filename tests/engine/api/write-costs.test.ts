@@ -77,8 +77,7 @@ test('a read-modify-write transaction takes one write and one tick, and sets no 
 
 test('an unsynced put waits for a lookup only once the previous result has expired', async () => {
   const { db, clock, lookUp } = await opened('none');
-  let finishLookup = () => {};
-  const lookup = new Promise<void>((resolve) => (finishLookup = resolve));
+  const { promise: lookup, resolve: finishLookup } = Promise.withResolvers<void>();
   lookUp.mockClear().mockReturnValueOnce(lookup as never);
   clock.nowMs += 3;
   await db.put('key', 'value');

@@ -35,8 +35,7 @@ async function alone(program: Program, nowTicks?: () => number) {
 test('three gossiping nodes eventually learn all rumors', async () => {
   const peers = [1, 2, 3];
   let knowing = 0;
-  let tellAll: () => void = () => {};
-  const allKnow = new Promise<void>((resolve) => (tellAll = resolve));
+  const { promise: allKnow, resolve: tellAll } = Promise.withResolvers<void>();
   const watched: Program = (environment) => {
     const inner = gossip(peers)(environment);
     let knew = false;
@@ -159,8 +158,7 @@ test('a program that throws is not called again, and its error is reported', asy
 
 test('a program with its own file listener still receives durability notifications', async () => {
   const volume = await memoryFiles().mount();
-  let tell: () => void = () => {};
-  const told = new Promise<void>((resolve) => (tell = resolve));
+  const { promise: told, resolve: tell } = Promise.withResolvers<void>();
   const program: Program = ({ files }) => ({
     step(_nowTicks, { type }) {
       // As a store does that is opened in the first step.

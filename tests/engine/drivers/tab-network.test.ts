@@ -1,6 +1,7 @@
 // The network between tabs, tested with Node's BroadcastChannel. Each `tabNetworks` call stands for
 // one tab.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
 import { type Network, type NodeId, tabNetworks } from '../../../engine/index.ts';
 
@@ -23,7 +24,7 @@ function nodeIn(tab: (id: NodeId) => Network, id: NodeId) {
 const of = (first: number, length = 1) => new Uint8Array(length).fill(first);
 /** What was sent before this has arrived when it returns: between two timers, messages are heard. */
 async function arrived(): Promise<void> {
-  for (let turns = 0; turns < 5; turns++) await new Promise((resolve) => setTimeout(resolve, 2));
+  for (let turns = 0; turns < 5; turns++) await sleep(2);
 }
 
 test('a message reaches its node and no other, in the same tab and in another one', async () => {

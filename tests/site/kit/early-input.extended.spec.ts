@@ -7,8 +7,7 @@ import { mentioning } from '../../support/captions.ts';
 
 /** Holds the matching downloads, and returns a function that releases them. */
 async function hold(page: Page, pattern: string): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.context().route(pattern, (route) => released.then(() => route.continue()));
   return release;
 }

@@ -100,8 +100,7 @@ test('the first tap on Start starts the load', { tag: '@phone' }, async ({ page,
 test('a press gives feedback before the scripts load, and pressing Play twice plays', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
-  let send = () => {};
-  const sent = new Promise<void>((resolve) => (send = resolve));
+  const { promise: sent, resolve: send } = Promise.withResolvers<void>();
   await page.route('**/ClusterFigure.*.js', async (route) => {
     await sent;
     await route.continue();

@@ -26,8 +26,7 @@ test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async
   const trouble = watchForTrouble(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // The incident is chosen before the figure's script arrives.
-  let release = (): void => {};
-  const chosen = new Promise<void>((resolve) => (release = resolve));
+  const { promise: chosen, resolve: release } = Promise.withResolvers<void>();
   await page.route(/\/LiveCluster\.(svelte|.*\.js)$/, (route) =>
     chosen.then(() => route.continue()),
   );

@@ -202,8 +202,7 @@ test('a typo gets a suggestion or nothing', async ({ page }) => {
 });
 
 test('a query that is typed before the index arrives opens its first result', async ({ page }) => {
-  let release = () => {};
-  const isReleased = new Promise<void>((resolve) => (release = resolve));
+  const { promise: isReleased, resolve: release } = Promise.withResolvers<void>();
   await page.goto('preface/');
   await page.context().route('**/pagefind/**', (route) => isReleased.then(() => route.continue()));
   await page.keyboard.press('ControlOrMeta+k');

@@ -188,12 +188,7 @@ function merge(target: Json, changes: Json): Json {
   const original = jsonType(target) === 'object' ? membersOf(target) : [];
   const members = new Set(Array.from(original, ({ label, value }) => ({ label, value })));
   // A change applies to the first member that has its key, which is the top of that key's stack.
-  const stacks = new Map<string, { label: string; value: Json }[]>();
-  for (const member of [...members].reverse()) {
-    const key = unquote(member.label);
-    if (stacks.has(key)) stacks.get(key)!.push(member);
-    else stacks.set(key, [member]);
-  }
+  const stacks = Map.groupBy([...members].reverse(), ({ label }) => unquote(label));
   for (const { label, value } of membersOf(changes)) {
     const stack = stacks.get(unquote(label)) ?? [];
     if (value === 'null') {

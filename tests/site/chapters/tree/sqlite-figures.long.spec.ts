@@ -27,8 +27,7 @@ test('tree/pages: only the reader’s own keys need SQLite, and none is lost whi
   browser,
 }) => {
   const trouble = watchForTrouble(page);
-  let release = () => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await context.route('**/*.wasm', (route) => released.then(() => route.continue()));
   await page.goto('tree/pages/');
   const figure = await startFigure(page, 'page-tree');

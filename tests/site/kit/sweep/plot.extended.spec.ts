@@ -9,8 +9,7 @@ test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const plot = await startSweep(page, 'false-suspicions');
   // The worker's script arrives only after the sweep has been canceled.
-  let release = () => {};
-  const canceled = new Promise<void>((resolve) => (release = resolve));
+  const { promise: canceled, resolve: release } = Promise.withResolvers<void>();
   await page.route(/sweep-worker/, (route) => canceled.then(() => route.continue()));
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await press(plot.getByRole('button', { name: 'Cancel' }), hasTouch);

@@ -127,7 +127,7 @@ class Search {
     const { steps, violation } = this.#best;
     if (!violation) return;
     const past = causalPast(steps, violation.evidence);
-    this.#remove(new Set(steps.map(({ id }) => id).filter((id) => !past.has(id))));
+    this.#remove(new Set(steps.map(({ id }) => id)).difference(past));
   }
 
   /** A live run may be healthy for so long that removing chunks would exhaust the budget. */
