@@ -4,16 +4,13 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { restoreArchive, writeArchive } from '../engine/api/archive.ts';
+import type { Database } from '../engine/api/database.ts';
 import { formatTime } from '../engine/api/iso-time.ts';
+import { open } from '../engine/api/open.ts';
+import { isFerrisError } from '../engine/base/errors.ts';
+import { nodeFiles } from '../engine/env/node/files-node.ts';
 import { parsePosition } from '../engine/lsm/change-log.ts';
-import {
-  type Database,
-  isFerrisError,
-  nodeFiles,
-  open,
-  restoreArchive,
-  writeArchive,
-} from '../package/node.ts';
 import { Failure, failureOf, withOutcome } from './failure.ts';
 import { interruptible, interruptSignal } from './interrupt.ts';
 import { type BackupSource, type RestoreOptions, restoreIntoCluster } from './restore-cluster.ts';

@@ -2,7 +2,7 @@
 // shell variable, and the parser would silently keep only the last value of a repeated option.
 
 import type { Command } from 'commander';
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 
 /** An empty bound matches every key, so `delete` and `export` check these themselves. */
 const MAY_BE_EMPTY = ['value', '--missing', '--prefix', '--from'];

@@ -1,7 +1,10 @@
 // A session on a cluster, for `ferrisdb --cluster ADDRESS COMMAND`.
 
 import { tmpdir } from 'node:os';
-import { type ClusterDatabase, connect, type Database, FerrisError } from '../package/node.ts';
+import type { ClusterDatabase } from '../engine/api/cluster/cluster-database.ts';
+import { connect } from '../engine/api/cluster/connect.ts';
+import type { Database } from '../engine/api/database.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { secretIn } from './serve.ts';
 import { Session } from './session.ts';
 

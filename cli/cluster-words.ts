@@ -1,6 +1,6 @@
 // Parses the leading options that select a cluster: `--cluster ADDRESS[,ADDRESS] [--secret FILE]`.
 
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { emptyArgument } from './arguments.ts';
 import type { Session } from './session.ts';
 

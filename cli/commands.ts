@@ -2,6 +2,7 @@
 // on demand.
 
 import { Command, InvalidArgumentError, Option } from 'commander';
+import manifest from '../package.json' with { type: 'json' };
 import { addClusterCommands } from './commands-cluster.ts';
 import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
@@ -10,7 +11,6 @@ import type { Answer, Session } from './session.ts';
 import { size, throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
 import { compact, repairFiles, stats } from './upkeep.ts';
 import { verify } from './verify.ts';
-import { VERSION } from './version.ts';
 
 const EXAMPLES = `
 Examples:
@@ -36,7 +36,7 @@ export function programOf(session: Session, answer: Answer): Command {
   const program = new Command('ferrisdb DIR')
     .usage('[COMMAND] [OPTIONS]')
     .description('Reads and modifies the FerrisDB database in the directory DIR.')
-    .version(VERSION, '-V, --version')
+    .version(manifest.version, '-V, --version')
     .helpCommand(false)
     .addHelpText('after', EXAMPLES)
     .configureOutput({ outputError: () => {} }) // call.ts prints errors, as JSON if requested

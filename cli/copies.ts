@@ -1,7 +1,8 @@
 // The backup and restore commands, which copy an entire database to and from one file.
 
 import { statSync } from 'node:fs';
-import { FerrisError, restore } from '../package/node.ts';
+import { restore } from '../engine/api/restore.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { withInput } from './input.ts';
 import { interruptible } from './interrupt.ts';
 import { isStandardOutput, writeOutput } from './output.ts';

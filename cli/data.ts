@@ -3,8 +3,9 @@
 //     UTF-8 text     "order/1"
 //     other bytes    { "hex": "00ff" }
 
+import type { KeyRange } from '../engine/api/operations.ts';
 import { compareBytes, utf8 } from '../engine/base/bytes.ts';
-import { FerrisError, type KeyRange } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { quoted, textOf } from './terminal.ts';
 
 export interface DataOptions {

@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { FerrisError } from '../engine/base/errors.ts';
 import { describeAnyFile } from '../engine/console/describe-any-file.ts';
 import { dumpLines, partsOf } from '../engine/lsm/dump-file.ts';
 import { useDeflate } from '../engine/lsm/table/deflate.ts';
-import { FerrisError } from '../package/node.ts';
 import { counted, isOutputClosed, printable, tell, write } from './terminal.ts';
 
 export interface DumpOptions {

@@ -1,8 +1,8 @@
 // The get, put, delete, scan and count commands.
 
 import { fstatSync } from 'node:fs';
+import { FerrisError } from '../engine/base/errors.ts';
 import { VALUE_BYTES_MAX } from '../engine/lsm/entry.ts';
-import { FerrisError } from '../package/node.ts';
 import { emptyArgument } from './arguments.ts';
 import { confirm } from './confirm.ts';
 import { type DataOptions, jsonOf, type RangeOptions, rangeOf, typed } from './data.ts';

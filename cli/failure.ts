@@ -1,7 +1,7 @@
 // Converts anything a command throws into a stable code and a message.
 
 import { CommanderError } from 'commander';
-import { type ErrorCode, isFerrisError } from '../package/node.ts';
+import { type ErrorCode, isFerrisError } from '../engine/base/errors.ts';
 import { Interrupted } from './interrupt.ts';
 import { printable, tell } from './terminal.ts';
 

@@ -4,7 +4,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { unlessInterrupted } from './interrupt.ts';
 
 /** Enough bytes to detect the format. */

@@ -7,9 +7,9 @@
 import { statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { FerrisError } from '../engine/base/errors.ts';
 import { addressOf, formatAddress } from '../engine/drivers/tcp/address.ts';
 import { readServerFile } from '../engine/drivers/tcp/server-file.ts';
-import { FerrisError } from '../package/node.ts';
 import { Session } from './session.ts';
 import { warn } from './terminal.ts';
 

@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { type PlannedServer, planCluster, withMonitoring } from './local-cluster-plan.ts';
 import { integerIn } from './serve.ts';
 import { formatTable } from './table.ts';

@@ -7,9 +7,9 @@
 import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { FerrisError } from '../engine/base/errors.ts';
 import { syncDirectory } from '../engine/env/node/sync-directory.ts';
 import { parseFileName } from '../engine/lsm/file-names.ts';
-import { FerrisError } from '../package/node.ts';
 import { withOutcome } from './failure.ts';
 import { BYTE_ORDER_MARK } from './formats.ts';
 import { checkInterrupt, interruptible } from './interrupt.ts';

@@ -10,7 +10,7 @@
 
 import { basename, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { call, DONE, explain, FAILED } from './call.ts';
 import { COMMANDS } from './commands.ts';
 import { HISTORY_LINES, readHistory, remember } from './history.ts';

@@ -2,6 +2,7 @@
 
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { FerrisError, isFerrisError } from '../engine/base/errors.ts';
 import { areDifferentClusters, type Identity } from '../engine/distributed/identity/roster.ts';
 import {
   diagnosisOf,
@@ -9,7 +10,7 @@ import {
   type Survivor,
 } from '../engine/distributed/recovery/recover.ts';
 import { readServerFile } from '../engine/drivers/tcp/server-file.ts';
-import { FerrisError, isFerrisError, nodeFiles } from '../package/node.ts';
+import { nodeFiles } from '../engine/env/node/files-node.ts';
 import { SERVER_ROLES } from './server-directory.ts';
 import { warn } from './terminal.ts';
 

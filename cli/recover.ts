@@ -2,8 +2,8 @@
 // has permanently lost its majority. engine/distributed/recovery/ does the work.
 
 import { Command } from 'commander';
+import { FerrisError } from '../engine/base/errors.ts';
 import { Recovery } from '../engine/distributed/recovery/recover.ts';
-import { FerrisError } from '../package/node.ts';
 import { checkOutput, isStandardOutput, writeOutput } from './output.ts';
 import { formatRecovery, isComplete, recoveryJson } from './recover-report.ts';
 import { isInside, withSurvivors } from './recover-sources.ts';

@@ -3,7 +3,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterRestoreReport, nodeFiles, type RestoreProgress } from '../package/node.ts';
+import type {
+  ClusterRestoreReport,
+  RestoreProgress,
+} from '../engine/api/cluster/cluster-restore.ts';
+import { nodeFiles } from '../engine/env/node/files-node.ts';
 import { jsonOf } from './data.ts';
 import { Failure, failureOf, withOutcome } from './failure.ts';
 import { interruptible, interruptSignal } from './interrupt.ts';

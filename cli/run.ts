@@ -10,7 +10,7 @@
 // A database directory may have any of these names. The second argument then tells the two apart.
 
 import { statSync } from 'node:fs';
-import { FerrisError } from '../package/node.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { emptyArgument } from './arguments.ts';
 import { call, execute, explain } from './call.ts';
 import { clusterIn } from './cluster-words.ts';

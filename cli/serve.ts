@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { FerrisError } from '../engine/base/errors.ts';
 import { serve } from '../engine/drivers/tcp/serve.ts';
-import { FerrisError } from '../package/node.ts';
 import { printable, tell } from './terminal.ts';
 
 const EXAMPLES = `

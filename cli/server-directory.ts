@@ -6,8 +6,8 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { isFerrisError } from '../engine/base/errors.ts';
 import { readServerFile } from '../engine/drivers/tcp/server-file.ts';
-import { isFerrisError } from '../package/node.ts';
 
 export const SERVER_ROLES = ['coordinator', 'storage'] as const;
 

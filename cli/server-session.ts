@@ -5,8 +5,10 @@
 
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import type { Database } from '../engine/api/database.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { generationsIn } from '../engine/distributed/storage/generations.ts';
-import { type Database, FerrisError, type FilesSource } from '../package/node.ts';
+import type { FilesSource } from '../engine/env/files.ts';
 import type { ServerLocation } from './server-directory.ts';
 import { Session } from './session.ts';
 import { printable, shellQuoted } from './terminal.ts';

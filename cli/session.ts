@@ -9,17 +9,15 @@ import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { Interface } from 'node:readline/promises';
+import type { ClusterDatabase } from '../engine/api/cluster/cluster-database.ts';
+import type { Database } from '../engine/api/database.ts';
+import { open } from '../engine/api/open.ts';
+import type { Reader } from '../engine/api/reader.ts';
+import type { Transaction } from '../engine/api/transaction.ts';
+import { FerrisError } from '../engine/base/errors.ts';
+import type { FilesSource } from '../engine/env/files.ts';
+import { nodeFiles } from '../engine/env/node/files-node.ts';
 import { parseFileName } from '../engine/lsm/file-names.ts';
-import {
-  type ClusterDatabase,
-  type Database,
-  FerrisError,
-  type FilesSource,
-  nodeFiles,
-  open,
-  type Reader,
-  type Transaction,
-} from '../package/node.ts';
 import { printable } from './terminal.ts';
 
 /** A command's access to a transaction of the prompt. */

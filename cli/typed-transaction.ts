@@ -9,7 +9,8 @@
 // Each line runs in a transaction that is then aborted, and a read first replays the earlier writes.
 // `commit` replays all lines, and commits only if the reads print the same output as before.
 
-import { FerrisError, type Transaction } from '../package/node.ts';
+import type { Transaction } from '../engine/api/transaction.ts';
+import { FerrisError } from '../engine/base/errors.ts';
 import { DONE, FAILED } from './call.ts';
 import type { Session } from './session.ts';
 import { write, written } from './terminal.ts';

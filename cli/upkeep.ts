@@ -1,6 +1,7 @@
 // The maintenance commands: repair, compact and stats.
 
-import { type Database, repair } from '../package/node.ts';
+import type { Database } from '../engine/api/database.ts';
+import { repair } from '../engine/api/repair.ts';
 import type { Session } from './session.ts';
 import { counted, report, tell, write } from './terminal.ts';
 

@@ -1,7 +1,8 @@
 // The verify command, which checks the files of a directory or compares the replicas of a cluster.
 
-import { mayBeEncoded, verifyFiles } from '../engine/lsm/verify.ts';
-import { type ClusterVerifyReport, FerrisError, type VerifyReport } from '../package/node.ts';
+import type { ClusterVerifyReport } from '../engine/api/cluster/cluster-admin.ts';
+import { FerrisError } from '../engine/base/errors.ts';
+import { mayBeEncoded, type VerifyReport, verifyFiles } from '../engine/lsm/verify.ts';
 import { jsonOf } from './data.ts';
 import { ServerSession } from './server-session.ts';
 import type { Session } from './session.ts';

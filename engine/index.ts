@@ -188,7 +188,7 @@ export {
   type RestartOptions,
 } from './env/simulated/files-faulty.ts';
 export { type CheckpointReport, checkpoint } from './lsm/backup.ts';
-export { BackupFileHeader, type RestoreReport } from './lsm/backup-stream.ts';
+export { BackupFileHeader } from './lsm/backup-stream.ts';
 export { Batch, BatchHeader, readBatch } from './lsm/batch.ts';
 export { ChunkHeader, StreamHeader } from './lsm/chunk-stream.ts';
 export type { Cursor, KeyCursor } from './lsm/cursor.ts';
@@ -216,6 +216,7 @@ export type { OperatorName, UserMerge } from './lsm/operators.ts';
 export type { StoreOptions, SyncMode, Tuning, TuningOptions } from './lsm/options.ts';
 export { RangeDeletes } from './lsm/range-deletes.ts';
 export { type RepairedFile, type RepairReport, repair as repairFiles } from './lsm/repair.ts';
+export type { RestoreReport } from './lsm/restorer.ts';
 export { Scan, type ScanRange } from './lsm/scan.ts';
 export type { Snapshot } from './lsm/snapshots.ts';
 export { Store } from './lsm/store.ts';

@@ -103,9 +103,9 @@ export { wrapFiles } from '../engine/env/files-wrapped.ts';
 export { idbFiles } from '../engine/env/idb/files-idb.ts';
 export { opfsFiles } from '../engine/env/opfs/files-opfs.ts';
 export type { CheckpointReport } from '../engine/lsm/backup.ts';
-export type { RestoreReport } from '../engine/lsm/backup-stream.ts';
 export type { SyncMode } from '../engine/lsm/options.ts';
 export type { RepairReport } from '../engine/lsm/repair.ts';
+export type { RestoreReport } from '../engine/lsm/restorer.ts';
 export type { VerifyReport } from '../engine/lsm/verify.ts';
 export type { RecoveryReport } from '../engine/lsm/wal/recovery-report.ts';
 // Composite keys.

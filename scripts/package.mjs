@@ -1,15 +1,16 @@
 // node scripts/package.mjs      Builds lib/, the contents of the installed package.
 //
-// Node does not run TypeScript under node_modules, so each file is compiled to JavaScript with type
-// declarations. lib/browser/ has the same code as a bundle, for pages without a bundler, and
-// lib/require/ has a CommonJS bundle, for module loaders that cannot `require` an ES module.
+// Node does not run TypeScript under node_modules, and takes long to load hundreds of modules, so the
+// entry points are bundled, with shared chunks and type declarations. lib/browser/ has a minified
+// bundle for pages without a bundler, and lib/require/ has a CommonJS bundle for module loaders that
+// cannot `require` an ES module. docs/decisions/0017 gives the reasons.
 //
 // npm runs this script as `prepare`, before packing and when installing from git. It must therefore
-// work with only the devDependencies of package.json, on every supported Node.
+// work with only the devDependencies of package.json.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { target } from './build/target.mjs';
 import { hasDependencies } from './install/inventory.mjs';
@@ -23,17 +24,36 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
 const manifest = readFileSync(join(root, 'package.json'), 'utf8');
 
-/**
- * Modules with side effects. Bundlers may drop any other module that is unused. Vite reads this list
- * from the package's root and webpack from the nearest package.json, so lib/ gets a copy.
- */
-const PROGRAMS = JSON.parse(manifest)
-  .sideEffects.filter((path) => path.startsWith('./lib/'))
-  .map((path) => path.replace('./lib/', './'));
+/** The files that package.json names, such as `package/node`, and the sources of their bundles. */
+const ENTRIES = Object.fromEntries(
+  [...manifest.matchAll(/"\.\/lib\/([\w/-]+)\.js"/g)].map(([, name]) => [name, `./${name}.ts`]),
+);
+
+/** Modules with side effects. Bundlers may drop any other module that is unused. */
+const PROGRAMS = ['./cli/main.js', './engine/api/worker.js'];
 
 const MINIFY = { mangle: { keepNames: { class: true, function: false } } };
 
-function compile() {
+const isPackage = (specifier) => !specifier.startsWith('.') && !isAbsolute(specifier);
+
+/** The options of every build. */
+const COMMON = {
+  cwd: root,
+  tsconfig: false, // the project's configuration needs the site's packages
+  transform: { target },
+  treeshake: { moduleSideEffects: (path) => /(main|worker)\.ts$/.test(path) },
+  checks: { ineffectiveDynamicImport: false }, // `openLazy` may find its parts already loaded
+};
+
+const RELATIVE_URL = /URL\('([^']+)\.ts', import\.meta/;
+
+/** Returns a plugin that replaces the address in `new URL('ADDRESS.ts', import.meta.url)`. */
+const rewriteUrls = (address) => ({
+  name: 'urls',
+  transform: (code) => code.replace(new RegExp(RELATIVE_URL, 'g'), `URL('${address}', import.meta`),
+});
+
+function writeTypes() {
   // Resolved by path, because the site's TypeScript also provides a `tsc`.
   const tsc = fileURLToPath(
     new URL('bin/tsc', import.meta.resolve('@typescript/native/package.json')),
@@ -41,20 +61,6 @@ function compile() {
   const options = { cwd: root, stdio: 'inherit' };
   const { status } = spawnSync(process.execPath, [tsc, '-p', 'tsconfig.package.json'], options);
   if (status !== 0) process.exit(status ?? 1);
-}
-
-/** The compiler rewrites the `.ts` extension in imports, but not in a worker's URL. */
-function rewriteWorkerUrls() {
-  for (const name of readdirSync(lib, { recursive: true })) {
-    if (!name.endsWith('.js')) continue;
-    const path = join(lib, name);
-    const code = readFileSync(path, 'utf8');
-    const rewritten = code.replace(
-      /(new URL\('\.[^']*)\.ts', import\.meta\.url\)/g,
-      "$1.js', import.meta.url)",
-    );
-    if (rewritten !== code) writeFileSync(path, rewritten);
-  }
 }
 
 /**
@@ -73,28 +79,44 @@ function dropUnseenTypes() {
     if (name.endsWith('.d.ts') && !seen.has(join(lib, name))) rmSync(join(lib, name));
 }
 
-/** Bundles compiled modules into lib/browser/. `input` maps each file's name to its module. */
+/**
+ * Writes the entry points. A chunk holds the modules that the same entry points need, so each class
+ * exists once, and an application's bundler can drop whole chunks.
+ */
+function writeModules() {
+  return build({
+    ...COMMON,
+    // As an entry point, `openLazy` shares no chunk with the code that it loads on demand.
+    input: { ...ENTRIES, 'engine/api/open-lazy': './engine/api/open-lazy.ts' },
+    platform: 'neutral',
+    external: isPackage,
+    plugins: [rewriteUrls('$1.js')],
+    output: {
+      dir: 'lib',
+      chunkFileNames: chunkPath,
+      minifyInternalExports: false,
+      comments: { jsdoc: false },
+    },
+  });
+}
+
+/** A chunk takes the place of its last module, or of the one that has a relative URL. */
+function chunkPath({ moduleIds }) {
+  const sources = moduleIds.filter((id) => isAbsolute(id));
+  const hasUrl = (path) => RELATIVE_URL.test(readFileSync(path, 'utf8'));
+  const path = sources.find(hasUrl) ?? sources.at(-1) ?? join(root, 'runtime.ts');
+  return relative(root, path).replaceAll('\\', '/').replace(/\.\w+$/, '.chunk.js');
+}
+
+/** Writes a bundle in lib/browser/. `input` maps each file's name to its module. */
 function bundle(input, codeSplitting) {
   return build({
-    cwd: lib,
+    ...COMMON,
     input,
     platform: 'browser',
-    tsconfig: false, // the project's configuration needs the site's packages
-    transform: { target },
     preserveEntrySignatures: 'allow-extension',
-    checks: { ineffectiveDynamicImport: false }, // `openLazy` finds its parts already loaded
-    plugins: [
-      {
-        name: 'worker-url',
-        transform: (code) => code.replaceAll("URL('../worker.js'", "URL('./ferrisdb-worker.js'"),
-      },
-    ],
-    output: {
-      dir: 'browser',
-      codeSplitting,
-      comments: false,
-      minify: MINIFY,
-    },
+    plugins: [rewriteUrls('./ferrisdb-worker.js')],
+    output: { dir: 'lib/browser', codeSplitting, comments: false, minify: MINIFY },
   });
 }
 
@@ -108,8 +130,7 @@ async function writeCommonJsAdapter(name) {
     input: `${path}.js`,
     platform: 'node',
     tsconfig: false,
-    external: (specifier, importer, isResolved) =>
-      importer !== undefined && !isResolved && !specifier.startsWith('./'),
+    external: (_, importer) => importer !== undefined,
     makeAbsoluteExternalsRelative: false,
     output: { file: `${path}.cjs`, format: 'cjs' },
   });
@@ -124,14 +145,17 @@ async function writeCommonJsAdapter(name) {
 async function writeRequireEntries() {
   const entries = Object.values(JSON.parse(manifest).exports)
     .filter((entry) => entry.default?.require)
-    .map(({ node, default: browser }) => [basename(node.require.default, '.cjs'), node, browser]);
+    .map(({ node, default: browser }) => [
+      basename(node.require.default ?? node.require, '.cjs'),
+      node,
+      browser,
+    ]);
+  const sourceOf = (path) => path.replace('./lib/', './').replace('.js', '.ts');
   await build({
-    cwd: root,
-    input: Object.fromEntries(entries.map(([name, node]) => [name, node.default.default])),
+    ...COMMON,
+    input: Object.fromEntries(entries.map(([name, node]) => [name, sourceOf(node.default)])),
     platform: 'node',
-    tsconfig: false,
-    external: (specifier) => !specifier.startsWith('.') && !isAbsolute(specifier),
-    checks: { ineffectiveDynamicImport: false },
+    external: isPackage,
     transform: {
       target,
       // The globals that Jest's jsdom environment lacks.
@@ -139,7 +163,7 @@ async function writeRequireEntries() {
         ReadableStream: ['node:stream/web', 'ReadableStream'],
         setImmediate: ['node:timers', 'setImmediate'],
         TextDecoder: ['node:util', 'TextDecoder'],
-        TextEncoder: [join(lib, 'package/text-encoder.js'), 'default'],
+        TextEncoder: [join(root, 'package/text-encoder.ts'), 'default'],
       },
     },
     output: {
@@ -152,7 +176,8 @@ async function writeRequireEntries() {
     },
   });
   for (const [name, node, browser] of entries) {
-    writeRequireEntry(node.require.default, node.require.types.replace('.d.cts', '.cjs'), name);
+    const adapter = node.require.types?.replace('.d.cts', '.cjs');
+    writeRequireEntry(node.require.default ?? node.require, adapter ?? node.default, name);
     writeRequireEntry(browser.require, browser.default, name);
   }
 }
@@ -179,9 +204,10 @@ function writeLicenses() {
 }
 
 rmSync(lib, { recursive: true, force: true });
-compile();
-rewriteWorkerUrls();
+writeTypes();
 dropUnseenTypes();
+await writeModules();
+// Vite reads `sideEffects` from the package's root, and webpack from the nearest package.json.
 writeFileSync(
   join(lib, 'package.json'),
   `${JSON.stringify({ type: 'module', sideEffects: PROGRAMS })}\n`,
@@ -190,10 +216,10 @@ for (const name of ['drizzle', 'kysely']) await writeCommonJsAdapter(name);
 await writeRequireEntries();
 // The shared code goes in ferrisdb.js, from which ferrisdb-sql.js imports it.
 await bundle(
-  { ferrisdb: './package/browser.js', 'ferrisdb-sql': './engine/sql/index.js' },
+  { ferrisdb: './package/browser.ts', 'ferrisdb-sql': './engine/sql/index.ts' },
   { groups: [{ name: 'ferrisdb', test: (path) => !/engine[\\/]sql[\\/]/.test(path) }] },
 );
-await bundle({ 'ferrisdb-worker': './engine/api/worker.js' });
+await bundle({ 'ferrisdb-worker': './engine/api/worker.ts' });
 writeLicenses();
 
 const isInstalling = ['ci', 'install'].includes(process.env.npm_command);

@@ -5,12 +5,12 @@
 
 import type { Backend, PageRange, SnapshotId } from '../../engine/api/backend.ts';
 import { Database } from '../../engine/api/database.ts';
+import { FerrisError } from '../../engine/base/errors.ts';
 import { readBatch } from '../../engine/lsm/batch.ts';
 import { KIND_EXPIRING, KIND_MERGE } from '../../engine/lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../engine/lsm/expiry.ts';
 import { ExportReader } from '../../engine/lsm/export-stream.ts';
 import { withoutStatistics } from '../../engine/sql/transfer/omit-statistics.ts';
-import { FerrisError } from '../../package/node.ts';
 import { emptyArgument } from '../arguments.ts';
 import { type RangeOptions, rangeOf } from '../data.ts';
 import { BYTE_ORDER_MARK, type Format, formatOfName } from '../formats.ts';

@@ -10,6 +10,7 @@
 // Entries always import back exactly. Rows are the default only if import would derive the same keys
 // from them and no key expires, and they come with a warning if import would change any value.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import {
   areEntryColumns,
   cleanCell,
@@ -17,7 +18,6 @@ import {
   isIndentedFormula,
   toNfc,
 } from '../../engine/sql/transfer/csv/rules.ts';
-import { FerrisError } from '../../package/node.ts';
 import { EXPIRY_FIELD } from '../formats.ts';
 import { JsonRow } from '../import/json-row.ts';
 import { isContainer, plainText } from '../json-text.ts';

@@ -1,8 +1,8 @@
 // Formats entries as JSON Lines, JSON, CSV or TSV.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { escapedEntriesHeader } from '../../engine/sql/transfer/csv/rules.ts';
 import { csvHeader, csvLines } from '../../engine/sql/transfer/csv/writer.ts';
-import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
 import { EXPIRY_FIELD } from '../formats.ts';
 import { compact, membersOf, plainText } from '../json-text.ts';

@@ -1,10 +1,10 @@
 // Determines the format of the input: a binary signature first, then --format, the file extension,
 // and finally the first character.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { previewText } from '../../engine/base/file-text.ts';
 import { binaryProblem } from '../../engine/sql/transfer/csv/binary.ts';
 import { foreignDumpError, startsLikeDump } from '../../engine/sql/transfer/load/recognize.ts';
-import { FerrisError } from '../../package/node.ts';
 import { type Format, formatOfName } from '../formats.ts';
 import type { Input } from '../input.ts';
 import type { ImportOptions } from './row.ts';

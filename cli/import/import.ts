@@ -9,9 +9,9 @@
 //
 // docs/decisions/0027 gives the reasons for this design.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import { ExportReader } from '../../engine/lsm/export-stream.ts';
-import { FerrisError } from '../../package/node.ts';
 import { type Input, withInput } from '../input.ts';
 import { interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';

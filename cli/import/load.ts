@@ -5,10 +5,10 @@
 
 import { Database } from '../../engine/api/database.ts';
 import { TableGuard } from '../../engine/api/import-tables.ts';
+import { isFerrisError } from '../../engine/base/errors.ts';
 import { readBatch } from '../../engine/lsm/batch.ts';
 import { KIND_MERGE } from '../../engine/lsm/entry.ts';
 import { ExportWriter } from '../../engine/lsm/export-stream.ts';
-import { isFerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
 import { type Failure, withOutcome } from '../failure.ts';
 import { checkInterrupt, unlessInterrupted } from '../interrupt.ts';

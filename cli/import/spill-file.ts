@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, ftruncateSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { FerrisError } from '../../package/node.ts';
+import { FerrisError } from '../../engine/base/errors.ts';
 import { Failure, failureOf } from '../failure.ts';
 
 export class SpillFile {

@@ -1,9 +1,9 @@
 // Streams the input through the decoder and the CSV reader, which the SQL lab also uses.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { fileDecoder } from '../../engine/base/file-text.ts';
 import { NO_DELIMITER, type Remedy } from '../../engine/sql/transfer/csv/options.ts';
 import type { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
-import { FerrisError } from '../../package/node.ts';
 import type { Input } from '../input.ts';
 
 export const passFlag: Remedy = (option, value) => {

@@ -1,6 +1,7 @@
 // The sql command. It runs its argument or a piped script, and stops at the first error. On a
 // terminal, it starts a prompt instead. A piped SQLite dump is passed to the load command.
 
+import { FerrisError, isFerrisError } from '../../engine/base/errors.ts';
 import { previewText } from '../../engine/base/file-text.ts';
 import {
   foreignDumpError,
@@ -8,7 +9,6 @@ import {
   startsLikeDump,
 } from '../../engine/sql/transfer/load/recognize.ts';
 import { piecesOf, type TextChunks } from '../../engine/sql/transfer/splitter.ts';
-import { FerrisError, isFerrisError } from '../../package/node.ts';
 import { Failure } from '../failure.ts';
 import { SpillFile } from '../import/spill-file.ts';
 import { decodeText } from '../import/text.ts';

@@ -1,5 +1,6 @@
 // The export of SQL data: tables as a SQL script, or one table or query as CSV or TSV.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { bind } from '../../engine/sql/api/script.ts';
 import { isReadOnly } from '../../engine/sql/drivers/transact.ts';
 import { type DumpSqlOptions, dumpSql, sqlDatabase } from '../../engine/sql/index.ts';
@@ -8,7 +9,6 @@ import { parseScript } from '../../engine/sql/syntax/parse.ts';
 import { csvHeader, csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { quoteName } from '../../engine/sql/transfer/quote.ts';
 import { streamSteps } from '../../engine/sql/transfer/snapshot.ts';
-import { FerrisError } from '../../package/node.ts';
 import { BYTE_ORDER_MARK, formatOfName } from '../formats.ts';
 import { isStandardOutput, writeOutput } from '../output.ts';
 import type { Session } from '../session.ts';

@@ -1,12 +1,12 @@
 // `import --table`: imports a CSV or TSV file as a SQL table. The parsed rows go to a temporary
 // file, because `importCsv` reads them twice and a pipe can be read only once.
 
+import { FerrisError } from '../../engine/base/errors.ts';
 import { type ImportCsvOptions, sqlDatabase, type TextRow } from '../../engine/sql/index.ts';
 import type { DecimalMark } from '../../engine/sql/transfer/cells.ts';
 import type { Remedies } from '../../engine/sql/transfer/column-survey.ts';
 import { TableReader } from '../../engine/sql/transfer/csv/table-reader.ts';
 import { importRows } from '../../engine/sql/transfer/import-csv.ts';
-import { FerrisError } from '../../package/node.ts';
 import { detectFormat } from '../import/format.ts';
 import { type ImportOptions, InputError, type Interpretation } from '../import/row.ts';
 import { SpillFile } from '../import/spill-file.ts';

@@ -3,6 +3,7 @@
 
 import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, win32 } from 'node:path';
+import { FerrisError } from '../../engine/base/errors.ts';
 import { previewText } from '../../engine/base/file-text.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
 import {
@@ -14,7 +15,6 @@ import { isSqliteFile, notScriptError } from '../../engine/sql/transfer/load/rec
 import { runLoad } from '../../engine/sql/transfer/load/run.ts';
 import type { SqliteSource } from '../../engine/sql/transfer/load/source.ts';
 import type { LoadPolicy } from '../../engine/sql/transfer/load/types.ts';
-import { FerrisError } from '../../package/node.ts';
 import { SpillFile } from '../import/spill-file.ts';
 import { decodeText } from '../import/text.ts';
 import { gunzip, type Input, withInput } from '../input.ts';

@@ -7,6 +7,8 @@
 // 4. A SELECT stops once nothing reads its rows. An error in it would have ended the script, so it is
 //    run to its end before any later statement may write.
 
+import type { Database } from '../../engine/api/database.ts';
+import { FerrisError } from '../../engine/base/errors.ts';
 import { RowCollector } from '../../engine/sql/api/collector.ts';
 import { ConnectionScope } from '../../engine/sql/api/connection.ts';
 import { bind } from '../../engine/sql/api/script.ts';
@@ -27,7 +29,6 @@ import { parse } from '../../engine/sql/syntax/parse.ts';
 import { readRelations, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
 import type { Piece } from '../../engine/sql/transfer/splitter.ts';
 import type { Row } from '../../engine/sql/values/value.ts';
-import { type Database, FerrisError } from '../../package/node.ts';
 import { Failure, failureOf } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { counted, isOutputClosed, printable, quoted, tell, write } from '../terminal.ts';

@@ -2,7 +2,7 @@
 
 import { checkNoOptions } from '../base/options.ts';
 import type { FilesSource } from '../env/files.ts';
-import type { RestoreReport } from '../lsm/backup-stream.ts';
+import type { RestoreReport } from '../lsm/restorer.ts';
 import { checkForWorker, checkSource } from './custom-files.ts';
 import { Restoration } from './local/restoration.ts';
 import { runsInWorker } from './open-options.ts';

@@ -15,7 +15,7 @@ import { at, importsOf, lineOf, paths, type Source, sources, walk } from './sour
 import.meta.glob('./*.check.ts', { eager: true });
 
 const TEXT = [
-  '{engine,cli,package}/**/*.{ts,cts,md}',
+  '{engine,cli,package}/**/*.{ts,md}',
   'src/**/*.{ts,svelte,astro,css}',
   'content/**/*.{md,mdx}',
 ];
@@ -223,7 +223,7 @@ test('every error code is documented, and thrown somewhere', () => {
 /** Modules that are loaded by path or as text: entry points, and the workshops' code for readers. */
 const ENTRY_POINTS = [
   /^src\/site\/console-global\.ts$/,
-  /^engine\/conformance\/index\.ts$/,
+  /^engine\/(conformance|sql\/transfer\/load)\/index\.ts$/,
   /^engine\/sql\/adapters\/(drizzle|kysely)\.ts$/,
   /^src\/workshop\/(start\.ts|(raft\/)?solutions\/|project\/(files\/|(raft-)?judge\.ts))/,
   /^src\/(kit\/code\/(probes|session)|labs\/challenges\/all-scenarios)\.ts$/,
@@ -244,7 +244,7 @@ test('no dead exports, and no code that only tests use', () => {
     ({ path }) => !ENTRY_POINTS.some((pattern) => pattern.test(path)),
   );
   const importers = sources(
-    '{engine,cli,package,src,tests,bench,mutants,scripts}/**/*.{ts,cts,mjs,svelte,astro}',
+    '{engine,cli,package,src,tests,bench,mutants,scripts}/**/*.{ts,mjs,svelte,astro}',
     'content/**/*.mdx',
     '*.{ts,js,mjs}',
   );

@@ -12,7 +12,7 @@ const NOT_IN_REPOSITORY = /[A-Z]{4}|^ferrisdb\/|^orders\.mjs$/;
 
 test('comments and guides name only source files that exist', () => {
   const files = paths(
-    '{bench,cli,docs,engine,examples,mutants,package,scripts,src,tests}/**/*.{ts,cts,mjs,svelte,astro,md}',
+    '{bench,cli,docs,engine,examples,mutants,package,scripts,src,tests}/**/*.{ts,mjs,svelte,astro,md}',
     '*.{ts,mjs,md}',
   ).filter((path) => !path.startsWith('tests/fixtures/'));
   const names = new Set(

@@ -57,7 +57,7 @@ test('the site imports only recorded data from bench/, and only scripts/build/ f
 
 /** The database, the scripts that build and simulate it, and its tests. */
 const DATABASE = [
-  '{engine,cli,package,mutants/engine}/**/*.{ts,cts}',
+  '{engine,cli,package,mutants/engine}/**/*.ts',
   'scripts/{build/*,dump.ts,package.mjs,sim.ts,sqllogictest.ts}',
   'tests/{engine,cli,package}/**/*.{ts,mjs}',
 ];
@@ -75,7 +75,7 @@ const TESTS_OF_BOTH = [
 test('import rule: the database and its tests import nothing from the book, even indirectly', () => {
   const reached = new Set(paths(...DATABASE).filter((path) => !TESTS_OF_BOTH.includes(path)));
   const modules = sources(
-    '{engine,cli,package,bench,examples,mutants,scripts,tests}/**/*.{ts,cts,mjs}',
+    '{engine,cli,package,bench,examples,mutants,scripts,tests}/**/*.{ts,mjs}',
   );
   const byPath = new Map(modules.map((source) => [source.path, source]));
   const problems: string[] = [];

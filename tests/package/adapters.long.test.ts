@@ -45,7 +45,7 @@ test('the installed adapters compile and run', () => {
   // Kysely 0.28 has a CommonJS build, and 0.29 does not.
   for (const [kysely, module] of [
     ['kysely@0.29', 'nodenext'],
-    ['kysely@0.28', 'node16'],
+    ['kysely@0.28', 'node20'],
   ] as const) {
     run('npm', ['install', '--no-audit', '--no-fund', tarball, kysely, 'drizzle-orm@0.45'], folder);
     const flags = ['--strict', '--skipLibCheck', '--module', module];

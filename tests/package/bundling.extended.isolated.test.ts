@@ -26,7 +26,7 @@ test('openLazy does not import the store statically', () => {
   const paths = loadedWith('engine/api/open-lazy.ts').map(({ path }) => path);
   expect(paths).toContain('engine/api/database.ts');
   // A bundler puts a whole module in the page's chunk if the page uses any of its exports.
-  for (const name of ['store', 'scan', 'runs'])
+  for (const name of ['store', 'scan', 'runs', 'manifest/manifest'])
     expect(paths).not.toContain(`engine/lsm/${name}.ts`);
 });
 
@@ -37,6 +37,13 @@ test.each(['package/node.ts', 'engine/index.ts', 'engine/sim/database/database-w
     expect(loadedWith(entry).filter(({ path }) => path.startsWith('engine/sql/'))).toEqual([]);
   },
 );
+
+test('the command loads no server, client, simulator or SQL until it needs one', () => {
+  const paths = loadedWith('cli/start.ts').map(({ path }) => path);
+  expect(paths).toContain('engine/lsm/store.ts');
+  const slow = /^(package|engine\/(sim|raft|distributed\/(client|coordinator)|sql\/plan))\//;
+  expect(paths.filter((path) => slow.test(path))).toEqual([]);
+});
 
 // Bundlers build a worker as one script by default, and some reject a dynamic import in it.
 test.each(['worker', 'open'])('%s has no dynamic imports', (name) => {

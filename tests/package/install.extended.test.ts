@@ -1,7 +1,7 @@
 // Installs the package from its tarball, and tests every entry point.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import {
@@ -9,7 +9,6 @@ import {
   expectToCompile,
   expectToWork,
   install,
-  nodes,
   TIMEOUT_MS,
 } from './installation.ts';
 import { pack, run } from './project.ts';
@@ -27,9 +26,8 @@ function expectOtherEntryPoints(folder: string): void {
     (async () => {${job}})();`;
   writeFileSync(join(folder, 'level.mjs'), imported);
   writeFileSync(join(folder, 'level.cjs'), required);
-  for (const node of nodes())
-    for (const file of ['level.mjs', 'level.cjs'])
-      expect(run(node, [file], folder)).toBe('orange\n');
+  for (const file of ['level.mjs', 'level.cjs'])
+      expect(run(process.execPath, [file], folder)).toBe('orange\n');
 }
 
 /** Checks `ferrisdb/sql`, which must accept a database from either kind of module. */
@@ -42,8 +40,26 @@ function expectSql(folder: string): void {
   const required = `const { memoryFiles, open } = require('ferrisdb'); const { sqlDatabase } = require('ferrisdb/sql');`;
   writeFileSync(join(folder, 'sql.mjs'), imported + job);
   writeFileSync(join(folder, 'sql.cjs'), required + job);
-  for (const node of nodes())
-    for (const file of ['sql.mjs', 'sql.cjs']) expect(run(node, [file], folder)).toBe('2\n');
+  for (const file of ['sql.mjs', 'sql.cjs']) expect(run(process.execPath, [file], folder)).toBe('2\n');
+}
+
+/** Bundling must neither copy nor rename a class, and must keep the names in a stack trace. */
+function expectReadableModules(folder: string): void {
+  const lib = join(folder, 'node_modules/ferrisdb/lib');
+  const code = globSync('{cli,engine,package}/**/*.js', { cwd: lib })
+    .map((path) => readFileSync(join(lib, path), 'utf8'))
+    .join('\n');
+  const classes = [...code.matchAll(/^(?:var ([\w$]+) = class|class ([\w$]+))/gm)].map(
+    ([, assigned, declared]) => assigned ?? declared!,
+  );
+  expect(classes.filter((name) => /^(FerrisError|Database)$|\$/.test(name)).sort()).toEqual([
+    'Database',
+    'FerrisError',
+  ]);
+  const job = `import { memoryFiles, open } from 'ferrisdb';
+    await (await open({ files: memoryFiles() })).put(1, '').catch(({ stack }) => console.log(stack));`;
+  writeFileSync(join(folder, 'stack.mjs'), job);
+  expect(run(process.execPath, ['stack.mjs'], folder)).toMatch(/encodeKey[^]*Database\.put /);
 }
 
 test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
@@ -58,6 +74,7 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   expectOtherEntryPoints(folder);
   expectSql(folder);
   expectBundle(folder);
+  expectReadableModules(folder);
 
   // Tools that shrink node_modules delete license files.
   const installed = join(folder, 'node_modules/ferrisdb');

@@ -1,4 +1,4 @@
-// Installs the package as a user would, and checks it on every supported Node that is available.
+// Installs the package as a user would, and checks it.
 
 import {
   existsSync,
@@ -41,28 +41,14 @@ export function install(what: string): string {
   return folder;
 }
 
-/** Returns every supported Node version on the PATH, including the current one. */
-export function nodes(): string[] {
-  const found = new Map<string, string>();
-  for (const folder of [dirname(process.execPath), ...process.env.PATH!.split(delimiter)]) {
-    const node = join(folder, process.platform === 'win32' ? 'node.exe' : 'node');
-    if (!existsSync(node)) continue;
-    const version = run(node, ['-p', 'process.versions.node'], ROOT).trim();
-    const [major = 0, minor = 0] = version.split('.').map(Number);
-    if (major > 20 || (major === 20 && minor >= 19)) found.set(version, found.get(version) ?? node);
-  }
-  return [...found.values()];
-}
-
 export function expectToWork(folder: string): void {
   const imported = `import { isFerrisError, nodeFiles, open } from 'ferrisdb';${JOB}`;
   const required = `const { isFerrisError, nodeFiles, open } = require('ferrisdb');
     (async () => {${JOB}})();`;
   writeFileSync(join(folder, 'job.mjs'), imported);
   writeFileSync(join(folder, 'job.cjs'), required);
-  for (const node of nodes())
-    for (const job of ['job.mjs', 'job.cjs'])
-      expect(run(node, [job], folder)).toBe('two coffees true\n');
+  for (const job of ['job.mjs', 'job.cjs'])
+      expect(run(process.execPath, [job], folder)).toBe('two coffees true\n');
   expect(run('npx', ['--no-install', 'ferrisdb', 'data', 'get', 'order 1'], folder)).toBe(
     'two coffees\n',
   );
@@ -101,7 +87,7 @@ export function expectToCompile(folder: string): void {
     writeFileSync(join(folder, file), TYPED);
   for (const [module, moduleResolution, files] of [
     ['nodenext', 'nodenext', ['typed.mts', 'typed.cts']],
-    ['node16', 'node16', ['typed.mts', 'typed.cts']],
+    ['node20', 'node16', ['typed.mts', 'typed.cts']],
     ['esnext', 'bundler', ['typed.ts']],
   ] as const) {
     const compilerOptions = {

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'rolldown';
 import { expect, test } from 'vitest';
-import { install, nodes, TIMEOUT_MS } from './installation.ts';
+import { install, TIMEOUT_MS } from './installation.ts';
 import { pack, ROOT, run } from './project.ts';
 
 const SUITE = `
@@ -61,7 +61,7 @@ test('loadSqlite works with the flag, and otherwise names it', async () => {
 `;
 
 const PACKAGES = [
-  ...['jest@30', 'jest-environment-jsdom@30', 'ts-jest@29', 'typescript@5', '@types/jest@30'],
+  ...['jest@30', 'jest-environment-jsdom@30', 'ts-jest@29', 'typescript@6', '@types/jest@30'],
   ...['abstract-level@3', 'drizzle-orm@0.45', 'kysely@0.28'],
 ];
 
@@ -74,9 +74,9 @@ test('Jest needs no configuration', { timeout: TIMEOUT_MS }, () => {
   const compilerOptions = { target: 'es2022', module: 'commonjs', strict: true };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
   const jest = ['node_modules/jest/bin/jest.js', '--json', `--testTimeout=${TIMEOUT_MS}`];
-  const expectToPass = (args: string[], node = process.execPath): void =>
-    expect(JSON.parse(run(node, args, folder))).toMatchObject({ numPassedTests: 4 });
-  for (const node of nodes()) expectToPass([...jest, 'plain'], node);
+  const expectToPass = (args: string[]): void =>
+    expect(JSON.parse(run(process.execPath, args, folder))).toMatchObject({ numPassedTests: 4 });
+  expectToPass([...jest, 'plain']);
   expectToPass([...jest, 'plain', '--env=jsdom']);
   expectToPass([...jest, 'typed', '--preset=ts-jest']);
   run('npm', ['install', '--no-audit', '--no-fund', 'kysely@0.29'], folder);
@@ -91,7 +91,7 @@ test('Node and bundlers do not use the fallback', { timeout: TIMEOUT_MS }, async
     `const { open } = require('ferrisdb');
     import('ferrisdb').then((imported) => console.log(String(imported.open === open)));`,
   );
-  for (const node of nodes()) expect(run(node, [input], folder)).toBe('true\n');
+  expect(run(process.execPath, [input], folder)).toBe('true\n');
   for (const platform of ['node', 'browser'] as const) {
     const { output } = await build({ input, platform, write: false, logLevel: 'silent' });
     const modules = output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : [])).join();

@@ -12,7 +12,7 @@ const SOURCES = [
   ...['cli', 'engine', 'package'],
   ...['scripts/install', 'scripts/package.mjs', 'scripts/processes.mjs', 'scripts/toolchain.mjs'],
   'scripts/build/target.mjs',
-  ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
+  ...['.npmrc', 'CHANGELOG.md', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
 
 /** cmd.exe would split a path at its spaces. */

@@ -17,9 +17,9 @@ import {
   type UnsupportedReason,
 } from '../../distributed/recovery/backup-entries.ts';
 import type { FilesSource } from '../../env/files.ts';
-import type { RestoreReport } from '../../lsm/backup-stream.ts';
 import { Batch, checkBatch, readBatch } from '../../lsm/batch.ts';
 import type { UserMerge } from '../../lsm/operators.ts';
+import type { RestoreReport } from '../../lsm/restorer.ts';
 import { ReadSet } from '../../txn/read-set.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../restore.ts';

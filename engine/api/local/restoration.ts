@@ -1,7 +1,7 @@
 // Restores a backup in the calling thread, on any storage backend.
 
 import type { Mountable, Volume } from '../../env/files.ts';
-import { type RestoreReport, Restorer } from '../../lsm/backup-stream.ts';
+import { type RestoreReport, Restorer } from '../../lsm/restorer.ts';
 import { yieldIfDue } from '../scheduling.ts';
 import { newIdentity } from './new-identity.ts';
 

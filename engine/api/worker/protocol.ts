@@ -21,9 +21,9 @@
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { type ErrorCode, type ErrorPlace, FerrisError } from '../../base/errors.ts';
 import { viewOf } from '../../base/layout.ts';
-import type { RestoreReport } from '../../lsm/backup-stream.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { RepairReport } from '../../lsm/repair.ts';
+import type { RestoreReport } from '../../lsm/restorer.ts';
 import type { EngineEvent } from '../../trace/events.ts';
 import {
   ADMIN_CALLS,

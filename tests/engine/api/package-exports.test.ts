@@ -1,6 +1,5 @@
 // Every entry point of the package exports the names that the manual uses.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as browser from '../../../package/browser.ts';
 import * as node from '../../../package/node.ts';
@@ -12,9 +11,6 @@ test('the names in Getting started are exported', () => {
     expect(names).toContain(name);
 });
 
-test('the browser and CommonJS entry points export the same names as Node', () => {
+test('the entry points for browsers and Node export the same names', () => {
   expect(Object.keys(browser).sort()).toEqual(names);
-  const [, list = ''] =
-    /export const \{([^}]*)\}/.exec(readFileSync('package/node.cts', 'utf8')) ?? [];
-  expect(list.match(/\w+/g)?.sort()).toEqual(names);
 });

@@ -7,11 +7,12 @@ import { isFerrisError } from '../../../engine/base/errors.ts';
 import { fixedClock } from '../../../engine/env/clock.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { BackupFiles } from '../../../engine/lsm/backup.ts';
-import { BackupWriter, Restorer } from '../../../engine/lsm/backup-stream.ts';
+import { BackupWriter } from '../../../engine/lsm/backup-stream.ts';
 import { Batch, readBatch } from '../../../engine/lsm/batch.ts';
 import { KIND_EXPIRING } from '../../../engine/lsm/entry.ts';
 import { expiresMsOf } from '../../../engine/lsm/expiry.ts';
 import { ExportReader, ExportWriter } from '../../../engine/lsm/export-stream.ts';
+import { Restorer } from '../../../engine/lsm/restorer.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
 const codeOf = (run: () => unknown) => {

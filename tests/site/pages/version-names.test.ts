@@ -8,7 +8,7 @@ const FILES = globSync(
   [
     '*.md',
     '{content,docs}/**/*.{md,mdx}',
-    '{bench,cli,engine,examples,mutants,package,scripts,src}/**/*.{md,ts,cts,mjs,svelte,astro,txt}',
+    '{bench,cli,engine,examples,mutants,package,scripts,src}/**/*.{md,ts,mjs,svelte,astro,txt}',
     'examples/*/package.json',
   ],
   // The testing guide describes the fixtures of each release, which are named after commits.
