@@ -71,24 +71,19 @@ class Site {
   }
 
   #script(name) {
-    if (!this.#scripts.has(name)) {
+    return this.#scripts.getOrInsertComputed(name, () => {
       const path = join(this.root, '_astro', name);
       const code = existsSync(path) ? readFileSync(path, 'utf8') : '';
-      this.#scripts.set(name, {
-        components: new Set(code.match(COMPONENT)),
-        scripts: scriptsIn(code),
-      });
-    }
-    return this.#scripts.get(name);
+      return { components: new Set(code.match(COMPONENT)), scripts: scriptsIn(code) };
+    });
   }
 
   #sheet(address) {
     const name = posix.basename(address);
-    if (!this.#sheets.has(name)) {
+    return this.#sheets.getOrInsertComputed(name, () => {
       const path = join(this.root, '_astro', name);
-      this.#sheets.set(name, existsSync(path) ? readFileSync(path, 'utf8') : address);
-    }
-    return this.#sheets.get(name);
+      return existsSync(path) ? readFileSync(path, 'utf8') : address;
+    });
   }
 }
 

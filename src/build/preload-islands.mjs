@@ -72,13 +72,9 @@ function closure(root, entry, known) {
 }
 
 function importsOf(root, file, known) {
-  if (!known.has(file)) {
+  return known.getOrInsertComputed(file, () => {
     const code = readFileSync(join(root, file), 'utf8');
     const next = [...code.matchAll(IMPORT)].map(([, path]) => posix.join(dirname(file), path));
-    known.set(
-      file,
-      next.filter((path) => existsSync(join(root, path))),
-    );
-  }
-  return known.get(file);
+    return next.filter((path) => existsSync(join(root, path)));
+  });
 }

@@ -35,21 +35,21 @@ const KeyHead = layout('key and value', {
   valueBytes: u32('length of the value', 'length'),
 });
 
-/** Keys and values, indexed by strings with one character per byte, which sort like the bytes. */
+/** Keys and values, indexed by the key in hexadecimal, which sorts like the bytes. */
 class Keys implements KeyValues {
   readonly map = new Map<string, KeyValue>();
 
   get(key: Uint8Array): Uint8Array | undefined {
-    return this.map.get(nameOf(key))?.value;
+    return this.map.get(key.toHex())?.value;
   }
 
   put(key: Uint8Array, value: Uint8Array): void {
-    const name = nameOf(key);
+    const name = key.toHex();
     this.map.set(name, { key: this.map.get(name)?.key ?? copyOf(key), value: copyOf(value) });
   }
 
   delete(key: Uint8Array): void {
-    this.map.delete(nameOf(key));
+    this.map.delete(key.toHex());
   }
 
   sorted(): KeyValue[] {
@@ -199,12 +199,6 @@ export function describeMap(body: Uint8Array, offset: number): Span[] {
   }
   if (at < body.length) spans.push(rest(at, body.length - at));
   return spans.map((span) => shifted(span, offset));
-}
-
-function nameOf(key: Uint8Array): string {
-  let name = '';
-  for (let i = 0; i < key.length; i++) name += String.fromCharCode(key[i] as number);
-  return name;
 }
 
 function rest(offset: number, size: number): Span {

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Database, memoryFiles, withVersionstamp } from '../../../engine/index.ts';
 import { ISOLATIONS } from '../../../engine/txn/transaction-state.ts';
-import { BACKENDS, type BackendName, collect, openEmpty, opener, outcomeOf } from './backends.ts';
+import { BACKENDS, type BackendName, openEmpty, opener, outcomeOf } from './backends.ts';
 import { INVALID_CALLS } from './invalid-calls.ts';
 
 const WITHOUT_MERGE_FUNCTION: typeof INVALID_CALLS = [(target) => target.merge('a', 'own', 'v')];
@@ -63,7 +63,10 @@ describe.each(BACKENDS)('%s', (backend) => {
     const [forward, backward] = await db.transact(async (tx) => {
       tx.deleteRange({ gte: 'k1990', lt: 'k2010' });
       tx.put('k2400x', 'new');
-      return [await tx.scan().all(), await collect(tx.scan({ reverse: true, limit: 1200 }))];
+      return [
+        await tx.scan().all(),
+        await Array.fromAsync(tx.scan({ reverse: true, limit: 1200 })),
+      ];
     });
     const stored = await db.scan().all();
     expect(stored).toHaveLength(1481);
@@ -103,7 +106,7 @@ describe.each(BACKENDS)('%s', (backend) => {
   test('calls after close fail with FERRIS_CLOSED', async () => {
     const db = await openEmpty(backend);
     const snapshot = await db.snapshot();
-    const chunks = await collect(db.export());
+    const chunks = await Array.fromAsync(db.export());
     await db.close();
     const calls: (() => unknown)[] = [
       () => db.put('a', '1'),
@@ -116,8 +119,8 @@ describe.each(BACKENDS)('%s', (backend) => {
       () => db.transact((tx) => tx.get('a')),
       () => db.transact((tx) => tx.put('a', '1')),
       () => db.import(chunks),
-      () => collect(db.export()),
-      () => collect(db.backup()),
+      () => Array.fromAsync(db.export()),
+      () => Array.fromAsync(db.backup()),
     ];
     for (const call of calls) expect(await outcomeOf(call), String(call)).toBe('FERRIS_CLOSED');
     await snapshot.release();
@@ -161,7 +164,7 @@ describe('intended differences', () => {
     { local: false, worker: false, cluster: true },
     async (db) => {
       await db.put('a', '1');
-      const chunks = await collect(db.export());
+      const chunks = await Array.fromAsync(db.export());
       await db.delete('a');
       await expect(db.import(chunks.slice(0, -1))).rejects.toThrow('FERRIS_CORRUPTION');
       return db.has('a');

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { memoryFiles, open } from '../../../engine/index.ts';
 import { VALUE_BYTES_MAX } from '../../../engine/lsm/entry.ts';
-import { BACKENDS, collect, openEmpty, openWith } from './backends.ts';
+import { BACKENDS, openEmpty, openWith } from './backends.ts';
 
 const UNSIGNED = { unsigned: true };
 
@@ -120,7 +120,7 @@ test('a database and its mirror have the arithmetic result, whenever merges are 
       }
       await db.add('unsigned', -1);
       await db.min('unsigned', 1, UNSIGNED);
-      for (const { changes } of await collect(db.changes({ after, follow: false })))
+      for (const { changes } of await Array.fromAsync(db.changes({ after, follow: false })))
         await mirror.batch(changes);
       expect(await db.getNumber('n')).toBe(expected);
       expect(await mirror.scan().all()).toEqual(await db.scan().all());

@@ -6,7 +6,7 @@ import { readBatch } from '../../../engine/lsm/batch.ts';
 import { KIND_NAMES } from '../../../engine/lsm/entry.ts';
 import { ExportReader } from '../../../engine/lsm/export-stream.ts';
 import { appendBytes } from '../../../engine/sim/store-model.ts';
-import { BACKENDS, collect, opener } from './backends.ts';
+import { BACKENDS, opener } from './backends.ts';
 
 const HOUR_MS = 3_600_000;
 const LAST_KEY = Uint8Array.of(0xff, 0xff, 0xff);
@@ -66,10 +66,10 @@ test('a change stream has the merges of a copy and of an import, oldest first', 
   await using source = await fill(await open({ files: memoryFiles() }));
   await using db = await open({ files: memoryFiles() });
   await db.retainChanges();
-  const [start] = await collect(db.changes({ follow: false }));
+  const [start] = await Array.fromAsync(db.changes({ follow: false }));
   await db.import(source.export());
   for (const after of [undefined, start!.position]) {
-    const commits = await collect(db.changes({ after, follow: false }));
+    const commits = await Array.fromAsync(db.changes({ after, follow: false }));
     const changes = commits.flatMap((commit) => commit.changes);
     await using mirror = await open({ files: memoryFiles(), clock: later });
     await mirror.batch(changes);

@@ -3,7 +3,7 @@
 import { runInNewContext } from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { memoryFiles, open, opfsFiles, restore, tuple } from '../../../engine/index.ts';
-import { collect, openEmpty } from './backends.ts';
+import { openEmpty } from './backends.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -32,8 +32,8 @@ test('bytes of another realm are accepted wherever bytes are', async () => {
   await db.transact((tx) => tx.merge('b', 'own', bytes));
   expect(Object.fromEntries(await db.scan({ gte: bytes }).all())).toEqual({ a: 'a', b: 'a' });
   const toForeign = (chunk: Uint8Array): Uint8Array => new ForeignBytes(chunk);
-  expect(await db.import((await collect(db.export())).map(toForeign))).toBe(2);
-  await restore((await collect(db.backup())).map(toForeign), memoryFiles());
+  expect(await db.import((await Array.fromAsync(db.export())).map(toForeign))).toBe(2);
+  await restore((await Array.fromAsync(db.backup())).map(toForeign), memoryFiles());
   expect(tuple.unpack(toForeign(tuple.pack([bytes])))).toEqual([Uint8Array.of(0x61)]);
   await db.close();
 });

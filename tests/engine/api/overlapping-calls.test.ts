@@ -5,7 +5,7 @@ import { TaskQueue } from '../../../engine/api/scheduling.ts';
 import { concatBytes } from '../../../engine/base/bytes.ts';
 import { type Database, memoryFiles, open, opfsFiles, restore } from '../../../engine/index.ts';
 import { Disk } from '../env/opfs-disk.ts';
-import { collect, nextTick, openOnOpfs, outcomeOf } from './backends.ts';
+import { nextTick, openOnOpfs, outcomeOf } from './backends.ts';
 import { Machine, SMALL } from './machine.ts';
 
 const numbered = (count: number) => Array.from({ length: count }, (_, n) => `k${100 + n}`);
@@ -15,7 +15,7 @@ const putsOf = (keys: string[], value: string) =>
 async function exportOf(keys: string[], value = 'imported'): Promise<Uint8Array[]> {
   await using source = await open({ files: memoryFiles() });
   await source.batch(putsOf(keys, value));
-  return await collect(source.export());
+  return await Array.fromAsync(source.export());
 }
 
 /** Writes each key as its own table. */
@@ -251,7 +251,7 @@ describe('on OPFS, calls wait for the pool of files', () => {
   test('a restore from a single chunk', async () => {
     await using db = await new Machine().open({ compaction: 'none' });
     await flushEach(db, KEYS);
-    const backup = concatBytes(...(await collect(db.backup())));
+    const backup = concatBytes(...(await Array.fromAsync(db.backup())));
     const parentOf = (child: unknown) => ({ getDirectoryHandle: async () => child });
     const root = parentOf(parentOf(slowDisk().directory));
     vi.stubGlobal('navigator', { storage: { getDirectory: async () => root } });

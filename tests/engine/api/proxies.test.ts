@@ -5,7 +5,7 @@ import { ClusterDatabase } from '../../../engine/api/cluster/cluster-database.ts
 import { json, memoryFiles, SimulatedCluster, Subspace, tuple } from '../../../engine/index.ts';
 import { FerrisLevel } from '../../../engine/level.ts';
 import { dumpSql, sqlDatabase } from '../../../engine/sql/index.ts';
-import { BACKENDS, collect, keysOf, openWith } from './backends.ts';
+import { BACKENDS, keysOf, openWith } from './backends.ts';
 
 /** Vue and Svelte wrap at most the objects with these tags. */
 function isWrapped(value: unknown): value is object {
@@ -39,8 +39,8 @@ describe.each(BACKENDS)('%s', (backend) => {
       expect(await reader.getMany([[1], [2]])).toEqual(['a', 'a']);
       expect([await reader.has([1]), await reader.getNumber([5])]).toEqual([true, undefined]);
       const scan = proxy(reader.scan());
-      expect(await collect(scan)).toEqual(await scan.all());
-      expect(await collect(scan.pages())).toHaveLength(1);
+      expect(await Array.fromAsync(scan)).toEqual(await scan.all());
+      expect(await Array.fromAsync(scan.pages())).toHaveLength(1);
     }
   });
 
@@ -89,7 +89,7 @@ test('SQL works with proxies of its database, interface and transaction', async 
   const sql = proxy(sqlDatabase(db, reactive({ subspace: new Subspace(['shop']) })));
   await sql`CREATE TABLE t (n INTEGER PRIMARY KEY)`;
   await db.transact((tx) => sql.in(proxy(tx)).query('INSERT INTO t VALUES (?)', reactive([7])));
-  expect((await collect(dumpSql(sql))).join('')).toContain('(7)');
+  expect((await Array.fromAsync(dumpSql(sql))).join('')).toContain('(7)');
 });
 
 test('Vue does not wrap any handle', async () => {

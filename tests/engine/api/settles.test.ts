@@ -13,7 +13,6 @@ import { FaultyFiles, type FaultyOptions } from '../../../engine/env/simulated/f
 import type { StoreOptions } from '../../../engine/lsm/options.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
-import { collect } from './backends.ts';
 
 const codeOf = async (promise: Promise<unknown>) => {
   const error = await promise.then(
@@ -266,7 +265,7 @@ test('reads right after open run before leftover background work', async () => {
 async function exportOfOneKey(): Promise<Uint8Array[]> {
   const { db } = onDisk();
   await db.put('a', '1');
-  const chunks = await collect(db.export());
+  const chunks = await Array.fromAsync(db.export());
   await db.close();
   return chunks;
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../engine/index.ts';
 import { applySimulatedCommitPath } from '../../support/commit-path.ts';
 import { openEmpty, outcomeOf } from '../api/backends.ts';
-import { changeStreams, positionNow, readAll } from './changes.ts';
+import { changeStreams, positionNow } from './changes.ts';
 
 describe('this thread', () => changeStreams(() => openEmpty('local')));
 describe('a worker', () => changeStreams(() => openEmpty('worker')));
@@ -75,10 +75,10 @@ test('the end of an import is reported to a range that it has passed', {
   for (let i = 10; i < 50; i++) await other.put(`key/${i}`, 'x'.repeat(100_000));
   await db.import(other.export());
   const range = { lte: 'key/10', follow: false };
-  const [first, ...rest] = await readAll(db.changes({ ...range, after }));
+  const [first, ...rest] = await Array.fromAsync(db.changes({ ...range, after }));
   expect([first?.changes.length, first?.isPartial]).toEqual([1, true]);
   expect(rest).toMatchObject([{ changes: [], isPartial: false }]);
-  expect(await readAll(db.changes({ ...range, after: first?.position }))).toEqual(rest);
+  expect(await Array.fromAsync(db.changes({ ...range, after: first?.position }))).toEqual(rest);
 });
 
 test('invalid arguments are rejected', async () => {

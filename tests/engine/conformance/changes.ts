@@ -14,12 +14,6 @@ import {
 
 type Db = Database<'utf8'>;
 
-export async function readAll<T>(stream: AsyncIterable<T>): Promise<T[]> {
-  const items: T[] = [];
-  for await (const item of stream) items.push(item);
-  return items;
-}
-
 export async function positionNow(db: Db): Promise<string> {
   await using snapshot = await db.snapshot();
   return await snapshot.position();
@@ -52,7 +46,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
   test('retention is off until it is turned on, and keeps an omitted limit', async () => {
     const db = await openEmpty();
     expect(await db.changeLog()).toBeUndefined();
-    await failsWith(readAll(db.changes()), 'FERRIS_NOT_FOUND');
+    await failsWith(Array.fromAsync(db.changes()), 'FERRIS_NOT_FOUND');
     await failsWith(positionNow(db), 'FERRIS_NOT_FOUND');
     await db.retainChanges({ ageMsMax: 60_000 });
     expect((await db.changeLog())?.retention).toEqual({ bytesMax: 2 ** 30, ageMsMax: 60_000 });
@@ -77,7 +71,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     });
     await db.transact((tx) => tx.get('b'));
     await Promise.all([db.put('c', '3', { sync: 'none' }), db.put('c', '3', { sync: 'none' })]);
-    const commits = await readAll(db.changes({ after, follow: false }));
+    const commits = await Array.fromAsync(db.changes({ after, follow: false }));
     expect(changesOf(commits)).toEqual([
       [put('a', '1')],
       [{ type: 'delete', key: 'a' }, put('b', '2')],
@@ -87,7 +81,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     for (const [i, { position, timeMs, isPartial }] of commits.entries()) {
       expect(position > (commits[i - 1]?.position ?? after)).toBe(true);
       expect([timeMs >= (commits[i - 1]?.timeMs ?? 0), isPartial]).toEqual([true, false]);
-      const rest = await readAll(db.changes({ after: position, follow: false }));
+      const rest = await Array.fromAsync(db.changes({ after: position, follow: false }));
       expect(rest).toEqual(commits.slice(i + 1));
     }
     expect((await db.changeLog())?.newest).toBe(commits.at(-1)?.position);
@@ -98,7 +92,9 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     const adding = Promise.all(Array.from({ length: 10 }, () => db.add('n')));
     await using snapshot = await db.snapshot();
     await Promise.all([adding, db.add('n')]);
-    const commits = await readAll(db.changes({ after: await snapshot.position(), follow: false }));
+    const commits = await Array.fromAsync(
+      db.changes({ after: await snapshot.position(), follow: false }),
+    );
     expect(Number((await snapshot.getNumber('n')) ?? 0) + commits.length).toBe(11);
   });
 
@@ -156,7 +152,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     const stream = db.changes({ prefix: 'a/' });
     for await (const _ of stream) break;
     const again = db.changes({ prefix: 'a/', after: stream.position, follow: false });
-    expect(changesOf(await readAll(again)).flat()).toEqual([
+    expect(changesOf(await Array.fromAsync(again)).flat()).toEqual([
       { type: 'deleteRange', gte: utf8('a/'), lt: utf8('a0') },
       ...manyPuts('a/'),
     ]);
@@ -170,7 +166,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     await db.batch([put('z', '1'), { type: 'deleteRange', gte: 'b/7' }]);
     await db.put('c', '4');
     const stream = db.changes({ after, prefix: 'b/', follow: false });
-    const commits = await readAll(stream);
+    const commits = await Array.fromAsync(stream);
     expect(changesOf(commits)).toEqual([
       [put('b/1', '2')],
       [{ type: 'deleteRange', gte: utf8('b/'), lt: utf8('b/5') }],
@@ -197,9 +193,9 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     await db.put(Uint8Array.of(0xfe), '1');
     const typed = { after, keyEncoding: 'tuple', valueEncoding: 'json', follow: false } as const;
     const stream = db.changes(typed);
-    await failsWith(readAll(stream), 'FERRIS_INVALID_ARGUMENT');
+    await failsWith(Array.fromAsync(stream), 'FERRIS_INVALID_ARGUMENT');
     expect(stream.position).toBe(good);
-    expect(changesOf(await readAll(db.changes({ ...typed, prefix: ['todo'] })))).toEqual([
+    expect(changesOf(await Array.fromAsync(db.changes({ ...typed, prefix: ['todo'] })))).toEqual([
       [{ type: 'put', key: ['todo', 1], value: { done: true } }],
     ]);
   });
@@ -208,7 +204,9 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     const { db, after } = await start();
     await db.put('a', '1');
     const read = async () =>
-      changesOf(await readAll(db.changes({ after, encoding: 'bytes', follow: false }))).flat();
+      changesOf(
+        await Array.fromAsync(db.changes({ after, encoding: 'bytes', follow: false })),
+      ).flat();
     for (const change of await read()) if (change.type === 'put') change.value.fill(0);
     expect(await read()).toEqual([{ type: 'put', key: utf8('a'), value: utf8('1') }]);
   });
@@ -234,18 +232,18 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     if (ending === 'abort') controller.abort('stopped');
     else await (ending === 'close' ? stream : db).close();
     expect(await outcome).toEqual(ending === 'abort' ? 'stopped' : { done: true });
-    await failsWith(readAll(stream), 'FERRIS_CLOSED');
+    await failsWith(Array.fromAsync(stream), 'FERRIS_CLOSED');
   });
 
   test('a position of another database or of a discarded log is refused', async () => {
     const { db, after } = await start();
     const other = await openMemory();
     await other.retainChanges();
-    await failsWith(readAll(other.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
+    await failsWith(Array.fromAsync(other.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
     await db.retainChanges(false);
     await db.put('missed', '1');
     await db.retainChanges();
-    await failsWith(readAll(db.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
+    await failsWith(Array.fromAsync(db.changes({ after })), 'FERRIS_POSITION_UNKNOWN');
   });
 
   test('lowering the size limit keeps the position of a consumer that is nearly up to date', async () => {
@@ -254,7 +252,7 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     const after = await positionNow(db);
     await db.put('b', '1');
     await db.retainChanges({ bytesMax: 1 << 16 });
-    const commits = await readAll(db.changes({ after, follow: false }));
+    const commits = await Array.fromAsync(db.changes({ after, follow: false }));
     expect(changesOf(commits)).toEqual([[put('b', '1')]]);
   });
 
@@ -264,6 +262,6 @@ export function changeStreams(openEmpty: () => Promise<Db>): void {
     const { oldest } = (await db.changeLog())!;
     for (let i = 0; i < 200 && (await db.changeLog())?.oldest === oldest; i++)
       await db.batch(manyPuts('a/'));
-    await failsWith(readAll(db.changes({ after })), 'FERRIS_POSITION_EXPIRED');
+    await failsWith(Array.fromAsync(db.changes({ after })), 'FERRIS_POSITION_EXPIRED');
   });
 }

@@ -4,7 +4,6 @@ import { restoreCluster } from '../../../../engine/api/cluster/cluster-restore.t
 import { Transaction } from '../../../../engine/api/transaction.ts';
 import { ClusterDatabase, Database, utf8 } from '../../../../engine/index.ts';
 import * as ferrisdb from '../../../../package/node.ts';
-import { collect } from '../backends.ts';
 import {
   type Db,
   failureOf,
@@ -22,8 +21,8 @@ type Tx = ferrisdb.Transaction<'utf8'>;
 
 const sample = await open({ files: memoryFiles() });
 await sample.put('x', 'y');
-const EXPORT = Buffer.concat(await collect(sample.export()));
-const BACKUP = Buffer.concat(await collect(sample.backup()));
+const EXPORT = Buffer.concat(await Array.fromAsync(sample.export()));
+const BACKUP = Buffer.concat(await Array.fromAsync(sample.backup()));
 await sample.close();
 
 /** Yields a file in pieces that are valid only until the next `await`, like a borrowed value. */

@@ -12,7 +12,7 @@ import {
 } from '../../../../engine/sql/index.ts';
 import { encodeValues } from '../../../../engine/sql/storage/codec.ts';
 import { sampleSize } from '../../../support/tiers.ts';
-import { type BackendName, collect, openEmpty } from '../../api/backends.ts';
+import { type BackendName, openEmpty } from '../../api/backends.ts';
 import { positionNow } from '../../conformance/changes.ts';
 
 /** Keeps a copy of all tables. Each call of `read` is a new stream, as after a restart. */
@@ -45,7 +45,7 @@ class Consumer {
       [...rows].map((row) => JSON.stringify(Object.entries(row).sort())).sort();
     for (const [name, rows] of this.tables)
       expect(sorted(rows.values())).toEqual(
-        sorted(await collect(this.#sql.stream(`SELECT * FROM "${name}"`))),
+        sorted(await Array.fromAsync(this.#sql.stream(`SELECT * FROM "${name}"`))),
       );
   }
 
@@ -105,7 +105,7 @@ test('a stream starts with a copy, and omits all keys but rows and tables', asyn
   await db.put(encodeValues([1n, 'not an index ID'], DEFAULT_PREFIX), '');
   const id = 9007199254740993n;
   expect(
-    changesAfter(await collect(sql.changes({ after: consumer.after, follow: false }))),
+    changesAfter(await Array.fromAsync(sql.changes({ after: consumer.after, follow: false }))),
   ).toEqual([
     [
       { type: 'delete', table, key: { id: 1 } },
@@ -159,7 +159,7 @@ test.each([
   const { db, sql } = await start(USERS);
   const after = await positionNow(db);
   await sql.exec(`DELETE FROM users WHERE id = 1; CREATE TABLE t (a); ALTER TABLE t ADD b`);
-  const read = () => collect(sql.changes({ after, follow: false }));
+  const read = () => Array.fromAsync(sql.changes({ after, follow: false }));
   const types = (await read()).flatMap(({ changes }) => changes.map(({ type }) => type));
   expect(types).toEqual(['delete', 'createTable', 'addColumn']);
   await sql.exec(statement);

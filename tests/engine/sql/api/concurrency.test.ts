@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Database, FerrisError } from '../../../../engine/index.ts';
 import { Scan } from '../../../../engine/lsm/scan.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
-import { BACKENDS, type BackendName, collect, nextTick, openEmpty } from '../../api/backends.ts';
+import { BACKENDS, type BackendName, nextTick, openEmpty } from '../../api/backends.ts';
 
 const INSERT = 'INSERT INTO t (n) VALUES (1)';
 
@@ -101,7 +101,7 @@ describe('a SELECT that only computes', () => {
     'yields, and ends with the database (%s)',
     async (call) => {
       const { db, sql } = await setUp();
-      const result = call === 'query' ? sql.query(JOIN) : collect(sql.stream(JOIN));
+      const result = call === 'query' ? sql.query(JOIN) : Array.fromAsync(sql.stream(JOIN));
       const failed = expect(result).rejects.toThrow('FERRIS_CLOSED');
       for (let ticks = 0; ticks < 5; ticks++) await nextTick();
       await db.close();

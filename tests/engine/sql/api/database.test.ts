@@ -5,7 +5,7 @@ import { StatementCache } from '../../../../engine/sql/api/statement-cache.ts';
 import { type SqlDatabase, SqlError, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { memoryFiles, nodeFiles, open, Subspace } from '../../../../package/node.ts';
 import { scratch } from '../../../cli/ferrisdb.ts';
-import { BACKENDS, type BackendName, collect, openEmpty, outcomeOf } from '../../api/backends.ts';
+import { BACKENDS, type BackendName, openEmpty, outcomeOf } from '../../api/backends.ts';
 
 const USERS = 'CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE)';
 
@@ -237,7 +237,7 @@ test('misuse of transactions is rejected', async () => {
   await expect(forgetsTx).rejects.toThrow('use sql.in(tx)');
   const ended = await db.transact((tx) => sql.in(tx));
   expect(await outcomeOf(() => ended`SELECT 1`)).toBe('FERRIS_CLOSED');
-  await expect(collect(sql.stream('DELETE FROM users'))).rejects.toThrow('can only read');
+  await expect(Array.fromAsync(sql.stream('DELETE FROM users'))).rejects.toThrow('can only read');
 });
 
 test('invalid arguments of sqlDatabase are rejected', async () => {
@@ -259,7 +259,7 @@ test('a stream reads only what its loop consumes, and releases its snapshot', {
     expect((await db.stats()).oldestSnapshot).toBeDefined();
     break;
   }
-  await expect(collect(sql.stream(text))).rejects.toThrow('overflow');
+  await expect(Array.fromAsync(sql.stream(text))).rejects.toThrow('overflow');
   await expect(sql.query(text)).rejects.toThrow('overflow');
   expect((await db.stats()).oldestSnapshot).toBeUndefined();
 });
@@ -269,7 +269,7 @@ test('a result that exceeds the memory limit can be streamed', async () => {
   await sql.exec(insertUsers(2_000));
   const small = sqlDatabase(db, { limits: { memoryBytesMax: 50_000 } });
   await expect(small`SELECT * FROM users`).rejects.toThrow('sql.stream');
-  expect(await collect(small.stream('SELECT * FROM users'))).toHaveLength(2_000);
+  expect(await Array.fromAsync(small.stream('SELECT * FROM users'))).toHaveLength(2_000);
 });
 
 test('tables ignore the encodings, stay in their subspace and survive reopening', async () => {

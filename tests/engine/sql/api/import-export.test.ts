@@ -5,7 +5,7 @@ import { type Database, Subspace } from '../../../../engine/index.ts';
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
 import { schemaKey } from '../../../../engine/sql/storage/keys.ts';
-import { BACKENDS, collect, openEmpty } from '../../api/backends.ts';
+import { BACKENDS, openEmpty } from '../../api/backends.ts';
 
 const OK = [{ integrity_check: 'ok' }];
 const USERS =
@@ -18,7 +18,7 @@ async function exportOf(script: string, subspace?: Subspace): Promise<Uint8Array
   // These keys fill the first batches of the export.
   for (const key of ['\x01a', '\x01b']) await db.put(key, 'x'.repeat(70_000));
   await sqlDatabase(db, { subspace }).exec(script);
-  return collect(db.export());
+  return Array.fromAsync(db.export());
 }
 
 const contentsOf = async (db: Database<'utf8'>) =>

@@ -13,7 +13,7 @@ import { type Migration, Migrator } from 'kysely/migration';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { FerrisDialect, subscribe } from '../../../../engine/sql/adapters/kysely.ts';
 import { retryConflicts, sqlDatabase } from '../../../../engine/sql/index.ts';
-import { type BackendName, collect, openEmpty } from '../../api/backends.ts';
+import { type BackendName, openEmpty } from '../../api/backends.ts';
 import { POLL_OPTIONS } from '../../api/subscriber.ts';
 
 interface Tables {
@@ -77,7 +77,7 @@ test('introspection, upserts, blobs and streams', async () => {
     .onConflict((conflict) => conflict.column('name').doUpdateSet({ avatar }));
   const { insertId, numInsertedOrUpdatedRows } = await upsert.executeTakeFirstOrThrow();
   expect(numInsertedOrUpdatedRows).toBe(2n);
-  expect(await collect(orm.selectFrom('users').select(['id', 'avatar']).stream())).toEqual([
+  expect(await Array.fromAsync(orm.selectFrom('users').select(['id', 'avatar']).stream())).toEqual([
     { id: 1, avatar },
     { id: Number(insertId), avatar },
   ]);

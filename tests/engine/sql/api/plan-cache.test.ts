@@ -6,7 +6,7 @@ import { type SqlOptions, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { executeStatement } from '../../../../engine/sql/statement.ts';
 import type { Select, Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
-import { collect, openEmpty } from '../../api/backends.ts';
+import { openEmpty } from '../../api/backends.ts';
 
 async function openItems(options?: SqlOptions) {
   const sql = sqlDatabase(await openEmpty('local'), options);
@@ -73,7 +73,7 @@ test('overlapping runs keep their own parameters', async () => {
   const results = await Promise.all([
     values(text, 10),
     values(text, 20),
-    collect(sql.stream(text, [10])),
+    Array.fromAsync(sql.stream(text, [10])),
   ]);
   expect(results).toEqual([[1], [2, 3], [{ id: 1 }]]);
 });

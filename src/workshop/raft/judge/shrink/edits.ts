@@ -150,7 +150,5 @@ export function inCausalOrder(steps: readonly DoneStep[]): DoneStep[] {
 }
 
 function byNode(steps: readonly DoneStep[]): Map<number, DoneStep[]> {
-  const groups = new Map(steps.map(({ node }): [number, DoneStep[]] => [node, []]));
-  for (const step of steps) groups.get(step.node)?.push(step);
-  return groups;
+  return Map.groupBy(steps, ({ node }) => node);
 }
