@@ -19,7 +19,6 @@ function open(name = 'db'): DatabaseSync {
 
 /** Returns the values of all rows as one list. */
 const values = (sql: string, database = db) => database.prepare(sql).all().flatMap(Object.values);
-const planOf = (sql: string) => values(`EXPLAIN QUERY PLAN ${sql}`).join(' ');
 
 describe('symptoms on SQLite', () => {
   beforeEach(() => {
@@ -37,42 +36,6 @@ describe('symptoms on SQLite', () => {
   afterEach(() => {
     for (const database of opened.splice(0)) if (database.isOpen) database.close();
     rmSync(directory, { recursive: true });
-  });
-
-  test.each(['total > 150', 'true ORDER BY total LIMIT 4'])(
-    'one index replaces the scan for an equality and %s',
-    (rest) => {
-      const query = `SELECT id FROM orders WHERE customer_id = 7 AND ${rest}`;
-      const ids = values(query);
-      expect(ids).toHaveLength(4);
-      expect(planOf(query)).toContain('SCAN');
-      db.exec('CREATE INDEX by_customer ON orders (customer_id, total)');
-      expect(planOf(query)).not.toMatch(/SCAN|TEMP B-TREE/);
-      expect(values(query)).toEqual(ids);
-    },
-  );
-
-  test('after an import, ANALYZE corrects the choice of an index', () => {
-    const query = 'SELECT id FROM orders WHERE customer_id = 7 AND total = 5';
-    db.exec(`CREATE INDEX by_customer ON orders (customer_id);
-      CREATE INDEX by_total ON orders (total); ANALYZE;
-      DELETE FROM orders; INSERT INTO orders SELECT id, id, 5 FROM customers`);
-    expect(planOf(query)).toContain('by_total');
-    db.exec('ANALYZE');
-    expect(planOf(query)).toContain('by_customer');
-    expect(values(query)).toEqual([7]);
-  });
-
-  test('an index on a foreign key serves an IN list and the deletion of a parent', () => {
-    const select = 'SELECT id FROM orders WHERE customer_id';
-    const statements = [`${select} IN (1, 2)`, 'DELETE FROM customers WHERE id = 1'];
-    for (const sql of statements) expect(planOf(sql)).toContain('SCAN orders');
-    db.exec('CREATE INDEX by_customer ON orders (customer_id)');
-    for (const sql of statements) expect(planOf(sql)).not.toContain('SCAN');
-    const [first, second] = [values(`${select} = 1`), values(`${select} = 2`)];
-    expect(values(`${select} IN (1, 2)`)).toEqual([...first, ...second]);
-    db.exec('DELETE FROM customers WHERE id = 1');
-    expect(values(`${select} IN (1, 2)`)).toEqual(second);
   });
 
   test('a unique column admits repeated nulls unless it is NOT NULL', () => {

@@ -1,5 +1,5 @@
-// Runs the book's statements about SQLite on the library that Node includes. Each test is named
-// after the page that makes the statement.
+// Runs the book's statements about SQLite's files and locks on the library that Node includes. Each
+// test is named after the page that makes the statement.
 
 import {
   copyFileSync,
@@ -39,12 +39,6 @@ const pathOf = (name: string) => join(directory, name);
 const sizeOf = (name: string) => statSync(pathOf(name)).size;
 const value = (database: DatabaseSync, sql: string) =>
   Object.values(database.prepare(sql).get() ?? {})[0];
-const planOf = (sql: string) =>
-  db
-    .prepare(`EXPLAIN QUERY PLAN ${sql}`)
-    .all()
-    .map((step) => step['detail'])
-    .join('; ');
 
 function open(name = 'db', options: DatabaseSyncOptions = {}): DatabaseSync {
   opened.push(new DatabaseSync(pathOf(name), options));
@@ -180,94 +174,6 @@ test('workshop/compaction: the file shrinks only after VACUUM', () => {
   expect(sizeOf('db')).toBeLessThan(size / 10);
 });
 
-test('sql/indexes: after ANALYZE, a skip scan uses an index without its first column', () => {
-  db.exec(`CREATE TABLE orders (status, day, total); ${FILL};
-    INSERT INTO orders SELECT rowid % 3, rowid, 0 FROM t;
-    CREATE INDEX by_status ON orders (status, day); ANALYZE`);
-  expect(planOf('SELECT * FROM orders WHERE day = 4')).toContain(
-    'by_status (ANY(status) AND day=?)',
-  );
-});
-
-test('sql/indexes: a plan shows ranges, scans and sorts, and can use an expression', () => {
-  db.exec(`${ORDERS}; CREATE INDEX by_lower ON orders (lower(status))`);
-  expect(planOf("SELECT * FROM orders WHERE lower(status) = 'new'")).toMatch(/^SEARCH .* by_lower/);
-  expect(planOf('SELECT * FROM orders ORDER BY total')).toBe(
-    'SCAN orders; USE TEMP B-TREE FOR ORDER BY',
-  );
-});
-
-test.each([
-  ['(id INTEGER PRIMARY KEY, total)', 'USING INTEGER PRIMARY KEY (rowid=?)'],
-  ['(id TEXT PRIMARY KEY, total)', 'USING INDEX sqlite_autoindex_orders_1'],
-  ['(id TEXT PRIMARY KEY, total) WITHOUT ROWID', 'USING PRIMARY KEY (id=?)'],
-])('sql/rows: a table %s is searched %s', (definition, access) => {
-  db.exec(`CREATE TABLE orders ${definition}`);
-  expect(planOf("SELECT * FROM orders WHERE id = '1'")).toContain(access);
-});
-
-test('sql/rows: generated IDs continue after an imported ID', () => {
-  db.exec(`${ORDERS}; INSERT INTO customers VALUES (10)`);
-  expect(value(db, 'INSERT INTO customers DEFAULT VALUES RETURNING id')).toBe(11);
-});
-
-test('sql/pagination: a row comparison starts the index scan', () => {
-  db.exec(`${ORDERS}; CREATE INDEX by_total ON orders (total, id)`);
-  expect(
-    planOf('SELECT * FROM orders WHERE (total, id) < (80, 7) ORDER BY total DESC, id DESC'),
-  ).toBe('SEARCH orders USING INDEX by_total (total<?)');
-});
-
-test.each([
-  ['INTEGER', 901],
-  ['INT', 1],
-])(
-  'sql/pagination: with an %s PRIMARY KEY, a page among ties visits %i entries',
-  (type, visits) => {
-    db.exec(`CREATE TABLE orders (id ${type} PRIMARY KEY, total); ${FILL};
-    INSERT INTO orders SELECT rowid, 80 FROM t; CREATE INDEX by_total ON orders (total, id)`);
-    let visited = 0;
-    db.function('visit', (_) => ++visited);
-    const page = `SELECT id FROM orders WHERE visit(id) AND (total, id) < (80, 101)
-    ORDER BY total DESC, id DESC LIMIT 1`;
-    expect(value(db, page)).toBe(100);
-    expect(visited).toBeGreaterThanOrEqual(visits);
-    expect(visited).toBeLessThanOrEqual(visits + 1);
-  },
-);
-
-test('sql/queries: ORDER BY and GROUP BY sort, unless an index has their order', () => {
-  db.exec(ORDERS);
-  const group = 'SELECT status, count(*) FROM orders GROUP BY status';
-  const steps = (text: string) => JSON.stringify(db.prepare(`EXPLAIN QUERY PLAN ${text}`).all());
-  expect(steps('SELECT * FROM orders ORDER BY status')).toContain('USE TEMP B-TREE FOR ORDER BY');
-  expect(steps(group)).toContain('USE TEMP B-TREE FOR GROUP BY');
-  db.exec('CREATE INDEX by_status ON orders (status)');
-  expect(steps(group)).not.toContain('TEMP B-TREE');
-});
-
-test('sql/joins: a foreign key has no index', () => {
-  db.exec(ORDERS);
-  expect(planOf('SELECT * FROM orders WHERE customer_id = 1')).toBe('SCAN orders');
-});
-
-test('sql/planner: statistics change only on request, and hold an average for each index', () => {
-  db.exec(`${ORDERS}; CREATE INDEX by_status ON orders (status); ${FILL};
-    INSERT INTO orders (status) SELECT iif(rowid = 1, 'new', 'sent') FROM t`);
-  const planFor = (status: string) => planOf(`SELECT * FROM orders WHERE status = '${status}'`);
-  const statistics = () => value(db, "SELECT stat FROM sqlite_stat1 WHERE idx = 'by_status'");
-  planFor('new');
-  expect(statistics).toThrow('no such table');
-  db.exec('PRAGMA optimize');
-  expect(statistics()).toBe('1000 500');
-  db.exec("INSERT INTO orders (status) SELECT 'sent' FROM t");
-  expect(statistics()).toBe('1000 500');
-  db.exec('ANALYZE');
-  expect(statistics()).toBe('2000 1000');
-  if (!value(db, "SELECT sqlite_compileoption_used('ENABLE_STAT4')"))
-    expect(planFor('new')).toBe(planFor('sent'));
-});
-
 test('transactions/serializable: writers of different rows conflict, even with an index', () => {
   db.exec(`${ORDERS}; CREATE INDEX by_customer ON orders (customer_id)`);
   db.exec('BEGIN; UPDATE orders SET total = 0 WHERE customer_id = 1');
@@ -285,17 +191,6 @@ test('sql/locks: there is no FOR UPDATE, and a lock upgrade fails without waitin
 test('sql/migrations: CREATE INDEX blocks the writers of every table', () => {
   db.exec(`PRAGMA journal_mode = WAL; ${ORDERS}; BEGIN; CREATE INDEX by_total ON orders (total)`);
   expect(() => open().exec(FILL)).toThrow(BUSY);
-});
-
-test('sql/migrations: DROP COLUMN fails for an indexed column, and rewrites the rows', () => {
-  db.exec(`${FILL}; ALTER TABLE t ADD COLUMN other; CREATE INDEX by_text ON t (text)`);
-  const drop = 'ALTER TABLE t DROP COLUMN text';
-  expect(() => db.exec(drop)).toThrow('error in index by_text');
-  const payloadBytes = () =>
-    value(db, "SELECT sum(payload) FROM dbstat WHERE name = 't'") as number;
-  const before = payloadBytes();
-  db.exec(`DROP INDEX by_text; ${drop}`);
-  expect(payloadBytes()).toBeLessThan(before / 10);
 });
 
 test.each(['DELETE', 'WAL'])(
@@ -360,12 +255,4 @@ test('transactions/mvcc: the model of the WAL has the size of the real file', ()
     log = logAfter(log, command);
     expect(Math.floor(sizeOf('db-wal') / frameBytes), `command ${i}`).toBe(log.pages);
   }
-});
-
-test('sql/indexes: a prefix pattern needs an index with COLLATE NOCASE', () => {
-  const query = "SELECT * FROM names WHERE name LIKE 'Ann%'";
-  db.exec('CREATE TABLE names (name TEXT); CREATE INDEX by_bytes ON names (name)');
-  expect(planOf(query)).toContain('SCAN');
-  db.exec('CREATE INDEX by_name ON names (name COLLATE NOCASE)');
-  expect(planOf(query)).toContain('SEARCH');
 });

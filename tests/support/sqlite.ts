@@ -60,7 +60,7 @@ export class Sqlite implements Disposable {
       capi.sqlite3_db_config(this.#database, option, 1, 0);
   }
 
-  defineFunction(name: string, compute: (value: unknown) => string): void {
+  defineFunction(name: string, compute: (value: unknown) => string | number): void {
     this.#database.createFunction(name, (_, value) => compute(value), { deterministic: true });
   }
 

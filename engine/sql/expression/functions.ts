@@ -1,5 +1,6 @@
-// The scalar functions. Each behaves like the SQLite function of the same name. A function reads
-// the time and random numbers only from its `Environment`, so a simulation can replay it.
+// The scalar functions. Each behaves like the function of the same name in SQLite 3.53, and must
+// keep its results, because indexes and generated columns store them. A function reads the time and
+// random numbers only from its `Environment`, so a simulation can replay it.
 
 import { invalid, unsupported } from '../errors.ts';
 import type { Call } from '../syntax/ast.ts';

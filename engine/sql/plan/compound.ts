@@ -22,8 +22,8 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
   const parts = [firstParts(select, 1), ...select.compound.map((part) => part.select)];
   const queries = parts.map((part) => scope.resolveQuery(part, execution, scope.outer));
   const columns = combineColumns(queries, select.compound);
-  const collations = compoundCollations(select, queries);
-  const sortKeys = planCompoundOrder(select, queries, collations.order);
+  const collations = firstCollations(queries);
+  const sortKeys = planCompoundOrder(select, queries, collations);
   const limit = resolveLimit(select, scope);
   /** A condition can move into the queries only if all of them compare its column in the same way. */
   const canMove = (position: number): boolean => {
@@ -51,7 +51,7 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
         const combined =
           operator === 'UNION ALL'
             ? new Append(inputs)
-            : new SetOperation(operator, inputs, collations.distinct, execution);
+            : new SetOperation(operator, inputs, collations, execution);
         const isUnion = operator.startsWith('UNION');
         inputs = [combined.expect(isUnion ? rows : inputs[0]!.estimate.rows, cost)];
       }
@@ -126,23 +126,6 @@ export function combineColumns(
     const column = { ...first, affinity, compoundCollation: collations[position] };
     return isMixed ? { ...column, affinity: 'BLOB', declaredType: undefined } : column;
   });
-}
-
-/**
- * Returns the collations by which a compound removes duplicates and sorts, as SQLite does. A final
- * UNION ALL has no effect on the earlier operations. An ORDER BY with a COLLATE sorts distinct rows
- * as an enclosing query would.
- */
-function compoundCollations(
-  { compound, orderBy }: Select,
-  queries: readonly ResolvedQuery[],
-): Record<'distinct' | 'order', Collations> {
-  const lastDistinct = compound.findLastIndex(({ operator }) => operator !== 'UNION ALL');
-  const hasCollate = orderBy.some(({ expression }) => expression.kind === 'collate');
-  return {
-    distinct: firstCollations(queries.slice(0, lastDistinct + 2)),
-    order: firstCollations(lastDistinct >= 0 && hasCollate ? queries.slice(0, 1) : queries),
-  };
 }
 
 /** Returns the collation of each column in the first query that gives it one. */

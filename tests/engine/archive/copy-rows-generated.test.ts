@@ -2,38 +2,29 @@
 // it inserts every absent row that fits, and then takes back rows until none lacks its own parent.
 
 import { cpSync } from 'node:fs';
-import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { sqlDatabase } from '../../../engine/sql/index.ts';
+import type { Row } from '../../../engine/sql/values/value.ts';
 import { nodeFiles, open } from '../../../package/node.ts';
+import type { Sqlite } from '../../support/sqlite.ts';
 import { sampleSize } from '../../support/tiers.ts';
 import { GeneratedCase, type GeneratedTable } from './generated-schemas.ts';
 import { Workspace } from './workspace.ts';
 
 interface Candidate {
   readonly table: GeneratedTable;
-  readonly values: SQLInputValue[];
+  readonly values: Row;
   state: 'copied' | 'present' | 'skipped';
-}
-
-/** On Node 22, node:sqlite binds an empty blob as NULL unless the blob has memory behind it. */
-const bindable = (value: SQLInputValue): SQLInputValue =>
-  value instanceof Uint8Array && value.length === 0 ? new Uint8Array(1).subarray(1) : value;
-
-function select(db: DatabaseSync, sql: string, values: SQLInputValue[] = []): SQLInputValue[][] {
-  const statement = db.prepare(sql);
-  statement.setReadBigInts(true);
-  return statement.all(...values).map((row) => Object.values(row).map(bindable));
 }
 
 const selectAll = ({ columns, quoted }: GeneratedTable): string =>
   `SELECT ${columns} FROM ${quoted}`;
 
-function insert(db: DatabaseSync, { table, values }: Candidate): boolean {
+function insert(db: Sqlite, { table, values }: Candidate): boolean {
   const sql = `INSERT OR IGNORE INTO ${table.quoted} (${table.columns}) VALUES (${values.map(() => '?')})`;
-  return db.prepare(sql).run(...values).changes === 1;
+  return db.rows(`${sql} RETURNING 1`, values).length === 1;
 }
 
 /** Returns the state of each selected row, and leaves the expected rows in `live`. */
@@ -43,8 +34,8 @@ function oracle(
   where: string,
 ): Candidate[] {
   const rows = tables.flatMap((table) => {
-    const unpaired = select(live, selectAll(table)).map((values) => inspect(values));
-    return select(before, `${selectAll(table)} WHERE ${where}`).map((values): Candidate => {
+    const unpaired = live.rows(selectAll(table)).map((values) => inspect(values));
+    return before.rows(`${selectAll(table)} WHERE ${where}`).map((values): Candidate => {
       const at = unpaired.indexOf(inspect(values));
       if (at >= 0) unpaired.splice(at, 1);
       return { table, values, state: at >= 0 ? 'present' : 'copied' };
@@ -55,9 +46,9 @@ function oracle(
       const key = columns.map((name) => values[table.columns.indexOf(name)] ?? null);
       if (key.includes(null)) return true;
       const sql = `${selectAll(parent)} WHERE (${to}) = (${key.map(() => '?')})`;
-      const original = inspect(select(before, sql, key)[0]);
+      const original = inspect(before.rows(sql, key)[0]);
       const row = rows.find((one) => one.table === parent && inspect(one.values) === original);
-      return row?.state !== 'skipped' && select(live, sql, key).length > 0;
+      return row?.state !== 'skipped' && live.rows(sql, key).length > 0;
     });
   for (; ; live.exec('ROLLBACK')) {
     live.exec('BEGIN');
@@ -115,6 +106,6 @@ test.each(seeds)('seed %i', async (seed) => {
     );
     const sql = `SELECT ${exact} FROM ${quoted}`;
     const found = (await sqlDatabase(db).query(sql)).rows.map(String).sort();
-    expect(found, script).toEqual(select(generated.live, sql).map(String).sort());
+    expect(found, script).toEqual(generated.live.rows(sql).map(String).sort());
   }
 });

@@ -1,8 +1,8 @@
 // Random schemas and histories for `copy-rows`. SQLite runs each statement first, and only the
 // statements that it accepts become part of the case.
 
-import { DatabaseSync } from 'node:sqlite';
 import type { Random } from '../../../engine/base/random.ts';
+import { Sqlite } from '../../support/sqlite.ts';
 
 export interface GeneratedTable {
   readonly name: string;
@@ -16,12 +16,8 @@ export interface GeneratedTable {
 
 const NAMES = ['plain', 'select', 'two words', 'a"b', "it's; --", 'Größe'];
 const ODD_COLUMNS = ['rowid', 'oid', '_rowid_', 'column1', 'order by', 'false'];
-/** On Node 22, node:sqlite truncates the text that it returns at NUL, so code 1 replaces it. */
-const CONTROL = new DatabaseSync(':memory:').prepare('SELECT char(0) c').get()!['c'] ? 0 : 1;
 const VALUES = `NULL 1 1.0 '1' x'31' 'a' 'A' 'a'||char(32) '' x'' 'NULL' 0.1+0.2 5e-324 -9e999
-  9007199254740993 9007199254740992 -9223372036854775808 char(${CONTROL},13,10,39,119070)`.split(
-  /\s+/,
-);
+  9007199254740993 9007199254740992 -9223372036854775808 char(0,13,10,39,119070)`.split(/\s+/);
 const TYPES = ['', '', 'NUMERIC', 'COLLATE NOCASE', 'COLLATE RTRIM', 'DEFAULT 7', 'DATETIME'];
 const CONFLICTS = ['', 'ON CONFLICT REPLACE', 'ON CONFLICT IGNORE'];
 const ACTIONS = ['', 'ON DELETE CASCADE', 'ON DELETE SET NULL', 'DEFERRABLE INITIALLY DEFERRED'];
@@ -40,8 +36,8 @@ const KEYS: [definition: string, clause?: string][] = [
 
 export class GeneratedCase {
   readonly tables: GeneratedTable[];
-  readonly before = new DatabaseSync(':memory:', { enableForeignKeyConstraints: false });
-  readonly live = new DatabaseSync(':memory:', { enableForeignKeyConstraints: false });
+  readonly before = new Sqlite('PRAGMA foreign_keys = OFF');
+  readonly live = new Sqlite('PRAGMA foreign_keys = OFF');
   /** The statements before the restored point, and after it. Foreign keys are off in both. */
   readonly setup: string[] = [];
   readonly later: string[] = [];
@@ -154,7 +150,7 @@ function quote(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-function attempt(db: DatabaseSync, accepted: string[], sql: string): void {
+function attempt(db: Sqlite, accepted: string[], sql: string): void {
   try {
     db.exec(sql);
     accepted.push(sql);

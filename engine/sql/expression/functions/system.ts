@@ -7,7 +7,7 @@ import { type SqlValue, typeOf } from '../../values/value.ts';
 import type { Environment } from '../scope.ts';
 import { eager, type FunctionTable, nondeterministic } from './define.ts';
 
-/** The release of SQLite whose results this layer reproduces. ORMs select their syntax by it. */
+/** The release of SQLite whose functions this layer reproduces. ORMs select their syntax by it. */
 const SQLITE_VERSION = '3.53.4';
 
 export const SYSTEM_FUNCTIONS: FunctionTable = {

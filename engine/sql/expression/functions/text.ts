@@ -92,7 +92,7 @@ function replace([value = null, search = null, replacement = null]: SqlValue[]):
 // The first position is 1, and a negative position counts from the end. A negative count selects
 // the elements before the position.
 function substr([value, position, count]: Present[]): SqlValue {
-  // SQLite cannot distinguish an empty BLOB from a missing one here.
+  // SQLite 3.53 cannot distinguish an empty BLOB from a missing one here.
   if (typeof value === 'object' && value.length === 0) return null;
   const elements = elementsOf(value!);
   const first = toInteger(position!);

@@ -4,7 +4,6 @@
 import { utf8 } from '../../../base/bytes.ts';
 import type { Position } from '../../errors.ts';
 import type { TableFunction } from '../../table-function.ts';
-import { toInteger } from '../../values/convert.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import {
   endOfString,
@@ -60,7 +59,7 @@ function jsonTable(rowsOf: (root: Entry, at: Position) => Iterable<Row>): TableF
     *rows([document = null, path = '$'], _context, at) {
       if (document === null) return [];
       const json = parseJson(document, at);
-      const root = path === null ? undefined : findRoot(json, new JsonPath(path, at));
+      const root = path === null ? undefined : findRoot(json, new JsonPath(path, at), at);
       return root ? rowsOf(root, at) : [];
     },
   };
@@ -95,7 +94,7 @@ function* childrenOf(parent: Entry, at: Position): Generator<Entry> {
   }
 }
 
-function findRoot(json: Json, path: JsonPath): Entry | undefined {
+function findRoot(json: Json, path: JsonPath, at: Position): Entry | undefined {
   const fullkey = path.text;
   let root: Entry = { key: null, label: '', value: json, id: 0, fullkey, path: '$' };
   let stepStart = 1;
@@ -104,24 +103,13 @@ function findRoot(json: Json, path: JsonPath): Entry | undefined {
     const { label, value, start } = member;
     const firstId = root.id + jsonbBytes(root.label) + containerHeaderBytes(container);
     const id = firstId + jsonbBytes(container.slice(1, start));
-    // SQLite finds the container of the root only if the root is its first member.
-    const split = start === 1 ? stepStart : 1;
-    root = {
-      key: keyOf(fullkey.slice(split)),
-      label,
-      value,
-      id,
-      fullkey,
-      path: fullkey.slice(0, split),
-    };
+    const key = label
+      ? toSqlValue(label, at)
+      : BigInt([...membersOf(container)].findIndex((other) => other.start === start));
+    root = { key, label, value, id, fullkey, path: fullkey.slice(0, stepStart) };
     stepStart = next;
   }
   return root;
-}
-
-function keyOf(step: string): SqlValue {
-  if (step.startsWith('[')) return toInteger(step.slice(1));
-  return step.startsWith('."') ? step.slice(2, -1) : step.slice(1);
 }
 
 /** Returns the size in JSONB of a series of labels and values. Each has a header and a payload. */

@@ -86,8 +86,6 @@ export function readColumn(match: ColumnMatch): CompiledExpression {
   const slot = slotOf(match);
   const evaluate: CompiledExpression['evaluate'] = (row) => row[slot]!;
   relation.usedColumns.add(position);
-  // As in SQLite, the columns of `excluded` have neither an affinity nor a collation.
-  if (relation.qualifiedOnly) return { evaluate, hasSubquery: false };
   const { affinity, collation = 'BINARY' } = relation.columns[position]!;
   const holdsJson = relation.call?.definition.columns[position]?.isJson;
   const isJson = holdsJson && ((row: Row) => holdsJson(row.slice(relation.offset)));

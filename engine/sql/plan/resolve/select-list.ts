@@ -98,7 +98,7 @@ function expandStar(table: Name | undefined, span: Span, scope: QueryScope): Out
         throw invalid(`ambiguous column name: ${relation.name}.${name}`, span);
       const match = { relation, position };
       const source = referenceTo([match], span);
-      if (precedesRightJoin && later.some((other) => other.merges(key))) {
+      if (!table && precedesRightJoin && later.some((other) => other.merges(key))) {
         outputs.push(
           planOutput({ kind: 'column', column: source.column, span }, source.column, name, scope),
         );

@@ -1,11 +1,11 @@
 // Connections, savepoints, per-connection settings and deferred foreign keys.
 
-import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { retryConflicts, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { nodeFiles, open } from '../../../../package/node.ts';
 import { scratch } from '../../../cli/ferrisdb.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { BACKENDS, type BackendName, collect, openEmpty } from '../../api/backends.ts';
 
@@ -59,8 +59,7 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
 test('random transactions and savepoints match SQLite', { tags: 'extended' }, async () => {
   const { sql } = await setUp();
   const connection = sql.connect({ transaction: { ageMsMax: 100_000 } });
-  const sqlite = new DatabaseSync(':memory:');
-  sqlite.exec(SCHEMA);
+  const sqlite = new Sqlite(SCHEMA);
   const random = new Random(1);
   const id = () => random.below(4);
   const succeeds = (run: () => unknown) =>
@@ -90,7 +89,7 @@ test('random transactions and savepoints match SQLite', { tags: 'extended' }, as
     const expected: unknown[] = [await succeeds(() => sqlite.exec(text)), sqlite.isTransaction];
     for (const query of ['SELECT * FROM parent ORDER BY n', 'SELECT * FROM child ORDER BY 1']) {
       actual.push(await collect(connection.stream(query)));
-      expected.push(sqlite.prepare(query).all());
+      expected.push(sqlite.objects(query));
     }
     expect(actual, history.slice(-20).join('; ')).toEqual(expected);
   }

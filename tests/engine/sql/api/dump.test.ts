@@ -1,24 +1,22 @@
 // Loads dumps into SQLite and into FerrisDB. tests/advice loads them into PostgreSQL.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { dumpSql } from '../../../../engine/sql/index.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { APPLICATION, APPLICATION_QUERIES } from './sqlite-sample.ts';
 import { comparable, dumpText, emptySql, QUERIES, sampleSql } from './transfer-sample.ts';
 
 test('SQLite loads a dump with the same rows and constraints', async () => {
   const sql = await sampleSql();
   await sql`INSERT INTO notes (note) VALUES (${'a\0b'})`;
-  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
+  using sqlite = new Sqlite();
   // In a transaction, the dump cannot turn foreign keys off.
   sqlite.exec(`BEGIN; ${await dumpText(sql)} COMMIT`);
   for (const query of [...QUERIES, 'SELECT hex(note) FROM notes']) {
-    const loaded = sqlite.prepare(query).all() as unknown as unknown[][];
+    const loaded = sqlite.rows(query);
     expect(comparable(loaded), query).toEqual(comparable((await sql.query(query)).rows));
   }
-  expect(sqlite.prepare('INSERT INTO items DEFAULT VALUES RETURNING *').all()).toEqual([
-    [42n, 2, "it's"],
-  ]);
+  expect(sqlite.rows('INSERT INTO items DEFAULT VALUES RETURNING *')).toEqual([[42n, 2, "it's"]]);
   expect(() => sqlite.exec("INSERT INTO items (label) VALUES ('tea')")).toThrow('UNIQUE');
   expect(() => sqlite.exec("INSERT INTO items (label) VALUES ('Zoo')")).toThrow('CHECK');
   expect(() => sqlite.exec("INSERT INTO staff (team) VALUES ('none')")).toThrow('FOREIGN KEY');
@@ -43,8 +41,7 @@ test('views, sequences, cycles and rows without a parent survive a dump', async 
   const dump = await dumpText(sql);
   const copy = await emptySql();
   await copy.exec(dump);
-  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(dump);
+  using sqlite = new Sqlite(dump);
   for (const query of [
     ...APPLICATION_QUERIES,
     'SELECT * FROM staff',
@@ -53,7 +50,7 @@ test('views, sequences, cycles and rows without a parent survive a dump', async 
     'PRAGMA user_version',
   ]) {
     const { rows } = await sql.query(query);
-    const loaded = sqlite.prepare(query).all() as unknown as unknown[][];
+    const loaded = sqlite.rows(query);
     expect(comparable(loaded), query).toEqual(comparable(rows));
     expect((await copy.query(query)).rows, query).toEqual(rows);
   }

@@ -11,6 +11,7 @@ import type { SqlDatabase } from '../../../../engine/sql/index.ts';
 import { loadSqlite } from '../../../../engine/sql/transfer/load/index.ts';
 import { readRelations } from '../../../../engine/sql/transfer/snapshot.ts';
 import { scratch } from '../../../cli/ferrisdb.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { APPLICATION, APPLICATION_QUERIES, DUMP, numbers, sqliteFile } from './sqlite-sample.ts';
 import { comparable, emptySql } from './transfer-sample.ts';
@@ -21,16 +22,15 @@ const namesIn = async (sql: SqlDatabase) => (await readRelations(sql)).map(({ na
 test('a database file loads with the same rows, types, rowids and next IDs', {
   tags: 'extended',
 }, async () => {
-  const path = sqliteFile(`${APPLICATION}
+  using sqlite = new Sqlite(`${APPLICATION}
     CREATE TABLE "a ""b" (v);
     INSERT INTO "a ""b" VALUES (0), (1), (1.0), ('1'), (X''), (''), (NULL), (9e999),
       (-9223372036854775808), (char(65279, 97, 0, 129408)), (X'00FF');
     DELETE FROM "a ""b" WHERE rowid = 1; ANALYZE`);
   const sql = await emptySql();
-  const { rows, views, warnings } = await loadSqlite(sql, readFileSync(path));
+  const { rows, views, warnings } = await loadSqlite(sql, sqlite.export());
   expect({ rows, views }).toEqual({ rows: 17, views: ['totals'] });
   expect(warnings).toEqual([expect.stringMatching(/"posts" .* missing from "users" \(1 in all/)]);
-  using sqlite = new DatabaseSync(path, { readBigInts: true, returnArrays: true });
   for (const query of [
     ...APPLICATION_QUERIES,
     'SELECT * FROM totals',
@@ -38,7 +38,7 @@ test('a database file loads with the same rows, types, rowids and next IDs', {
     'INSERT INTO posts DEFAULT VALUES RETURNING id',
     'PRAGMA user_version',
   ]) {
-    const expected = sqlite.prepare(query).all() as unknown as unknown[][];
+    const expected = sqlite.rows(query);
     expect(comparable((await sql.query(query)).rows), query).toEqual(comparable(expected));
   }
   await expect(sql`INSERT INTO posts (author) VALUES (5)`).rejects.toThrow('FOREIGN KEY');

@@ -1,10 +1,10 @@
 // Generates queries from a grammar, and compares their results with SQLite's.
 
-import { DatabaseSync } from 'node:sqlite';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import type { Random } from '../../../../engine/base/random.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { connect } from '../query/connect.ts';
 
 /** Each rule is a function, or alternatives that are separated by semicolons or line breaks. */
@@ -28,12 +28,12 @@ export function compare(
 ): { differences: string[]; valueCount: number } {
   const utcOffsetMs = (timeMs: number): number => -60_000 * new Date(timeMs).getTimezoneOffset();
   const connection = connect('', { env: { now: () => 0, random: () => 0, utcOffsetMs } });
-  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
+  using sqlite = new Sqlite();
   const differences: string[] = [];
   let valueCount = 0;
   for (const sql of queries) {
     const actual = outcome(() => connection.run(sql).rows);
-    const expected = outcome(() => sqlite.prepare(sql).all() as unknown as Row[]);
+    const expected = outcome(() => sqlite.rows(sql));
     if (isFerrisError(actual) && (expected instanceof Error || omitted?.test(actual.message)))
       continue;
     if (actual !== expected) differences.push(`${sql} returned ${actual} instead of ${expected}`);

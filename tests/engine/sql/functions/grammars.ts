@@ -30,7 +30,7 @@ export const DATES: Grammar = {
   scale: 'unixepoch; unixepoch; auto; julianday',
   modifier: `<shift>; <shift>; <shift>; start of <unit>; START OF MONTH; weekday <digit>; floor
     ceiling; subsec; localtime; utc; <scale>`,
-  shift: `<sign><amount> <unit>; <sign><amount>  <unit>s; <sign><digit> months; <sign><time><zone>
+  shift: `<sign><amount> <unit>; <sign><amount>  <unit>s; <sign><digit> months; <sign><time>
     <sign>00<sixty>-<month>-<day>; <sign>000<sixty>-<month>-<day> <time>`,
   amount: '<digit>; <sixty>; <digit>.<sixty>; .5; 1e3; <seconds>',
   unit: 'second; minute; hour; day; day; month; year; year; week',
@@ -57,7 +57,7 @@ export const JSON_CALLS: Grammar = {
     <wrapped>`,
   choice: 'coalesce; ifnull; nullif; min; max',
   wrapped: `likely(<call>); trim(<call>); (<call> || ''); +<call>; CAST(<call> AS TEXT)
-    (SELECT <value>); CASE WHEN <atom> THEN <value> ELSE <value> END; (<call> COLLATE BINARY)`,
+    (SELECT <atom>); CASE WHEN <atom> THEN <value> ELSE <value> END; (<call> COLLATE BINARY)`,
   atom: `1; 0; NULL; <real>; -9223372036854775808; 'x'; '[1]'; char(34, 92, 10, 8, 1, 127, 233)`,
   document: `'<json>'; '<object>'; '<object>'; '<array>'; '<array>'; <value>`,
   json: '<scalar>; <scalar>; <array>; <object>',

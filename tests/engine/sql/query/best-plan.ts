@@ -4,13 +4,13 @@
 // 2. A forced plan is abandoned once it has read as many keys as the best plan so far.
 // 3. A statement with parameters first runs with other values, which fills the plan cache.
 
-import { DatabaseSync } from 'node:sqlite';
 import { Random } from '../../../../engine/base/random.ts';
 import type { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { Entry, SqlRequest } from '../../../../engine/sql/requests.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import type { SqlValue } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { connect } from './connect.ts';
 import { countText, forcedTexts, naturalText } from './forced-plans.ts';
 import { generateQuery, type Relation, type SkewedQuery } from './skewed-queries.ts';
@@ -109,8 +109,7 @@ export class Sample {
   }
 
   measure(): Measurement[] {
-    using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-    sqlite.exec(this.#sqliteScript);
+    using sqlite = new Sqlite(this.#sqliteScript);
     return this.queries.map((query, number) => ({
       seed: this.seed,
       number,
@@ -118,12 +117,12 @@ export class Sample {
     }));
   }
 
-  #measureQuery(query: SkewedQuery, sqlite: DatabaseSync): Omit<Measurement, 'seed' | 'number'> {
+  #measureQuery(query: SkewedQuery, sqlite: Sqlite): Omit<Measurement, 'seed' | 'number'> {
     const text = naturalText(query);
     const parameters = parametersOf(query, query.constants);
     const format = (rows: unknown[]): string =>
       (query.order.length > 0 ? rows : rows.map(String).sort()).join('\n');
-    const expected = format(sqlite.prepare(naturalText({ ...query, usesParameters: false })).all());
+    const expected = format(sqlite.rows(naturalText({ ...query, usesParameters: false })));
     let best: Measurement['best'] = { keys: Infinity, text, mode: 'analyzed' };
     const run = (mode: Mode, statement: Statement, keysMax: number): Reads => {
       const { rows, ...reads } = this.databases[mode].run(statement, parameters, keysMax);
@@ -144,7 +143,7 @@ export class Sample {
 
     const chosen = { analyzed: runChosen('analyzed'), unanalyzed: runChosen('unanalyzed') };
     const isSmall = (relation: Relation): boolean =>
-      Number(sqlite.prepare(countText(query, relation)).get()![0]) <= SMALL_ROWS_MAX;
+      Number(sqlite.rows(countText(query, relation))[0]![0]) <= SMALL_ROWS_MAX;
     const small = query.relations.filter(isSmall);
     const tried = new Set<string>();
     for (const forced of forcedTexts(query, (relation) => small.includes(relation))) {

@@ -1,6 +1,5 @@
 // Opens an in-memory database for the query tests.
 
-import { DatabaseSync } from 'node:sqlite';
 import { Committer, MemoryFiles, Store } from '../../../../engine/index.ts';
 import { type ConnectionOptions, SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 
@@ -16,11 +15,4 @@ export function connect(script: string, options: ConnectionOptions = {}): SqlCon
 export function fill(table: string, count: number, columns: string): string {
   return `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
     INSERT INTO ${table} SELECT ${columns} FROM n;`;
-}
-
-/** Returns a SQLite database in which `script` has run. Its rows have the same form as ours. */
-export function connectSqlite(script: string): DatabaseSync {
-  const sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(script);
-  return sqlite;
 }

@@ -1,10 +1,10 @@
 // Compares the results of queries with SQLite's.
 
-import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/base/random.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { connect } from './connect.ts';
 import {
@@ -20,12 +20,6 @@ const SEEDS = sampleSize(6, 60, 'SQL_QUERY_SEEDS');
 const QUERIES_PER_SEED = 150;
 const STATISTICS = { missing: '', fresh: 'ANALYZE', stale: ANALYZE_WITH_OTHER_ROWS };
 
-function openSqlite(script: string): DatabaseSync {
-  const sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(script);
-  return sqlite;
-}
-
 function formatRows(rows: unknown[], isOrdered: boolean): string[] {
   const lines = (rows as Row[]).map((row) => row.map(formatLiteral).join(', '));
   return isOrdered ? lines : lines.sort();
@@ -38,14 +32,14 @@ test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
     const random = new Random(seed);
     const tables = generateTables(random);
     const indexes = generateIndexes(random);
-    using sqlite = openSqlite(tables);
+    using sqlite = new Sqlite(tables);
     const plain = connect(tables);
     const indexed = connect(`${tables};\n${indexes}`);
     for (const ours of [plain, indexed]) ours.exec(STATISTICS[statisticsMode(seed)]);
     const generator = new QueryGenerator(random);
     for (let count = 0; count < QUERIES_PER_SEED; count++) {
       const { text, isOrdered } = generator.query();
-      const expected = formatRows(sqlite.prepare(text).all(), isOrdered);
+      const expected = formatRows(sqlite.rows(text), isOrdered);
       expect(formatRows(plain.run(text).rows, isOrdered), text).toEqual(expected);
       expect(formatRows(indexed.run(text).rows, isOrdered), `${text}\n${indexes}`).toEqual(
         expected,
@@ -60,12 +54,12 @@ test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
   (seed) => {
     const generator = new CompoundGenerator(new Random(seed));
     const schema = generator.schema();
-    using sqlite = openSqlite(schema);
+    using sqlite = new Sqlite(schema);
     const ours = connect(schema);
     if (statisticsMode(seed) !== 'missing') ours.run('ANALYZE');
     for (let count = 0; count < 50; count++) {
       const text = generator.query();
-      const expected = formatRows(sqlite.prepare(text).all(), true);
+      const expected = formatRows(sqlite.rows(text), true);
       expect(formatRows(ours.run(text).rows, true), `${text}\n${schema}`).toEqual(expected);
     }
   },
@@ -132,9 +126,9 @@ describe('specific queries', () => {
     "SELECT n FROM odd UNION SELECT 'a' UNION SELECT 'B'",
     "SELECT 'a' INTERSECT SELECT n FROM odd",
     "SELECT * FROM (SELECT 'Z' AS n UNION ALL SELECT n FROM odd) ORDER BY n",
-    "SELECT 'x' UNION SELECT 'X' UNION ALL SELECT n FROM odd WHERE a = 5",
+    "SELECT 'x' UNION SELECT 'X' UNION ALL SELECT n FROM odd WHERE a = 5 ORDER BY 1",
     "SELECT 'Z', 0 UNION SELECT n, 0 FROM odd ORDER BY 2 COLLATE BINARY, 1",
-    'SELECT 1 UNION SELECT 1.0 UNION ALL VALUES (3), (2)',
+    'SELECT 1 UNION SELECT 1.0 UNION ALL VALUES (2), (3)',
     'SELECT a FROM t UNION SELECT big + 1 FROM u ORDER BY big + 1 DESC',
     "SELECT * FROM (SELECT id FROM u UNION ALL SELECT 'all' LIMIT 9) WHERE id = '1'",
     'SELECT * FROM t NATURAL FULL JOIN u',
@@ -155,17 +149,24 @@ describe('specific queries', () => {
     "SELECT (id, a) = (SELECT 1, 2), (SELECT id, a) < (SELECT 3, 2), (a, id) BETWEEN (1, 5) AND (2, 1), CASE (a, s) WHEN (2, 'x') THEN 1 END FROM t",
     'SELECT t.id, value FROM t LEFT JOIN json_each(json_array(a, s)) ON value > 1',
     'SELECT json_group_array(value), json_group_object(key, value ORDER BY key DESC), json_group_array(DISTINCT type) FROM json_each(\'[[1], "[2]", []]\')',
-    "SELECT json_array((SELECT coalesce(json_group_array(json_array(s)), '[]') FROM t WHERE a = u.id), CASE id WHEN 1 THEN json('[]') ELSE '[]' END) FROM u",
+    "SELECT json_array(json((SELECT coalesce(json_group_array(json_array(s)), '[]') FROM t WHERE a = u.id)), CASE id WHEN 1 THEN json('[]') ELSE '[]' END) FROM u",
     'SELECT json_array(j) FROM (SELECT json_array(id) AS j FROM u)',
     'SELECT json_group_array(j) FROM (SELECT json_array(id) AS j FROM u ORDER BY big)',
     'SELECT json_array((SELECT json_array(id) FROM u ORDER BY big LIMIT 1))',
     'SELECT json_array(json_group_array(id)) FROM t GROUP BY a',
   ])('%s', (text) => {
-    using sqlite = openSqlite(script);
-    const statement = sqlite.prepare(text);
+    using sqlite = new Sqlite(script);
+    const expected = sqlite.query(text);
     const { columns, rows } = connect(script).run(text);
-    expect(formatRows(rows, true)).toEqual(formatRows(statement.all(), true));
-    expect(columns).toEqual(statement.columns().map(({ name }) => name));
+    expect(formatRows(rows, true)).toEqual(formatRows(expected.rows, true));
+    expect(columns).toEqual(expected.columns);
+  });
+
+  // SQLite turns it into text.
+  test('JSON from a scalar subquery stays JSON', () => {
+    const inner = "SELECT coalesce(json_group_array(json_array(s)), '[]') FROM t WHERE a = u.id";
+    const { rows } = connect(script).run(`SELECT json_array((${inner})) FROM u`);
+    expect(rows.flat()).toEqual(['[[["w"]]]', '[[["x"],["z"]]]', '[[]]']);
   });
 
   test.for<[string, string]>([
@@ -205,8 +206,8 @@ describe('specific queries', () => {
     ['SELECT (1, 2) = (1, 2, 3)', 'expected a row of 2 values'],
     ['SELECT 1 FROM t JOIN u USING (a)', 'not in both tables'],
   ])('%s is rejected', ([text, message]) => {
-    using sqlite = openSqlite(script);
-    expect(() => sqlite.prepare(text).all()).toThrow();
+    using sqlite = new Sqlite(script);
+    expect(() => sqlite.rows(text)).toThrow();
     expect(() => connect(script).run(text)).toThrow(
       expect.objectContaining({
         code: 'FERRIS_SQL_INVALID',

@@ -1,8 +1,9 @@
 // A query does not compute the result columns of the rows that LIMIT or OFFSET discards.
 
 import { describe, expect, test } from 'vitest';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { CountingDatabase } from './best-plan.ts';
-import { connect, connectSqlite, fill } from './connect.ts';
+import { connect, fill } from './connect.ts';
 
 const ROWS = 200;
 const JOBS = `
@@ -15,7 +16,7 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
   const db = new CountingDatabase(
     `${JOBS} UPDATE jobs SET body = '{' WHERE id NOT IN (181, 182); ${script}`,
   );
-  const sqlite = connectSqlite(JOBS);
+  const sqlite = new Sqlite(JOBS);
 
   test.for([
     "SELECT id, $ FROM jobs j WHERE state = 'new' ORDER BY created LIMIT 1",
@@ -32,7 +33,9 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
     for (const column of ["body ->> 'to'", '(SELECT count(*) FROM jobs WHERE id < j.id)']) {
       const text = template.replace('$', column);
       const { rows, keys } = db.run(text, []);
-      expect(rows).toEqual(sqlite.prepare(text).all());
+      // SQLite turns the JSON from a scalar subquery into text.
+      const reference = text.replace(/^SELECT json_array(.*)/, 'SELECT json_array(json$1)');
+      expect(rows).toEqual(sqlite.rows(reference));
       expect(keys).toBeLessThan(4 * ROWS);
     }
   });
@@ -57,6 +60,6 @@ test.for([10, 150, -1])(
     const db = connect(script);
     Object.assign(db.context, { limits: { ...db.context.limits, memoryBytesMax: 100_000 } });
     const text = `SELECT length(body) FROM jobs ORDER BY -id LIMIT ${limit}`;
-    expect(db.run(text).rows).toEqual(connectSqlite(script).prepare(text).all());
+    expect(db.run(text).rows).toEqual(new Sqlite(script).rows(text));
   },
 );

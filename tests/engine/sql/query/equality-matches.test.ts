@@ -2,9 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { oneIn } from '../../../support/tiers.ts';
 import { CountingDatabase } from './best-plan.ts';
-import { connect, connectSqlite, fill } from './connect.ts';
+import { connect, fill } from './connect.ts';
 
 const ROWS = 300;
 const TABLES = `
@@ -60,7 +61,7 @@ const sorted = (rows: unknown[]): string[] => rows.map(String).sort();
 
 describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
   const db = new CountingDatabase(TABLES + script);
-  const sqlite = connectSqlite(TABLES);
+  const sqlite = new Sqlite(TABLES);
   const rolledBack = <T>(on: { exec(text: string): void }, run: () => T): T => {
     on.exec('BEGIN');
     const result = run();
@@ -71,7 +72,7 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
   test.for(oneIn(4, QUERIES))('%s', (text) => {
     const { rows, keys } = rolledBack(db.connection, () => db.run(text, [], 12 * ROWS));
     expect(keys).toBeLessThan(12 * ROWS);
-    expect(sorted(rows!)).toEqual(sorted(rolledBack(sqlite, () => sqlite.prepare(text).all())));
+    expect(sorted(rows!)).toEqual(sorted(rolledBack(sqlite, () => sqlite.rows(text))));
     // A loop over rows in memory reads no keys.
     const plan = rolledBack(db.connection, () => db.connection.run(`EXPLAIN ANALYZE ${text}`));
     expect(plan.rows.join()).not.toContain('Nested Loop');
@@ -94,7 +95,7 @@ describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
     ])('and stops early in %s', (value) => {
       const text = `${perUser(value)} WHERE id < 5`;
       const { rows, keys } = db.run(text, []);
-      expect(rows).toEqual(sqlite.prepare(text).all());
+      expect(rows).toEqual(sqlite.rows(text));
       expect(keys).toBeLessThan(40);
     });
 
@@ -121,15 +122,15 @@ test.for([
 ])('with statistics, a join stops early in %s', (value) => {
   const text = `${perUser(value)} WHERE id < 5`;
   const { rows, keys } = new CountingDatabase(`${TABLES} ANALYZE`).run(text, []);
-  expect(rows).toEqual(connectSqlite(TABLES).prepare(text).all());
+  expect(rows).toEqual(new Sqlite(TABLES).rows(text));
   expect(keys).toBeLessThan(40);
 });
 
 test('a cached plan does not keep its hash table', { tags: 'extended' }, () => {
-  const [db, sqlite] = [connect(TABLES), connectSqlite(TABLES)];
+  const [db, sqlite] = [connect(TABLES), new Sqlite(TABLES)];
   const statement = parse(perUser(`(SELECT sum(amount) ${OWN} AND amount > ?)`));
   for (const least of [1n, 2n, 2n]) {
-    expect(db.run(statement, [least]).rows).toEqual(sqlite.prepare(statement.text).all(least));
+    expect(db.run(statement, [least]).rows).toEqual(sqlite.rows(statement.text, [least]));
     for (const each of [db, sqlite]) each.exec('UPDATE orders SET user_id = user_id + 1');
   }
 });
@@ -141,7 +142,7 @@ test.for([
   const db = connect(TABLES, { limits: { memoryBytesMax } });
   const value = `(SELECT sum(amount) ${OWN}), printf('%.${padding}c', 'x')`;
   const text = `${perUser(value)} WHERE id < 40 ORDER BY 2, 1`;
-  expect(db.run(text).rows).toEqual(connectSqlite(TABLES).prepare(text).all());
+  expect(db.run(text).rows).toEqual(new Sqlite(TABLES).rows(text));
 });
 
 test('a join on IS needs no more memory than a nested loop', () => {

@@ -180,8 +180,10 @@ export class QueryGenerator {
     const start = random.below(4);
     const end = random.between(Math.max(1, start), 4);
     const exclude = this.maybe(() => `EXCLUDE ${random.pick(['CURRENT ROW', 'GROUP', 'TIES'])}`, 1);
+    // SQLite 3.55.0 misapplies FILTER if ROWS start after the current row, unless there is an EXCLUDE.
+    const noOthers = filter && unit === 'ROWS' && start === 3 ? 'EXCLUDE NO OTHERS' : '';
     const frame = this.maybe(
-      () => `${unit} BETWEEN ${bounds()[start]} AND ${bounds()[end]} ${exclude}`,
+      () => `${unit} BETWEEN ${bounds()[start]} AND ${bounds()[end]} ${exclude || noOthers}`,
       4,
     );
     const partition = this.maybe(() => `PARTITION BY ${this.key(['t'])}`, 2);

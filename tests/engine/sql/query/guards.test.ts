@@ -1,9 +1,10 @@
 // A condition protects the expressions after it from rows on which they would fail, in every plan.
 
 import { describe, expect, test } from 'vitest';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { oneIn } from '../../../support/tiers.ts';
 import { CountingDatabase } from './best-plan.ts';
-import { connectSqlite, fill } from './connect.ts';
+import { fill } from './connect.ts';
 
 const TABLES = `
   CREATE TABLE users (id INTEGER PRIMARY KEY, code INT, plain INT);
@@ -49,10 +50,9 @@ const QUERIES = [
 describe.for(['', 'ANALYZE'])('after "%s"', (script) => {
   const db = new CountingDatabase(TABLES + script);
   // The guarded rows hold NULL here, so SQLite's answer does not depend on its plan.
-  const sqlite = connectSqlite(`${TABLES} UPDATE events SET body = NULL WHERE kind = 2`);
+  const sqlite = new Sqlite(`${TABLES} UPDATE events SET body = NULL WHERE kind = 2`);
   const count = (from: string) => db.run(`SELECT count(*), sum(e.id) FROM ${from}`, []);
-  const expected = (from: string) =>
-    sqlite.prepare(`SELECT count(*), sum(e.id) FROM ${from}`).all();
+  const expected = (from: string) => sqlite.rows(`SELECT count(*), sum(e.id) FROM ${from}`);
 
   test.for(oneIn(4, QUERIES))('%s', (query) => {
     for (const guard of GUARDS) {

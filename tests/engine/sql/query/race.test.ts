@@ -1,9 +1,10 @@
 // A plan that reads in the order of ORDER BY, and expects to reach its LIMIT early, has a rival.
 
 import { describe, expect, test } from 'vitest';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { errorCode, requestsOf, TestDatabase } from '../storage/harness.ts';
 import { CountingDatabase } from './best-plan.ts';
-import { connectSqlite, fill } from './connect.ts';
+import { fill } from './connect.ts';
 
 /** A queue whose new jobs are its last ones. The priorities are spread evenly. */
 const queue = (done: number, pending: number): string => `
@@ -27,7 +28,7 @@ const STATISTICS = {
 
 describe.for(Object.entries(STATISTICS))('with %s statistics', ([, script]) => {
   const db = new CountingDatabase(QUEUE + script);
-  const sqlite = connectSqlite(QUEUE);
+  const sqlite = new Sqlite(QUEUE);
 
   test.for([
     NEXT,
@@ -54,7 +55,7 @@ describe.for(Object.entries(STATISTICS))('with %s statistics', ([, script]) => {
       if (inTransaction) db.connection.run('BEGIN');
       const { rows, keys, plannerKeys } = db.run(text, []);
       if (inTransaction) db.connection.run('ROLLBACK');
-      expect(rows).toEqual(sqlite.prepare(text).all());
+      expect(rows).toEqual(sqlite.rows(text));
       expect(keys + plannerKeys).toBeLessThan(5 * 2 * PENDING);
     }
   });
@@ -76,7 +77,7 @@ describe.for(Object.entries(STATISTICS))('with %s statistics', ([, script]) => {
     const text = `SELECT id FROM jobs j WHERE priority = 3 AND ${near} + (SELECT j.id) > 135
       ORDER BY created LIMIT 1`;
     const { rows, keys } = db.run(text, []);
-    expect(rows).toEqual(sqlite.prepare(text).all());
+    expect(rows).toEqual(sqlite.rows(text));
     expect(keys).toBeLessThan(3000);
   });
 
@@ -260,13 +261,13 @@ describe('after a conflict', () => {
 describe('a plan that fails leaves the race to the other', () => {
   const script = `${queue(600, 200)} UPDATE jobs SET body = '{' WHERE id = 800; ANALYZE`;
   const db = new TestDatabase(script);
-  const sqlite = connectSqlite(script);
+  const sqlite = new Sqlite(script);
 
   test.for([20_000, 60_000, 200_000])('with %i bytes of memory', (memoryBytesMax) => {
     const text = `SELECT id, printf('%.3000c', 'x') FROM jobs
       WHERE state = 'new' OR id = 2 ORDER BY created LIMIT 10`;
     const { rows } = db.connect({ limits: { memoryBytesMax } }).run(text);
-    expect(rows).toEqual(sqlite.prepare(text).all());
+    expect(rows).toEqual(sqlite.rows(text));
   });
 
   test('after an error in a row that the other does not return', () => {

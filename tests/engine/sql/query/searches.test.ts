@@ -1,12 +1,12 @@
 // Compares the statements of generate-searches.ts with SQLite, which runs them without indexes.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { Random } from '../../../../engine/base/random.ts';
 import type { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { connect } from './connect.ts';
 import { FEATURES, type Feature, type Search, SearchGenerator } from './generate-searches.ts';
@@ -33,7 +33,7 @@ const SIGNS: Record<Feature, RegExp> = {
 
 function compare(
   ours: SqlConnection,
-  sqlite: DatabaseSync,
+  sqlite: Sqlite,
   { text, parameters }: Search,
   seed: number,
 ): void {
@@ -42,8 +42,7 @@ function compare(
   for (let run = 0; run < (statement.parameters.length > 0 ? RUNS : 1); run++) {
     const values = parameters();
     if (isChange) for (const database of [ours, sqlite]) database.exec('BEGIN');
-    const named = Object.fromEntries(values.map((value, at) => [`?${at + 1}`, value]));
-    const expected = formatRows(sqlite.prepare(text).all(named), text);
+    const expected = formatRows(sqlite.rows(text, values), text);
     const actual = formatRows(ours.run(statement, values).rows, text);
     expect.soft(actual, `seed ${seed}: ${text} [${values.map(formatLiteral)}]`).toEqual(expected);
     if (isChange) for (const database of [ours, sqlite]) database.exec('ROLLBACK');
@@ -54,8 +53,7 @@ function compare(
 function runSeed(seed: number): Feature[] {
   const generator = new SearchGenerator(new Random(seed));
   const [schema, rows] = [generator.schema(), generator.rows()];
-  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(`PRAGMA automatic_index = OFF; ${schema}; ${rows}`);
+  using sqlite = new Sqlite(`PRAGMA automatic_index = OFF; ${schema}; ${rows}`);
   const ours = connect(`${schema}; ${generator.indexes()}`);
   const mode = statisticsMode(seed);
   if (mode === 'stale')

@@ -1,11 +1,11 @@
 // Fuzzes the grammar of definitions against SQLite. A statement that SQLite accepts must run, or be
 // rejected with the name and position of a missing feature. It is never the user's mistake.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { SqlError } from '../../../../engine/sql/errors.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { TestDatabase } from '../storage/harness.ts';
 
@@ -53,8 +53,7 @@ test('a definition that SQLite accepts runs or names a missing feature', () => {
   const random = new Random(1);
   const words = [...SAMPLES.flat(), ...EXTRA_WORDS];
   const { sql } = new TestDatabase(SCHEMA);
-  const sqlite = new DatabaseSync(':memory:');
-  sqlite.exec(SCHEMA);
+  const sqlite = new Sqlite(SCHEMA);
   for (const text of SAMPLES.map((sample) => sample.join(' ')))
     expect(errorOf(sqlite, text) ?? errorOf(sql, text), text).toBeUndefined();
 

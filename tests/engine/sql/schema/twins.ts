@@ -1,11 +1,11 @@
 // A FerrisDB database and a SQLite database that receive the same statements.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { TestDatabase } from '../storage/harness.ts';
 
 // SQLite still lists sqlite_sequence after the last AUTOINCREMENT table has been dropped.
@@ -14,7 +14,7 @@ const OBJECTS = `SELECT type, name, tbl_name FROM sqlite_master
 
 export class Twins {
   readonly ours = new TestDatabase();
-  readonly #sqlite = new DatabaseSync(':memory:');
+  readonly #sqlite = new Sqlite();
   readonly #history: string[] = [];
 
   /** Checks that both reject the statement, or that both return the same rows in some order. */
@@ -34,10 +34,7 @@ export class Twins {
   }
 
   onSqlite(text: string): Row[] {
-    const statement = this.#sqlite.prepare(text);
-    statement.setReadBigInts(true);
-    statement.setReturnArrays(true);
-    return statement.all() as unknown as Row[];
+    return this.#sqlite.rows(text);
   }
 
   /** Compares the rows and the description of every table, view and index. */

@@ -1,10 +1,10 @@
 // FerrisDB and SQLite side by side, for the differential tests of changes.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { SqlValue } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { TestDatabase } from './harness.ts';
 
 const CHANGE = /^(INSERT|REPLACE|UPDATE|DELETE|WITH)/;
@@ -12,7 +12,7 @@ const MARKED_TABLE = /(?<=FROM )@(\w+)/g;
 
 export class Pair {
   readonly ours = new TestDatabase();
-  readonly #sqlite = new DatabaseSync(':memory:');
+  readonly #sqlite = new Sqlite();
   readonly #history: string[] = [];
 
   /**
@@ -40,12 +40,8 @@ export class Pair {
         this.#sqlite.exec(text);
         return outcome([], [], 0);
       }
-      const statement = this.#sqlite.prepare(text);
-      statement.setReadBigInts(true);
-      statement.setReturnArrays(true);
-      const rows = statement.all() as unknown as SqlValue[][];
-      const changes = this.#sqlite.prepare('SELECT changes() AS n').get()?.['n'];
-      const columns = statement.columns().map(({ name }) => name);
+      const { columns, rows } = this.#sqlite.query(text);
+      const changes = this.#sqlite.rows('SELECT changes()')[0]![0];
       return outcome(columns, rows, CHANGE.test(text) ? Number(changes) : 0);
     } catch {
       if (needsSavepoint) this.#sqlite.exec('ROLLBACK TO statement');

@@ -1,12 +1,12 @@
 // Compares expressions and aggregates with SQLite. Random expressions are written with few
 // parentheses, so the comparison also covers operator precedence.
 
-import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { formatLiteral, formatReal, roundReal } from '../../../../engine/sql/values/format.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { connect } from '../query/connect.ts';
 
@@ -22,7 +22,7 @@ const ATOMS = `i r s b i r s NULL 0 1 2 -1 3 64 -7 0.0 1.0 2.5 -0.5 0.1 1e18 1e3
 
 const OPERATORS = '+ - * / % & | << >> || = <> < <= > >= IS AND OR LIKE'.split(' ');
 
-/** Each `#` is replaced with an expression. */
+/** Each `#` is replaced with an expression. `substr` avoids the cases in known-differences.ts. */
 const FORMS =
   `(#); - (#); + (#); ~ #; NOT #; (# IS NOT #); (# NOT NULL); (# IS TRUE); (# IS NOT FALSE)
   (#) BETWEEN (#) AND #; (#) NOT BETWEEN (#) AND #; # IN (#, #); # NOT IN (#, #, #); # IN (#)
@@ -30,7 +30,8 @@ const FORMS =
   CAST(# AS INTEGER); CAST(# AS REAL); CAST(# AS TEXT); CAST(# AS BLOB); CAST(# AS NUMERIC)
   abs(#); coalesce(#, #, #); concat(#, #); hex(#); ifnull(#, #); iif(#, #, #); instr(#, #)
   length(#); lower(#); upper(#); ltrim(#, #); rtrim(#, #); trim(#); max(#, #); min(#, #, #)
-  nullif(#, #); replace(#, #, #); round(#); round(#, #); substr(#, #); substr(#, #, #); typeof(#)
+  nullif(#, #); replace(#, #, #); round(#); round(#, #); typeof(#)
+  substr(nullif(#, X''), # /* count */); substr(nullif(#, X''), #, #)
   (SELECT #); # IN (SELECT s FROM t); EXISTS (SELECT 1 WHERE #)`.split(/[;\n]\s*/);
 
 const AGGREGATES = 'sum total avg count min max group_concat'.split(' ');
@@ -58,11 +59,10 @@ function outcome(run: () => Row[]): string {
 
 function differences(queries: string[]): string[] {
   const connection = connect(SCHEMA);
-  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(SCHEMA);
+  using sqlite = new Sqlite(SCHEMA);
   return queries.flatMap((sql) => {
     const actual = outcome(() => connection.run(sql).rows);
-    const expected = outcome(() => sqlite.prepare(sql).all() as unknown as Row[]);
+    const expected = outcome(() => sqlite.rows(sql.replaceAll('/* count */', ', 1000000000')));
     if (actual === expected || actual === 'skip') return [];
     // The engines may differ in whether they evaluate an operand that cannot affect the result.
     if (sql.includes('abs(') && [actual, expected].includes('overflow')) return [];
@@ -90,13 +90,12 @@ test('random aggregates have the same values and types as in SQLite', { tags: 'e
 
 test('a REAL is formatted and rounded as in SQLite', { tags: 'extended' }, () => {
   const random = new Random(3);
-  using sqlite = new DatabaseSync(':memory:', { returnArrays: true });
-  const statement = sqlite.prepare('SELECT CAST(?1 AS TEXT), round(?1, 2)');
+  using sqlite = new Sqlite();
   const samples = 5000;
   for (let count = 0; count < samples; count++) {
     const exact = (random.u32() / (random.u32() + 1)) * 10 ** random.between(-8, 22);
     const real = Number(exact.toPrecision(random.between(1, 17)));
-    const [text, rounded] = statement.get(real) as unknown as Row;
+    const [text, rounded] = sqlite.rows('SELECT CAST(?1 AS TEXT), round(?1, 2)', [real])[0]!;
     expect(Number(formatReal(real))).toBe(real);
     expect(roundReal(real, 2)).toBe(rounded);
     expect(formatReal(real)).toBe(text);

@@ -1,6 +1,5 @@
 // The query figures: their plans, their rows compared with SQLite's, and what their operators hold.
 
-import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, test } from 'vitest';
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { LARGER_SHOPS } from '../../../../src/chapters/sql/joins/facts.ts';
@@ -15,17 +14,15 @@ import { type QueryScenario, run } from '../../../../src/kit/worlds/sql/query/sc
 import type { QueryEvent } from '../../../../src/kit/worlds/sql/query/world.ts';
 import { openDatabase } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { Sqlite } from '../../../support/sqlite.ts';
 import { pageOf } from '../../pages/listings.ts';
 
 const shapeOf = ({ operator, detail, children }: PlanNode): string =>
   `${operator}${/^on( \w+)/.exec(detail)?.[1] ?? ''}${children.length ? `(${children.map(shapeOf).join(', ')})` : ''}`;
 
 function inSqlite(text: string) {
-  const database = new DatabaseSync(':memory:');
-  database.exec(SETUP.join(';'));
-  const rows = database.prepare(text).all();
-  database.close();
-  return rows;
+  using sqlite = new Sqlite(SETUP.join(';'));
+  return sqlite.objects(text);
 }
 
 const SCAN = 'Seq Scan orders';
