@@ -4,13 +4,13 @@
 //     DIR/coordinator/=disk     the disk ID, which ties each subdirectory to the identity
 //     DIR/storage/=disk
 //
-// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and version 0.1.0 preserves unknown
-// fields of server.json, so an upgraded server can be rolled back.
+// `nodeFiles` ignores the name `=disk` (env/name-escape.ts).
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
 import { type Identity, isIdentity } from '../../distributed/identity/roster.ts';
+import { attempt } from '../../env/node/errors.ts';
 import { syncDirectory } from '../../env/node/sync-directory.ts';
 import type { NodeId } from '../../env/program.ts';
 import {
@@ -36,7 +36,7 @@ export interface ServerState {
   /** The node IDs of the storage server and, if the server has one, of the coordinator. */
   readonly storage: NodeId;
   readonly coordinator?: NodeId | undefined;
-  /** Absent in a directory that only a legacy server has run. */
+  /** Absent in a new directory, and in some of version 0.1.0. */
   readonly identity?: Identity | undefined;
 }
 
@@ -65,7 +65,7 @@ function isValid(state: ServerState): boolean {
   return identity === undefined || isIdentity(identity);
 }
 
-/** A crash may leave the previous version, which is harmless for a copy. @throws FERRIS_IO */
+/** A crash may leave the previous version, which is harmless for a copy. */
 export function writeServerFile(directory: string, state: ServerState): void {
   replaceFile(join(directory, SERVER_FILE), `${JSON.stringify(state, undefined, 2)}\n`);
 }
@@ -75,7 +75,7 @@ export function readDiskId(subdirectory: string): string | undefined {
   return readIfExists(join(subdirectory, DISK_FILE));
 }
 
-/** @throws FERRIS_IO */
+/** @throws FERRIS_IO, FERRIS_NO_SPACE */
 export function writeDiskId(subdirectory: string, disk: string): void {
   replaceFile(join(subdirectory, DISK_FILE), disk, syncDirectory);
 }
@@ -92,12 +92,10 @@ function readIfExists(path: string): string | undefined {
 
 /** Replaces a file atomically. The replacement is durable once its directory has been synced. */
 function replaceFile(path: string, contents: string, sync?: (directory: string) => void): void {
-  try {
+  attempt(`write ${path}`, {}, () => {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeFileSync(`${path}.new`, contents, { flush: true });
     renameSync(`${path}.new`, path);
     sync?.(dirname(path));
-  } catch (error) {
-    throw new FerrisError('FERRIS_IO', `could not write ${path}: ${(error as Error).message}`);
-  }
+  });
 }

@@ -24,6 +24,10 @@ export function failureOf(what: string, place: ErrorPlace, error: Error): Ferris
     const full = `could not ${what}: the disk or the quota is full; free some space and try again`;
     return new FerrisError('FERRIS_NO_SPACE', full, place, error);
   }
+  if (syscall === 'fsync' && (code === 'EINVAL' || code === 'ENOTSUP')) {
+    const refused = `could not ${what}: its file system does not support fsync (${code}), so a power cut could lose files; use a directory on a local disk`;
+    return new FerrisError('FERRIS_IO', refused, place, error);
+  }
   const found = syscall === 'open' ? { ...place, unopened: true as const } : place;
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, found, error);
 }
