@@ -5,15 +5,7 @@
 // "leaving" if it is unreachable or its server is being drained; only `coordinate` replaces it.
 
 import type { ClusterStatus, CommitPath } from '../package/node.ts';
-import {
-  commitPathOf,
-  hasProxies,
-  isDrained,
-  isDraining,
-  isRunning,
-  replicasOf,
-  replicationFactorOf,
-} from './status-fields.ts';
+import { commitPathOf, hasProxies, isDrained, isRunning } from './status-fields.ts';
 import { counted, shellQuoted } from './terminal.ts';
 
 /** With three replicas of each range, more voters would not raise the fault tolerance. */
@@ -33,11 +25,11 @@ export class Advice {
   constructor(status: ClusterStatus, secretFile: string | undefined, target?: number) {
     this.#status = status;
     this.#secretFile = secretFile;
-    this.#voters = (status.coordinators ?? [])
+    this.#voters = status.coordinators
       .filter(({ role }) => role !== 'learner')
       .map(({ node }) => node);
     this.#retiring = status.servers
-      .filter((server) => isDraining(server) || server.node === target)
+      .filter((server) => server.isDraining || server.node === target)
       .flatMap(({ node }) => this.#colocated(node));
   }
 
@@ -49,11 +41,11 @@ export class Advice {
       notes.push(`Add ${counted(missing, 'storage server')} to reach the replication factor.`);
     for (const server of this.#status.servers) {
       const { node } = server;
-      if (isDraining(server) && isRunning(this.#status, server) && server.holdsBatches)
+      if (server.isDraining && isRunning(this.#status, server) && server.holdsBatches)
         notes.push(
           `Storage server ${node} holds commits that a replica has not persisted. Keep it running until it is drained.`,
         );
-      if (!isDrained(this.#status, server) || this.#voterWith(node) !== undefined) continue;
+      if (!isDrained(server) || this.#voterWith(node) !== undefined) continue;
       const remove = this.#command(`remove ${node}`);
       notes.push(`Storage server ${node} is drained. Once it is stopped, run: ${remove}`);
     }
@@ -92,7 +84,7 @@ export class Advice {
   beforeCommitPath(path: CommitPath): string[] {
     if (!hasProxies(path) || hasProxies(commitPathOf(this.#status))) return [];
     const others = this.#workingServers.filter((node) => this.#voterWith(node) === undefined);
-    const lacking = replicationFactorOf(this.#status) - others.length;
+    const lacking = this.#status.replicationFactor - others.length;
     return [
       lacking > 0
         ? `the voters' servers will also be commit proxies, so this path may only add latency; add ${counted(lacking, 'server')} with: ${this.#serve}`
@@ -115,7 +107,7 @@ export class Advice {
   /** The storage nodes that are running and are not being drained, in ascending order. */
   get #workingServers(): number[] {
     const working = this.#status.servers.filter(
-      (server) => isRunning(this.#status, server) && !isDraining(server),
+      (server) => isRunning(this.#status, server) && !server.isDraining,
     );
     return working.map(({ node }) => node).sort((a, b) => a - b);
   }
@@ -124,7 +116,7 @@ export class Advice {
     const server = this.#status.servers.find((other) => other.node === node);
     if (server === undefined) return [];
     const warnings = this.#voterWarnings(node);
-    if (this.#missingServers > 0 && replicasOf(this.#status, server) > 0)
+    if (this.#missingServers > 0 && server.replicas > 0)
       warnings.push(
         `too few other storage servers are running, so ranges will be under-replicated without server ${node}; add ${counted(this.#missingServers, 'server')} with: ${this.#serve}`,
       );
@@ -207,12 +199,12 @@ export class Advice {
   get #missingServers(): number {
     const staying = this.#status.servers.filter(({ node }) => !this.#retiring.includes(node));
     const isDrainPending = this.#status.servers.some(
-      (server) => this.#retiring.includes(server.node) && replicasOf(this.#status, server) > 0,
+      (server) => this.#retiring.includes(server.node) && server.replicas > 0,
     );
     const usable = isDrainPending
       ? staying.filter((server) => isRunning(this.#status, server))
       : staying;
-    return replicationFactorOf(this.#status) - usable.length;
+    return this.#status.replicationFactor - usable.length;
   }
 
   /** Returns the nodes on the same server as `node`, including itself. */
@@ -229,7 +221,7 @@ export class Advice {
   }
 
   #isUnreachable(coordinator: number): boolean {
-    const { coordinators = [], nonVoters } = this.#status;
+    const { coordinators, nonVoters } = this.#status;
     return [...coordinators, ...nonVoters].some(
       ({ node, health }) => node === coordinator && health === 'unreachable',
     );

@@ -26,8 +26,7 @@ const COMMIT_PATHS: Record<CommitPath, string> = {
 const COMMIT_PATH_HELP = `
 Each path takes one more job from the leader, and adds latency:
 ${formatTable(Object.entries(COMMIT_PATHS).map(([path, effect]) => [`  ${path}`, effect]))}
-To leave direct for the first time, every server must be upgraded and running.
-The path can be set back, but the cluster can then no longer be downgraded.`;
+To leave direct for the first time, every server must be running.`;
 
 export function addClusterCommands(program: Command, session: Session): void {
   const reporting = (name: string, description: string) =>

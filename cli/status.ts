@@ -7,11 +7,8 @@ import {
   commitPathOf,
   hasProxies,
   isDrained,
-  isDraining,
   isReachable,
   isRunning,
-  replicasOf,
-  replicationFactorOf,
   type Server,
 } from './status-fields.ts';
 import { formatTable } from './table.ts';
@@ -34,15 +31,14 @@ export async function showStatus(
 }
 
 export function formatStatus(status: ClusterStatus, secretFile?: string): string {
-  const { leader, term, version, ranges } = status;
-  const { factor, underReplicated, unavailable } = replicationOf(status);
+  const { leader, term, version, ranges, underReplicatedRanges, unavailableRanges } = status;
   const summary = formatTable([
     ['Leader:', `node ${leader}, term ${term}, version ${version}`],
     ...serversRows(status),
     ['Fault tolerance:', toleranceOf(status)],
     [
       'Ranges:',
-      `${ranges.length} total, ${underReplicated} under-replicated, ${unavailable} unavailable (replication factor ${factor})`,
+      `${ranges.length} total, ${underReplicatedRanges} under-replicated, ${unavailableRanges} unavailable (replication factor ${status.replicationFactor})`,
     ],
     ['Writes:', writesOf(status)],
     ...commitPathRows(status),
@@ -63,22 +59,7 @@ function toleranceOf({ faultTolerance: { servers, voters, replicas } }: ClusterS
   return `${counted(servers, 'server failure')} (the voters allow ${voters}, the replicas ${replicas})`;
 }
 
-function replicationOf(status: ClusterStatus) {
-  const factor = replicationFactorOf(status);
-  const live = new Set(status.servers.filter(isReachable).map(({ server }) => server));
-  const counts = status.ranges.map(
-    ({ liveReplicas, copies }) =>
-      liveReplicas ?? copies.filter(({ server, serves }) => serves && live.has(server)).length,
-  );
-  return {
-    factor,
-    underReplicated: counts.filter((count) => count < factor).length,
-    unavailable: counts.filter((count) => count === 0).length,
-  };
-}
-
 function writesOf({ backPressure, tailBytes, tailBytesMax }: ClusterStatus): string {
-  if (tailBytesMax === undefined) return `back-pressure unknown (log tail ${sizeOf(tailBytes)})`;
   const tail = `log tail ${sizeOf(tailBytes)} of ${sizeOf(tailBytesMax)}`;
   return backPressure ? `rejected by back-pressure (${tail})` : `no back-pressure (${tail})`;
 }
@@ -90,37 +71,34 @@ function commitPathRows(status: ClusterStatus): Row[] {
   const rows: Row[] = [['Commit path:', path]];
   if (hasProxies(path)) rows.push(['Commit proxies:', nodes]);
   if (path !== 'log-servers') return rows;
-  const voters = (status.coordinators ?? []).filter(({ role }) => role !== 'learner');
+  const voters = status.coordinators.filter(({ role }) => role !== 'learner');
   // PROTOCOL.md, rule 32.
-  const needed = Math.max(replicationFactorOf(status), Math.floor(voters.length / 2) + 1);
+  const needed = Math.max(status.replicationFactor, Math.floor(voters.length / 2) + 1);
   const tooFew = `none (${needed} are needed, so values go through the leader)`;
   return [...rows, ['Log servers:', proxies.length >= needed ? nodes : tooFew]];
 }
 
 function coordinatorRows(status: ClusterStatus): Row[] {
   const nonVoters = status.nonVoters.map((one) => ({ ...one, role: 'non-voter', lag: UNKNOWN }));
-  return byNode([...(status.coordinators ?? []), ...nonVoters]).map(
-    ({ node, role, health, lag }) => [
-      node,
-      addressOf(status, node),
-      `coordinator (${role})`,
-      health,
-      health === 'unreachable' ? UNKNOWN : lag,
-    ],
-  );
+  return byNode([...status.coordinators, ...nonVoters]).map(({ node, role, health, lag }) => [
+    node,
+    addressOf(status, node),
+    `coordinator (${role})`,
+    health,
+    health === 'unreachable' ? UNKNOWN : lag,
+  ]);
 }
 
 function storageRows(status: ClusterStatus): Row[] {
   return byNode(status.servers).map((server) => {
-    const { node, lag, bytes, perSecond } = server;
-    const replicas = replicasOf(status, server);
-    const drain = isDrained(status, server) ? 'drained' : 'draining';
+    const { node, lag, replicas, bytes, perSecond } = server;
+    const drain = isDrained(server) ? 'drained' : 'draining';
     // The leader has no current report from an unreachable server.
     const reported = (value: string | number) => (isReachable(server) ? value : UNKNOWN);
     return [
       node,
       addressOf(status, node),
-      isDraining(server) ? `storage (${drain})` : 'storage',
+      server.isDraining ? `storage (${drain})` : 'storage',
       healthOf(status, server),
       reported(lag),
       replicas,
@@ -133,13 +111,13 @@ function storageRows(status: ClusterStatus): Row[] {
 /** Explains the states whose remedy the table does not show. */
 function healthNotes(status: ClusterStatus): string[] {
   const notes: string[] = [];
-  if (replicationOf(status).unavailable > 0)
+  if (status.unavailableRanges > 0)
     notes.push('Some ranges have no live replica. Start their servers, or restore a backup.');
   if (status.backPressure)
     notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
   const down = byNode(status.servers).filter((one) => one.holdsBatches && !isRunning(status, one));
   // A batch is unavailable only if all of its log servers are down.
-  const mayBeBlocked = down.length >= replicationFactorOf(status);
+  const mayBeBlocked = down.length >= status.replicationFactor;
   if (mayBeBlocked)
     notes.push(
       `Log servers ${down.map(({ node }) => node).join(', ')} are down, and may hold the only copies of recent commits. Start them, and keep their directories.`,
@@ -157,10 +135,9 @@ function healthNotes(status: ClusterStatus): string[] {
   return notes;
 }
 
-function healthOf({ metrics, copyingServers }: ClusterStatus, server: Server): string {
-  if (metrics.storage[server.node]?.damaged) return 'damaged';
-  const health = server.health ?? (isReachable(server) ? 'healthy' : 'unreachable');
-  return health === 'healthy' && copyingServers.includes(server.node) ? 'copying' : health;
+function healthOf({ metrics, copyingServers }: ClusterStatus, { node, health }: Server): string {
+  if (metrics.storage[node]?.damaged) return 'damaged';
+  return health === 'healthy' && copyingServers.includes(node) ? 'copying' : health;
 }
 
 function addressOf({ addresses }: ClusterStatus, node: number): string {

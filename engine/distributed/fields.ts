@@ -51,12 +51,12 @@ const tailEntryFields = {
   ),
 };
 
-/** The released form of an entry, which cannot refer to log servers. */
+/** An entry that cannot refer to log servers. */
 export const tailEntry: Field<TailEntry> = struct(tailEntryFields);
 
 const HIGH_BIT = 2 ** 31;
 
-/** `isLogged` is the top bit of the time, so releases without a change log reject such a batch. */
+/** `isLogged` is the top bit of the time. */
 const batchTime = group<Pick<StoredWrites, 'timeMs' | 'isLogged'>>('time', {
   write(writer, { timeMs, isLogged }) {
     writer.u32(timeMs % 2 ** 32);

@@ -139,7 +139,7 @@ const rangeWatch = {
   ...keySpan,
 };
 
-/** Excludes the servers whose release would neither maintain nor hide the change log. */
+/** True while the change log is on. Its keys then wake only the watches that start inside it. */
 const retainsChanges = trailingFlag('retainsChanges');
 
 const versionsBody = (kind: number, entry: Field<TailEntry>) =>
@@ -278,7 +278,7 @@ export const DATABASE_BODIES = {
 
   // Commit paths.
 
-  /** A `measure` that releases without commit paths ignore. */
+  /** A `measure`. With the flag, it is dropped by the first build of 0.2.0, which has no change log. */
   probe: body(88, { request, ...retainsChanges }, label('flag', 'type', '1: retains changes')),
   assigned: body(
     89,
@@ -347,7 +347,7 @@ export type ReadRequest = Omit<MessageOf<'read'>, 'type' | 'request'>;
 
 /**
  * Reports whether a commit was refused because storage servers are too far behind. The leader marks
- * this case by naming itself in a `busy` refusal; older clients could not decode a new reason.
+ * this case by naming itself in a `busy` refusal.
  */
 export function isBackPressure({ reason, leader }: MessageOf<'refused'>): boolean {
   return reason === 'busy' && leader !== 0;

@@ -65,10 +65,7 @@ export const SESSION_MS = 600_000;
 /** The node ID in a removal marker. No real node has this ID. */
 export const REMOVAL_NODE: NodeId = 0;
 
-/**
- * Returns the record that marks a storage server as removed. The marker is a `REGISTER` record, so
- * coordinators that predate removal apply it identically and keep it in their snapshots.
- */
+/** Returns the record that marks a storage server as removed, which is encoded as a `REGISTER`. */
 export function removalOf(server: ServerId): LogRecord {
   return { type: REGISTER, node: REMOVAL_NODE, nonce: server };
 }
@@ -241,7 +238,7 @@ const RECORDS = {
   drain: body(12, { server, isWanted: flag('1: drain; 0: cancel the drain') }),
   /** Advances cluster time, so that values expire even when no client writes. */
   time: body(13, {}),
-  /** Sets the commit path. Older releases cannot apply this record or the next. */
+  /** Sets the commit path. */
   path: body(14, { path: oneOf(COMMIT_PATHS) }),
   /** Requests several commits at one version. With `stored`, their values are omitted. */
   batch: body(
@@ -252,7 +249,7 @@ const RECORDS = {
     },
     label('commits', 'value', 'the commits, then the log servers that have their values'),
   ),
-  /** Starts the change log, sets its limits or discards it. Older releases cannot apply this. */
+  /** Starts the change log, sets its limits or discards it. */
   retain: body(
     16,
     {
@@ -262,10 +259,7 @@ const RECORDS = {
     },
     label('retention', 'value', 'the limits on size and age; none: discard the log'),
   ),
-  /**
-   * Replaces the roster of the cluster's servers. A coordinator of version 0.1.0 would stop at an
-   * unknown kind, so a roster is encoded as a `leave` of server 0, which has no effect there.
-   */
+  /** Replaces the roster of the cluster's servers. It is encoded as a `leave` of server 0. */
   roster: body(9, { membership }, label('members', 'value', 'the roster, as JSON')),
 };
 

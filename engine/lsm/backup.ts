@@ -12,7 +12,7 @@
 //    table and is skipped. Repeated copies to one target are therefore incremental.
 // 3. A target that contains anything but an earlier copy of this database is rejected rather than
 //    overwritten. The lineage in its superblock (manifest/identity.ts) shows what it is.
-// 4. The copy has no change log, so every release can read it.
+// 4. The copy has no change log.
 // 5. A copy that is opened can compact its tables, even if it is only read. It therefore numbers its
 //    own files far ahead of the source's, and the next checkpoint replaces them.
 //

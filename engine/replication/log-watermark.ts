@@ -9,8 +9,7 @@
 //    The watermark therefore never overstates the log, and covers every acknowledgment.
 // 2. Only the first position of a file is synced, and no message waits for that sync. The others
 //    survive the end of the process, but after a power failure the watermark may lag.
-// 3. A missing or damaged watermark is not an error, and is rewritten from the log. Releases that
-//    do not maintain it leave it behind the log, because log positions only increase.
+// 3. A missing or damaged watermark is not an error, and is rewritten from the log.
 // 4. A new file is started with each log file and after a restart. Older ones are deleted once its
 //    first position is durable.
 // 5. If both files are rolled back together, only the leader can detect the loss (raft/follower.ts).

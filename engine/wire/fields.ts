@@ -178,8 +178,8 @@ export const optional = <T>(field: Field<T>): Field<T | undefined> => ({
 });
 
 /**
- * A flag that ends a message, and takes no space while it is false. Releases that predate it drop
- * the message when it is true. Spread the result into the fields of a body.
+ * A flag that ends a message, and takes no space while it is false. Spread the result into the
+ * fields of a body.
  */
 export const trailingFlag = <K extends string>(name: K): Fields<{ [_ in K]?: boolean }> =>
   group<{ [_ in K]?: boolean }>(name, {

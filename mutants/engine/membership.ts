@@ -82,8 +82,9 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'engine/distributed/identity/gate.ts',
-        find: 'witnesses.every((peer) => peer.commitsRoster)',
-        replace: 'witnesses.length === 0',
+        find: 'if (!this.#isFounder(node)) return undefined;',
+        replace:
+          'if (!this.#isFounder(node)) return this.#accepted.size === 0 ? undefined : [...this.#accepted.values()].reduce(learnFrom, own);',
       },
     ],
   },

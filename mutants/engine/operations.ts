@@ -79,7 +79,7 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
       },
       {
         file: 'engine/distributed/identity/roster.ts',
-        find: "return recorded.isUpgraded ? 'stale' : 'foreign';",
+        find: "return claimed.disk === undefined ? 'stale' : 'foreign';",
         replace: 'return undefined;',
       },
     ],

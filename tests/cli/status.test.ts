@@ -40,27 +40,6 @@ test('every member is listed in order, whether or not it responds', () => {
   expect(formatStatus(status)).toContain('1 total, 1 under-replicated, 0 unavailable');
 });
 
-test('the view of a 0.1.0 leader without cluster identity gives the same counts', () => {
-  const cluster = new TestCluster();
-  crashTwoNodes(cluster);
-  const { leader, term, version, floor, tailBytes, sessions, metrics, ...view } = statusOf(cluster);
-  const oldView = {
-    leader,
-    term,
-    version,
-    floor,
-    tailBytes,
-    sessions,
-    metrics,
-    ranges: view.ranges.map(({ liveReplicas, ...range }) => range),
-    servers: view.servers.map(({ health, isDraining, replicas, ...server }) => server),
-  };
-  const old = completeStatus(oldView, [], undefined);
-  expect(formatStatus(old)).toContain('1 total, 1 under-replicated, 0 unavailable');
-  expect(formatStatus(old)).not.toMatch(/undefined|NaN/);
-  expect(rowsOf(old)).toContain('13 - storage unreachable - 1 - -');
-});
-
 test('back-pressure and a damaged store are shown', () => {
   const status = statusOf(new TestCluster());
   const storage = { 12: { ...status.metrics.storage[12]!, damaged: 1 } };

@@ -11,10 +11,10 @@ export const ROOT = join(import.meta.dirname, '../..');
 const SOURCES = ['LICENSE', 'package.json', 'package', 'cli', 'engine'];
 
 /** Returns a directory that is removed after the test. Skips the test in a shallow clone. */
-export function checkOut(commit: string, context: TestContext, sources = SOURCES): string {
+export function checkOut(commit: string, context: TestContext): string {
   const checkout = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
   context.onTestFinished(() => rmSync(checkout, { recursive: true }));
-  const archive = ['archive', '--output', join(checkout, 'release.tar'), commit, ...sources];
+  const archive = ['archive', '--output', join(checkout, 'release.tar'), commit, ...SOURCES];
   const { status } = spawnSync('git', archive, { cwd: ROOT });
   context.skip(status !== 0, `the git history does not contain ${commit}`);
   execFileSync('tar', ['-xf', 'release.tar'], { cwd: checkout });

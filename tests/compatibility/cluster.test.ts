@@ -8,9 +8,12 @@ import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
 import { SurvivingBatches } from '../../engine/distributed/recovery/batches.ts';
 import { readHistory } from '../../engine/distributed/recovery/history.ts';
-import { FRAME_BYTES_MAX, FrameReader } from '../../engine/drivers/tcp/frames.ts';
-import { decodeControl } from '../../engine/drivers/tcp/greeting.ts';
-import { readDiskId, readServerFile } from '../../engine/drivers/tcp/server-file.ts';
+import { loadServerState } from '../../engine/drivers/tcp/server-directory.ts';
+import {
+  readDiskId,
+  readServerFile,
+  writeServerFile,
+} from '../../engine/drivers/tcp/server-file.ts';
 import { connect, hex, nodeFiles, serve, text } from '../../engine/node.ts';
 import { expectStoredBatches } from '../support/commit-path.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
@@ -35,17 +38,6 @@ describe.each(releasesWith('wire.json'))('release %s', (release) => {
       const { record, timeMs } = decodeRecord(fromHex(bytes));
       expect(plainJson({ record, timeMs })).toEqual(value);
       expect(hex(stampRecord(encodeRecord(record), timeMs))).toBe(bytes);
-    }
-  });
-
-  test('every handshake frame is accepted', () => {
-    for (const { value, bytes } of wire.handshake) {
-      const received: unknown[] = [];
-      const reader = new FrameReader(FRAME_BYTES_MAX, (_from, _to, body) => {
-        received.push(decodeControl(body));
-      });
-      reader.push(fromHex(bytes));
-      expect(received).toEqual([value]);
     }
   });
 });
@@ -73,6 +65,16 @@ test.each(releasesWith('log-servers.zip'))(
   },
 );
 
+test('server.json takes precedence if version 0.1.0 has run the directory last', async () => {
+  const { cluster, directory } = await unpack('0165111b', 'cluster');
+  const path = join(directory, `${cluster.ports[0]}`);
+  const state = readServerFile(path)!;
+  const { node, members } = state.identity!;
+  const started = { ...members, [node!]: { ...members[node!], incarnation: 99 } };
+  writeServerFile(path, { ...state, identity: { ...state.identity!, members: started } });
+  expect((await loadServerState(path, undefined))?.identity?.members).toEqual(started);
+});
+
 const CLUSTERS = ['cluster', 'log-servers'].flatMap((fixture) =>
   releasesWith(`${fixture}.zip`).map((release) => [fixture, release] as const),
 );
@@ -97,10 +99,9 @@ describe.each(CLUSTERS)('%s.zip of release %s', (fixture, release) => {
     expect(await db.get('counter')).toEqual(Uint8Array.of(201, 0, 0, 0, 0, 0, 0, 0));
     const { servers } = await db.status();
     expect(servers.map(({ node }) => node).sort()).toEqual(cluster.nodes?.sort() ?? [11, 12, 13]);
-    if (fixture === 'log-servers') {
-      await using client = await connect(addresses, { encoding: 'utf8', timeoutMs: 50_000 });
-      await expectStoredBatches(client);
-    }
+    await using client = await connect(addresses, { encoding: 'utf8', timeoutMs: 50_000 });
+    if (fixture === 'cluster') await client.setCommitPath('log-servers');
+    await expectStoredBatches(client);
 
     // A server that had an identity keeps it, and counts this start as a new incarnation.
     for (const name of cluster.ports) {

@@ -5,14 +5,14 @@
 //     cluster.json     their ports, and every entry that the cluster held
 //     log-servers.*    the same on the commit path `log-servers`. A fourth server joined after the
 //                      snapshots, so both the snapshots and the logs contain a roster.
-//     wire.json        samples of every message and log record, and the TCP handshake
+//     wire.json        samples of every message and log record
 
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
-import { concatBytes, hex } from '../../engine/base/bytes.ts';
+import { hex } from '../../engine/base/bytes.ts';
 import type { Database } from '../../engine/index.ts';
 import { Processes } from '../cli/cluster/processes.ts';
 import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
@@ -88,30 +88,13 @@ async function wireSamples(checkout: string, directory: string) {
   const load = (path: string) => importFrom(checkout, 'engine', path);
   const { DATABASE_CODEC } = await load('distributed/codec.ts');
   const { encodeRecord, stampRecord } = await load('distributed/records.ts');
-  const { frameHeader } = await load('drivers/tcp/frames.ts');
-  const { PROTOCOL, wordBytes, encodeControl = wordBytes } = await load('drivers/tcp/greeting.ts');
   const sample = (kind: unknown) =>
     fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 });
   const samples = async (kinds: readonly unknown[]) =>
     (await Promise.all(kinds.map(sample))).flat();
-  const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
-  const coordinators = { version: 7, nodes: [1] };
-  const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
   const [serverFile] = globSync(join(directory, '*/server.json'));
-  const hello = { ...JSON.parse(readFileSync(serverFile!, 'utf8')).identity, isRunning: true };
-  const { clusterId, members } = hello.roster;
+  const { clusterId, members } = JSON.parse(readFileSync(serverFile!, 'utf8')).identity.roster;
   const roster = { type: 'roster', membership: { clusterId, members } };
-  const handshake = [
-    { ferrisdb: PROTOCOL, asks: 'client' },
-    { ...common, id: 32771 },
-    { ...common, nodes: [32771], sinceMs: 1_767_225_601_000 },
-    { ferrisdb: PROTOCOL, asks: 'client', cluster: common.cluster, hello },
-    { ...common, nodes: [1, 11], sinceMs: 1_767_225_601_000, hello },
-    { book, hello },
-    { book },
-    { coordinators },
-    { refused: 'a reason', isReplaced: true },
-  ];
   return {
     messages: (await samples(MESSAGES)).map((value) => ({
       value,
@@ -121,9 +104,5 @@ async function wireSamples(checkout: string, directory: string) {
       value: { record, timeMs },
       bytes: hex(stampRecord(encodeRecord(record), timeMs)),
     })),
-    handshake: handshake.map((value) => {
-      const body = encodeControl(value); // named `wordBytes` in older releases
-      return { value, bytes: hex(concatBytes(frameHeader(0, 0, body.length), body)) };
-    }),
   };
 }

@@ -24,7 +24,7 @@ export class ClusterChanges {
     this.#assertOpen = assertOpen;
   }
 
-  /** @throws FERRIS_UNSUPPORTED if a server is down or runs an older release; FERRIS_NO_QUORUM */
+  /** @throws FERRIS_UNSUPPORTED if a server is down; FERRIS_NO_QUORUM */
   async retain(retention: Retention | undefined): Promise<void> {
     this.#assertOpen();
     const call = { admin: 'retain', retention } as const;

@@ -159,7 +159,7 @@ export class ClusterDatabase<
   /**
    * Sets the route of all commits. With `log-servers`, write throughput grows with the number of
    * servers, at about twice the latency. Leaving `direct` for the first time requires every server
-   * to be running and upgraded.
+   * to be running.
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
    * @example
    * await db.setCommitPath('log-servers');

@@ -65,7 +65,7 @@ export function completeStatus(
   addressOf: AddressLookup | undefined,
 ): ClusterStatus {
   const { ranges, servers, metrics } = status;
-  const coordinators = [...(status.coordinators ?? []), ...nonVoters];
+  const coordinators = [...status.coordinators, ...nonVoters];
   const processes = addressOf === undefined ? [] : processesOf(coordinators, servers, addressOf);
   const addresses = Object.fromEntries(
     processes.flatMap(({ address, nodes }) => nodes.map((node) => [node, address])),
@@ -83,7 +83,7 @@ export function completeStatus(
 async function findNonVoters(
   client: ClusterClient,
   addressOf: AddressLookup,
-  { coordinators = [], servers }: DatabaseStatus,
+  { coordinators, servers }: DatabaseStatus,
 ): Promise<CoordinatorHealth[]> {
   const listed = new Set([...coordinators, ...servers].map(({ node }) => node));
   const unlisted = (client.knownNodes?.() ?? []).filter(

@@ -62,7 +62,7 @@ export async function connect<
   const canonical = addresses.map((address) => formatAddress(addressOf(address)));
   const { id, hello, ...known } = await requestNodeId(canonical, 'client', key);
   const endpoint = new Endpoint({ ...known, nodes: [id], key });
-  if (hello !== undefined) endpoint.verify(hello, true);
+  endpoint.verify(hello, true);
   const own = endpoint.network(id);
   const network = { ...own, close: () => void endpoint.close() };
   const { coordinators } = endpoint;

@@ -19,7 +19,7 @@ export interface FilesTerms {
   /** A checksum of the text of the application's wrapper or backend, if there is one. */
   readonly filesCode?: number;
   readonly hasOwnMount?: boolean;
-  readonly isReadOnly?: boolean;
+  readonly isReadOnly: boolean;
   /** The sample as it is stored. The wrappers run only when this is read. */
   readonly sample?: Uint8Array;
 }

@@ -123,14 +123,14 @@ export interface Terms extends FilesTerms {
   /** Every release must keep this field. */
   readonly version: number;
   readonly hasMerge: boolean;
-  readonly hasFilter?: boolean;
-  readonly hasClock?: boolean;
+  readonly hasFilter: boolean;
+  readonly hasClock: boolean;
   /** The store options that are plain values, in a form that can be compared. */
   readonly settings: string;
   /** The reason why the store fell back to another storage backend, if it did. */
   readonly notice: string | undefined;
   /** A notice about something other than a fallback. */
-  readonly otherNotice?: string | undefined;
+  readonly otherNotice: string | undefined;
 }
 
 /** @param opened the store, if this opener has started it */
@@ -190,7 +190,7 @@ function conflictOf(terms: Terms, wanted: Terms, { files }: BackendOptions): str
     clock: 'hasClock',
   } as const;
   for (const [option, has] of Object.entries(functions))
-    if (terms[has] === !wanted[has])
+    if (terms[has] !== wanted[has])
       return `${terms[has] ? 'with' : 'without'} a ${option} function; pass the same ${option} option to every open`;
   if (terms.isReadOnly && !wanted.isReadOnly)
     return 'for reading only; close that opener, and open the database for writing first';

@@ -105,10 +105,6 @@ export class BackendServer {
       if (direct === undefined) return joinedResponse(await backend.getMany(parts, snapshot));
       return returnAfterYield(joinedResponse(parts.map((key) => direct.getNow(key, snapshot))));
     },
-    watchRange: async ({ id, start, end, ignoresExpiry }) => {
-      await this.#backend().watchRange(id, start, end, ignoresExpiry);
-      return ignoresExpiry;
-    },
     snapshotNow: async (id) => {
       this.#backend().snapshotNow(id);
       return undefined;

@@ -33,7 +33,6 @@ import {
   type ParameterNames,
   type SnapshotId,
   type Ticket,
-  type WatchId,
 } from '../backend.ts';
 import type { LocalOptions } from '../local/open-local.ts';
 import { soon } from '../scheduling.ts';
@@ -58,6 +57,7 @@ const DATA_CALLS: ParameterNames<Omit<Methods, keyof Administration>> = {
   closeScan: ['scan'],
   commit: ['commit', 'sync'],
   watch: ['id', 'key', 'seen'],
+  watchRange: ['id', 'start', 'end', 'ignoresExpiry'],
   cancelWatch: ['id'],
   snapshot: [],
   releaseSnapshot: ['id'],
@@ -85,11 +85,6 @@ export interface CustomCalls {
   getJoined: {
     request: { keys: Uint8Array<ArrayBuffer>; snapshot: SnapshotId | undefined };
     response: Uint8Array | (Uint8Array | undefined)[];
-  };
-  watchRange: {
-    request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined; ignoresExpiry?: true };
-    /** Repeats `ignoresExpiry`, unless the owner's release does not have that option. */
-    response: true | undefined;
   };
   /** Takes a snapshot under an ID that the page chose, so that the page need not wait. */
   snapshotNow: { request: SnapshotId; response: undefined };

@@ -23,7 +23,7 @@ import {
   type Ticket,
   type WatchId,
 } from '../backend.ts';
-import { sleep, soon } from '../scheduling.ts';
+import { soon } from '../scheduling.ts';
 import { LastWrites, openWithNotes, type PendingWrite } from './last-writes.ts';
 import {
   bodyOf,
@@ -35,9 +35,6 @@ import {
   splitValues,
 } from './protocol.ts';
 import type { WorkerClient } from './worker-client.ts';
-
-/** An owner without `ignoresExpiry` fires the watch of a large range at once, so it is polled. */
-const POLL_MS = 1000;
 
 /** Writes that will be sent together at the end of the tick. */
 interface PendingWrites {
@@ -96,6 +93,7 @@ export class RemoteBackend implements Backend {
   readonly openScan = this.#stub('openScan');
   readonly nextPage = this.#stub('nextPage');
   readonly watch = this.#stub('watch');
+  readonly watchRange = this.#stub('watchRange');
   readonly snapshot = this.#stub('snapshot');
   readonly positionOf = this.#stub('positionOf');
   readonly receiptsOf = this.#stub('receiptsOf');
@@ -150,21 +148,6 @@ export class RemoteBackend implements Backend {
     });
   }
 
-  async watchRange(
-    id: WatchId,
-    start: Uint8Array,
-    end: Uint8Array | undefined,
-    ignoresExpiry?: true,
-  ): Promise<void> {
-    const request = { id, start: copyOf(start), end: end && copyOf(end) };
-    const pollAtMs = performance.now() + POLL_MS;
-    const isConfirmed = await this.#call(
-      'watchRange',
-      ignoresExpiry ? { ...request, ignoresExpiry } : request,
-    );
-    if (ignoresExpiry && !isConfirmed) await sleep(Math.max(0, pollAtMs - performance.now()));
-  }
-
   cancelWatch(id: WatchId): void {
     if (!this.#client.ended) this.#call('cancelWatch', id).catch(() => {});
   }
@@ -177,7 +160,6 @@ export class RemoteBackend implements Backend {
     return id;
   }
 
-  /** An owner of version 0.1.0 does not know this call and responds with an error. */
   reopenIfFailed(): void {
     this.#call('reopenIfFailed', undefined).catch(() => {});
   }

@@ -5,7 +5,7 @@
 //     commit      the indexes of its unbounded range deletes | its batch
 //
 // A coordinator or a log server derives the entries from a version's writes, so they are the same on
-// every commit path and for clients of every release.
+// every commit path.
 
 import { concatBytes } from '../../base/bytes.ts';
 import { Batch, BatchHeader, readBatch } from '../../lsm/batch.ts';

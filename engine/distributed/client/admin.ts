@@ -24,7 +24,7 @@ export type AdminCall =
   | { readonly admin: 'leave'; readonly key: string; readonly from: NodeId }
   /** Makes exactly these nodes the voting coordinators. New ones must be running. */
   | { readonly admin: 'coordinate'; readonly nodes: readonly NodeId[] }
-  /** Sets the commit path. The first time, every server must be running and upgraded. */
+  /** Sets the commit path. The first time, every server must be running. */
   | { readonly admin: 'path'; readonly path: CommitPath }
   /** Starts the change log or sets its limits. Without `retention`, it discards the log. */
   | { readonly admin: 'retain'; readonly retention?: Retention | undefined }
@@ -53,9 +53,6 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
     if (server === undefined) return 'no such server';
     if (call.admin === 'drain')
       return yield* propose(client, { type: 'drain', server, isWanted: call.isWanted });
-    // A leader that does not list the coordinators predates removal, and would not validate it.
-    if (view.coordinators === undefined)
-      return { rejected: 'the leader cannot remove servers; upgrade the coordinators first' };
     return yield* propose(client, removalOf(server));
   }
   if (call.admin === 'path') return yield* setPath(client, call.path);
@@ -82,9 +79,8 @@ function* setPath(client: DatabaseClient, path: CommitPath): Steps<AdminResult> 
   const view = yield* currentView(client);
   if (view === undefined) return 'no answer';
   if (view.commitPath === undefined) {
-    // Without the record, the cluster can still be downgraded.
     if (path === 'direct') return 'done';
-    const rejection = yield* checkReleases(client, view, false);
+    const rejection = yield* checkRunning(client, view, false);
     if (rejection !== undefined) return rejection;
   }
   return yield* propose(client, { type: 'path', path });
@@ -101,7 +97,7 @@ function* retainChanges(
     if (view === undefined) return 'no answer';
     const { bytesMax, ageMsMax } = view.changeLog ?? {};
     if (bytesMax === retention?.bytesMax && ageMsMax === retention?.ageMsMax) return 'done';
-    const rejection = view.changeLog ? undefined : yield* checkReleases(client, view, true);
+    const rejection = view.changeLog ? undefined : yield* checkRunning(client, view, true);
     if (rejection !== undefined) return rejection;
     const log = client.random.u32();
     result = yield* propose(client, { type: 'retain', basedOn: view.version, log, retention });
@@ -116,25 +112,25 @@ function* currentView(client: DatabaseClient): Steps<DatabaseView | undefined> {
   return now !== undefined && view !== undefined && view.version >= now.version ? view : undefined;
 }
 
-/** Returns a rejection unless every server knows commit paths, and the change log if required. */
-function* checkReleases(
+/** Returns a rejection unless every server responds to a probe. */
+function* checkRunning(
   client: DatabaseClient,
   view: DatabaseView,
   retainsChanges: boolean,
 ): Steps<AdminResult | undefined> {
-  const members = [...(view.coordinators ?? []), ...view.servers].map(({ node }) => node);
+  const members = [...view.coordinators, ...view.servers].map(({ node }) => node);
   const nodes = [...new Set([view.leader, ...members])];
   const responses = yield* waitForAll(
-    nodes.map((node) => (done: Done<boolean>) => probeRelease(client, node, retainsChanges, done)),
+    nodes.map((node) => (done: Done<boolean>) => probe(client, node, retainsChanges, done)),
   );
   const node = nodes.find((_, i) => !responses[i]);
   if (node === undefined) return undefined;
   return {
-    rejected: `node ${node} is not running, or runs an older release; start and upgrade every server, or remove it`,
+    rejected: `node ${node} is not running, or runs version 0.2.0; start or upgrade it, or remove it`,
   };
 }
 
-function probeRelease(
+function probe(
   client: DatabaseClient,
   node: NodeId,
   retainsChanges: boolean,

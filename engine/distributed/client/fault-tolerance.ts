@@ -5,7 +5,7 @@
 //     replicas              13  101  102    one of each range must:  2 may fail
 //
 // A server runs at most one voter and holds at most one replica of a range, so the smaller of the
-// two numbers is exact. The functions use only fields that the leader of every release reports.
+// two numbers is exact.
 
 import type { NodeId } from '../../env/program.ts';
 import type { DatabaseView, ServerView } from '../coordinator/view.ts';
@@ -32,7 +32,7 @@ export interface CoordinatorHealth {
   readonly health: 'healthy' | 'unreachable';
 }
 
-export function votersOf({ coordinators = [] }: DatabaseView): CoordinatorHealth[] {
+export function votersOf({ coordinators }: DatabaseView): CoordinatorHealth[] {
   return coordinators.filter(({ role }) => role !== 'learner');
 }
 

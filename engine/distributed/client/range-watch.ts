@@ -5,8 +5,8 @@
 //
 // 1. A range watch may fire although nothing has changed. It fires whenever a replica fails, falls
 //    behind or loses its range, and its caller then reads the span and starts a new watch.
-// 2. A replica acknowledges the request and each renewal. Servers of releases without the message
-//    ignore the request, so on them the watch fires after one renewal interval, and the caller polls.
+// 2. A replica acknowledges the request and each renewal. Otherwise the watch fires after one
+//    renewal interval.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';

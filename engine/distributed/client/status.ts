@@ -27,8 +27,7 @@ export function* statusOf(client: DatabaseClient, self: NodeId): Steps<DatabaseS
   const nodes = [...new Set([...client.coordinators, ...storage])];
   const measured = yield* waitFor<Measurement[]>((resume) => measureAll(client, nodes, resume));
   const metrics = metricsByPart([...measured, [self, { client: client.metrics }]]);
-  const coordinators = view.coordinators ?? inferCoordinators(client.coordinators, view, metrics);
-  return { ...view, coordinators, metrics };
+  return { ...view, metrics };
 }
 
 /** Reports whether `node` responds as a coordinator. It needs no leader. */
@@ -61,18 +60,4 @@ function measureAll(
       measured.push([node, text === undefined ? undefined : (JSON.parse(text) as NodeMetrics)]);
       if (measured.length === nodes.length) done(measured);
     });
-}
-
-/** During a rolling upgrade, the leader may run a release that does not list the coordinators. */
-function inferCoordinators(
-  nodes: readonly NodeId[],
-  view: DatabaseView,
-  { coordinator }: DatabaseMetrics,
-): NonNullable<DatabaseView['coordinators']> {
-  return nodes.map((node) => ({
-    node,
-    role: coordinator[node]?.role === 'leader' ? 'leader' : 'follower',
-    lag: Math.max(0, view.version - (coordinator[node]?.version ?? 0)),
-    health: node in coordinator ? 'healthy' : 'unreachable',
-  }));
 }

@@ -52,7 +52,7 @@ import { Pulls } from './pulls.ts';
 import { readRecord } from './read-record.ts';
 import { type RosterInput, rosterChange } from './roster-changes.ts';
 import { type BatchDecision, CoordinatorState, type Decision } from './state.ts';
-import { controllerMetrics, type LeaderView, removalObstacle, viewOf } from './view.ts';
+import { controllerMetrics, type DatabaseView, removalObstacle, viewOf } from './view.ts';
 import { VoterCheck } from './voter-check.ts';
 
 export interface RequestHandlerOptions extends LeaderTaskOptions {
@@ -192,7 +192,7 @@ export class CoordinatorRequestHandler
   }
 
   /** Returns the state of the cluster, or undefined if this coordinator is not the leader. */
-  view(raft: Raft): LeaderView | undefined {
+  view(raft: Raft): DatabaseView | undefined {
     if (raft.role !== 'leader') return undefined;
     const seen = this.#tasks.observe(this.#nowTicks, this.#state);
     return viewOf(seen, raft.status(), this.#options, this.#clock.aheadMs, this.#probedTicks);

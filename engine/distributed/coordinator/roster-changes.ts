@@ -38,7 +38,7 @@ export function rosterChange(
   voters: readonly NodeId[],
   silentTicks: number,
 ): LogRecord | undefined {
-  // A snapshot that version 0.1.0 has written lacks the rosters that it did not understand.
+  // A snapshot that version 0.1.0 has written has no roster, although the log had one.
   const roster = newestRoster(seen.state.roster, identity.roster);
   const { clusterId } = roster ?? identity;
   const before = roster?.members ?? firstMembers(identity.members);

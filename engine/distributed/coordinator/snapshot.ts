@@ -41,10 +41,7 @@ import { Tail, type TailEntry } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
 
 const CHUNK_BYTES = 1 << 16;
-/**
- * Version 0.1.0 rejects a snapshot with an additional list, so the roster is stored as the decision
- * of a session that no client can open and that never expires.
- */
+/** The roster is stored as the decision of a session that no client can open and that never expires. */
 const ROSTER_SESSION: SessionId = 0;
 
 const StateHead = layout('coordinator state', {
@@ -73,7 +70,7 @@ const RANGES = list(
 );
 const TAIL = list(tailEntry);
 const PATH = struct({ path: oneOf(COMMIT_PATHS), stored: list(pair(u64(), storedWrites)) });
-/** No commit path has this number, so older releases reject the snapshot. */
+/** Starts the state of the change log. No commit path has this number. */
 const CHANGE_LOG_MARKER = 0xff;
 
 /** Encodes the current state as a sequence of chunks. */

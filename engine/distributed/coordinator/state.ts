@@ -100,7 +100,7 @@ export class CoordinatorState {
   readonly servers = new Map<ServerId, ServerRecord>();
   /** Undefined in simulations whose servers do not verify their directories. */
   roster: Roster | undefined;
-  /** Undefined until an operator sets it, and until then the cluster can be downgraded. */
+  /** Undefined until an operator sets it. */
   commitPath: CommitPath | undefined;
   /** Undefined while changes are not retained. */
   changeLog: RetainedLog | undefined;
@@ -342,7 +342,7 @@ function ascending(servers: ServerId[]): readonly ServerId[] {
 
 /**
  * Returns the decision for a commit that succeeded. Its position in its batch is encoded as the key,
- * because the released formats of responses and snapshots have no other room for it.
+ * because the formats of responses and snapshots have no other room for it.
  */
 export function committedAt(version: Version, position: number): Decision {
   positionKeys[position] ??= Uint8Array.of(position >> 8, position & 0xff);

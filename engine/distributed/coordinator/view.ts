@@ -1,5 +1,4 @@
-// The leader's view of the cluster, for `/system`, `status` and figures. It is sent as JSON, and
-// the optional fields are missing when the leader runs an older release.
+// The leader's view of the cluster, for `/system`, `status` and figures. It is sent as JSON.
 
 import { show } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -32,17 +31,17 @@ export interface DatabaseView {
   /** One entry per storage node, except for removed servers. */
   readonly servers: readonly ServerView[];
   /** Every member of the Raft configuration, whether or not it responds. */
-  readonly coordinators?: readonly MemberView[];
-  readonly replicationFactor?: number;
+  readonly coordinators: readonly MemberView[];
+  readonly replicationFactor: number;
   /** Ranges with fewer live replicas than the replication factor. */
-  readonly underReplicatedRanges?: number;
+  readonly underReplicatedRanges: number;
   /** Ranges without a live replica. */
-  readonly unavailableRanges?: number;
+  readonly unavailableRanges: number;
   /** Commits are being refused because `tailBytes` exceeds `tailBytesMax`. */
-  readonly backPressure?: boolean;
-  readonly tailBytesMax?: number;
+  readonly backPressure: boolean;
+  readonly tailBytesMax: number;
   /** How far cluster time is ahead of the leader's wall clock. */
-  readonly clockAheadMs?: number;
+  readonly clockAheadMs: number;
   /** The route of commits. It is missing, and the route is direct, until one has been set. */
   readonly commitPath?: CommitPath | undefined;
   /** The storage nodes that are commit proxies. On the last path they are log servers too. */
@@ -50,10 +49,6 @@ export interface DatabaseView {
   /** The limits and the approximate size of the change log. Missing unless changes are retained. */
   readonly changeLog?: Retention & { readonly bytes: number };
 }
-
-/** The view that a leader of this release provides. */
-export type LeaderView = DatabaseView &
-  Required<Omit<DatabaseView, 'commitPath' | 'commitProxies' | 'changeLog'>>;
 
 export interface RangeView {
   /** The first key as text, possibly truncated. */
@@ -64,10 +59,10 @@ export interface RangeView {
   readonly copies: readonly {
     readonly server: ServerId;
     readonly serves: boolean;
-    readonly node?: NodeId;
+    readonly node: NodeId;
   }[];
   /** Complete replicas on healthy servers. */
-  readonly liveReplicas?: number;
+  readonly liveReplicas: number;
 }
 
 export interface ServerView {
@@ -78,10 +73,10 @@ export interface ServerView {
   readonly lag: Version;
   readonly bytes: number;
   readonly perSecond: number;
-  readonly health?: Health;
-  readonly isDraining?: boolean;
+  readonly health: Health;
+  readonly isDraining: boolean;
   /** The number of ranges that the server holds or is copying. */
-  readonly replicas?: number;
+  readonly replicas: number;
   /** Set if it is a log server of commits that some replica has not persisted yet. */
   readonly holdsBatches?: true;
 }
@@ -121,7 +116,7 @@ export function viewOf(
   { replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
   clockAheadMs: number,
   probedTicks?: ReadonlyMap<NodeId, number>,
-): LeaderView {
+): DatabaseView {
   const { version, floor, tail, sessions, map, servers, commitPath, changeLog } = seen.state;
   const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
   const ranges = map.ranges.map((range) => ({
@@ -155,7 +150,7 @@ export function viewOf(
 
 /** Derives the controller's metrics from the view, so that the two always agree. */
 export function controllerMetrics(
-  { ranges, servers, underReplicatedRanges }: LeaderView,
+  { ranges, servers, underReplicatedRanges }: DatabaseView,
   changesProposed: number,
 ): ControllerMetrics {
   const reachable = servers.filter(({ health }) => health !== 'unreachable');

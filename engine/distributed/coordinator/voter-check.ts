@@ -2,9 +2,7 @@
 //
 // Raft requires only a majority of the new configuration to respond, so it accepts a mistyped node
 // ID, and the group silently tolerates one failure less. The leader therefore probes every new
-// voter first. The probe is `measure`, which all releases support and whose response shows whether
-// the node is a coordinator. With a commit path or a change log it is `probe`, which excludes the
-// releases that could not apply the log.
+// voter first. The response shows whether the node is a coordinator.
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -37,10 +35,10 @@ export class VoterCheck {
   }
 
   /** Probes the nodes that have not responded yet. */
-  probe(outbox: Sender<DatabaseMessage>, { commitPath, retainsChanges }: CoordinatorState): void {
+  probe(outbox: Sender<DatabaseMessage>, { retainsChanges }: CoordinatorState): void {
     const { request } = this.message;
-    const type = commitPath === undefined && !retainsChanges ? 'measure' : 'probe';
-    for (const node of this.#unconfirmed) outbox.send(node, { type, request, retainsChanges });
+    for (const node of this.#unconfirmed)
+      outbox.send(node, { type: 'probe', request, retainsChanges });
   }
 
   /** Records the response to a probe. */

@@ -187,12 +187,11 @@ export class Gate {
       .filter((peer) => ownEntry(peer) && (peer.isRunning || coordinators.includes(node)));
     const needed = coordinators.some((id) => id !== node) ? Math.max(1, foreign.length) : 0;
     if (entry !== undefined && witnesses.length < needed) return;
-    const admitted = entry === undefined ? this.#admit(node, witnesses, waitedMs) : this.#identity;
+    const admitted = entry === undefined ? this.#admit(node, waitedMs) : this.#identity;
     if (admitted === undefined) return;
 
     const { incarnation = 0, nonce } = entry ?? {};
-    const isUpgraded = entry && (entry.disk === undefined || entry.isUpgraded);
-    const members = { ...admitted.members, [node]: { disk, incarnation, nonce, isUpgraded } };
+    const members = { ...admitted.members, [node]: { disk, incarnation, nonce } };
     const clusterId = admitted.clusterId ?? lowestId(Object.values(members).map((m) => m.disk));
     this.#isRunning = this.#update({ ...admitted, clusterId, members });
     this.#noteClaim(this.hello);
@@ -285,22 +284,18 @@ export class Gate {
     if (node === undefined || this.#identity.node === undefined) return;
     const entry = ownEntry(server) ?? (this.#isFounder(node) ? undefined : { incarnation: 0 });
     if (entry === undefined) return;
-    const { incarnation, nonce, isUpgraded }: Member = entry;
-    const claim = { disk, incarnation, nonce, isUpgraded, storage, hasCounters };
+    const { incarnation, nonce }: Member = entry;
+    const claim = { disk, incarnation, nonce, storage, hasCounters };
     const listed = this.#identity.roster?.members ?? {};
     if (isNews(listed, node, claim) && isNews(this.#claims, node, claim))
       this.#claims = { ...this.#claims, [node]: claim };
   }
 
   /** Returns the identity with which a new directory starts, or undefined if it must wait. */
-  #admit(node: NodeId, witnesses: readonly Hello[], waitedMs: number): Identity | undefined {
+  #admit(node: NodeId, waitedMs: number): Identity | undefined {
     const { founders } = this.#options;
     const own = this.#identity;
-    // Rule 5 cannot hold while a coordinator of version 0.1.0 may be the leader.
-    if (!this.#isFounder(node))
-      return witnesses.every((peer) => peer.commitsRoster)
-        ? undefined
-        : witnesses.reduce(learnFrom, own);
+    if (!this.#isFounder(node)) return undefined; // rule 5
     if (founders.length === 1 && waitedMs < SOLE_FOUNDER_WAIT_MS) return undefined;
     const peers = founders.flatMap((id) => this.#accepted.get(id) ?? []);
     const group = [own, ...peers];
@@ -308,8 +303,7 @@ export class Gate {
       const entries = group.map((one) => [one.node, { disk: one.disk, incarnation: 0 }]);
       return { ...own, members: Object.fromEntries(entries) };
     }
-    // A release without disk IDs makes no promises; it vouches by never having met this node.
-    const vouchers = peers.filter((peer) => !peer.disk || peer.promises[node] === own.disk);
+    const vouchers = peers.filter((peer) => peer.promises[node] === own.disk);
     return 2 * vouchers.length > founders.length - 1 ? peers.reduce(learnFrom, own) : undefined;
   }
 

@@ -11,7 +11,7 @@
 //
 // 1. A member's disk ID never changes, and its incarnation only increases.
 // 2. A newer version replaces an older one as a whole. Tables are merged by gossip only until the
-//    first version is committed: during bootstrap, and during an upgrade from version 0.1.0.
+//    first version is committed: during bootstrap, and among the directories of version 0.1.0.
 // 3. Servers that are admitted concurrently can choose different cluster IDs. The lowest one wins.
 //    Two servers belong to different clusters only if they also disagree about a disk.
 
@@ -21,14 +21,12 @@ import type { NodeId } from '../../env/program.ts';
 export const FOUNDER_STORAGE_OFFSET = 10;
 
 export interface Member {
-  /** Absent while the server runs a release without disk IDs. */
+  /** Absent until the server has claimed its entry, if its directory is from version 0.1.0. */
   readonly disk?: string | undefined;
   /** Increases each time the server starts. */
   readonly incarnation: number;
   /** Random for each start, so two copies of a directory differ even at the same incarnation. */
   readonly nonce?: number | undefined;
-  /** The directory predates disk IDs, so the server may be rolled back to a release without them. */
-  readonly isUpgraded?: boolean | undefined;
   /** The server's version has the counter operators of lsm/operators.ts. */
   readonly hasCounters?: boolean | undefined;
   /** The node ID of the server's storage server. Default: the ID under which it is listed. */
@@ -79,7 +77,7 @@ export interface Hello extends Identity {
   readonly storage?: NodeId | undefined;
   /** The nonce of the incarnation that this process may start after sending the hello. */
   readonly nextNonce?: number | undefined;
-  /** Absent in version 0.1.0, whose leaders commit no roster. */
+  /** Always true. Version 0.1.0 omits it, and is refused. */
   readonly commitsRoster?: boolean | undefined;
   /** See `Member`. */
   readonly hasCounters?: boolean | undefined;
@@ -119,12 +117,10 @@ export function findMismatch(subject: Identity | Hello, witness: Identity): Mism
     return recorded?.incarnation ? 'stale' : undefined;
   }
   if (recorded === undefined) return undefined;
-  // A release without disk IDs cannot be verified, but it never owns a directory created with one.
-  if (subject.disk === undefined)
-    return recorded.disk === undefined || recorded.isUpgraded ? undefined : 'foreign';
   if (recorded.disk === undefined)
     return claimed.disk === undefined && isBehind(claimed, recorded) ? 'stale' : undefined;
-  if (recorded.disk !== subject.disk) return recorded.isUpgraded ? 'stale' : 'foreign';
+  // An entry without a disk ID belongs to a copy from before the server had one.
+  if (recorded.disk !== subject.disk) return claimed.disk === undefined ? 'stale' : 'foreign';
   return isBehind(claimed, recorded) ? 'stale' : undefined;
 }
 
@@ -183,7 +179,7 @@ export function isNews(members: Members, node: NodeId, claim: Member): boolean {
   const listed = members[node];
   if (isTaken(members, node, claim)) return false;
   if (listed === undefined || listed.hasLeft || supersedes(claim, listed)) return true;
-  // A leader of an earlier version records only the fields that it knows.
+  // The first roster has neither field, and a leader of version 0.7.0 omits the second.
   const addsField = (['storage', 'hasCounters'] as const).some(
     (name) => claim[name] && !listed[name],
   );

@@ -1,5 +1,4 @@
-// Tells active clients which commit proxy to use. The leader and the proxies both do so, and
-// released clients ignore the message.
+// Tells active clients which commit proxy to use. The leader and the proxies both do so.
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';

@@ -8,11 +8,11 @@
 \* included, so the model does not depend on which feeder was assigned. No log is lost, so any verdict
 \* of divergence is wrong.
 \* Modeled: elections; outdated assignments; delayed pulls and responses; a server that is trimmed past
-\* while the map does not list it; a server that runs an older release.
-\* Not modeled: data and crashes (Storage.tla); downgrades; servers that arrive after the probe.
+\* while the map does not list it.
+\* Not modeled: data and crashes (Storage.tla).
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Followers.cfg Followers
-\* "Bug" removes one rule; each of these breaks an invariant (README.md): "no probe", "any term",
+\* "Bug" removes one rule; each of these breaks an invariant (README.md): "any term",
 \* "lagging feeder responds", "late trimmed", "follow outlives trimmed".
 EXTENDS Naturals, Sequences
 CONSTANTS MaxLog, MaxTerm, Bug
@@ -20,24 +20,22 @@ VARIABLES log,       \* the term of each committed version
           trim, path,
           checked,   \* the newest term whose leader has received a pull
           suspected, \* a first pull in a term was past the start of that term
-          upgraded, applied,
+          applied,
           assigned,  \* the term of the server's assignment, or 0
           pull,      \* the latest pull or its response: [type, after, value]
           feed,      \* the response to the latest `follow`: <<after, upTo>>
           ordered    \* every response so far has continued from the applied version, and moved forward
-vars == <<log, trim, path, checked, suspected, upgraded, applied, assigned, pull, feed, ordered>>
+vars == <<log, trim, path, checked, suspected, applied, assigned, pull, feed, ordered>>
 leader == <<log, trim, path, checked, suspected>>
-server == <<upgraded, applied, assigned, ordered>>
+server == <<applied, assigned, ordered>>
 Now == Len(log)
 Term == log[Now]
 None == [type |-> "none", after |-> 0, value |-> 0]
 
 Init == /\ log = <<1>> /\ trim = 0 /\ path = "direct" /\ checked = 0 /\ suspected = FALSE
-        /\ upgraded = FALSE /\ applied = 0 /\ assigned = 0 /\ pull = None /\ feed = <<>> /\ ordered = TRUE
+        /\ applied = 0 /\ assigned = 0 /\ pull = None /\ feed = <<>> /\ ordered = TRUE
 
-Upgrade == upgraded' = TRUE /\ UNCHANGED <<leader, applied, assigned, ordered, pull, feed>>
-SetPath == /\ upgraded \/ Bug = "no probe"
-           /\ path' = "followers" /\ UNCHANGED <<log, trim, checked, suspected, server, pull, feed>>
+SetPath == path' = "followers" /\ UNCHANGED <<log, trim, checked, suspected, server, pull, feed>>
 Commit == /\ Now < MaxLog /\ \E t \in Term..MaxTerm : log' = Append(log, t)
           /\ UNCHANGED <<trim, path, checked, suspected, server, pull, feed>>
 Trim == trim' \in trim + 1 .. Now /\ UNCHANGED <<log, path, checked, suspected, server, pull, feed>>
@@ -49,12 +47,12 @@ Respond == /\ pull.type = "pull" /\ checked' = Term
                       ELSE [pull EXCEPT !.type = "assigned", !.value = Term]
            /\ UNCHANGED <<log, trim, path, server, feed>>
 Assign == /\ pull.type = "assigned" /\ assigned' = pull.value /\ pull' = None
-          /\ UNCHANGED <<leader, upgraded, applied, ordered, feed>>
+          /\ UNCHANGED <<leader, applied, ordered, feed>>
 \* The server restarts empty at the trimmed version, and cancels its pending `follow`.
 CanReset == pull.type = "trimmed" /\ (pull.after = applied \/ Bug = "late trimmed")
 Reset == /\ CanReset /\ applied' = pull.value /\ pull' = None
          /\ feed' = IF Bug = "follow outlives trimmed" THEN feed ELSE <<>>
-         /\ UNCHANGED <<leader, upgraded, assigned, ordered>>
+         /\ UNCHANGED <<leader, assigned, ordered>>
 
 \* A coordinator that has applied v and is in term t responds. Its term is compared when it responds,
 \* because the term may change while the request is held.
@@ -65,12 +63,11 @@ Feed == /\ assigned > 0 /\ \E v \in 1..Now : \E t \in log[v]..MaxTerm :
         /\ UNCHANGED <<leader, server, pull>>
 Follow == /\ feed # <<>> /\ applied' = feed[2] /\ feed' = <<>>
           /\ ordered' = (ordered /\ feed[1] = applied /\ feed[2] >= applied)
-          /\ UNCHANGED <<leader, upgraded, assigned, pull>>
+          /\ UNCHANGED <<leader, assigned, pull>>
 
-Next == Upgrade \/ SetPath \/ Commit \/ Trim \/ Pull \/ Respond \/ Assign \/ Reset \/ Feed \/ Follow
+Next == SetPath \/ Commit \/ Trim \/ Pull \/ Respond \/ Assign \/ Reset \/ Feed \/ Follow
 Spec == Init /\ [][Next]_vars
 
-Understood == pull.type = "assigned" => upgraded
 NoFalseDivergence == ~suspected
 InOrder == ordered
 \* A server discards its replicas only if its next version is gone.

@@ -14,9 +14,6 @@ import type { RangeView } from '../coordinator/view.ts';
 import type { ReadPoint } from '../messages.ts';
 import type { ServerId } from '../records.ts';
 
-/** Leaders of older releases do not report the replication factor. */
-const DEFAULT_REPLICATION_FACTOR = 3;
-
 /** Returns the cluster's status, or undefined if no leader provides a current range map. */
 export function* survey(client: DatabaseClient, self: NodeId): Steps<DatabaseStatus | undefined> {
   // A deposed leader, or one that is still replaying its log, would report an outdated map.
@@ -33,8 +30,8 @@ export function countIrreplaceable(status: DatabaseStatus, self: NodeId): number
     const metrics = status.metrics.storage[node];
     return metrics !== undefined && !metrics.damaged;
   };
-  const isOnSelf = ({ server, serves, node }: RangeView['copies'][number]): boolean =>
-    serves && (node ?? status.servers.find((other) => other.server === server)?.node) === self;
+  const isOnSelf = ({ serves, node }: RangeView['copies'][number]): boolean =>
+    serves && node === self;
   return status.ranges.filter(
     (range) => range.copies.some(isOnSelf) && !livePeers(status, range, self).some(isUndamaged),
   ).length;
@@ -42,7 +39,7 @@ export function countIrreplaceable(status: DatabaseStatus, self: NodeId): number
 
 /** Reports whether the earlier stores of node `self`, which now has the ID `id`, are redundant. */
 export function isRebuilt(status: DatabaseStatus, self: NodeId, id: ServerId): boolean {
-  const { ranges, replicationFactor = DEFAULT_REPLICATION_FACTOR } = status;
+  const { ranges, replicationFactor } = status;
   return ranges.every(
     (range) => isServedBy(range, id) || livePeers(status, range, self).length >= replicationFactor,
   );

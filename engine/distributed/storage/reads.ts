@@ -154,7 +154,7 @@ export class Reads {
     const sequence = kept ?? holds.sequenceAt(version, { start, end });
     const page = sequence === undefined ? undefined : this.#page(message, sequence);
     if (page === undefined) {
-      // Clients of every release respond to `moved` by trying another replica.
+      // A client responds to `moved` by trying another replica.
       const outcome = replica === 'moved' || sequence !== undefined ? 'moved' : 'too old';
       this.counts.readsTurnedAway++;
       outbox.send(from, { type: 'page', request, outcome, more: false, entries: NOTHING });

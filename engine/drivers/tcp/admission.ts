@@ -8,7 +8,6 @@ import { isJoiner, SYSTEM_RANDOM } from './bootstrap.ts';
 import { discover } from './discovery.ts';
 import type { Endpoint } from './endpoint.ts';
 import { type DiscoveryResponse, PROTOCOL } from './greeting.ts';
-import { legacyHello } from './legacy.ts';
 
 export interface AdmissionOptions {
   readonly gate: Gate;
@@ -126,11 +125,7 @@ export class Admission {
     if (this.#canceled.signal.aborted) return undefined;
     this.#clusters.set(address, response.cluster);
     if (response.cluster !== cluster) return `${address}: a member of ${response.cluster}`;
-    const { book } = response;
-    const listed = Object.keys(book)
-      .map(Number)
-      .filter((node) => book[node]?.address === address);
-    const hello = response.hello ?? legacyHello(book, listed);
+    const { hello } = response;
     const mismatch = endpoint.verify(hello, true);
     if (mismatch !== undefined) return `${address}: ${mismatch} directory`;
     if (!hello.isRunning) this.#waiting.add(address);

@@ -6,13 +6,13 @@ import { emptyIdentity } from '../../distributed/identity/gate.ts';
 import {
   FOUNDER_STORAGE_OFFSET,
   type Identity,
+  type Member,
   ownEntry,
 } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { discover } from './discovery.ts';
-import { PROTOCOL } from './greeting.ts';
+import { type AddressMap, PROTOCOL } from './greeting.ts';
 import { type JoinOptions, waitForNodeId } from './join.ts';
-import { legacyMembers } from './legacy.ts';
 import { FOUNDERS_MAX } from './node-ids.ts';
 import type { ServerState } from './server-file.ts';
 
@@ -58,7 +58,7 @@ async function assertNoOtherCluster(cluster: string, options: BootstrapOptions):
   const check = async (seed: string): Promise<void> => {
     const request = { ferrisdb: PROTOCOL, asks: 'client' } as const;
     const response = await discover(seed, request, key).catch(() => undefined);
-    if (!response || response.cluster === cluster || response.hello?.isRunning === false) return;
+    if (!response || response.cluster === cluster || !response.hello.isRunning) return;
     const message = `cannot found a cluster with ${seed}, which already belongs to one; to join that cluster, leave this server's own address out of the list of servers`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   };
@@ -108,12 +108,25 @@ export function otherCluster(own: string): FerrisError {
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Creates the identity of a new directory, or of a legacy one (legacy.ts). */
+/** Creates the identity of a new directory, or of one that version 0.1.0 left without an identity. */
 export function newIdentity(state: ServerState): Identity {
   const node = state.coordinator ?? state.storage;
   const identity = emptyIdentity(node, SYSTEM_RANDOM);
-  const members = legacyMembers(state.book);
+  const members = startedMembers(state.book);
   return node in members ? { ...identity, members } : identity;
+}
+
+/** The servers that have started. Start times serve as incarnations, to detect an outdated copy. */
+function startedMembers(book: AddressMap): Record<NodeId, Member> {
+  const members: Record<NodeId, Member> = {};
+  const processes = new Set<string>();
+  // Integer keys are listed in ascending order, so a coordinator precedes its storage server.
+  for (const [node, { address, sinceMs }] of Object.entries(book)) {
+    const process = `${address} ${sinceMs}`;
+    if (sinceMs > 0 && !processes.has(process)) members[Number(node)] = { incarnation: sinceMs };
+    processes.add(process);
+  }
+  return members;
 }
 
 /** True if the server is not a founder, and the cluster has not admitted it yet. */

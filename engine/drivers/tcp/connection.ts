@@ -2,9 +2,8 @@
 //
 // 1. The first frame must be a short control message (greeting.ts), and must arrive promptly.
 //    Otherwise the peer is told why, and the connection is closed.
-// 2. Both sides send heartbeats, and close the connection after 10 seconds of silence. TCP itself
-//    can take 15 minutes to detect a vanished peer. Legacy peers (legacy.ts) send no heartbeats, so
-//    their silence counts only on an outgoing connection with unanswered messages.
+// 2. Both sides send receipts (multiplexer.ts) as heartbeats, and close the connection after 10
+//    seconds of silence. TCP itself can take 15 minutes to detect a vanished peer.
 // 3. A peer that stops reading is disconnected when its buffer is full. The buffered messages are
 //    lost, which the `Network` contract allows.
 
@@ -18,7 +17,7 @@ import {
   decodeControl,
   encodeControl,
 } from './greeting.ts';
-import { BUFFER_BYTES_MAX, CONNECTION_NODE, Multiplexer } from './multiplexer.ts';
+import { BUFFER_BYTES_MAX, Multiplexer } from './multiplexer.ts';
 import { explainSocketError, isTlsHello } from './sockets.ts';
 
 const GREETING_TIMEOUT_MS = 5_000;
@@ -27,17 +26,12 @@ const CLOSE_TIMEOUT_MS = 1_000;
 const TICK_MS = 1_000;
 const SILENT_TICKS_MAX = 10;
 const HEARTBEAT_TICKS = 3;
-/** A heartbeat is a receipt (multiplexer.ts), or an empty frame to the same ID from an older release. */
-export const HEARTBEAT_NODE: NodeId = CONNECTION_NODE;
 
 export interface ConnectionListener {
   readonly onControl: (control: ControlMessage) => void;
   readonly onMessage: FrameHandler;
-  /**
-   * Called when a large message between the two nodes has advanced, in either direction. Both are
-   * undefined if an older release sends a large message whole, which delays every pair of nodes.
-   */
-  readonly onProgress?: (remote?: NodeId, local?: NodeId) => void;
+  /** Called when a large message between the two nodes has advanced, in either direction. */
+  readonly onProgress?: (remote: NodeId, local: NodeId) => void;
   /** @param reason undefined after an orderly close */
   readonly onClose: (reason: Error | undefined) => void;
 }
@@ -54,8 +48,6 @@ export class Connection {
   readonly #ticker: ReturnType<typeof setInterval>;
   #hasGreeted = false;
   #hasReceived = false;
-  #peerSendsHeartbeats = false;
-  #awaitsResponse = false;
   #ticks = 0;
   #silentTicks = 0;
   #reason: Error | undefined;
@@ -89,12 +81,11 @@ export class Connection {
 
   sendControl(control: ControlMessage): void {
     this.#write(0, 0, encodeControl(control));
-    // A receipt after the greeting tells the peer that it may send fragments.
+    // Version 0.7.0 sends its messages whole until it has received a receipt.
     if ('nodes' in control) this.#multiplexer.sendReceipt();
   }
 
   send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
-    this.#awaitsResponse = this.isOutgoing;
     this.#multiplexer.send(from, to, bytes, isUrgent);
     this.#limitBuffer();
   }
@@ -149,7 +140,6 @@ export class Connection {
   #tick(): void {
     if (!this.#hasGreeted) return;
     if (this.#ticks++ % HEARTBEAT_TICKS === 0) this.#multiplexer.sendReceipt();
-    if (!this.#peerSendsHeartbeats && !this.#awaitsResponse) return;
     if (++this.#silentTicks < SILENT_TICKS_MAX) return;
     this.#abort(`no data received for ${(SILENT_TICKS_MAX * TICK_MS) / 1000} s`);
   }
@@ -163,15 +153,12 @@ export class Connection {
     if (!this.#hasReceived && isTlsHello(chunk))
       this.refuse('the peer uses a secret, but this server has none');
     this.#hasReceived = true;
-    this.#awaitsResponse = false;
     this.#silentTicks = 0;
     if (this.#reason !== undefined) return;
     try {
       this.#reader.push(chunk);
       this.#multiplexer.endRead();
       if (this.#multiplexer.owesReceipt) this.#scheduleReceipt();
-      if (!this.#multiplexer.isNegotiated && this.#reader.pendingBytes > FRAGMENT_BYTES)
-        this.#listener.onProgress?.();
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       this.refuse(error.message.replace(`${error.code}: `, ''));
@@ -180,7 +167,6 @@ export class Connection {
 
   #receiveFrame(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     if (this.#reason !== undefined) return;
-    if (to === HEARTBEAT_NODE) this.#peerSendsHeartbeats = true;
     if (to === 0) {
       const control = decodeControl(bytes);
       clearTimeout(this.#greetingTimer);

@@ -23,7 +23,7 @@ export interface NoAssignment {
 
 /** Failures that a retry cannot fix. They are matched as text, because a peer's refusal has no code. */
 const MISCONFIGURED =
-  /secret does not match|does not use a secret|FerrisDB (?:server|protocol)|of the protocol/;
+  /secret does not match|does not use a secret|FerrisDB (?:server|protocol)|of the protocol|be mixed/;
 const MAY_REQUIRE_SECRET = '; it may require a secret';
 
 const RESPONSE_TIMEOUT_MS = 3_000;
@@ -71,7 +71,7 @@ export async function findNodeId(
 }
 
 export function unreachableError({ summary }: NoAssignment): FerrisError {
-  const hint = /secret|clients/.test(summary) ? '' : '; is it running?';
+  const hint = /secret|clients|be mixed/.test(summary) ? '' : '; is it running?';
   const message = `could not connect to the cluster (${summary})${hint}`;
   return new FerrisError('FERRIS_NO_QUORUM', message);
 }
@@ -129,7 +129,7 @@ async function survey(
 
 /** The directory of a waiting server has not been verified, so it may be from another cluster. */
 function isRunning(outcome: DiscoveryResponse | Error): outcome is DiscoveryResponse {
-  return !(outcome instanceof Error) && outcome.hello?.isRunning !== false;
+  return !(outcome instanceof Error) && outcome.hello.isRunning;
 }
 
 function assignmentIn(outcomes: Outcomes): NodeAssignment | undefined {
@@ -148,8 +148,7 @@ function assertOneCluster(outcomes: Outcomes): void {
   for (const [first, a] of outcomes)
     for (const [second, b] of outcomes) {
       if (!isRunning(a) || !isRunning(b)) continue;
-      const isForeign = a.hello && b.hello && areDifferentClusters(a.hello, b.hello);
-      if (!isForeign && a.cluster === b.cluster) continue;
+      if (a.cluster === b.cluster && !areDifferentClusters(a.hello, b.hello)) continue;
       const message = `${first} and ${second} belong to different clusters; list the servers of one cluster only, and if one of these has lost its directory, stop it`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
@@ -165,12 +164,7 @@ export function discover(
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const socket = dial(addressOf(address), key);
-    const giveUp = (): void => {
-      // A legacy server (legacy.ts) without a secret does not respond to a TLS handshake.
-      const hint =
-        key === undefined || socket.connecting ? '' : '; the server may not use a secret';
-      socket.destroy(new Error(`no response${hint}`));
-    };
+    const giveUp = (): void => void socket.destroy(new Error('no response'));
     const timer = setTimeout(giveUp, RESPONSE_TIMEOUT_MS);
     signal?.addEventListener('abort', giveUp);
     const onControl = (control: ControlMessage): void => {

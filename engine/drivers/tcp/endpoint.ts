@@ -38,7 +38,6 @@ import type {
   MetadataUpdate,
 } from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
-import { legacyHello } from './legacy.ts';
 import { isClient, type NodeIds } from './node-ids.ts';
 import { describeRejection } from './refusal.ts';
 import { Routes } from './routes.ts';
@@ -225,7 +224,7 @@ export class Endpoint {
     if (members === undefined) return false;
     const founders = cluster.split(',').length;
     const listed = [...nodesInUse(members), ...nodes];
-    // A server of version 0.1.0 is listed without its storage server, whose entry is the same.
+    // Until its claim is recorded, a server is listed without its storage node, whose entry is the same.
     const { all } = this.#book;
     const processes = new Set(listed.map((id) => JSON.stringify(all[id])));
     return this.#book.retain(
@@ -298,9 +297,8 @@ export class Endpoint {
             this.#receivers.get(to)?.onMessage(message[0], copyOf(message[1]));
         },
         onProgress: (remote, local) => {
-          for (const node of this.#routes.localIds(connection, remote))
-            for (const [id, { onProgress }] of this.#receivers)
-              if (id === (local ?? id)) onProgress?.(node);
+          const node = this.#routes.localId(connection, remote);
+          if (node !== undefined) this.#receivers.get(local)?.onProgress?.(node);
         },
         onClose: (reason) => this.#detach(connection, reason),
       },
@@ -382,13 +380,12 @@ export class Endpoint {
 
   #receiveGreeting(connection: Connection, greeting: Greeting): void {
     const { cluster } = this.#options;
-    const { nodes, sinceMs, book } = greeting;
+    const { nodes, sinceMs, hello } = greeting;
     if (greeting.cluster !== cluster) {
       connection.refuse(`${CLUSTERS_DIFFER}: ${greeting.cluster} and ${cluster}`);
       return;
     }
     if (isClient(nodes) && this.#refuseIfFull(connection)) return;
-    const hello = { storage: nodes.at(-1), ...(greeting.hello ?? legacyHello(book, nodes)) };
     const mismatch = this.verify(hello, false);
     if (mismatch !== undefined) this.#reject(connection, describeRejection(mismatch, hello));
     else if (this.#state !== 'started' || this.#gate.state !== 'running') connection.close();
@@ -408,7 +405,7 @@ export class Endpoint {
     if (peer !== undefined && hello !== undefined) peer.hello = hello;
     // A hello without a greeting precedes a refusal, and may prove that this server was replaced.
     if (hello !== undefined && (peer !== undefined || connection.isOutgoing))
-      this.verify({ storage: peer?.nodes.at(-1), ...hello }, false);
+      this.verify(hello, false);
     if (peer && !isClient(peer.nodes) && this.#routes.peers.has(connection))
       this.learn(update, connection);
   }
@@ -420,7 +417,7 @@ export class Endpoint {
     this.#reportUnreachable(this.#routes.remove(connection));
   }
 
-  /** A legacy peer (legacy.ts) accepts an update only if it has a book or coordinators. */
+  /** An update is valid only if it has a book or coordinators. */
   get #rosterUpdate(): MetadataUpdate {
     return { book: {}, hello: this.#gate.hello };
   }

@@ -45,11 +45,6 @@ export class FrameReader {
     this.#onFrame = onFrame;
   }
 
-  /** The size of the frame that is being received, once its header is complete. */
-  get pendingBytes(): number {
-    return this.#needBytes - FrameHeader.size;
-  }
-
   /** Consumes received bytes. @throws FERRIS_TOO_LARGE if a frame exceeds `bytesMax` */
   push(chunk: Uint8Array): void {
     this.#chunks.push(chunk);

@@ -12,8 +12,7 @@
 //     < the same from the other side
 //     < { "book": { "21": { "address": "127.0.0.1:4504", "sinceMs": ... } } }
 //
-// Every process forwards the addresses and coordinators that are new to it. A legacy peer neither
-// sends nor reads `hello` (legacy.ts).
+// Every process forwards the addresses and coordinators that are new to it.
 
 import { text, utf8 } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
@@ -22,6 +21,10 @@ import type { NodeId } from '../../env/program.ts';
 import { parseAddress } from './address.ts';
 
 export const PROTOCOL = 1;
+
+/** Both sides of the connection show this message. */
+const FIRST_RELEASE =
+  'FerrisDB 0.1.0 cannot be mixed with 0.8.0 or later; upgrade every server and client of 0.1.0';
 
 export interface AddressEntry {
   readonly address: string;
@@ -61,7 +64,7 @@ export interface ClusterMetadata {
 export interface DiscoveryResponse extends ClusterMetadata {
   readonly ferrisdb: number;
   readonly cluster: string;
-  readonly hello?: Hello | undefined;
+  readonly hello: Hello;
   /** Only a server with a coordinator suggests IDs. */
   readonly id?: NodeId | undefined;
 }
@@ -74,7 +77,7 @@ export interface Greeting extends ClusterMetadata {
   readonly nodes: readonly NodeId[];
   /** Identifies the sender's process. */
   readonly sinceMs: number;
-  readonly hello?: Hello | undefined;
+  readonly hello: Hello;
 }
 
 export interface MetadataUpdate extends Partial<ClusterMetadata> {
@@ -89,6 +92,8 @@ export interface CloseMessage {
 export type ControlMessage =
   DiscoveryRequest | DiscoveryResponse | Greeting | MetadataUpdate | CloseMessage;
 
+type Unchecked = Partial<DiscoveryRequest & Omit<Greeting, 'hello'> & CloseMessage>;
+
 /** The limit for a first message, which is enough for about 2,000 servers. */
 export const CONTROL_BYTES_MAX = 1 << 20;
 
@@ -102,9 +107,12 @@ export function encodeControl(control: ControlMessage): Uint8Array {
  */
 export function decodeControl(bytes: Uint8Array): ControlMessage {
   try {
-    const control = JSON.parse(text(bytes)) as Partial<DiscoveryRequest & Greeting & CloseMessage>;
+    const control = JSON.parse(text(bytes)) as Unchecked;
     if (control.ferrisdb !== undefined && control.ferrisdb !== PROTOCOL)
       throw otherVersion(control.ferrisdb);
+    // Version 0.1.0 has the same protocol number, but sends either no hello or one without the flag.
+    if (control.cluster !== undefined && !control.hello?.commitsRoster)
+      throw new FerrisError('FERRIS_UNSUPPORTED', FIRST_RELEASE);
     if (isControlMessage(control)) return control;
   } catch (error) {
     if (isFerrisError(error)) throw error;
@@ -112,9 +120,7 @@ export function decodeControl(bytes: Uint8Array): ControlMessage {
   throw new FerrisError('FERRIS_UNSUPPORTED', 'the peer does not use the FerrisDB protocol');
 }
 
-function isControlMessage(
-  control: Partial<DiscoveryRequest & Greeting & CloseMessage>,
-): control is ControlMessage {
+function isControlMessage(control: Unchecked): control is ControlMessage {
   if (typeof control.refused === 'string') return true;
   if (control.hello !== undefined && !isIdentity(control.hello)) return false;
   if (control.asks !== undefined) return NODE_KINDS.includes(control.asks);

@@ -14,8 +14,6 @@
 //    A busy process also delays receipts, but then they cover all fragments at once. That shows that
 //    the network had room for more, so the window doubles.
 // 3. A fragment is reported as progress to its receiver, and its receipt to its sender.
-// 4. Messages are sent whole until the first receipt arrives, because older releases send no
-//    receipts and cannot reassemble fragments.
 //
 // A fragment is the frame header of its whole message (frames.ts), followed by the next part of the
 // message. A receipt is the number of fragments received since the previous receipt.
@@ -25,7 +23,7 @@ import { layout, u32, viewOf } from '../../base/layout.ts';
 import { FRAGMENT_BYTES, type NodeId } from '../../env/program.ts';
 import { FRAME_BYTES_MAX, type FrameHandler, FrameHeader, frameHeader, joined } from './frames.ts';
 
-/** Frames for the connection itself go to this ID. No node has it, so every release ignores them. */
+/** Frames for the connection itself go to this ID, which no node has. */
 export const CONNECTION_NODE: NodeId = 0xffff;
 /** The `from` field of such a frame gives its kind. */
 const RECEIPT = 0xffff;
@@ -74,8 +72,6 @@ interface Fragment {
 export class Multiplexer {
   /** The bytes that wait for room in the window. */
   queuedBytes = 0;
-  /** True once a receipt has shown that the peer uses fragments. */
-  isNegotiated = false;
   readonly #host: MultiplexerHost;
   /** The lanes that have messages, in the order of their turns. */
   readonly #lanes = new Map<number, Lane>();
@@ -103,8 +99,7 @@ export class Multiplexer {
   send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent = false): void {
     const pair = pairOf(from, to);
     const lane = this.#lanes.get(pair);
-    const canBypass = bytes.length <= FRAGMENT_BYTES && (isUrgent || lane === undefined);
-    if (canBypass || !this.isNegotiated) {
+    if (bytes.length <= FRAGMENT_BYTES && (isUrgent || lane === undefined)) {
       this.#host.write(from, to, bytes);
       return;
     }
@@ -200,7 +195,6 @@ export class Multiplexer {
   }
 
   #receiveReceipt(fragments: number): void {
-    this.isNegotiated = true;
     const atMs = this.#host.nowMs();
     for (const { lane, sizeBytes, sentAtMs } of this.#unacknowledged.splice(0, fragments)) {
       this.#acknowledgedBytes += sizeBytes;

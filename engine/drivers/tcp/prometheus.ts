@@ -72,11 +72,11 @@ function ofCoordinator(m: CoordinatorMetrics): Metric[] {
 }
 
 function ofCluster(view: ClusterMetrics, m: ControllerMetrics): Metric[] {
-  const unreachable = view.coordinators?.filter(({ health }) => health !== 'healthy');
+  const unreachable = view.coordinators.filter(({ health }) => health !== 'healthy');
   return [
     ['fault_tolerance', view.faultTolerance, 'Server failures that the cluster can survive.'],
-    ['coordinators', view.coordinators?.length, 'Coordinators in the Raft configuration.'],
-    ['unreachable_coordinators', unreachable?.length, 'Coordinators that do not respond.'],
+    ['coordinators', view.coordinators.length, 'Coordinators in the Raft configuration.'],
+    ['unreachable_coordinators', unreachable.length, 'Coordinators that do not respond.'],
     ['storage_servers', view.servers.length, 'Registered storage servers.'],
     ['unreachable_storage_servers', m.serversSilent, 'Storage servers that do not respond.'],
     ['ranges', m.ranges, 'Key ranges.'],

@@ -7,7 +7,8 @@
 import type { Hello } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readdress } from '../../wire/envelope.ts';
-import { type Connection, HEARTBEAT_NODE } from './connection.ts';
+import type { Connection } from './connection.ts';
+import { CONNECTION_NODE } from './multiplexer.ts';
 import { CLIENT_ID_MIN, isClient } from './node-ids.ts';
 
 /** A process whose greeting has been accepted. */
@@ -102,14 +103,14 @@ export class Routes {
     return [from, bytes];
   }
 
-  /** Returns the local IDs of a peer's nodes, or only that of `node` if it is one of them. */
-  localIds(connection: Connection, node?: NodeId): NodeId[] {
-    const { nodes = [], alias } = this.#peers.get(connection) ?? {};
-    return nodes.filter((id) => id === (node ?? id)).map((id) => alias ?? id);
+  /** Returns the local ID of a peer's node, or undefined if the peer has no such node. */
+  localId(connection: Connection, node: NodeId): NodeId | undefined {
+    const peer = this.#peers.get(connection);
+    return peer?.nodes.includes(node) ? (peer.alias ?? node) : undefined;
   }
 
   #freeClientId(): NodeId | undefined {
-    for (let id = HEARTBEAT_NODE - 1; id >= CLIENT_ID_MIN; id--) if (!this.has(id)) return id;
+    for (let id = CONNECTION_NODE - 1; id >= CLIENT_ID_MIN; id--) if (!this.has(id)) return id;
     return undefined;
   }
 }

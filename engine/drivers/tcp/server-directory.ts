@@ -1,8 +1,8 @@
 // A server's directory: its locks, its volumes, and its persistent identity.
 //
 // The identity is kept in DIR/identity/, with a checksum, by the same code as in the simulator
-// (identity-files.ts). server.json is a copy for operators, for tools and for version 0.1.0, which
-// reads nothing else. Either is enough to start from, but a directory with neither is never taken
+// (identity-files.ts). server.json is a copy for operators and tools, and the only record that
+// version 0.1.0 wrote. Either is enough to start from, but a directory with neither is never taken
 // for a new one while it holds data.
 
 import { existsSync, readdirSync } from 'node:fs';

@@ -57,7 +57,7 @@ export class ServerLog {
 
   /** Logs the changes in the leader's view of the cluster. */
   observe(view: DatabaseView): void {
-    const { coordinators = [], servers, underReplicatedRanges, backPressure } = view;
+    const { coordinators, servers, underReplicatedRanges, backPressure } = view;
     for (const { node, health } of [...coordinators, ...servers])
       this.#alert(`node ${node}`, health !== 'healthy', `node ${this.#name(node)} is ${health}`);
     if (view.commitPath !== undefined)
@@ -71,7 +71,7 @@ export class ServerLog {
     const writes = backPressure
       ? 'back-pressure: rejecting writes until the storage servers catch up; if this persists, restart the server that is down or add one'
       : 'back-pressure ended: accepting writes';
-    this.#alert('back-pressure', Boolean(backPressure), writes);
+    this.#alert('back-pressure', backPressure, writes);
   }
 
   /** Logs a problem and, later, its end. */

@@ -7,7 +7,7 @@ import { closeSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { syncDirectory } from './sync-directory.ts';
 
-/** `unescapeName` rejects this name, so no release lists it among the database's files. */
+/** `unescapeName` rejects this name, so it is not listed among the database's files. */
 export const DELAY_MARKER = '=unsynced';
 
 export function createDelayMarker(directory: string): void {

@@ -13,8 +13,7 @@
 //    with a kernel lock is created as `=opening.<token>`, locked, and then renamed. The next holder
 //    removes leftover `=opening.` files, and an opener that was about to rename one fails.
 // 4. lock-owner.ts determines whether an owner has exited.
-// 5. In the first 0.1.0 build, the name ends after the token. It uses the two leading numbers to
-//    check newer lock files, and this version checks its lock files in the same way.
+// 5. A lock file that the first build of 0.1.0 has left ends after the token.
 
 import { closeSync, openSync, readdirSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

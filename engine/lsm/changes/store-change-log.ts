@@ -1,7 +1,6 @@
 // The change log of an embedded store: turning it on and off, applying its limits, and reading it.
 //
-// 1. While it is on, the manifest has format version 2, which earlier releases refuse. They would
-//    otherwise delete the retained logs and write commits that have no time.
+// 1. While it is on, the manifest has format version 2, and lists the retained logs.
 // 2. It is turned on or off only when every write is in a table. The logs that a manifest of version
 //    1 needs therefore never contain time records.
 // 3. Commits are discarded in memory first. A manifest edit follows only if it frees a file.

@@ -1,7 +1,7 @@
 // The statistics that ANALYZE stores for a table, and that the planner reads.
 //
 // They are one value under the key (table ID, 'statistics'). No writer reads that key, and DROP
-// TABLE deletes it with the table's rows, in any release. The value is a list (storage/codec.ts):
+// TABLE deletes it with the table's rows. The value is a list (storage/codec.ts):
 //
 //     version, checksum of the rest, rows, row size, probed rows, sampled rows
 //     n, n x (partial index ID, entries)

@@ -1,7 +1,7 @@
 // The columns and keys that statistics describe, and their stored addresses.
 //
-// ALTER TABLE does not update statistics, and an older release does not know them. An address
-// therefore uses only numbers that are never changed or reused, instead of names or positions:
+// ALTER TABLE does not update statistics. An address therefore uses only numbers that are never
+// changed or reused, instead of names or positions:
 //
 //     (-1, 4, 5)     the column in field 4 of the rows' values (storage/rows.ts)
 //     (0, 0, 1)      the first column of the primary key

@@ -6,7 +6,6 @@ import { rosterChange } from '../../../engine/distributed/coordinator/roster-cha
 import { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
 import { clientGate, emptyIdentity, Gate } from '../../../engine/distributed/identity/gate.ts';
 import {
-  type Hello,
   type Identity,
   isIdentity,
   ownEntry,
@@ -341,7 +340,7 @@ describe('clients', () => {
   });
 });
 
-describe('a release without disk IDs', () => {
+describe('directories without disk IDs', () => {
   /** The start time of each server serves as its incarnation. */
   const STARTED = {
     1: { incarnation: 1_000 },
@@ -349,58 +348,29 @@ describe('a release without disk IDs', () => {
     3: { incarnation: 3_000 },
   };
 
-  function legacy(node: number, members: Identity['members'] = STARTED): Hello {
-    return { node, members, promises: {}, isRunning: true };
+  function upgraded(node: number, members: Identity['members'] = STARTED): Gate {
+    return open({ ...emptyIdentity(node, random), members });
   }
 
-  function upgraded(node: number): Gate {
-    return open({ ...emptyIdentity(node, random), members: STARTED });
-  }
-
-  function meet(gate: Gate, ...peers: readonly Hello[]): Gate {
-    for (const peer of peers) gate.receive(peer, true);
-    gate.decide(FOUNDERS, random, 1_000);
-    return gate;
-  }
-
-  test('a rolling upgrade ends with one cluster ID', () => {
-    const a = meet(upgraded(1), legacy(2));
-    const b = meet(upgraded(2), legacy(3));
-    expect(outcomes(a, b)).toEqual(['running', 'running']);
-    const gates = [a, b, upgraded(3)];
+  test('all servers can be upgraded at once, and agree on a cluster ID', () => {
+    const gates = FOUNDERS.map((node) => upgraded(node));
     connect(gates);
     expect(outcomes(...gates)).toEqual(['running', 'running', 'running']);
     expect(new Set(gates.map(({ identity }) => identity.clusterId)).size).toBe(1);
   });
 
-  test('all servers can be upgraded at once', () => {
-    const gates = FOUNDERS.map(upgraded);
+  test('start times reveal wiped and stale directories', () => {
+    const gates = [fresh(1), upgraded(1)];
+    const peer = upgraded(2, { ...STARTED, 1: { incarnation: 9_000 } });
+    for (const gate of gates) gate.receive(peer.hello, true);
+    expect(outcomes(...gates)).toEqual(['wiped', 'stale']);
+  });
+
+  test('a copy from before the upgrade is stale', () => {
+    const gates = FOUNDERS.map((node) => upgraded(node));
     connect(gates);
-    expect(outcomes(...gates)).toEqual(['running', 'running', 'running']);
-  });
-
-  test('an upgraded server restarts although an old peer recorded a later start time', () => {
-    const a = meet(upgraded(1), legacy(2));
-    const peer = legacy(2, { ...STARTED, 1: { incarnation: 9_000 } });
-    expect(meet(restart(a), peer).state).toBe('running');
-  });
-
-  test('an old peer detects wiped and stale directories', () => {
-    const peer = legacy(2, { ...STARTED, 1: { incarnation: 9_000 } });
-    expect(outcomes(meet(fresh(1), peer), meet(upgraded(1), peer))).toEqual(['wiped', 'stale']);
-  });
-
-  test('old peers vouch for a founder that they have never met', () => {
-    const members = { 1: STARTED[1], 2: STARTED[2] };
-    expect(meet(fresh(3), legacy(1, members)).state).toBe('waiting');
-    expect(meet(fresh(3), legacy(1, members), legacy(2, members)).state).toBe('running');
-  });
-
-  test('an old process is accepted only in place of a directory that was upgraded', () => {
-    const gates = FOUNDERS.map(upgraded);
-    connect(gates);
-    expect(gates[0]?.receive(legacy(2), false)).toBeUndefined();
-    expect(cluster()[0].receive(legacy(2), false)).toBe('foreign');
+    commit(gates);
+    expect(gates[0]?.receive(upgraded(2).hello, false)).toBe('stale');
   });
 });
 

@@ -1,4 +1,4 @@
-// The roster in the coordinators' state: departures, snapshots, and the view of older releases.
+// The roster in the coordinators' state: departures and snapshots.
 
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../engine/base/bytes.ts';

@@ -2,7 +2,7 @@
 
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
 import type { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
-import type { LeaderView } from '../../../engine/distributed/coordinator/view.ts';
+import type { DatabaseView } from '../../../engine/distributed/coordinator/view.ts';
 import type { DatabaseMessage, MessageOf } from '../../../engine/distributed/messages.ts';
 import {
   type CoordinatorView,
@@ -47,7 +47,7 @@ export class TestCluster {
     return this.#leading!.machine!.state;
   }
 
-  get view(): LeaderView {
+  get view(): DatabaseView {
     return this.#leading!.handler!.view(this.#leading!.raft!)!;
   }
 

@@ -10,8 +10,6 @@ import { keyOf, serverOf } from '../../../engine/drivers/tcp/sockets.ts';
 
 const KEY = keyOf('a secret of sufficient length');
 const FIRST_MESSAGE = Buffer.from('{"book":{}}');
-/** Older releases send an empty frame, and this one sends a receipt. */
-const HEARTBEAT = frameHeader(0xffff, 0xffff, 0);
 const RECEIPT = frameHeader(0xffff, 0xffff, 4);
 
 afterEach(() => void vi.useRealTimers());
@@ -30,23 +28,21 @@ async function socketPair(key?: Buffer) {
   return { server, client, accepted };
 }
 
-/** @param address set for an outgoing connection */
-async function established(address?: string) {
+async function established() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const { client: peer, accepted: socket } = await socketPair();
   const listener = {
     onControl: vi.fn(),
     onMessage: vi.fn(),
-    onProgress: vi.fn(),
     onClose: vi.fn(),
   };
-  const connection = new Connection(socket, listener, address);
+  new Connection(socket, listener);
   const receive = (...parts: Uint8Array[]) => {
     peer.write(Buffer.concat(parts));
     return once(socket, 'data');
   };
   await receive(frameHeader(0, 0, FIRST_MESSAGE.length), FIRST_MESSAGE);
-  return { connection, listener, peer, socket, receive };
+  return { listener, peer, socket, receive };
 }
 
 test('a host name that begins with 127. is not a loopback address', () => {
@@ -68,9 +64,8 @@ test('a stalled TLS handshake times out', async () => {
   expect(accepted.destroyed).toBe(true);
 });
 
-test('an outgoing connection is closed when its requests get no response', async () => {
-  const { connection, listener, socket } = await established('127.0.0.1:1');
-  connection.send(1, 2, Uint8Array.of(7));
+test('a silent connection is closed', async () => {
+  const { listener, socket } = await established();
   vi.advanceTimersByTime(10_000);
   expect(socket.destroyed).toBe(true);
   await once(socket, 'close');
@@ -80,7 +75,7 @@ test('an outgoing connection is closed when its requests get no response', async
 test('heartbeats keep a connection open until they stop', async () => {
   const { listener, peer, socket, receive } = await established();
   for (let i = 0; i < 3; i++) {
-    await receive(HEARTBEAT);
+    await receive(RECEIPT, new Uint8Array(4));
     vi.advanceTimersByTime(9_000);
   }
   const [sent] = await once(peer, 'data');
@@ -89,19 +84,4 @@ test('heartbeats keep a connection open until they stop', async () => {
   expect(socket.destroyed).toBe(false);
   vi.advanceTimersByTime(1_000);
   expect(socket.destroyed).toBe(true);
-});
-
-test('a large frame of an older release is progress while it is incomplete', async () => {
-  const { listener, receive } = await established();
-  await receive(frameHeader(1, 2, 10), new Uint8Array(5));
-  expect(listener.onProgress).not.toHaveBeenCalled();
-  await receive(new Uint8Array(5), frameHeader(1, 2, 1 << 20), new Uint8Array(5));
-  expect(listener.onProgress.mock.calls).toEqual([[]]);
-});
-
-test('an idle client of a release without heartbeats stays connected', async () => {
-  const { connection, socket } = await established();
-  connection.send(1, 2, Uint8Array.of(7));
-  vi.advanceTimersByTime(60_000);
-  expect(socket.destroyed).toBe(false);
 });

@@ -19,7 +19,7 @@ class Link {
   /** The frames in transit to the receiver and to the sender. */
   readonly frames: readonly [Frame[], Frame[]] = [[], []];
 
-  constructor(bytesPerMs: number, latencyMs: number, isNegotiated = true) {
+  constructor(bytesPerMs: number, latencyMs: number) {
     const end = (name: string, frames: Frame[]): Multiplexer => {
       let idleAtMs = 0;
       return new Multiplexer({
@@ -36,7 +36,6 @@ class Link {
     };
     this.sender = end('sender', this.frames[0]);
     this.receiver = end('receiver', this.frames[1]);
-    if (isNegotiated) this.sender.receive(CONNECTION_NODE, CONNECTION_NODE, new Uint8Array(4));
   }
 
   /** @param tickMs the interval at which both processes read their sockets */
@@ -99,15 +98,6 @@ test('busy processes do not keep the window of a fast link small', () => {
   link.sender.send(1, 2, new Uint8Array(4 * MEGABYTE));
   link.run(2_500, 150);
   expect(link.received).toHaveLength(2);
-});
-
-test('a peer that has sent no receipt gets whole messages', () => {
-  const link = new Link(1_000, 1, false);
-  link.sender.receive(CONNECTION_NODE, CONNECTION_NODE, new Uint8Array(0)); // an old heartbeat
-  link.sender.send(1, 2, new Uint8Array(MEGABYTE));
-  expect(link.frames[0].map(([, from, to, { length }]) => [from, to, length])).toEqual([
-    [1, 2, MEGABYTE],
-  ]);
 });
 
 test('a flush writes the messages that wait for the window', () => {

@@ -200,6 +200,29 @@ test('invalid input is logged and disconnected without affecting other peers', a
   await expect.poll(() => heard).toEqual(['2: 7']);
 });
 
+test.each([
+  ['without a hello', undefined],
+  ['whose hello lacks commitsRoster', { members: {}, promises: {}, isRunning: true }],
+])('a peer of version 0.1.0 %s is refused in both directions', async (_, hello) => {
+  const coordinators = { version: 0, nodes: [1] };
+  const common = { ferrisdb: 1, cluster: '127.0.0.1:1', coordinators, book: {}, hello };
+  const frameOf = (control: object) => {
+    const body = Buffer.from(JSON.stringify({ ...common, ...control }));
+    return Buffer.concat([frameHeader(0, 0, body.length), body]);
+  };
+  const refusal = 'FerrisDB 0.1.0 cannot be mixed with 0.8.0 or later';
+  const server = await listening();
+  const [response] = await once(await stranger(server.port, frameOf({ nodes: [2] })), 'data');
+  expect(String(response)).toContain(refusal);
+  await expect.poll(() => server.log.join()).toContain(refusal);
+
+  const old = createServer((socket) => socket.resume().end(frameOf({ id: 32_771 })));
+  await once(old.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void old.close());
+  const address = `127.0.0.1:${(old.address() as AddressInfo).port}`;
+  await expect(requestNodeId([address], 'client', undefined)).rejects.toThrow(refusal);
+});
+
 test('messages before the greeting are ignored', async () => {
   const server = await listening();
   const heard = heardBy(server.endpoint, 1);

@@ -214,12 +214,4 @@ describe('lock files of version 0.1.0', () => {
       `(the lock is =lock.${process.ppid}.0.x)`,
     );
   });
-
-  test('version 0.1.0 can read the current lock files', async () => {
-    const volume = await nodeFiles(directory).mount();
-    const [, pid, startTicks] = /^=lock\.(\d+)\.(\d+)\.\w+$/.exec(locks()[0]!) ?? [];
-    expect(Number(pid)).toBe(process.pid);
-    if (existsSync('/proc/self/stat')) expect(Number(startTicks)).toBeGreaterThan(0);
-    await volume.close();
-  });
 });

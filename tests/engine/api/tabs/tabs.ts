@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -22,8 +22,7 @@ declare global {
 export interface Site {
   /** Controls the responses to requests for the worker's script. */
   readonly worker: { status: number; gate: Promise<unknown> | undefined };
-  /** @param isOld whether the tab runs the checkout that was passed to `startBrowser` */
-  newTab(isOld?: boolean): Promise<Page>;
+  newTab(): Promise<Page>;
   /** Closes the site's tabs. */
   close(): Promise<void>;
 }
@@ -53,18 +52,9 @@ async function withoutFocus(endpoint: string): Promise<ConnectOverCDPTransport> 
   return transport;
 }
 
-/**
- * Starts Chromium and attaches to it.
- * @param oldCheckout the source of an earlier release, for tabs that run it
- */
-export async function startBrowser(oldCheckout?: string): Promise<TestBrowser> {
-  const bank = join(import.meta.dirname, 'bank.ts');
-  const bundle = await buildBundle(bank, 'bank.js');
-  if (oldCheckout !== undefined) {
-    const oldBank = join(oldCheckout, 'tests/engine/api/tabs/bank.ts');
-    cpSync(bank, oldBank);
-    bundle.push(...(await buildBundle(oldBank, 'old-bank.js')));
-  }
+/** Starts Chromium and attaches to it. */
+export async function startBrowser(): Promise<TestBrowser> {
+  const bundle = await buildBundle(join(import.meta.dirname, 'bank.ts'), 'bank.js');
   const { executablePath = chromium.executablePath() } = await testLaunchOptions();
   const profile = mkdtempSync(join(tmpdir(), 'ferrisdb-tabs-'));
   const flags = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'];
@@ -118,20 +108,17 @@ async function serve(output: Bundle, context: BrowserContext): Promise<Site> {
     }
     const file = output.find(({ fileName }) => `/${fileName}` === request.url);
     response.setHeader('content-type', file === undefined ? 'text/html' : 'text/javascript');
-    if (file === undefined)
-      response.end(pageFor(request.url === '/old' ? '/old-bank.js' : '/bank.js'));
+    if (file === undefined) response.end(pageFor('/bank.js'));
     else response.end(file.type === 'chunk' ? file.code : file.source);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const tabs: Page[] = [];
   return {
     worker,
-    async newTab(isOld) {
+    async newTab() {
       const tab = await context.newPage();
       tabs.push(tab);
-      await tab.goto(
-        `http://127.0.0.1:${(server.address() as AddressInfo).port}/${isOld ? 'old' : ''}`,
-      );
+      await tab.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
       return tab;
     },
     async close() {

@@ -2,7 +2,6 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../../../engine/api/database.ts';
-import { WorkerClient } from '../../../../engine/api/worker/worker-client.ts';
 import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { driverOf } from '../../../../engine/sql/database.ts';
 import { type ResultRow, type SqlDatabase, sqlDatabase } from '../../../../engine/sql/index.ts';
@@ -174,24 +173,4 @@ test('bad arguments throw, and a result over the memory limit ends the subscript
   await sql`DELETE FROM users`;
   await ticks();
   expect(live.results).toEqual([]);
-});
-
-test('a live query polls an older owner, whose watch of a large range fires at once', async () => {
-  const { sql } = await openTeams('worker');
-  const { call } = WorkerClient.prototype;
-  using calls = vi.spyOn(WorkerClient.prototype, 'call');
-  calls.mockImplementation(function (this: WorkerClient, ...args) {
-    return args[0] === 'watchRange' ? Promise.resolve(undefined) : call.apply(this, args);
-  });
-  using reads = vi.spyOn(driverOf(sql), 'read');
-  vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] });
-  onTestFinished(() => void vi.useRealTimers());
-  const { results } = follow(sql, TOTAL);
-  await ticks();
-  await sql`UPDATE users SET points = 1`;
-  await ticks();
-  expect(reads).toHaveBeenCalledTimes(2);
-  vi.advanceTimersByTime(1000);
-  await ticks();
-  expect(results).toEqual([[{ total: 400 }], [{ total: 40 }]]);
 });
