@@ -1,13 +1,13 @@
 // The SQL lab and the command line read the same CSV files alike, and both exports protect formulas.
 
 import { join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, test } from 'vitest';
 import { crc32 } from '../../engine/base/crc32.ts';
 import type { ImportAction } from '../../src/labs/sql/actions.ts';
 import type { CsvSettings } from '../../src/labs/sql/csv-settings.ts';
 import { checksumsOf, readFiles } from '../../src/labs/sql/files.ts';
 import { planCsv } from '../../src/labs/sql/run/csv.ts';
+import { Sqlite } from '../support/sqlite.ts';
 import { CLEAN, CSV_FORMS, ROWS } from './csv-forms.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, databaseWith, fileWith } from './in-process.ts';
@@ -25,17 +25,15 @@ const choose = (name: string, contents: Contents) =>
 
 /** SQLite runs the lab's statements, because the lab's cluster is slow to start. */
 async function inLab(name: string, file: Contents, settings: CsvSettings = {}): Promise<Outcome> {
-  const sqlite = new DatabaseSync(':memory:');
+  using sqlite = new Sqlite();
   try {
     const { action, contents } = await choose(name, file);
     const plan = planCsv('t', contents as Uint8Array, { ...(action as ImportAction), ...settings });
     sqlite.exec(plan.create);
-    for (const { text, parameters } of plan.inserts) sqlite.prepare(text).run(...parameters);
-    return { rows: sqlite.prepare('SELECT * FROM t').all(), messages: plan.warnings.join('\n') };
+    for (const { text, parameters } of plan.inserts) sqlite.query(text, parameters);
+    return { rows: sqlite.objects('SELECT * FROM t'), messages: plan.warnings.join('\n') };
   } catch (error) {
     return { messages: (error as Error).message };
-  } finally {
-    sqlite.close();
   }
 }
 
@@ -340,8 +338,8 @@ test.each([
     '--delimiter',
     delimiter,
   ]);
-  using sqlite = new DatabaseSync(':memory:');
-  expect((await inLab('a.csv', stdout)).rows, stderr).toEqual(sqlite.prepare(query).all());
+  using sqlite = new Sqlite();
+  expect((await inLab('a.csv', stdout)).rows, stderr).toEqual(sqlite.objects(query));
 });
 
 test('the lab keeps the checksums of released links, and distinguishes legacy files', async () => {

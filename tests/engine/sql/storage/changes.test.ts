@@ -242,7 +242,7 @@ test('last_insert_rowid() is rejected after a row without an ID', () => {
   expect(() => sql.run('SELECT last_insert_rowid()')).toThrow(/FERRIS_UNSUPPORTED.*RETURNING/);
 });
 
-// node:sqlite is built without these clauses.
+// The pinned SQLite is built without these clauses.
 test('ORDER BY and LIMIT select the rows to change', () => {
   const db = new TestDatabase('CREATE TABLE t (a INT); INSERT INTO t VALUES (2), (4), (1), (3)');
   const update = 'UPDATE t SET a = -a WHERE a > 1 RETURNING a ORDER BY a DESC LIMIT ? OFFSET 1';
