@@ -46,9 +46,8 @@ export class CountingDatabase {
   readonly connection: SqlConnection;
   #reads: Reads = { keys: 0, plannerKeys: 0 };
 
-  /** @param open the `connect` of another release, to use its engine */
-  constructor(script: string, open = connect) {
-    this.connection = open(script, {
+  constructor(script: string) {
+    this.connection = connect(script, {
       onRequest: (request, response) => this.#count(request, response),
     });
   }
