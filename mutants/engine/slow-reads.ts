@@ -143,7 +143,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
   },
   slow(
     'a range copy ignores the bandwidth',
-    'long pages from an older release delay the pulls, and the join is abandoned',
+    'the new replica buffers writes for as long as a large page takes',
     'storage/replica-fetcher.ts',
     'limit: this.#limit }',
     'limit: NO_LIMIT }',

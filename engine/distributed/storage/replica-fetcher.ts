@@ -10,7 +10,7 @@
 // 2. The replica can serve reads only from the version at which its last page arrived.
 // 3. The server proposes `serve` once the whole replica is durable. The record names the version of
 //    the join, so a delayed proposal cannot apply to a later replica.
-// 4. On a slow link, pages are limited to what arrives in about a second.
+// 4. On a slow link, pages are limited to what arrives in about a second, which bounds the buffer.
 
 import { equalBytes } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
