@@ -10,7 +10,7 @@ import { type CliOptions, parseCLI, startVitest } from 'vitest/node';
 
 const USAGE = `Usage: npm run record -- [FILTER ...]
 
-Updates content/recorded/, tests/fixtures/golden/, snapshots and the source pages' locations.
+Updates content/recorded/, tests/fixtures/golden/ and inline snapshots.
 A filter limits the tests that record. It is either a path, such as tests/engine/raft, or part
 of a test's title, such as tree/compaction. Snapshots are updated in each test file that
 mentions a filter. Vitest's options are also accepted.`;
@@ -22,12 +22,7 @@ const NOT_RECORDED = `These are recorded separately:
 
 const SITE_TESTS = globSync('tests/site/**/*.test.ts').map((path) => path.replaceAll('\\', '/'));
 const SNAPSHOT_TESTS = SITE_TESTS.filter((path) => readFileSync(path).includes('InlineSnapshot'));
-const RECORDED = [
-  ...SNAPSHOT_TESTS,
-  'content/recorded/**',
-  'tests/fixtures/golden/**',
-  'src/site/source/locations.json',
-];
+const RECORDED = [...SNAPSHOT_TESTS, 'content/recorded/**', 'tests/fixtures/golden/**'];
 const LINK_TESTS = [
   'tests/compatibility/links.extended.test.ts',
   'tests/compatibility/challenges.test.ts',
@@ -92,10 +87,7 @@ async function record(paths: string[], snapshots: string[], options: CliOptions)
   const snapshotsPass = snapshots.length === 0 || (await runTests(snapshots, { update: true }));
   // A snapshot of another length may need other line breaks.
   if (snapshots.length > 0) spawnSync(process.execPath, ['scripts/format.mjs', ...snapshots]);
-  const locations = spawnSync(process.execPath, ['scripts/source-locations.ts'], {
-    stdio: 'inherit',
-  });
-  return mutantsApply && testsPass && snapshotsPass && locations.status === 0;
+  return mutantsApply && testsPass && snapshotsPass;
 }
 
 async function main(): Promise<boolean> {

@@ -5,10 +5,8 @@
 // The result has a section for each task, in which a member is named with its class:
 //
 //     ## Reading       ### Database    #### Database.get()
-//
-// Published links use the anchors of TypeDoc's order, such as `#get-3`, so these anchors are kept.
 
-import { MEMBER_TASKS, UNNUMBERED } from './api-reference-tasks.mjs';
+import { MEMBER_TASKS } from './api-reference-tasks.mjs';
 
 /** A class with this many members starts with an index of them. */
 const INDEXED_MEMBERS_MIN = 15;
@@ -21,36 +19,26 @@ const slugOf = (title) =>
     .replaceAll(' ', '-');
 const anchors = (ids) => ids.map((id) => `<a id="${id}"></a>`).join('');
 
-/** Splits a page at its headings. Each block has the IDs that lead to it in TypeDoc's order. */
+/** Splits a page at its headings. Each block has the IDs by which TypeDoc's links lead to it. */
 function blocksOf(markdown) {
   const [, ...parts] = markdown.split(/^(?:<a id="(.*)"><\/a>\n\n)?(#{2,5}) (.*)\n/m);
-  const counts = new Map();
   const blocks = [];
-  let isNumbered = true;
   while (parts.length > 0) {
-    const [typedocId, marks, title, text] = parts.splice(0, 4);
-    const slug = slugOf(title);
-    const count = counts.get(slug) ?? 0;
-    if (marks.length <= 3) isNumbered = !UNNUMBERED.includes(title.replace('()', ''));
-    if (isNumbered) counts.set(slug, count + 1);
-    const ids = [isNumbered && (count === 0 ? slug : `${slug}-${count}`), typedocId].filter(
-      Boolean,
-    );
+    const [id, marks, title, text] = parts.splice(0, 4);
+    const ids = id ? [id] : [];
     blocks.push({ level: marks.length, name: title.replace('()', ''), title, ids, text });
   }
   return blocks;
 }
 
-/** Returns the exports with their members, and the IDs of the sections that are dropped. */
+/** Returns the exports with their members. */
 function exportsOf(blocks) {
   const exports = [];
-  const sectionIds = [];
   let namespace = '';
   for (const block of blocks) {
     const { level, name, title, ids, text } = block;
     const owner = exports.at(-1);
     if (level === 2) {
-      sectionIds.push(...ids);
       namespace = /^The (\w+) namespace$/.exec(title)?.[1].concat('.') ?? '';
     } else if (level === 3) {
       const names = { name: namespace + name, title: namespace + title };
@@ -64,7 +52,7 @@ function exportsOf(blocks) {
       owner.tables += text;
     }
   }
-  return { exports, sectionIds };
+  return exports;
 }
 
 function indexOf(members) {
@@ -93,7 +81,7 @@ function withMembers({ members, tables, ...block }) {
 
 /** @param {Record<string, string>} tasks a table of api-reference-tasks.mjs */
 export function orderByTask(markdown, tasks) {
-  const { exports, sectionIds } = exportsOf(blocksOf(markdown));
+  const exports = exportsOf(blocksOf(markdown));
   const take = (wanted) => {
     const index = exports.findIndex(({ name }) => name === wanted);
     if (index < 0)
@@ -108,11 +96,9 @@ export function orderByTask(markdown, tasks) {
     section(task, names.split(' ').flatMap(take)),
   );
   if (exports.length > 0) blocks.push(...section('Other exports', exports));
-  blocks[0].ids = sectionIds;
-
-  // Astro gives each heading its slug as an ID, and numbers the repeated ones.
-  const headings = blocks.map(({ level, title }) => `${'#'.repeat(level)} ${title}\n`);
-  const taken = new Set(blocksOf(headings.join('')).flatMap(({ ids }) => ids));
-  const anchorsOf = ({ ids }) => anchors(ids.filter((id) => !taken.has(id)));
-  return blocks.map((block, i) => `${anchorsOf(block)}\n\n${headings[i]}${block.text}`).join('');
+  return blocks
+    .map(
+      ({ ids, level, title, text }) => `${anchors(ids)}\n\n${'#'.repeat(level)} ${title}\n${text}`,
+    )
+    .join('');
 }

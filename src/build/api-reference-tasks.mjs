@@ -22,9 +22,6 @@ export const API_TASKS = {
     'connect ConnectOptions ClusterDatabase ClusterStatus ClusterStatusOptions CommitPath ClusterRestoreOptions ClusterRestoreReport RestoreProgress ClusterVerifyReport joinCluster ClusterMembership SimulatedCluster SimulatedClusterOptions',
 };
 
-/** These exports do not count in numbered anchors such as `#close-1`, which were published earlier. */
-export const UNNUMBERED = API_TASKS['Writing a storage backend'].split(' ');
-
 export const SQL_TASKS = {
   'Running statements':
     'sqlDatabase SqlDatabase SqlStatements SqlOptions SqlLimits SqlParameters SqlParameter QueryResult ResultRow ResultValue',

@@ -2,7 +2,7 @@
 
 import { globSync } from 'node:fs';
 
-/** Returns the URL of every page and redirect in a built site, relative to its base path. */
+/** Returns the URL of every page in a built site, relative to its base path. */
 export function pageUrls(site: string): string[] {
   const files = globSync('**/index.html', { cwd: site });
   if (files.length === 0) throw new Error(`${site} has no pages; run npm run build first`);

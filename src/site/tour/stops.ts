@@ -3,7 +3,7 @@
 
 export interface Stop {
   readonly title: string;
-  /** The chapter that explains the stop. Its URL with `?tour=N` leads to the stop. */
+  /** The chapter that explains the stop. */
   readonly page: string;
 }
 

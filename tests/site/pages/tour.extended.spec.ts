@@ -185,24 +185,6 @@ test('the recap links to the chapter of each stop', async ({ page }) => {
     await expect(lines.nth(index).locator(`a[href*="/${stop.page}/"]`)).toHaveCount(1);
 });
 
-test('a published link to a stop in its chapter opens that stop', async ({ page }) => {
-  for (const [address, number] of [
-    ['durability/acknowledged-writes/?tour=4#edit-code', 4],
-    ['durability/acknowledged-writes/?tour=2', 1],
-    ['tree/memtable/?tour=6', 6],
-    ['distribution/commit/?tour=9', 9],
-  ] as const) {
-    await page.goto(address, { waitUntil: 'commit' });
-    await arriveAt(page, number);
-  }
-});
-
-test('a former stop shows its figure with a link to its chapter', async ({ page }) => {
-  await page.goto('transactions/isolation/?tour=5');
-  await expect(page.locator('.figure:visible')).toHaveCount(1);
-  await expect(page.getByRole('link', { name: 'in the FerrisDB book' })).toBeVisible();
-});
-
 test('Back at stop 5 does not say that the write is in the log', async ({ page }) => {
   await page.goto('tour/#stop-5');
   const figure = await arriveAt(page, 5);
