@@ -251,7 +251,7 @@ export {
   type Survival,
   type WorldAction,
 } from './sim/actions.ts';
-export { BEHAVIOR_VERSION, DATABASE_BEHAVIOR_VERSION, isNewSince } from './sim/behavior.ts';
+export { BEHAVIOR_VERSION, DATABASE_BEHAVIOR_VERSION } from './sim/behavior.ts';
 export { ClientHistory } from './sim/client-history.ts';
 export {
   type ClusterSetup,

@@ -246,7 +246,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   bug(
     'recovered replicas are not sorted',
     'the controller misses a load, and never splits the range',
-    ['storage/range-replicas.ts', 'if (sorts) found', 'if (false) found'],
+    ['storage/range-replicas.ts', 'found.sort(', 'found.toSorted('],
   ),
   bug(
     'an unanswered attempt counts as rejected',

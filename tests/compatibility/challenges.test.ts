@@ -2,9 +2,11 @@
 // opens with all its moves, and still wins. A saved win always counts.
 
 import { assert, describe, expect, test } from 'vitest';
+import { resultOfRun } from '../../src/kit/exercise/history.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import { challengeOf, progressIdOf } from '../../src/labs/challenges/challenges.ts';
+import { ANN_PAYS, CHECK, type Move, REPAIR, WAIT } from '../../src/labs/challenges/moves.ts';
 import { challengeScenario, winOf } from '../../src/labs/challenges/scenario.ts';
 import { readFixture, releasesWithDistinct } from './fixtures.ts';
 import { contentsOf } from './link-version.ts';
@@ -22,4 +24,15 @@ describe.each(releasesWithDistinct('challenges.json'))('release %s', (release) =
       const state = entries.reduce(scenario.project, scenario.initial);
       expect(winOf(challenge, state)).toMatchObject({ moves, balances });
     });
+});
+
+// The fixtures hold only the solutions, whose moves do not depend on the winner of an election.
+test('a win of version 0.7.0 that names the second leader still wins', () => {
+  const challenge = challengeOf('double-payment');
+  const moves: Move[] = [
+    ...[{ do: 'kill', node: 1 } as const, ANN_PAYS, WAIT],
+    { do: 'cable', from: 3, to: 100, isCut: true },
+    ...[REPAIR, WAIT, WAIT, WAIT, CHECK],
+  ];
+  expect(winOf(challenge, resultOfRun(challengeScenario(challenge), moves).state)).toBeDefined();
 });

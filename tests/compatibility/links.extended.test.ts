@@ -6,10 +6,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { assert, beforeAll, expect, test } from 'vitest';
-import { DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
-import { openLiveLink, REPLAY_IDS } from '../../src/labs/live/run/live-link.ts';
+import { openLiveLink, REPLAY_IDS, versionOf } from '../../src/labs/live/run/live-link.ts';
 import { LiveRun } from '../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../src/labs/live/run/replays.ts';
 import { clusterOfSize, SIZES } from '../../src/labs/world/scenario.ts';
@@ -37,6 +36,7 @@ for (const scenario of SIZES.map(clusterOfSize)) scenarios.set(scenario.id, scen
 const replacements = globSync('content/docs/**/*.mdx')
   .flatMap((page) => readFileSync(page, 'utf8').match(/<Replaces [^>]*>/g) ?? [])
   .join();
+const isReplaced = (figure: string): boolean => replacements.includes(`'${figure}'`);
 const hashes: Record<string, string> = { ...recorded };
 
 const checksum = (text: string): string => crc32(text).toString(16).padStart(8, '0');
@@ -57,7 +57,8 @@ function checkLink(figure: string, link: string): void {
     return;
   }
   expect(opened.shared).toMatchObject({ history: { seed }, cursor });
-  expect(opened.shared.history.actions).toEqual(actions);
+  // A figure drops the fields that it no longer has. The hash shows whether they mattered.
+  expect(actions).toMatchObject(opened.shared.history.actions);
   const { entries, error } = run(scenario, opened.shared.history);
   expect(error).toBeUndefined();
   expectSameReplay(figure, link, behaviorHash(entries));
@@ -65,7 +66,7 @@ function checkLink(figure: string, link: string): void {
 
 const links = releasesWith('links.json')
   .flatMap((release) => Object.entries<string>(readFixture(release, 'links.json')))
-  .filter(([figure]) => !replacements.includes(`'${figure}'`));
+  .filter(([figure]) => !isReplaced(figure));
 
 for (const figure of new Set(links.map(([id]) => id))) {
   const page = chapterScenarios.find(({ scenario }) => scenario.id === figure)?.page;
@@ -76,9 +77,9 @@ for (const figure of new Set(links.map(([id]) => id))) {
 }
 
 const setups = await liveSetupsIn(process.cwd());
-const liveLinks = releasesWith('live-links.json').flatMap((release) =>
-  readFixture(release, 'live-links.json'),
-);
+const liveLinks = releasesWith('live-links.json')
+  .flatMap((release) => readFixture(release, 'live-links.json'))
+  .filter(({ moment }) => !isReplaced(moment.history.setup));
 
 for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.moment])))
   test(`the link to the live cluster ${moment.history.setup}, seed ${moment.history.seed}`, () => {
@@ -88,7 +89,7 @@ for (const [link, moment] of new Map(liveLinks.map((one) => [one.link, one.momen
       : setups.find((one) => one.id === id);
     assert(setup, REMOVED);
     const opened = openLiveLink(link, setup);
-    if (typeof opened === 'string') return expectOutdated(link, DATABASE_BEHAVIOR_VERSION, opened);
+    if (typeof opened === 'string') return expectOutdated(link, versionOf(id), opened);
     expect(opened).toEqual(moment);
     const live = new LiveRun(setup, moment.history);
     live.advanceTo(moment.atTicks);

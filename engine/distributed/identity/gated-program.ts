@@ -27,11 +27,6 @@ export interface GatedOptions {
   readonly founders: readonly NodeId[];
   /** A client keeps no identity on its disk. */
   readonly role: 'coordinator' | 'storage' | 'client';
-  /**
-   * A running node that drops a message of an unknown session makes the sender's program receive
-   * `unreachable`, as a TCP reset does. Default true.
-   */
-  readonly resetsConnections?: boolean | undefined;
 }
 
 export interface GatedProgram<Inner> extends RunningProgram {
@@ -75,7 +70,6 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
   readonly inner: Inner;
   readonly #id: NodeId;
   readonly #founders: readonly NodeId[];
-  readonly #resetsConnections: boolean;
   readonly #random: Random;
   readonly #files: IdentityFiles<Identity>;
   readonly #gate: Gate;
@@ -99,7 +93,6 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.inner = inner;
     this.#id = id;
     this.#founders = founders;
-    this.#resetsConnections = options.resetsConnections ?? true;
     this.#random = random;
     this.#session = random.u32();
     // As over TCP, a node's messages to itself need no handshake.
@@ -182,7 +175,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     const body = bytes.subarray(Header.size);
     if (kind === DATA) {
       if (check !== this.#session || sender !== this.#sessions.get(from))
-        this.#connect(from, this.#resetsConnections && this.state === 'running' ? RESET : REQUEST);
+        this.#connect(from, this.state === 'running' ? RESET : REQUEST);
       else if (this.state === 'running') this.#inputs.push({ type: 'message', from, bytes: body });
       return;
     }

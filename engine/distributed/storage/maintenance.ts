@@ -16,7 +16,7 @@ const IDLE_FLUSH_FILL = 1 / 32;
 export class Maintenance {
   readonly #store: Store;
   readonly #reclaimer: Reclaimer;
-  readonly #housekeeper: Housekeeper | undefined;
+  readonly #housekeeper: Housekeeper;
   readonly #report: Supervision['report'];
   readonly #windowTicks: number;
   #sliceAtTicks = Number.POSITIVE_INFINITY;
@@ -24,11 +24,10 @@ export class Maintenance {
   /** The store's last sequence number when the reclaimer last paused. */
   #pausedAtSequence = 0;
 
-  /** @param isBasic see `ReclaimerOptions`; there is then no housekeeper either */
-  constructor(store: Store, report: Supervision['report'], windowTicks: number, isBasic = false) {
+  constructor(store: Store, report: Supervision['report'], windowTicks: number) {
     this.#store = store;
-    this.#reclaimer = new Reclaimer(store, { isBasic });
-    this.#housekeeper = isBasic ? undefined : new Housekeeper(store);
+    this.#reclaimer = new Reclaimer(store);
+    this.#housekeeper = new Housekeeper(store);
     this.#report = report;
     this.#windowTicks = windowTicks;
   }
@@ -43,14 +42,14 @@ export class Maintenance {
       this.#report(error);
     }
     // Keeping an earlier deadline prevents a stream of messages from postponing the next slice.
-    if (!store.workDue && !this.#housekeeper?.due) this.#sliceAtTicks = Number.POSITIVE_INFINITY;
+    if (!store.workDue && !this.#housekeeper.due) this.#sliceAtTicks = Number.POSITIVE_INFINITY;
     else if (nowTicks >= this.#sliceAtTicks) this.#sliceAtTicks = nowTicks + SLICE_PAUSE_TICKS;
     else this.#sliceAtTicks = Math.min(this.#sliceAtTicks, nowTicks + SLICE_PAUSE_TICKS);
     return Math.min(this.#sliceAtTicks, this.#reclaimAtTicks);
   }
 
   #runSlice(): void {
-    if (this.#housekeeper?.due) this.#housekeeper.step();
+    if (this.#housekeeper.due) this.#housekeeper.step();
     else this.#store.work(SLICE_ENTRIES[this.#store.pressure]);
   }
 

@@ -35,7 +35,7 @@ export interface StoredReplica extends KeySpan {
 const STILL_LISTED = Number.POSITIVE_INFINITY;
 
 export class RangeReplicas {
-  /** Disjoint, and sorted by start key (but see `StorageOptions.sortsReplicas`). */
+  /** Disjoint, and sorted by start key. */
   #replicas: readonly StoredReplica[] = [];
   /** The spans that receive new writes: the copied parts of the listed replicas. */
   writableSpans: readonly KeySpan[] = [];
@@ -57,12 +57,12 @@ export class RangeReplicas {
   }
 
   /** Loads the descriptors from the store. Complete replicas can serve from `version` on. */
-  recover(store: Store, version: Version, sorts = true): void {
+  recover(store: Store, version: Version): void {
     const scan = store.scan({ prefix: COPY_PREFIX });
     const found: StoredReplica[] = [];
     while (scan.next()) found.push(decodeReplica(scan.value));
     scan.close();
-    if (sorts) found.sort((a, b) => compareBytes(a.start, b.start));
+    found.sort((a, b) => compareBytes(a.start, b.start));
     this.#set(
       found.map((replica) => (isComplete(replica) ? { ...replica, from: version } : replica)),
     );

@@ -216,12 +216,12 @@ class Storage implements SupervisedServer {
     const [version = 0, timeMs = 0] = progress;
     this.#timeMs = timeMs;
     this.#clock.ms = timeMs;
-    this.#replicas.recover(store, version, this.#options.sortsReplicas);
+    this.#replicas.recover(store, version);
     this.#restartAt(version);
     this.#durable = version;
     this.#loads = new Loads(store, report);
-    const { windowTicks = WINDOW_TICKS, hasBasicMaintenance } = this.#options;
-    this.#maintenance = new Maintenance(store, report, windowTicks, hasBasicMaintenance);
+    const { windowTicks = WINDOW_TICKS } = this.#options;
+    this.#maintenance = new Maintenance(store, report, windowTicks);
     const shared = {
       store,
       replicas: this.#replicas,

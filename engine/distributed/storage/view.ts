@@ -30,16 +30,6 @@ export interface StorageOptions extends DatabaseClientOptions {
    * then served, because there is no other replica to contradict or replace it. Default false.
    */
   readonly isOnlyServer?: boolean;
-  /**
-   * Sorts the replicas at startup. Otherwise the controller can miss their loads until one of them
-   * changes. Default true; false only reproduces the simulations of earlier releases.
-   */
-  readonly sortsReplicas?: boolean;
-  /**
-   * Frees hidden and expired entries, but lets logs, small tables and tombstones accumulate. Default
-   * false; true only reproduces the simulations of earlier releases.
-   */
-  readonly hasBasicMaintenance?: boolean;
 }
 
 /** A read-only view of a storage server. */

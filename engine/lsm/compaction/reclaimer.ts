@@ -38,14 +38,6 @@ const MOSTLY_DEAD_SHARE = 0.7;
 /** Stands for the memtables and all of level 0, which is always merged as a whole. */
 const TOP = 0;
 
-export interface ReclaimerOptions {
-  /**
-   * Frees only hidden and expired entries, and only with ordinary compactions. Published runs of
-   * simulated clusters depend on exactly that work.
-   */
-  readonly isBasic?: boolean;
-}
-
 /** The dead bytes that compacting one table would free. */
 interface Credit {
   /** A table number, or `TOP`. */
@@ -67,7 +59,6 @@ interface Round {
 export class Reclaimer {
   readonly #store: Store;
   readonly #parts: StoreParts;
-  readonly #isBasic: boolean;
   readonly #credits = new Map<number, Credit>();
   #unsurveyed: number[] = [];
   #round: Round | undefined;
@@ -76,10 +67,9 @@ export class Reclaimer {
   readonly #corruptFiles = new Set<string | undefined>();
 
   /** @throws if the store is not writable */
-  constructor(store: Store, { isBasic = false }: ReclaimerOptions = {}) {
+  constructor(store: Store) {
     this.#store = store;
     this.#parts = store.parts();
-    this.#isBasic = isBasic;
   }
 
   /** The time for which no round can find anything, unless the store is written to or reconfigured. */
@@ -129,13 +119,12 @@ export class Reclaimer {
     const last = this.#round;
     this.#hasCompacted = false;
     if (last?.runs === runs && last.horizon === horizon && (last.isIdle || !isIdle)) {
-      if (this.#isBasic ? nowMs === last.nowMs : nowMs < last.nextExpiryMs) return false;
+      if (nowMs < last.nextExpiryMs) return false;
     }
     this.#round = { runs, horizon, nowMs, isIdle, nextExpiryMs: Number.POSITIVE_INFINITY };
-    if (!this.#isBasic && this.#prepare(this.#round)) return true;
+    if (this.#prepare(this.#round)) return true;
     const { tables } = this.#parts.manifest.version;
-    if (this.#isBasic || isWorthSampling(this.#store, tables))
-      this.#unsurveyed = tables.map(({ number }) => number);
+    if (isWorthSampling(this.#store, tables)) this.#unsurveyed = tables.map(({ number }) => number);
     return this.#unsurveyed.length > 0;
   }
 
@@ -175,13 +164,11 @@ export class Reclaimer {
   #survey(numbers: readonly number[]): void {
     const { runs, tables } = this.#parts;
     const round = this.#round as Round;
-    const survey = new Survey(this.#store, this.#isBasic);
+    const survey = new Survey(this.#store);
     for (const table of runs.current.tables) {
       if (!numbers.includes(table.record.number)) continue;
-      const dead = this.#isBasic
-        ? survey.sample(table)
-        : tables.briefly(() => survey.sample(table));
-      const isAlone = !this.#isBasic && isMostlyDead(this.#store, table, dead);
+      const dead = tables.briefly(() => survey.sample(table));
+      const isAlone = isMostlyDead(this.#store, table, dead);
       if (isAlone || round.isIdle) for (const sample of dead) this.#credit(sample, table, isAlone);
     }
     round.nextExpiryMs = Math.min(round.nextExpiryMs, survey.nextExpiryMs);
@@ -222,15 +209,11 @@ export class Reclaimer {
   }
 
   #collect(credit: Credit, isInPlace: boolean): void {
-    const store = this.#store;
-    const request: CompactionRequest = (levels) => choose(levels, credit);
-    if (this.#isBasic) {
-      if (credit.needsFlush) store.flush();
-      store.requestCompaction(request);
-    } else if (credit.needsFlush) {
+    if (credit.needsFlush) {
       this.#credits.clear();
       this.#flush();
-    } else this.#request(isInPlace ? rewriteAlone(store, credit.table) : request);
+    } else if (isInPlace) this.#request(rewriteAlone(this.#store, credit.table));
+    else this.#request((levels) => choose(levels, credit));
   }
 }
 

@@ -44,16 +44,13 @@ export class Survey {
   readonly #set: RunSet;
   readonly #horizon: number;
   readonly #nowMs: number;
-  readonly #isBasic: boolean;
   readonly #found = new LookupResult();
 
-  /** @param isBasic see `ReclaimerOptions` */
-  constructor(store: Store, isBasic = false) {
+  constructor(store: Store) {
     const { runs, settings } = store.parts();
     this.#set = runs.current;
     this.#horizon = store.horizon;
     this.#nowMs = settings.clock.nowMs();
-    this.#isBasic = isBasic;
   }
 
   /**
@@ -62,11 +59,11 @@ export class Survey {
    */
   sample(table: TableRun, mayHide: (run: Run) => boolean = () => true): DeadSample[] {
     const { index } = table.handle;
-    const places = this.#isBasic ? firstEntries(index) : randomPlaces(index, table.record.number);
-    const bytes = (this.#isBasic ? table.record.sizeBytes : dataBytes(table)) / places.length;
+    const places = randomPlaces(index, table.record.number);
+    const bytes = dataBytes(table) / places.length;
     const cursor = table.handle.cursor({ cache: false });
     const newer = this.#runsAbove(table).filter(mayHide);
-    const dead = this.#isBasic ? [] : this.#sampleRangeDeletes(table);
+    const dead = this.#sampleRangeDeletes(table);
     for (const { block, offset } of places) {
       cursor.seek(index.separatorKey(block), index.separatorSequence(block));
       skipBytes(cursor, offset);
@@ -153,7 +150,7 @@ export class Survey {
       this.nextExpiryMs = Math.min(this.nextExpiryMs, expiresMs);
     }
     const hider = [run, ...newer].find((other) => this.#hides(other, key, sequence));
-    if (hider !== undefined || kind !== KIND_DELETE || this.#isBasic) return hider;
+    if (hider !== undefined || kind !== KIND_DELETE) return hider;
     // A tombstone under merges can be needed as their base.
     const isNewest = run.find(key, this.#horizon, this.#found) && this.#found.sequence === sequence;
     return isNewest && !this.#isBelow(run, key) ? run : undefined;
@@ -236,10 +233,6 @@ function spaced(count: number): number[] {
 interface Place {
   readonly block: number;
   readonly offset: number;
-}
-
-function firstEntries(index: TableIndex): Place[] {
-  return spaced(index.count).map((block) => ({ block, offset: 0 }));
 }
 
 /**

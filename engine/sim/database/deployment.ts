@@ -21,8 +21,7 @@ import type { ProgramCall } from '../workload/programs.ts';
 import type { World } from '../world.ts';
 import { databaseNodes, databaseWorld, FIRST_STORAGE, programOf } from './database-world.ts';
 
-export type DeploymentOptions = Parameters<typeof databaseWorld>[0] &
-  Pick<GatedOptions, 'resetsConnections'>;
+export type DeploymentOptions = Parameters<typeof databaseWorld>[0];
 
 /** The result of a transaction, as its client saw it. */
 export interface RequestResult {
@@ -67,12 +66,12 @@ export class Deployment {
   readonly #latest = new Map<WorldEvent['type'], WorldEvent>();
 
   constructor(options: DeploymentOptions) {
-    const { trace, stamp, describe = nameDatabaseMessage, resetsConnections } = options;
+    const { trace, stamp, describe = nameDatabaseMessage } = options;
     const founders = SERVERS.slice(0, options.founders);
     this.#client = databaseNodes(options).clients.at(-1) as NodeId;
     let source: NodeId = 0;
     this.world = databaseWorld({
-      wrap: (program, node) => gated(program, { founders, role: roleOf(node), resetsConnections }),
+      wrap: (program, node) => gated(program, { founders, role: roleOf(node) }),
       ...options,
       describe: (bytes) => {
         const payload = payloadOf(bytes);

@@ -1,7 +1,8 @@
 // The switches that work on a program's files.
 //
 // 1. Without syncs, `sync` reports at once that the file is durable, and leaves its bytes in the
-//    page cache. They survive the end of the process, but not a power cut.
+//    page cache. They survive the end of the process, but not a power cut. Directory syncs are
+//    skipped too, or the deletion of a log could be durable although its successor is not.
 // 2. Without verification, the checksums of a write-ahead log are recomputed whenever it is read,
 //    so every record passes its check. Tables and Raft logs are still verified.
 
@@ -60,9 +61,11 @@ export function switchedFiles(inner: Files, switches: FileSwitches): Files {
       inner.delete(name);
       claimedBytes.delete(name);
     },
-    syncDirectory: () => inner.syncDirectory(),
+    syncDirectory() {
+      if (switches.syncs()) inner.syncDirectory();
+    },
     get directoryDurable() {
-      return inner.directoryDurable;
+      return !switches.syncs() || inner.directoryDurable;
     },
     get failure() {
       return inner.failure;

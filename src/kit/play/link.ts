@@ -55,7 +55,10 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
   if (!Array.isArray(parsed) || parsed.length !== 5) return refuse('malformed');
   const [format, version, seed, actions, cursor] = parsed as unknown[];
   if (!isCount(format) || !isCount(version)) return refuse('malformed');
-  if (format !== LINK_FORMAT || version > scenario.version) return refuse('other version');
+  const isKnown = scenario.opensOlderLinks
+    ? version <= scenario.version
+    : version === scenario.version;
+  if (format !== LINK_FORMAT || !isKnown) return refuse('other version');
   if (!isCount(seed) || !isCount(cursor) || !Array.isArray(actions)) return refuse('malformed');
   if (actions.length > LINK_ACTIONS_MAX || cursor > EVENTS_MAX) return refuse('too large');
   const trusted: A[] = [];
@@ -64,8 +67,6 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
     if (known === undefined) return refuse('unknown action');
     trusted.push(known);
   }
-  const isKept = version === scenario.version || scenario.keeps?.(version, seed, trusted);
-  if (isKept !== true) return refuse('other version');
   const history = { version: scenario.version, scenario: scenario.id, seed, actions: trusted };
   const step = { action: Number(hintedAction) - 1, index: Number(hintedStep) };
   const isHinted = step.action < trusted.length;

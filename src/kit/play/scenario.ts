@@ -60,8 +60,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   readonly id: string;
   /** Increment this when existing share links would replay differently. Default: 1. */
   readonly version: number;
-  /** Reports whether a link from an earlier version replays unchanged. If absent, none does. */
-  keeps?(version: number, seed: number, actions: readonly A[]): boolean;
+  /** Set for a lab, whose runs are the reader's work even if they now replay differently. */
+  readonly opensOlderLinks?: boolean;
   /** Default: 1. */
   readonly seed: number;
   /** The actions of the initial run. Default: none. */

@@ -165,10 +165,12 @@ export class Bank {
     yield* world.steps(ms(1_200));
     world.act({ do: 'command', node: laptopOf(BOB), command: open });
     yield* world.steps(ms(500));
-    for (const node of NODES.clients)
+    for (const node of NODES.clients) {
       for (const command of [{ run: 'put', key: `customer/${node}`, value: 'new' }, SUM])
         world.act({ do: 'command', node, command });
-    yield* world.steps(ms(1_200));
+      yield* world.steps(1); // grouping these commits would change later elections in shared wins
+    }
+    yield* world.steps(ms(1_200) - NODES.clients.length);
   }
 
   #request(account: number, command: object): void {

@@ -1,6 +1,6 @@
 // The scenario of a challenge, for the ordinary figure player.
 
-import { DATABASE_BEHAVIOR_VERSION, type Safeguard } from '../../kit/engine.ts';
+import type { Safeguard } from '../../kit/engine.ts';
 import { defineScenario, type Scenario } from '../../kit/play/scenario.ts';
 import { LOOK_EVENTS } from '../../kit/worlds/database/look-events.ts';
 import type { BankEvent } from './bank.ts';
@@ -16,6 +16,8 @@ import { withVerdict } from './survival.ts';
 
 export type BankScenario = Scenario<BankWorld, Move, BankState, BankEvent>;
 
+/** An attempt is the reader's work, so its link opens even after the servers have changed. */
+const CHALLENGE_VERSION = 3;
 const TICKS_PER_PLAYED_MS = 60;
 
 export function bankScenario(
@@ -26,7 +28,7 @@ export function bankScenario(
 ): BankScenario {
   return defineScenario<BankWorld, Move, BankState, BankEvent>({
     id,
-    version: DATABASE_BEHAVIOR_VERSION,
+    version: CHALLENGE_VERSION,
     actions: MOVES,
     create: (context) =>
       recording && !context.isInspected ? recordedBank(recording, context) : takeBank(context, off),

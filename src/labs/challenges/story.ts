@@ -166,7 +166,9 @@ function serverText(entry: Entry, passage: BankPassage): string | undefined {
         ? `${name} shuts down, because its log lacks an entry that it had acknowledged to the leader.`
         : `${name} shuts down, because its log and the leader’s log disagree about which entries have been committed.`;
     case 'storage.corrupt':
-      return `${name} finds that its store is damaged, and stops serving it.`;
+      return event.reason.includes('the log has lost')
+        ? `${name} has a transfer that the coordinators’ log has lost, so it stops serving balances.`
+        : `${name} finds that its store is damaged, and stops serving it.`;
     case 'storage.trimmed':
       return `${name} has lost writes that the log no longer holds, so it discards its balances.`;
     default:
@@ -274,5 +276,5 @@ function obstacleText(laptop: number, state: BankState): string {
     reaches(state, leader, node) && state.stores[node]?.[BOB]?.inMemory !== undefined;
   return NODES.storage.some(isServing)
     ? 'Continue to give it more time.'
-    : 'No storage server that has the balances is running and connected to the leader.';
+    : 'No storage server that can serve the balances is connected to the leader.';
 }

@@ -32,8 +32,6 @@ export interface RunAction extends Stoppable {
   readonly text: string;
   /** Crashes the leader in the middle of the statement, unless a server is already down. */
   readonly crashes?: true;
-  /** Limits the network's bandwidth. Only the share links of earlier releases omit this. */
-  readonly isThrottled?: true;
   /** The time of the press, in milliseconds since 1970, which `date('now')` uses in every replay. */
   readonly timeMs?: number;
 }
@@ -76,7 +74,7 @@ export type LabAction =
   | { readonly do: 'crash' | 'restart'; readonly server: number };
 
 export function runAction(text: string, who: Connection = 'A', crashes = false): RunAction {
-  return { do: 'run', who, text, ...(crashes && { crashes }), isThrottled: true };
+  return { do: 'run', who, text, ...(crashes && { crashes }) };
 }
 
 export function startsDatabase(action: LabAction): action is StartAction {
@@ -97,7 +95,6 @@ export const LAB_ACTIONS = actionSetOf<LabAction>({
       who: oneOf(CONNECTIONS),
       text: textUpTo(TEXT_LENGTH_MAX),
       crashes: optional(oneOf([true])),
-      isThrottled: optional(oneOf([true])),
       timeMs: optional(integer()),
       ...STOPPED_AT,
     },

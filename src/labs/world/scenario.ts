@@ -41,6 +41,7 @@ export function clusterOfSize(servers: number): ClusterScenario {
       prompt:
         'These are real Raft servers, led by A. Put a key, such as your name, or select a server to crash it, isolate it or time it out.',
     }),
+    opensOlderLinks: true,
     buttons: () =>
       Object.keys(PRESETS).map((stage) => ({ ...buttonOf({ do: 'stage', stage }), unavailable })),
   };

@@ -11,16 +11,11 @@ import {
   SWARM_SCENARIOS,
   type SwarmScenario,
   swarmWorld,
-  type World,
 } from '../../kit/engine.ts';
 import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
 import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
 import { labScenario } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
-
-/** Published links have events without message names, so a history asks for them with a stage. */
-const labeled = new WeakSet<World>();
-const UNLABELED = { name: 'message', note: '' };
 
 /** The build finds the scenarios of the Code panel here. */
 export const swarms: readonly ClusterScenario[] = [...SWARM_SCENARIOS.values()].map(figureOf);
@@ -37,20 +32,10 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
     servers,
     spares,
     clients: clients + 1, // the extra client checks for progress at the end
-    make(options) {
-      const describe = (bytes: Uint8Array) => (labeled.has(world) ? nameSent(bytes) : UNLABELED);
-      const plan = drawSwarm(options.seed, scenario);
-      const world: World = swarmWorld(scenario, plan, { ...options, describe });
-      return world;
-    },
-    stages: {
-      label: ({ simulator }) => void labeled.add(simulator),
-      plan: (world) => follow(world, scenario),
-    },
-    script: [
-      { do: 'stage', stage: 'label' },
-      { do: 'stage', stage: 'plan' },
-    ],
+    make: (options) =>
+      swarmWorld(scenario, drawSwarm(options.seed, scenario), { ...options, describe: nameSent }),
+    stages: { plan: (world) => follow(world, scenario) },
+    script: [{ do: 'stage', stage: 'plan' }],
     opening: `${SWARM_TITLES.get(name)} (${name}): ${purpose}.`,
     prompt: `${SWARM_TITLES.get(name)}. The run has already happened: use Back or the slider to see its faults, or continue it.`,
     buttons: ['heal'],

@@ -19,17 +19,8 @@ import {
   memtable,
 } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { shelvesOf } from '../../../src/chapters/tree/memtable/shelves.ts';
-import {
-  EMPTY,
-  INSERT,
-  insertOf,
-  skipList,
-} from '../../../src/chapters/tree/skip-list/scenario.ts';
-import {
-  KEYS,
-  NODES_MAX,
-  SCROLLING_NODES_MAX,
-} from '../../../src/chapters/tree/skip-list/world.ts';
+import { EMPTY, INSERT, skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
+import { NODES_MAX } from '../../../src/chapters/tree/skip-list/world.ts';
 import { Random } from '../../../src/kit/engine.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRun } from '../../../src/kit/play/check-scenario.ts';
@@ -87,21 +78,19 @@ describe('durability/log-bytes', () => {
 });
 
 describe('tree/skip-list', () => {
-  const inserts = (count: number, first: number) =>
-    Array.from({ length: count }, (_, nth) => insertOf(`${'語'.repeat(10)}${nth}`, 4, first + nth));
+  const inserts = (count: number) =>
+    Array.from({ length: count }, (_, nth) => ({
+      do: 'insert',
+      key: `${'語'.repeat(10)}${nth}`,
+      height: 4,
+    }));
 
   test('the list takes the longest keys up to its limit, and then names the lab', () => {
-    const player = after(skipList, [EMPTY, ...inserts(SCROLLING_NODES_MAX + 1, 0)]);
-    expect(player.state.nodes).toHaveLength(SCROLLING_NODES_MAX);
+    const player = after(skipList, [EMPTY, ...inserts(NODES_MAX + 1)]);
+    expect(player.state.nodes).toHaveLength(NODES_MAX);
     expect(lastCaptions(player).at(-1)).toMatchInlineSnapshot(
       `"This figure has room for only 28 keys. Start over, or continue in the storage lab."`,
     );
-  });
-
-  test('a published link still stops at its own limit', () => {
-    const old = ['a', 'c', 'e'].map((key) => ({ do: 'insert', key, height: 1 }));
-    const player = after(skipList, [skipList.script[0]!, ...old]);
-    expect([KEYS.length + old.length, player.state.nodes.length]).toEqual([15, NODES_MAX]);
   });
 
   test('Step visits every comparison and link, and Play does not', () => {
@@ -216,8 +205,12 @@ const FIGURES: Record<string, readonly [AnyScenario, presses: number, Choices]> 
   'tree/skip-list': [
     skipList,
     30,
-    ({ nodes }, random) => [
-      insertOf(`${random.pick(OWN_KEYS)}${random.below(99)}`, 1 + random.below(4), nodes.length),
+    (_, random) => [
+      {
+        do: 'insert',
+        key: `${random.pick(OWN_KEYS)}${random.below(99)}`,
+        height: 1 + random.below(4),
+      },
       random.chance(1, 8) ? EMPTY : { do: 'search', key: random.pick(OWN_KEYS) },
     ],
   ],

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { cutsText } from '../../../src/kit/draw/cluster/cuts-text.ts';
 import { placesOf } from '../../../src/kit/draw/cluster/layout.ts';
+import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind, checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
@@ -196,14 +197,14 @@ describe('a correct check says why the bank survived', { tags: 'extended' }, () 
       [PAY, BLACKOUT, REPAIR, WAIT, WAIT],
     );
     expect(verdicts).toMatchInlineSnapshot(`
-   [
-     "The bank survived: no server has lost power since Ann’s $30 was confirmed, so the transfer is still in memory.",
-     "The bank survived: killing A did not cut its power, so the operating system still wrote Ann’s $30 to disk.",
-     "The bank survived: B, C, S1 and S2 never lost power, and so kept Ann’s $30 in memory.",
-     "The bank survived: S1 and S2 never lost power, and so kept Ann’s $30 in memory.",
-     "The bank survived: the power failed before Ann’s $30 was confirmed, so the laptop was still trying, and succeeded afterward.",
-   ]
- `);
+      [
+        "The bank survived: no server has lost power since Ann’s $30 was confirmed, so the transfer is still in memory.",
+        "The bank survived: killing A did not cut its power, so the operating system still wrote Ann’s $30 to disk.",
+        "The bank survived: B, C, S1 and S2 never lost power, and so kept Ann’s $30 in memory.",
+        "Bob’s laptop is still waiting. No storage server that can serve the balances is connected to the leader.",
+        "The bank survived: the power failed before Ann’s $30 was confirmed, so the laptop was still trying, and succeeded afterward.",
+      ]
+    `);
   });
 
   test('majority', () => {
@@ -255,15 +256,15 @@ describe('a correct check says why the bank survived', { tags: 'extended' }, () 
       [...PAID, STOP, ISOLATE],
     );
     expect(verdicts).toMatchInlineSnapshot(`
-   [
-     "The bank survived: Bob asked A, which is the only leader and has Ann’s $30. No leader was out of date.",
-     "The bank survived: A stepped down when its clock showed that the others had gone silent. Bob asked the new leader, C.",
-     "The bank survived: A stepped down when it heard of the election over its cables. Bob asked the new leader, C.",
-     "The bank survived: A went down, and a server that is down or restarted no longer leads. Bob asked the new leader, C.",
-     "The bank survived: Bob asked A, but so did Ann. Without a majority, A cannot confirm Ann’s $30, so the old balance is still correct.",
-     "The bank survived: Bob asked A, which has no majority, but no newer leader had confirmed a transfer, so A was not out of date.",
-   ]
- `);
+      [
+        "The bank survived: Bob asked A, which is the only leader and has Ann’s $30. No leader was out of date.",
+        "The bank survived: A stepped down when its clock showed that the others had gone silent. Bob asked the new leader, C.",
+        "The bank survived: A stepped down when it heard of the election over its cables. Bob asked the new leader, C.",
+        "The bank survived: A went down, and a server that is down or restarted no longer leads. Bob asked the new leader, C.",
+        "The bank survived: Bob asked A, but so did Ann. Without a majority, A cannot confirm Ann’s $30, so the old balance is still correct.",
+        "The bank survived: Bob asked A, which has no majority, but no newer leader had confirmed a transfer, so A was not out of date.",
+      ]
+    `);
   });
 
   test('bit-flip', () => {
@@ -299,6 +300,12 @@ test('a check during a payment does not say that the bank survived', { tags: 'ex
     ]
   `);
   for (const verdict of verdicts) expect(verdict.length).toBeLessThanOrEqual(140);
+});
+
+test('fsync: a second power cut can still win', () => {
+  const moves = [PAY, BLACKOUT, REPAIR, WAIT, WAIT, BLACKOUT, REPAIR, CHECK];
+  const challenge = challengeOf('fsync');
+  expect(winOf(challenge, resultOfRun(challengeScenario(challenge), moves).state)).toBeDefined();
 });
 
 test('a win tells a stale read from lost money', { tags: 'extended' }, () => {

@@ -73,25 +73,25 @@ describe('the captions are true and readable when', { tags: 'extended' }, () => 
   test('the leader is killed', () => {
     const captions = captionsOf([kill(1), 38, 'repair', 15]);
     expect(captions).toMatchInlineSnapshot(`
-  [
-    "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
-    "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
-    "A is off, but the other coordinators are still a majority, so transfers can commit. Losing one more would stop the bank.",
-    "A restarts from its disk and catches up on the log entries that it missed.",
-    "Each coin is a transfer. The leader, B, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
-  ]
-`);
+      [
+        "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
+        "Transfers commit again under the new leader, C, and the total is still $800: no transfer was lost or applied twice.",
+        "A is off, but the other coordinators are still a majority, so transfers can commit. Losing one more would stop the bank.",
+        "A restarts from its disk and catches up on the log entries that it missed.",
+        "Each coin is a transfer. The leader, C, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
+      ]
+    `);
   });
 
   test('the leader is unplugged', () => {
     const captions = captionsOf([unplug(1), 28]);
     expect(captions).toMatchInlineSnapshot(`
-  [
-    "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
-    "B is the new leader, but clients cannot read current balances until the storage servers stop waiting for A and follow B.",
-    "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
-  ]
-`);
+      [
+        "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
+        "C is the new leader, but clients cannot read current balances until the storage servers stop waiting for A and follow C.",
+        "Transfers commit again under the new leader, C, and the total is still $800: no transfer was lost or applied twice.",
+      ]
+    `);
   });
 
   test('the majority is lost and restored', () => {
@@ -147,14 +147,14 @@ describe('the captions are true and readable when', { tags: 'extended' }, () => 
   });
 
   test('a storage server is lost', () => {
-    const captions = captionsOf([cut(1, 11), 36]);
+    const captions = captionsOf([cut(1, 11), 50]);
     expect(captions).toMatchInlineSnapshot(`
-  [
-    "S1 cannot reach the leader, so its balances go stale and clients read the other replicas. If it stays silent, the leader replaces its replicas.",
-    "S1 has been silent for too long, so the leader has other servers copy its ranges from the remaining replicas.",
-    "S1 cannot reach the leader, but it has no replicas now: other servers store every range.",
-  ]
-`);
+      [
+        "S1 cannot reach the leader, so its balances go stale and clients read the other replicas. If it stays silent, the leader replaces its replicas.",
+        "S1 has been silent for too long, so the leader has other servers copy its ranges from the remaining replicas.",
+        "S1 cannot reach the leader, but it has no replicas now: other servers store every range.",
+      ]
+    `);
   });
 
   test('every storage server is off', () => {

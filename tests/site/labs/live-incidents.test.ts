@@ -38,7 +38,7 @@ const SOLUTIONS: Readonly<Record<string, { fix: string[]; workarounds: string[];
     'retry-storm': { fix: ['no retries'], workarounds: ['reject all'], risk: 'another storm' },
     'write-limit': {
       fix: ['batching'],
-      workarounds: ['faster A–C', KILL],
+      workarounds: ['faster A–C'],
       risk: 'still costs a commit',
     },
   };

@@ -1,7 +1,7 @@
 // Tests the live cluster's run, links, player and captions.
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { DATABASE_BEHAVIOR_VERSION, shareLink } from '../../../engine/index.ts';
+import { shareLink } from '../../../engine/index.ts';
 import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
 import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
@@ -9,7 +9,12 @@ import { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
-import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
+import {
+  LINK_TICKS_MAX,
+  liveLink,
+  openLiveLink,
+  versionOf,
+} from '../../../src/labs/live/run/live-link.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
 import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
 import { HOME_SANDBOX, SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
@@ -130,7 +135,7 @@ describe('a run', () => {
 
 describe('a link', () => {
   const linkOf = (...actions: object[]) =>
-    shareLink('live', { version: DATABASE_BEHAVIOR_VERSION, seed: 7, actions, cursor: 0 } as never);
+    shareLink('live', { version: versionOf('live'), seed: 7, actions, cursor: 0 } as never);
 
   test.each([
     ['too much time', { do: 'run', ticks: LINK_TICKS_MAX + 1 }],

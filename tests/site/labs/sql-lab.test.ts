@@ -83,7 +83,7 @@ describe('one session', { tags: 'extended', shuffle: false }, () => {
       [
         "The build copies the rows into the index, one batch in each transaction.",
         "The leader, server 3, crashes. No batch can commit, so the build stalls at 3,000 entries.",
-        "After 136 ms without a leader, the other two servers elect server 1.",
+        "After 173 ms without a leader, the other two servers elect server 2.",
         "The client finds the new leader, and the build resumes from its saved position.",
         "The index is complete, with 10,000 entries. The crash paused the build, but lost none of its committed batches.",
       ]

@@ -16,7 +16,7 @@ const node = oneOf(SERVERS);
 export const crashTransfer = defineScenario<CrashWorld, CrashAction, CrashState, TransferStep>({
   id: 'crash-transfer',
   setupCount: 1,
-  version: DATABASE_BEHAVIOR_VERSION,
+  version: DATABASE_BEHAVIOR_VERSION + 1,
   seed: SEED,
   script: [{ do: 'transfer' }],
   create: (context) => new CrashWorld(context),

@@ -25,7 +25,6 @@ export const WAIT: ClusterAction = { do: 'run', ticks: ms(300) };
  */
 export const election = clusterScenario({
   id: 'election',
-  versionMin: 2, // version 1 used pre-vote
   seed: 13,
   clients: 0,
   raft: { preVote: false },

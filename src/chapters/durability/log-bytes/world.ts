@@ -70,7 +70,7 @@ export type LogAction =
   /** Logs the reader's put, unless the log is damaged or would exceed `SHOWN_BYTES_MAX`. */
   | { readonly do: 'append'; readonly key: string; readonly value: string }
   | Interruption
-  /** An interruption in the page cache that leaves half of the payload. Published links contain it. */
+  /** An interruption in the page cache that leaves half of the payload. */
   | { readonly do: 'tear'; readonly key: string; readonly value: string }
   /** Cuts the power between two appends. */
   | { readonly do: 'crash' }
@@ -221,7 +221,7 @@ export class LogWorld {
     this.#trace({ type: 'log.discard', size: this.#bytes.length });
   }
 
-  /** The script's writes have fewer events than the reader's, because share links count them. */
+  /** Only the reader's writes have events for framing and checksumming. */
   #onFileEvent(event: EngineEvent): void {
     if (event.type !== 'file.append' || !WAL.test(event.file)) return;
     if (this.#appending && event.offset > 0) {

@@ -7,6 +7,7 @@ import {
   Batch,
   changeLog,
   type DatabaseClient,
+  databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
   type LoggedCommit,
@@ -22,7 +23,6 @@ import {
   type World,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { publishedWorld } from '../../../kit/worlds/database/published.ts';
 
 type Result = Extract<WorldEvent, { type: 'sql.result' }>;
 
@@ -42,7 +42,7 @@ export class Cluster {
   #wallStepTicks = 0;
 
   constructor(seed: number) {
-    this.#world = publishedWorld({
+    this.#world = databaseWorld({
       seed,
       coordinators: 1,
       sql: sqlLayer(),

@@ -13,15 +13,13 @@ export const FIRST_KEY = 'crab';
 export const SEND = { do: 'send', key: FIRST_KEY } as const;
 export const SETTLE = { do: 'settle' } as const;
 
-const PUT = { label: ({ key }: { key: string }) => `Put ${key}`, fields: { key: matching(KEY) } };
-
 export const whenToAnswer = defineScenario<PutWorld, PutAction, PutState, PutEvent>({
   id: 'when-to-answer',
+  version: 2,
   seed: 7,
   actions: {
-    send: PUT,
+    send: { label: ({ key }) => `Put ${key}`, fields: { key: matching(KEY) } },
     settle: 'Run the background work',
-    put: PUT,
     answer: {
       label: ({ piece }) => `Acknowledge in phase ${PHASES.indexOf(piece) + 1}`,
       fields: { key: matching(KEY), piece: oneOf(PHASES) },

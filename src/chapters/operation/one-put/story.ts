@@ -47,10 +47,7 @@ export const PUT_EVENTS: Descriptions<PutEvent, PutState> = {
 };
 
 export function narrate(passage: PutPassage): StepDrafts {
-  if (passage.action.do === 'answer') return narrateDisaster(passage);
-  const steps = narrateLife(passage);
-  // The whole life in one action has too many steps.
-  return passage.action.do === 'put' ? steps.filter((_, nth) => nth % 2 === 0) : steps;
+  return passage.action.do === 'answer' ? narrateDisaster(passage) : narrateLife(passage);
 }
 
 /** Returns a step for each stage that the put passes through in this action. */

@@ -9,9 +9,14 @@
 // 2. A second client keeps writing so that memtables fill up. The memtables are small, so one
 //    second covers what would take a real server a day.
 
-import { FIRST_CLIENT, utf8, type World, type WorldEvent } from '../../../kit/engine.ts';
+import {
+  databaseWorld,
+  FIRST_CLIENT,
+  utf8,
+  type World,
+  type WorldEvent,
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { publishedWorld } from '../../../kit/worlds/database/published.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { type FileUse, type Phase, type Place, type PutEvent, phaseOf } from './phases.ts';
 
@@ -20,8 +25,6 @@ export type PutAction =
   | { readonly do: 'send'; readonly key: string }
   /** Follows it for the rest of one second. */
   | { readonly do: 'settle' }
-  /** Both of these at once, as in older share links. */
-  | { readonly do: 'put'; readonly key: string }
   /** Acknowledges the write at this phase, and then injects a worst-case failure. */
   | { readonly do: 'answer'; readonly key: string; readonly piece: Phase };
 
@@ -60,7 +63,7 @@ export class PutWorld {
 
   constructor(context: Context<PutEvent>) {
     this.#context = context;
-    this.#cluster = publishedWorld({
+    this.#cluster = databaseWorld({
       seed: context.seed,
       coordinators: 3,
       storage: 3,
@@ -81,8 +84,8 @@ export class PutWorld {
 
   apply(action: PutAction): void {
     if (action.do === 'answer') this.#acknowledgeAt(action.key, action.piece);
-    if (action.do === 'send' || action.do === 'put') this.#follow(action.key, 'done');
-    if (action.do === 'settle' || action.do === 'put') this.#settle();
+    if (action.do === 'send') this.#follow(action.key, 'done');
+    if (action.do === 'settle') this.#settle();
   }
 
   /** Issues the put, and runs the cluster until the put reaches `phase`. */

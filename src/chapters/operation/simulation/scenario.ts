@@ -11,8 +11,6 @@ import { type Clocks, divergentClocks, isElected, type Line, runInSteps } from '
 
 export interface TwinsAction {
   readonly do: 'run';
-  /** Unused, but part of existing share links. */
-  readonly number: number;
   /** If set, server C seeds its random numbers from these readings, which a share link keeps. */
   readonly clocks?: Clocks;
   /** Replaces the scenario's seed. */
@@ -39,7 +37,6 @@ export interface TwinsState {
   readonly leaders: readonly [first: number, second: number];
 }
 
-const NUMBERS_MAX = 1_000_000;
 export const SEED_MAX = 30;
 /** The time in which the messages of two differing runs play. */
 const RUN_PLAYED_MS = 4000;
@@ -62,15 +59,11 @@ const EVENTS: Descriptions<TwinsEvent, TwinsState> = {
 export const twins = defineScenario<Context<TwinsEvent>, TwinsAction, TwinsState, TwinsEvent>({
   id: 'twins',
   seed: 7,
-  script: [{ do: 'run', number: 1 }],
+  script: [{ do: 'run' }],
   actions: {
     run: {
       label: ({ clocks }) => (clocks ? 'Two runs with a clock' : 'Two runs'),
-      fields: {
-        number: integer(0, NUMBERS_MAX),
-        clocks: optional(areClocks),
-        seed: optional(integer(1, SEED_MAX)),
-      },
+      fields: { clocks: optional(areClocks), seed: optional(integer(1, SEED_MAX)) },
     },
   },
   create: (context) => context,
@@ -95,7 +88,7 @@ export const twins = defineScenario<Context<TwinsEvent>, TwinsAction, TwinsState
 });
 
 export function withSeed(seed: number | undefined): TwinsAction {
-  return { do: 'run', number: 1, ...(seed && { seed }) };
+  return { do: 'run', ...(seed && { seed }) };
 }
 
 /** Returns two runs in which server C reads the real clock, and which elect different leaders. */

@@ -2,7 +2,6 @@
 // frame of each simulated cluster after every step.
 
 import { Deployment, FIRST_STORAGE, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { publishedIncident } from '../../../kit/worlds/database/published.ts';
 import type { Frame, Incident, RequestFrame, ServerFrame, StepText } from './incident-scenario.ts';
 
 export const [A, B, C] = [1, 2, 3];
@@ -60,17 +59,14 @@ class Recording {
 
   constructor(Engine: typeof Deployment, script: Script, seed: number) {
     const { tailBytesMax } = script;
-    const cluster = new Engine(
-      publishedIncident({
-        seed,
-        coordinator: tailBytesMax === undefined ? {} : { tailBytesMax },
-        trace: (event) => {
-          if (event.type === 'coordinator.evict') this.#evicted.add(serverOf(event.node));
-          if (event.type === 'net.send' && event.name === 'read')
-            this.#countRead(serverOf(event.to));
-        },
-      }),
-    );
+    const cluster = new Engine({
+      seed,
+      coordinator: tailBytesMax === undefined ? {} : { tailBytesMax },
+      trace: (event) => {
+        if (event.type === 'coordinator.evict') this.#evicted.add(serverOf(event.node));
+        if (event.type === 'net.send' && event.name === 'read') this.#countRead(serverOf(event.to));
+      },
+    });
     // Firing A's election timer first makes A the leader with any seed.
     cluster.waitUntil(() => SERVERS.every((server) => cluster.coordinator(server)?.raft));
     cluster.world.act({ do: 'clock', node: A, jumpTicks: ELECTION_TICKS });

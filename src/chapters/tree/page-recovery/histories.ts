@@ -9,7 +9,6 @@ export const SETUPS = {
 } satisfies Record<string, Open>;
 
 export const TRANSFER: Action = { do: 'transfer' };
-export const WAL_TRANSFER: Action = { do: 'transfer', growsLog: true };
 export const CHECKPOINT: Action = { do: 'checkpoint' };
 
 export const set = (synchronous: Synchronous): Action => ({ do: 'set', synchronous });
@@ -27,15 +26,15 @@ const cue = (...actions: Action[]) => ({ given: actions.slice(0, -1), play: acti
 
 export const SOLUTION: readonly Action[] = [
   set('NORMAL'),
-  WAL_TRANSFER,
+  TRANSFER,
   ...crash('none'),
   set('OFF'),
-  WAL_TRANSFER,
+  TRANSFER,
   CHECKPOINT,
   ...crash('database', 2),
 ];
 
-const THREE_TRANSFERS = [WAL_TRANSFER, WAL_TRANSFER, WAL_TRANSFER];
+const THREE_TRANSFERS = [TRANSFER, TRANSFER, TRANSFER];
 
 export const CUES = {
   overwrite: {
@@ -53,13 +52,13 @@ export const CUES = {
     deletionLost: cue(set('FULL'), TRANSFER, ...crash('none')),
   },
   wal: {
-    transfer: cue(WAL_TRANSFER),
-    redo: cue(WAL_TRANSFER, ...crash('all')),
-    uncommitted: cue(WAL_TRANSFER, ...crash('all', 8)),
+    transfer: cue(TRANSFER),
+    redo: cue(TRANSFER, ...crash('all')),
+    uncommitted: cue(TRANSFER, ...crash('all', 8)),
     grown: cue(...THREE_TRANSFERS),
     checkpoint: cue(...THREE_TRANSFERS, CHECKPOINT),
-    reuse: cue(...THREE_TRANSFERS, CHECKPOINT, WAL_TRANSFER),
-    interrupted: cue(WAL_TRANSFER, CHECKPOINT, ...crash('all', 3)),
+    reuse: cue(...THREE_TRANSFERS, CHECKPOINT, TRANSFER),
+    interrupted: cue(TRANSFER, CHECKPOINT, ...crash('all', 3)),
     solution: cue(...SOLUTION),
   },
 };

@@ -2,10 +2,10 @@
 // log. The reader can cut the power after any call to the disk.
 
 import recorded from '../../../../content/recorded/sqlite/page-recovery.json' with { type: 'json' };
-import { boolean, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { type Recording, type Replay, Results } from '../../../kit/worlds/sqlite/replay.ts';
-import { CHECKPOINT, SETUPS, TRANSFER, WAL_TRANSFER } from './histories.ts';
+import { CHECKPOINT, SETUPS, TRANSFER } from './histories.ts';
 import {
   type Action,
   AMOUNT,
@@ -28,8 +28,9 @@ export const results = new Results<Action | Open, BankEvent>(
 function bankScenario(id: string, setup: Open, prompt: string) {
   return defineScenario<Replay<Action | Open, BankEvent>, Action, BankState, BankEvent>({
     id,
+    version: setup.mode === 'WAL' ? 2 : 1,
     actions: {
-      transfer: { label: 'Transfer', fields: { growsLog: optional(boolean) } },
+      transfer: 'Transfer',
       checkpoint: 'Checkpoint',
       set: {
         label: ({ synchronous }) => `Set synchronous to ${synchronous}`,
@@ -56,7 +57,7 @@ function buttons({ phase, mode, files, isLogCopied, audit }: BankState): ActionB
   const down = phase === 'off' ? 'The power is off.' : corrupt;
   const empty = frames === 0 ? 'The log has nothing to copy.' : undefined;
   return [
-    { action: mode === 'WAL' ? WAL_TRANSFER : TRANSFER, unavailable: down },
+    { action: TRANSFER, unavailable: down },
     ...(mode === 'WAL'
       ? [{ action: CHECKPOINT, unavailable: down ?? empty, isSuggested: phase === 'idle' }]
       : []),

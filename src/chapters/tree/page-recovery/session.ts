@@ -29,8 +29,6 @@ const UPDATE = `UPDATE accounts
   SET balance = balance + ?, notes = zeroblob(810 - length(notes)) WHERE name = ?`;
 
 const SQLITE_CORRUPT = 11;
-/** Limits only the transfers that lack `growsLog`. */
-const FRAMES_MAX = 4;
 
 export function execute(machine: Machine, actions: readonly (Action | Open)[]): BankEvent[][] {
   let session: Session;
@@ -56,7 +54,6 @@ class Session {
   /** While the power is off, the disk at the moment of the cut. */
   #interrupted: RecordingDisk | undefined;
   #isCorrupt = false;
-  #isLogCopied = false;
 
   constructor(machine: Machine, { mode, synchronous }: Open) {
     this.#machine = machine;
@@ -79,7 +76,7 @@ class Session {
     else if (this.#interrupted) {
       if (action.do === 'restart') this.#restart(this.#interrupted, action.survivors);
     } else if (action.do === 'cut') this.#cut(previous[(action.after ?? 0) - 1] ?? Infinity);
-    else if (action.do === 'transfer' && !this.#isCorrupt) this.#transfer(action.growsLog);
+    else if (action.do === 'transfer' && !this.#isCorrupt) this.#transfer();
     else if (action.do === 'checkpoint' && this.#mode === 'WAL') this.#checkpoint();
   }
 
@@ -99,10 +96,7 @@ class Session {
     this.#emit({ type: 'bank.set', synchronous });
   }
 
-  #transfer(growsLog = false): void {
-    const isLimited = !growsLog && !this.#isLogCopied;
-    if (isLimited && decodeFiles(this.#reported).log.validCount >= FRAMES_MAX) return;
-    this.#isLogCopied = false;
+  #transfer(): void {
     this.#emit({ type: 'bank.begin', request: 'transfer' });
     this.#database.exec('BEGIN');
     for (const [name, amount] of Object.entries({ Ann: -AMOUNT, Bob: AMOUNT })) {
@@ -118,7 +112,6 @@ class Session {
   #checkpoint(): void {
     this.#emit({ type: 'bank.begin', request: 'checkpoint' });
     this.#database.exec('PRAGMA wal_checkpoint');
-    this.#isLogCopied = true;
     this.#emit({ type: 'bank.end', request: 'checkpoint' });
   }
 
@@ -133,7 +126,6 @@ class Session {
     const disk = interrupted.afterPowerCut((call) => fateOf(call, survivors, call === lastWrite));
     const applied = survivors === 'torn' && !lastWrite ? 'all' : survivors;
     this.#interrupted = undefined;
-    this.#isLogCopied = false;
     this.#push(
       {
         type: 'bank.restart',

@@ -26,8 +26,7 @@ export interface Open {
 }
 
 export type Action =
-  /** Older links lack `growsLog`, and their transfers do nothing once the log has four frames. */
-  | { readonly do: 'transfer'; readonly growsLog?: boolean }
+  | { readonly do: 'transfer' }
   | { readonly do: 'checkpoint' }
   | { readonly do: 'set'; readonly synchronous: Synchronous }
   | (Cut & { readonly do: 'cut' })

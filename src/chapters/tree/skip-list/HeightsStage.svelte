@@ -6,7 +6,7 @@ import SelectField from '../../../kit/ui/SelectField.svelte';
 import { randomHeight } from './coin.ts';
 import type { Column } from './layout.ts';
 import { flipsOf, towersOf } from './projection.ts';
-import { insertOf, SEARCH_KEY, type skipList } from './scenario.ts';
+import { SEARCH_KEY, type skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
 import { KEYS, keyOfName, LETTERS, LEVELS } from './world.ts';
 
@@ -30,7 +30,7 @@ function rebuild(heightOf: (tower: Column) => number): void {
   const built = letters.length === KEYS.length ? letters : [];
   const inserts = rebuilt
     .filter((tower) => !built.includes(tower))
-    .map(({ name, height }, nth) => insertOf(keyOfName(name), height, built.length + nth));
+    .map(({ name, height }) => ({ do: 'insert' as const, key: keyOfName(name), height }));
   const heights = built.map(({ height }) => height);
   player.actInstead([{ do: 'build', heights }, ...inserts, { do: 'search', key }]);
   player.seek(player.length);

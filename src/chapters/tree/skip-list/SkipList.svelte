@@ -9,9 +9,9 @@ import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import { randomHeight } from './coin.ts';
 import LargeList from './LargeList.svelte';
-import { EMPTY, INSERT, insertOf, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
+import { EMPTY, INSERT, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
-import { KEYS, keyOfName, SCROLLING_NODES_MAX } from './world.ts';
+import { KEYS, keyOfName, NODES_MAX } from './world.ts';
 
 const player = new Player(skipList);
 const firstAttempt = player.attempt;
@@ -38,8 +38,8 @@ function insert(event: SubmitEvent): void {
   const key = typed ?? nextKey(now);
   // The text describes the first insert, so its coin always lands the same way.
   const isFirst = key === INSERT.key && length === KEYS.length && player.attempt === firstAttempt;
-  if (length >= SCROLLING_NODES_MAX) player.notify(fullCaption(`${length} keys`));
-  else player.act(isFirst ? INSERT : insertOf(key, randomHeight(), length));
+  if (length >= NODES_MAX) player.notify(fullCaption(`${length} keys`));
+  else player.act(isFirst ? INSERT : { do: 'insert', key, height: randomHeight() });
   typed = undefined;
 }
 </script>

@@ -2,13 +2,13 @@
 // or empty, whose node heights the reader controls, and searches in much larger lists.
 
 import { Random } from '../../../kit/engine.ts';
-import { anyText, integer, listOf, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { anyText, integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { LARGE_SIZES } from './large.ts';
 import { type ListState, NO_LIST, projectList } from './projection.ts';
 import { events, narrate } from './story.ts';
-import { KEYS, LEVELS, type ListAction, type ListEvent, ListWorld, NODES_MAX } from './world.ts';
+import { KEYS, LEVELS, type ListAction, type ListEvent, ListWorld } from './world.ts';
 
 /** The initial heights of the twelve nodes, a typical result of coin flips. */
 export const HEIGHTS: readonly number[] = [1, 2, 1, 3, 1, 1, 2, 1, 4, 1, 2, 1];
@@ -29,9 +29,7 @@ const isHeights = (value: unknown): value is number[] =>
 
 export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEvent>({
   id: 'skip-list',
-  version: 2,
-  // In version 1, a search of a large list had no events for the linked list.
-  keeps: (_version, _seed, actions) => actions.every((action) => action.do !== 'search-large'),
+  version: 3,
   script: [{ do: 'build', heights: HEIGHTS }, INSERT],
   actions: {
     build: {
@@ -41,7 +39,7 @@ export const skipList = defineScenario<ListWorld, ListAction, ListState, ListEve
     search: { label: ({ key }) => `Search for ${key}`, fields: { key: isKey } },
     insert: {
       label: ({ key, height }) => `Insert ${key}, height ${height}`,
-      fields: { key: isKey, height: isHeight, scrolls: optional(oneOf([true])) },
+      fields: { key: isKey, height: isHeight },
     },
     'search-large': {
       label: ({ keys }) => `Search ${grouped(keys)} keys`,
@@ -71,7 +69,7 @@ function buttons(state: ListState): ActionButton<ListAction>[] {
       action:
         nodes.length === KEYS.length && nextKey(state) === INSERT.key
           ? INSERT
-          : insertOf(nextKey(state), flipCoins(nodes.length)[0]!, nodes.length),
+          : { do: 'insert', key: nextKey(state), height: flipCoins(nodes.length)[0]! },
     },
     {
       action: { do: 'search-large', keys: nextSize ?? LARGE_SIZES[0] },
@@ -82,11 +80,6 @@ function buttons(state: ListState): ActionButton<ListAction>[] {
 
 export function nextKey({ nodes }: ListState): string {
   return NEW_KEYS.find((key) => nodes.every((node) => node.key !== key)) ?? '';
-}
-
-/** Returns an insert into a list of `count` nodes. */
-export function insertOf(key: string, height: number, count: number): ListAction {
-  return { do: 'insert', key, height, ...(count >= NODES_MAX && { scrolls: true }) };
 }
 
 /** Returns a random height for each key: one plus the number of consecutive heads. */

@@ -21,15 +21,7 @@ import {
   linksFollowed,
   listComparisons,
 } from './projection.ts';
-import {
-  END,
-  HEAD,
-  keyOfName,
-  type ListAction,
-  type ListEvent,
-  NODES_MAX,
-  SCROLLING_NODES_MAX,
-} from './world.ts';
+import { END, HEAD, keyOfName, type ListAction, type ListEvent } from './world.ts';
 
 type ListPassage = Passage<ListAction, ListState, ListEvent>;
 
@@ -157,9 +149,7 @@ function inserted(passage: ListPassage): StepDrafts {
         name: 'Result',
         caption: found
           ? sentence`${name} is not inserted, because it is already in the list.`
-          : nodes.length < SCROLLING_NODES_MAX
-            ? sentence`${name} is not inserted, because this action has a limit of ${NODES_MAX} keys. The Insert button can add more.`
-            : fullCaption(`${nodes.length} keys`),
+          : fullCaption(`${nodes.length} keys`),
       },
     ];
   const links = passage.all('list.link');

@@ -21,10 +21,8 @@ export const LEVELS = 4;
 /** Every other letter, so that a new key fits between any two. */
 export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
 export const LETTERS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
-/** The maximum number of nodes for an insert without `scrolls`. Published links depend on it. */
-export const NODES_MAX = 14;
-/** The maximum number of nodes in a drawing that scrolls. The longest keys still fit in memory. */
-export const SCROLLING_NODES_MAX = 28;
+/** The maximum number of nodes. The longest keys still fit in memory. */
+export const NODES_MAX = 28;
 /** The names of the list's two ends. `nameOfKey` keeps the names of nodes distinct from them. */
 export const HEAD = 'head';
 export const END = 'end';
@@ -37,12 +35,7 @@ export type ListAction =
   /** Builds a list of `KEYS` with the corresponding heights, or else an empty list. */
   | { readonly do: 'build'; readonly heights: readonly number[] }
   | { readonly do: 'search'; readonly key: string }
-  | {
-      readonly do: 'insert';
-      readonly key: string;
-      readonly height: number;
-      readonly scrolls?: boolean;
-    }
+  | { readonly do: 'insert'; readonly key: string; readonly height: number }
   /** Searches a separate list of this many keys. */
   | { readonly do: 'search-large'; readonly keys: LargeSize };
 
@@ -147,7 +140,7 @@ export class ListWorld {
   apply(action: ListAction): void {
     if (action.do === 'build') this.#build(action.heights);
     else if (action.do === 'search') this.#search(action.key);
-    else if (action.do === 'insert') this.#insert(action.key, action.height, action.scrolls);
+    else if (action.do === 'insert') this.#insert(action.key, action.height);
     else this.#searchLarge(action.keys);
   }
 
@@ -190,8 +183,8 @@ export class ListWorld {
     return found;
   }
 
-  #insert(key: string, height: number, scrolls = false): void {
-    const full = this.#heights.length >= (scrolls ? SCROLLING_NODES_MAX : NODES_MAX);
+  #insert(key: string, height: number): void {
+    const full = this.#heights.length >= NODES_MAX;
     if (this.#search(key, full ? undefined : height) || full) return;
     this.#heights.push(height);
     const address = this.#put(key);

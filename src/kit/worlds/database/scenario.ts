@@ -57,7 +57,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
   const { id, seed = 1, script = [], opening, poster, prompt } = options;
   return defineScenario({
     id,
-    version: DATABASE_BEHAVIOR_VERSION,
+    version: DATABASE_BEHAVIOR_VERSION + 1,
     seed,
     script,
     setupCount: options.setupCount,

@@ -11,6 +11,7 @@ import {
   type AdminCall,
   type CoordinatorView,
   type DatabaseSetup,
+  databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
   type ProgramCall,
@@ -20,7 +21,6 @@ import {
   type WorldEvent,
 } from '../../engine.ts';
 import { type KeyRange, rangeAt } from './key-range.ts';
-import { publishedWorld } from './published.ts';
 
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
 const COORDINATOR = 1;
@@ -53,7 +53,7 @@ export class SmallCluster {
   constructor({ seed, clients = 1, server, onEvent }: SmallSetup) {
     this.#operator = FIRST_CLIENT + clients;
     let speaker = 0;
-    this.simulator = publishedWorld({
+    this.simulator = databaseWorld({
       seed,
       clients: clients + 1,
       coordinators: 1,

@@ -10,6 +10,7 @@ import {
   type CoordinatorView,
   DatabaseOracle,
   databaseNodes,
+  databaseWorld,
   type DatabaseSetup as NodesSetup,
   programOf,
   Random,
@@ -23,7 +24,6 @@ import {
 import type { Context } from '../../play/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
 import type { KeyRange } from './key-range.ts';
-import { publishedWorld } from './published.ts';
 
 type KeysView = Pick<KeyRange, 'start' | 'end'>;
 
@@ -69,8 +69,6 @@ export type LookEvent =
 export type DatabaseWorldEvent = WorldEvent | LookEvent;
 
 export interface DatabaseOptions extends NodesSetup {
-  /** Creates the simulation. Default: `publishedWorld`. */
-  readonly make?: (options: Parameters<typeof publishedWorld>[0]) => World;
   /** Custom actions, which the `stage` action runs by name. */
   readonly stages?: Readonly<Record<string, (world: DatabaseWorld) => void>>;
   /** Creates a custom workload. It must not use the world until it is first called. */
@@ -130,7 +128,7 @@ export class DatabaseWorld {
   #transactionCount = 0;
 
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
-    const { stages = {}, make = publishedWorld, driver, ...setup } = options;
+    const { stages = {}, driver, ...setup } = options;
     this.#checkedVersions = options.checkedVersions ?? Number.POSITIVE_INFINITY;
     this.#toleratesErrors = options.toleratesErrors ?? false;
     this.#stages = stages;
@@ -143,7 +141,7 @@ export class DatabaseWorld {
     this.nodes = databaseNodes(setup);
     this.driver = driver?.(this, new Random(seed).fork('driver'));
     let speaker = 0;
-    this.simulator = make({
+    this.simulator = databaseWorld({
       ...setup,
       seed,
       trace: (event) => this.#onEvent(event, speaker),

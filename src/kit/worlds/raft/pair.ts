@@ -10,14 +10,12 @@
 import {
   BEHAVIOR_VERSION,
   clientsOf,
-  isNewSince,
   type Recorded,
   serversOf,
   type World,
   type WorldEvent,
 } from '../../engine.ts';
 import type { CaptionSource } from '../../play/caption.ts';
-import { run } from '../../play/history.ts';
 import { type Context, defineScenario, type Scenario } from '../../play/scenario.ts';
 import { clusterProjection } from '../projections/cluster.ts';
 import {
@@ -39,7 +37,6 @@ export interface PairSide extends ClusterSetup {
 
 export interface PairOptions {
   readonly id: string;
-  readonly version?: number;
   readonly seed?: number;
   readonly script?: readonly ClusterAction[];
   readonly setupCount?: number;
@@ -55,17 +52,13 @@ export type PairScenario = Scenario<PairWorld, ClusterAction, PairState, PairEve
 const TICKS_PER_PLAYED_MS = 80;
 
 export function pairScenario(options: PairOptions): PairScenario {
-  const { id, version = BEHAVIOR_VERSION, seed = 1, script = [], opening, sides, prompt } = options;
+  const { id, seed = 1, script = [], opening, sides, prompt } = options;
   const projections = sides.map((side) =>
     clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
   ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
-  const scenario: PairScenario = defineScenario({
+  return defineScenario({
     id,
-    version,
-    keeps: (version, seed, actions) =>
-      run(scenario, { version, scenario: id, seed, actions }).entries.every(
-        (entry) => !isNewSince(version, entry),
-      ),
+    version: BEHAVIOR_VERSION,
     seed,
     script,
     setupCount: options.setupCount,
@@ -86,7 +79,6 @@ export function pairScenario(options: PairOptions): PairScenario {
     narrate: (passage) => narratePair(passage, [sides[0].name, sides[1].name]),
     ...(prompt && { prompt }),
   });
-  return scenario;
 }
 
 /** Returns the events of one of the two clusters. */

@@ -7,7 +7,7 @@
 //                      the others elect a new leader
 //     divergent logs   the same, and both leaders receive a write
 //
-// Only published links use the last two, so their events must not change. The Raft lab has its own.
+// Links to the Raft lab can name any of these, although its buttons have their own presets.
 
 import type { RaftRole, WorldAction } from '../../engine.ts';
 import { TICKS_PER_MS } from '../../engine.ts';

@@ -28,14 +28,12 @@
 import {
   BEHAVIOR_VERSION,
   clientsOf,
-  isNewSince,
   serversOf,
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
 import type { HistoryResult } from '../../exercise/history.ts';
 import type { CaptionSource } from '../../play/caption.ts';
-import { run } from '../../play/history.ts';
 import { type ActionButton, defineScenario, type Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
@@ -62,8 +60,6 @@ export type ButtonName = (typeof BUTTONS)[number] | 'crash leader' | 'restart' |
 
 export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
-  /** Links from earlier versions are rejected, because the figure's options have since changed. */
-  readonly versionMin?: number;
   readonly seed?: number;
   readonly script?: readonly ClusterAction[];
   readonly setupCount?: number;
@@ -89,17 +85,12 @@ const TICKS_PER_PLAYED_MS = 60;
 const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
-  const { id, versionMin = 1, seed = 1, script = [], opening, poster, prompt } = options;
+  const { id, seed = 1, script = [], opening, poster, prompt } = options;
   const members = { servers: serversOf(options), clients: clientsOf(options) };
   const { initial, project } = clusterProjection(members);
-  const scenario: ClusterScenario = defineScenario({
+  return defineScenario({
     id,
     version: BEHAVIOR_VERSION,
-    keeps: (version, seed, actions) =>
-      version >= versionMin &&
-      run(scenario, { version, scenario: id, seed, actions }).entries.every(
-        (entry) => !isNewSince(version, entry),
-      ),
     seed,
     script,
     setupCount: options.setupCount,
@@ -118,7 +109,6 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     ...(poster && { poster }),
     ...(prompt && { prompt }),
   });
-  return scenario;
 }
 
 function namedButton(

@@ -17,14 +17,13 @@ const TOO_LONG = 'A link can hold at most five minutes of simulated time.';
 const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8];
 
 export const SWARM_ID = 'swarm-cluster';
-/** The IDs that releases before 0.4.0 printed, whose runs need `publishedWorld`. */
-export const FORMER_IDS = ['swarm-database', ...CONSOLE_SIZES.map((size) => `database-${size}`)];
 /** The IDs in the links that `npm run sim` and the console print. See replays.ts. */
-export const REPLAY_IDS = [
-  SWARM_ID,
-  ...CONSOLE_SIZES.map((size) => `console-${size}`),
-  ...FORMER_IDS,
-];
+export const REPLAY_IDS = [SWARM_ID, ...CONSOLE_SIZES.map((size) => `console-${size}`)];
+
+/** A replay depends only on the servers. The page's own setups have also changed once. */
+export function versionOf(id: string): number {
+  return DATABASE_BEHAVIOR_VERSION + (REPLAY_IDS.includes(id) ? 0 : 1);
+}
 
 export interface LiveMoment {
   readonly history: LiveHistory;
@@ -46,13 +45,13 @@ export function liveLink({ history, atTicks }: LiveMoment): string {
   }
   actions.push({ do: 'run', ticks: atTicks - nowTicks });
   const { setup: scenario, seed } = history;
-  const shared = { version: DATABASE_BEHAVIOR_VERSION, scenario, seed, actions };
+  const shared = { version: versionOf(scenario), scenario, seed, actions };
   return encodeLink(scenario, { history: shared, cursor: 0 });
 }
 
 /** Decodes an untrusted fragment, or returns a message that explains why it is rejected. */
 export function openLiveLink(fragment: string, setup: LiveSetup): LiveMoment | string {
-  const opened = decode(fragment, (given) => parseAction(given, setup));
+  const opened = decode(fragment, setup.id, (given) => parseAction(given, setup));
   if (!opened.ok) return opened.refusal.message;
   const actions: TimedAction[] = [];
   let atTicks = 0;
@@ -67,14 +66,18 @@ export function openLiveLink(fragment: string, setup: LiveSetup): LiveMoment | s
   return { history: { setup: setup.id, seed: opened.shared.history.seed, actions }, atTicks };
 }
 
-/** Returns 0 for an invalid link, which `openLiveLink` then rejects. */
+/** Returns the seed of a replay, or 0 for an invalid link, which `openLiveLink` then rejects. */
 export function seedOfLink(fragment: string): number {
-  const opened = decode(fragment, (given) => given as DatabaseAction);
+  const opened = decode(fragment, SWARM_ID, (given) => given as DatabaseAction);
   return opened.ok ? opened.shared.history.seed : 0;
 }
 
-function decode(fragment: string, parse: DatabaseScenario['parse']): Opened<DatabaseAction> {
-  return decodeLink(fragment, { version: DATABASE_BEHAVIOR_VERSION, parse } as DatabaseScenario);
+function decode(
+  fragment: string,
+  id: string,
+  parse: DatabaseScenario['parse'],
+): Opened<DatabaseAction> {
+  return decodeLink(fragment, { version: versionOf(id), parse } as DatabaseScenario);
 }
 
 /** Only `run` may advance time, so that the length limit holds. */

@@ -1,15 +1,10 @@
 // The setups that only a link opens. They replay a run that was made outside this page: by
 // `ferrisdb.distributed()` in the console, or by `npm run sim -- --scenario database`.
 
-import {
-  DATABASE_CONSOLE_SETUP,
-  databaseWorld,
-  drawDatabase,
-  withTcpSettings,
-} from '../../../kit/engine.ts';
+import { DATABASE_CONSOLE_SETUP, drawDatabase, withTcpSettings } from '../../../kit/engine.ts';
 import type { DatabaseWorld, Driver } from '../../../kit/worlds/database/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { FORMER_IDS, SWARM_ID } from './live-link.ts';
+import { SWARM_ID } from './live-link.ts';
 import type { LiveSetup } from './setup.ts';
 
 type Plan = ReturnType<typeof drawDatabase>;
@@ -19,9 +14,7 @@ const COMMON = { opening: [], warmTicks: 0, ticksPerMs: 60, sampleTicks: ms(35) 
 
 /** @param id one of `REPLAY_IDS` */
 export function replaySetup(id: string, seed: number): LiveSetup {
-  const setup = id.startsWith('swarm-') ? swarmSetup(id, seed) : consoleSetup(id, seed);
-  if (FORMER_IDS.includes(id)) return setup;
-  return { ...setup, options: { ...setup.options, make: databaseWorld } };
+  return id === SWARM_ID ? swarmSetup(seed) : consoleSetup(id, seed);
 }
 
 function consoleSetup(id: string, seed: number): LiveSetup {
@@ -40,11 +33,11 @@ function consoleSetup(id: string, seed: number): LiveSetup {
 }
 
 /** The seed determines the servers, their options, the requests and the faults. */
-function swarmSetup(id: string, seed: number): LiveSetup {
-  const plan = id === SWARM_ID ? withTcpSettings(drawDatabase(seed)) : drawDatabase(seed);
+function swarmSetup(seed: number): LiveSetup {
+  const plan = withTcpSettings(drawDatabase(seed));
   return {
     ...COMMON,
-    id,
+    id: SWARM_ID,
     seed,
     options: {
       ...plan.setup,

@@ -57,7 +57,7 @@ export const SANDBOX: LiveSetup = {
     { do: 'stage', stage: 'spread' },
   ],
   workload: { everyTicks: ms(10), next: nextTransfer },
-  warmTicks: ms(4_876), // ends with one committed and one pending transfer in flight
+  warmTicks: ms(4_475), // ends with one committed and one pending transfer in flight
   ticksPerMs: 60,
   sampleTicks: ms(35),
 };

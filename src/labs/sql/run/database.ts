@@ -115,9 +115,7 @@ export class LabDatabase {
     this.#onProgress({ text: 'Running…' });
     if (this.#missingFile)
       this.#reportMissing(`the file ${this.#missingFile.name}`, this.#missingFile.checksum);
-    else if (action.do === 'run' && action.isThrottled)
-      yield* this.#throttled(this.#runScript(action));
-    else if (action.do === 'run') yield* this.#runScript(action);
+    else if (action.do === 'run') yield* this.#throttled(this.#runScript(action));
     else if (action.do === 'try') yield* this.#throttled(this.#tryIndex(action.text));
     else if (action.do === 'import') this.#importCsv(action);
     else if (this.#servers === undefined) this.#log.reject('One store has no servers to crash.');

@@ -11,7 +11,6 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { publishedSqlLab } from '../../../kit/worlds/database/published.ts';
 import { type Connection, SERVERS } from '../actions.ts';
 import { SEED } from '../sample.ts';
 import type { Backend, Call, Watched, WatchOptions, Work } from './backend.ts';
@@ -39,19 +38,17 @@ export class LabServers implements Backend {
     const random = new Random(SEED);
     const env = { now: () => this.timeMs, random: () => random.below(2 ** 32) };
     const window = transactionMsMax ? { windowTicks: transactionMsMax * TICKS_PER_MS } : {};
-    this.#deployment = new Deployment(
-      publishedSqlLab({
-        seed: SEED,
-        coordinator: window,
-        server: window,
-        sql: sqlLayer({ ...SQL_OPTIONS, env, measuresQueries: true }),
-        describe: this.log.describe,
-        trace: (event: WorldEvent) => {
-          if (event.type === 'sql.result') this.#result = event as SqlResultEvent;
-          else this.log.observe(event);
-        },
-      }),
-    );
+    this.#deployment = new Deployment({
+      seed: SEED,
+      coordinator: window,
+      server: window,
+      sql: sqlLayer({ ...SQL_OPTIONS, env, measuresQueries: true }),
+      describe: this.log.describe,
+      trace: (event: WorldEvent) => {
+        if (event.type === 'sql.result') this.#result = event as SqlResultEvent;
+        else this.log.observe(event);
+      },
+    });
   }
 
   get nowMs(): number {

@@ -7,7 +7,12 @@ import { moving } from '../../../../src/chapters/distribution/ranges/moving/scen
 import type { MovingAction } from '../../../../src/chapters/distribution/ranges/moving/world.ts';
 import { ranges } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import { load, QUEUE_LIMIT } from '../../../../src/chapters/operation/load/scenario.ts';
-import { onePut, whenToAnswer } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import {
+  onePut,
+  SEND,
+  SETTLE,
+  whenToAnswer,
+} from '../../../../src/chapters/operation/one-put/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
@@ -86,13 +91,22 @@ test('operation/load: an overload fills the queue, unless the queue is limited',
 
 test('operation/one-put: a put is acknowledged long before the servers are done with it', () => {
   const player = new Player(onePut);
-  player.actInstead([{ do: 'put', key: 'crab' }]);
+  player.actInstead([SEND]);
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
       "Client k sends its put of crab to A, the leader of the coordinators, and waits.",
-      "After 2.7 ms, A learns that a majority has synced crab, so the put is committed.",
-      "After 3.7 ms, client k receives the acknowledgment. No storage server has synced crab yet.",
+      "A appends crab to its Raft log. This copy is volatile until it is synced.",
+      "After 2.9 ms, A learns that a majority has synced crab, so the put is committed.",
+      "Each storage server applies crab to its memtable and its own log, without a sync.",
+      "After 3.9 ms, client k receives the acknowledgment. No storage server has synced crab yet.",
+    ]
+  `);
+  player.actInstead([SEND, SETTLE]);
+  expect(sentences(player)).toMatchInlineSnapshot(`
+    [
+      "After 45 ms, the storage servers sync their logs, which makes crab durable there too.",
       "After 204 ms, each storage server flushes crab from its full memtable to a table, and deletes its log.",
+      "After 548 ms, compaction rewrites crab into a merged table on each server, and deletes the first table.",
       "One second after the put, 6 files contain crab. It was written to 12 files in total.",
     ]
   `);
@@ -103,7 +117,7 @@ test('operation/one-put: an early acknowledgment loses the write', () => {
   player.actInstead([{ do: 'answer', key: 'crab', piece: 'sync' }]);
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
-      "You acknowledge the write after 2.1 ms, when 1 of the 3 coordinators has synced it.",
+      "You acknowledge the write after 1.8 ms, when 1 of the 3 coordinators has synced it.",
       "A is destroyed with its disk. The others lose power, and keep only what they had synced.",
       "The acknowledged write is lost, because no surviving coordinator had synced it.",
     ]
@@ -119,7 +133,7 @@ test('all chapters: the default narration names the fault, its consequences and 
     [
       "A crashes. Commits pause until the other coordinators elect a new leader.",
       "C wins an election and becomes the leader.",
-      "In 307 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.",
+      "In 308 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.",
     ]
   `);
   player.seek(player.length);

@@ -1,7 +1,7 @@
-// The reader's own keys, and the single action of older share links.
+// The reader's own keys.
 
 export default () => [
   [{ do: 'send', key: 'a' }, { do: 'settle' }],
   [{ do: 'send', key: 'put' }, { do: 'settle' }],
-  [{ do: 'put', key: 'before' }],
+  [{ do: 'send', key: 'before' }, { do: 'settle' }],
 ];

@@ -3,6 +3,6 @@
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
 
 export default ({ seed }: { seed: number }) => [
-  [{ do: 'run', number: 1, clocks: divergentClocks(seed, Date.UTC(2026, 0)) }],
-  [{ do: 'run', number: 1, seed: 8 }],
+  [{ do: 'run', clocks: divergentClocks(seed, Date.UTC(2026, 0)) }],
+  [{ do: 'run', seed: 8 }],
 ];

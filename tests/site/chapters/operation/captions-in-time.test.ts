@@ -30,7 +30,7 @@ test('operation/simulation: the election has begun when it is described', () => 
   const clocks = divergentClocks(twins.seed, 0);
   let firstSend = 0;
   const frames = framesOf(twins, (player) => {
-    player.actInstead([{ do: 'run', number: 1, clocks }]);
+    player.actInstead([{ do: 'run', clocks }]);
     firstSend = player.entries.findIndex(
       ({ event }) => event.type === 'twins.event' && event.lines[0]?.event.type === 'net.send',
     );

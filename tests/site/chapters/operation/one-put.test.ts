@@ -37,11 +37,6 @@ describe('one put', () => {
     expect(DISK_BYTES.raftLog / total).toBeLessThan(0.1);
   });
 
-  test('the two presses have the same events as the single action of older links', () => {
-    const { entries } = resultOfRun(onePut, [{ do: 'put', key: 'crab' }]);
-    expect(resultOfRun(onePut, onePut.script).entries).toEqual(entries);
-  });
-
   test('background work without a pending put does nothing', () => {
     expect(resultOfRun(onePut, [SETTLE]).entries).toEqual([]);
     const { entries } = resultOfRun(onePut, onePut.script);

@@ -35,7 +35,7 @@ test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   const figure = await startFigure(page, 'twins');
   await figure.getByRole('button', { name: 'Let C use Date.now()' }).click();
   await toTheEnd(figure);
-  await expectCaptionAfter(captionOf(figure), twins, [{ do: 'run', number: 1 }]);
+  await expectCaptionAfter(captionOf(figure), twins, [{ do: 'run' }]);
   const leaders = await figure.getByText(/^\s*. is the leader\s*$/).allTextContents();
   expect(new Set(leaders).size).toBeGreaterThan(1);
   await expect(figure).toContainText('different hash');

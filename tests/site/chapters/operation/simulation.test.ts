@@ -39,11 +39,9 @@ describe('the same seed twice', () => {
   });
 
   test('a real clock makes the runs diverge at C’s timeout, and a link preserves the clock reading', () => {
-    const actions: TwinsAction[] = [
-      { do: 'run', number: 3, clocks: [1_767_000_000_000, 1_767_000_000_033] },
-    ];
+    const actions: TwinsAction[] = [{ do: 'run', clocks: [1_767_000_000_000, 1_767_000_000_033] }];
     const { state } = resultOfRun(twins, actions);
-    const other = resultOfRun(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state;
+    const other = resultOfRun(twins, [{ do: 'run', clocks: [1, 2] }]).state;
     expect(state.divergedAt).toBe(other.divergedAt);
     const said = eventCaptions(twins, actions)[state.divergedAt! - 1];
     expect(said).toMatchInlineSnapshot(
@@ -53,15 +51,15 @@ describe('the same seed twice', () => {
   });
 
   test('equal clocks give equal runs', () => {
-    const { state } = resultOfRun(twins, [{ do: 'run', number: 3, clocks: [5, 5] }]);
+    const { state } = resultOfRun(twins, [{ do: 'run', clocks: [5, 5] }]);
     expect(state.divergedAt).toBeUndefined();
   });
 
   test.each([
-    { do: 'walk', number: 1 },
-    { do: 'run', number: -1 },
-    { do: 'run', number: 1, clocks: [1] },
-    { do: 'run', number: 1, clocks: [1, Number.NaN] },
+    { do: 'walk' },
+    { do: 'run', seed: -1 },
+    { do: 'run', clocks: [1] },
+    { do: 'run', clocks: [1, Number.NaN] },
   ])('refuses %j from a link', (given) => expect(twins.parse(given)).toBeUndefined());
 });
 
@@ -107,7 +105,7 @@ describe('an engine without one of its rules', () => {
 test('the real clock leads to two runs with different leaders', () => {
   const clocks = divergentClocks(twins.seed, 1);
   expect(
-    sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', number: 1, clocks }])),
+    sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', clocks }])),
   ).toMatchInlineSnapshot(`
     [
       "Both runs use the same seed, but server C also reads the real clock.",

@@ -5,7 +5,7 @@ import {
   CHECKPOINT,
   crash,
   set,
-  WAL_TRANSFER,
+  TRANSFER,
 } from '../../../../src/chapters/tree/page-recovery/histories.ts';
 import { journal, overwrite, wal } from '../../../../src/chapters/tree/page-recovery/scenario.ts';
 import {
@@ -25,8 +25,8 @@ function randomHistory(random: Random): Action[] {
     { length: 8 },
     () =>
       [
-        [WAL_TRANSFER],
-        [WAL_TRANSFER],
+        [TRANSFER],
+        [TRANSFER],
         [CHECKPOINT],
         [set(SYNCHRONOUS[random.below(4)]!)],
         crash(SURVIVORS[random.below(4)]!, random.below(25)),

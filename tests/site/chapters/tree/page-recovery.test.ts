@@ -8,7 +8,6 @@ import {
   SETUPS,
   set,
   TRANSFER,
-  WAL_TRANSFER,
 } from '../../../../src/chapters/tree/page-recovery/histories.ts';
 import { journal, overwrite, wal } from '../../../../src/chapters/tree/page-recovery/scenario.ts';
 import { execute } from '../../../../src/chapters/tree/page-recovery/session.ts';
@@ -99,13 +98,8 @@ test('the log grows with every transfer, and the latest frames are drawn', () =>
     `"SQLite syncs the log, and acknowledges the transfer. The log has grown to 10 frames."`,
   );
   expect(shownRange(state.files.log.slots)).toEqual([6, 10]);
-  const reused = resultOfRun(wal, [...transfers, CHECKPOINT, WAL_TRANSFER]).state;
+  const reused = resultOfRun(wal, [...transfers, CHECKPOINT, TRANSFER]).state;
   expect(shownRange(reused.files.log.slots)).toEqual([0, 4]);
-});
-
-test('an older link still skips a transfer when the log has four frames', () => {
-  const { state } = resultOfRun(wal, [TRANSFER, TRANSFER, TRANSFER, CHECKPOINT, TRANSFER]);
-  expect([state.acknowledged, state.files.log.slots.length]).toEqual([3, 4]);
 });
 
 test('a tear ruins either account’s page, and the caption says when a tear is harmless', () => {

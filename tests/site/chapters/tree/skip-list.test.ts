@@ -38,7 +38,6 @@ import {
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { decodeLink, encodeLink } from '../../../../src/kit/play/link.ts';
 
 const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });
@@ -73,12 +72,7 @@ describe('the figure of a skip list', () => {
     ['<b> 34567890', '<b> 34567891'],
   ])('inserts “%s” before “%s”, in the engine’s order', (...keys) => {
     const inserts = keys.map((key) => ({ do: 'insert', key, height: LEVELS }) as const);
-    const actions: ListAction[] = [
-      build,
-      ...inserts.toReversed(),
-      SEARCH,
-      { do: 'insert', key: 'one too many', height: 1 },
-    ];
+    const actions: ListAction[] = [build, ...inserts.toReversed(), SEARCH];
     checkRewind(skipList, history(actions));
     const { nodes, memory } = resultOfRun(skipList, actions).state;
     const names = nodes.map(({ key }) => key);
@@ -89,17 +83,6 @@ describe('the figure of a skip list', () => {
       const { offset, size } = spansOf(node, memory, node.offsetBytes).at(-1)!;
       expect(offset + size).toBe(node.sizeBytes);
     }
-  });
-
-  test('a link from version 1 replays, unless it searches a large list', () => {
-    const opened = (action: ListAction) => {
-      const shared = { history: { ...history([build, action]), version: 1 }, cursor: 3 };
-      return decodeLink(encodeLink(skipList.id, shared), skipList);
-    };
-    expect(opened({ do: 'insert', key: 'm', height: 2 }).ok).toBe(true);
-    expect(opened({ do: 'search-large', keys: 1000 })).toMatchObject({
-      refusal: { kind: 'other version' },
-    });
   });
 
   test.each([

@@ -1,14 +1,17 @@
-// A link from an earlier release either replays the same run or is refused with an explanation.
+// A link from an earlier release opens in the Raft lab. A figure whose run has changed refuses it
+// with an explanation.
 
 import { expect, test } from 'vitest';
 import { shareLink } from '../../../../engine/console/share-link.ts';
 import { BEHAVIOR_VERSION } from '../../../../engine/sim/behavior.ts';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { onePut } from '../../../../src/chapters/operation/one-put/scenario.ts';
 import { run } from '../../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import { openLiveLink, SWARM_ID } from '../../../../src/labs/live/run/live-link.ts';
 import { replaySetup } from '../../../../src/labs/live/run/replays.ts';
 import { clusterOfSize } from '../../../../src/labs/world/scenario.ts';
+import { contentsOf } from '../../../compatibility/link-version.ts';
 import { behaviorHash } from '../../../support/behavior-hash.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
@@ -21,26 +24,34 @@ const CRASH_HASH = '683d1c3b';
 const HANGS =
   '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6ImRpc2siLCJub2RlIjozLCJmYXVsdCI6InN0dWNrIn0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjE1MDAwMDB9LHsiZG8iOiJydW4iLCJ0aWNrcyI6MTAwMDAwMH1dLDg2N10';
 
-// Only version 2 recognizes the runs that it left unchanged.
-test.skipIf(BEHAVIOR_VERSION > 2)('a link whose run is unchanged opens', () => {
+test('a link to the lab from version 1 replays the same run', () => {
   const world = clusterOfSize(3);
   const opened = decodeLink(CRASH, world);
   if (!opened.ok) throw new Error(opened.refusal.message);
   expect(opened.shared.history.version, 'shared again, it is a link of today').toBe(world.version);
-  const remedy = 'the figure world-3 changed; restore its run, or see engine/sim/behavior.ts';
+  const remedy =
+    'the figure world-3 changed; restore its run, or see tests/compatibility/README.md';
   expect(behaviorHash(run(world, opened.shared.history).entries), remedy).toBe(CRASH_HASH);
 });
 
-test('a link whose run has changed is refused with an explanation', () => {
-  const opened = decodeLink(HANGS, clusterOfSize(3));
-  expect(opened).toMatchObject({ ok: false, refusal: { kind: 'other version' } });
+test('the lab opens an older link whose run has changed, but no link of a later version', () => {
+  const world = clusterOfSize(3);
+  const { actions } = contentsOf(HANGS);
+  expect(decodeLink(HANGS, world)).toMatchObject({ shared: { history: { actions } } });
+  const later = shareLink(world.id, { ...contentsOf(HANGS), version: BEHAVIOR_VERSION + 1 });
+  expect(decodeLink(later, world)).toMatchObject({ refusal: { kind: 'other version' } });
 });
 
-test('a version 2 link to the database is refused, whatever the version of Raft clusters', () => {
+test('a version 2 link to the database is refused', () => {
   const history = { version: 2, seed: 1, actions: [{ do: 'run', ticks: 500_000 }], cursor: 0 };
-  const [database, cluster] = [replaySetup(SWARM_ID, 1), clusterOfSize(3)];
+  const database = replaySetup(SWARM_ID, 1);
   expect(openLiveLink(shareLink(database.id, history), database)).toContain('another version');
-  expect(decodeLink(shareLink(cluster.id, history), cluster).ok).toBe(cluster.version === 2);
+});
+
+test('an older link names the version as the reason, even if its action no longer exists', () => {
+  const history = { version: 1, seed: 7, actions: [{ do: 'put', key: 'crab' }], cursor: 0 };
+  const opened = decodeLink(shareLink(onePut.id, history), onePut);
+  expect(opened).toMatchObject({ refusal: { kind: 'other version' } });
 });
 
 test('a link from before the election figure stopped using pre-vote is refused', () => {

@@ -31,7 +31,7 @@ export function lastReport({ seconds }: MovingState): readonly BusyRange[] {
   return seconds.findLast(isComplete) ?? [];
 }
 
-/** Returns the keys of recent orders. Adding them to an event would break released share links. */
+/** Returns the keys of recent orders. */
 export function recentOrders({ load, sentCount, ordersMax }: MovingState): string[] {
   if (sentCount === 0 || !load.endsWith('orders')) return [];
   return Array.from({ length: ordersMax }, (_, age) => callOf(load, sentCount - 1 - age).key);

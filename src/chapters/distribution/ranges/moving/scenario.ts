@@ -23,6 +23,7 @@ export const SPLIT_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 function movingScenario({ ordersMax = 0, ...options }: Options): MovingScenario {
   return defineScenario({
     ...options,
+    version: 2,
     script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
     setupCount: 3,
     create: (context) => new MovingWorld(context),
