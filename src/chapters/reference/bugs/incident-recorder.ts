@@ -25,6 +25,8 @@ export interface ServerObservation {
 
 export interface Script {
   readonly id: string;
+  /** The version of its share links. Default: 1. */
+  readonly version?: number;
   /** The engine in which a mutant undoes the fix. */
   readonly broken: typeof Deployment;
   /** Scales the tail's limit down, and shows the tail in the figure. */
@@ -40,6 +42,7 @@ export function record(script: Script, seed: number): Incident {
   const fixed = new Recording(Deployment, script, seed);
   return {
     id: script.id,
+    version: script.version ?? 1,
     steps: script.steps.map(({ run, ...text }) => ({
       type: 'incident.step',
       ...text,

@@ -42,6 +42,7 @@ export interface IncidentStep extends StepText {
 
 export interface Incident {
   readonly id: string;
+  readonly version: number;
   /** The first step is the initial state. */
   readonly steps: readonly IncidentStep[];
 }
@@ -51,10 +52,11 @@ type Replay = { readonly do: 'next' } | { readonly do: 'replay' };
 type Playhead = Context<IncidentStep> & { played: number };
 export type IncidentScenario = Scenario<Playhead, Replay, IncidentStep, IncidentStep>;
 
-export function incidentScenario({ id, steps }: Incident): IncidentScenario {
+export function incidentScenario({ id, version, steps }: Incident): IncidentScenario {
   const [initial, ...later] = steps as [IncidentStep, ...IncidentStep[]];
   return defineScenario({
     id,
+    version,
     script: later.map(() => ({ do: 'next' })),
     actions: { next: 'Replay', replay: 'Replay' },
     create: (context) => ({ ...context, played: 0 }),

@@ -210,6 +210,7 @@ const ONE_SERVER_DOWN: Script = {
 
 const DEAD_REPLICA_READS: Script = {
   id: 'dead-replica-reads',
+  version: 2,
   broken: WithoutAvoidance,
   label: readsReceived,
   steps: [

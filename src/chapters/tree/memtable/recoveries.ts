@@ -1,6 +1,6 @@
 // Finds out what a recovery would read after a power cut at any position of a run. The run is
 // repeated on a separate disk, whose durable files are copied after each event, and a store is
-// opened on a copy. None of this enters the figure's trace, whose events published links count.
+// opened on a copy. None of this enters the figure's trace, whose events share links count.
 
 import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
 import { nextTask } from '../../../kit/page/idle.ts';
