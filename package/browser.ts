@@ -4,7 +4,8 @@
 import { FerrisError } from '../engine/base/errors.ts';
 import type { FilesSource } from '../engine/env/files.ts';
 
-export * from './common.ts';
+export { openLazy } from '../engine/api/open-lazy.ts';
+export * from '../engine/public.ts';
 
 /** Unavailable in browsers, which have no TCP sockets. @throws FERRIS_UNSUPPORTED */
 export async function connect(cluster: string): Promise<never> {

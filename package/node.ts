@@ -10,8 +10,9 @@ export {
   writeArchive,
 } from '../engine/api/archive.ts';
 export { type ConnectOptions, connect } from '../engine/api/cluster/connect.ts';
+export { openLazy } from '../engine/api/open-lazy.ts';
 export { type NodeFilesOptions, nodeFiles } from '../engine/env/node/files-node.ts';
-export * from './common.ts';
+export * from '../engine/public.ts';
 
 declare global {
   // Lets projects without the DOM library compile. With that library, this declaration is a no-op.

@@ -3,14 +3,11 @@
 // Background work (flushes, compactions and refilling the file pool) runs in slices between writes,
 // as a driver would run it, and is included in the time. Scans and gets return views.
 
-import {
-  Batch,
-  Committer,
-  type FilesSource,
-  Store,
-  StoreTransaction,
-  type Volume,
-} from '../../engine/index.ts';
+import type { FilesSource, Volume } from '../../engine/index.ts';
+import { Batch } from '../../engine/lsm/batch.ts';
+import { Store } from '../../engine/lsm/store.ts';
+import { Committer } from '../../engine/txn/committer.ts';
+import { StoreTransaction } from '../../engine/txn/store-transaction.ts';
 import type { Mode, Stalls } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';

@@ -4,9 +4,7 @@
 //     b  ...........[put x=2]................
 //     c  ......................[get x -> 1]!..        ! could not be placed in any order
 //
-// `drawHistory` returns plain data in ticks rather than pixels, for figures. `printPicture` renders
-// that data as text, for tests and terminals. Its columns follow the order of events rather than
-// their times, so that each bar is wide enough for its label.
+// `drawHistory` returns plain data in ticks rather than pixels, for figures.
 //
 // 1. Lanes are ordered by each client's first call, and bars by their calls.
 // 2. If the history is not linearizable, only the operations involved in the violation are drawn by

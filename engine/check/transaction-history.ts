@@ -12,7 +12,6 @@
 //
 // The text format is JSON Lines, with one transaction per line and exactly these fields.
 
-import { FerrisError } from '../base/errors.ts';
 import type { Outcome, Value } from './history.ts';
 
 /** One operation of a transaction. */
@@ -49,19 +48,4 @@ export interface TransactionRecord {
 /** Formats a history as JSON Lines. It also accepts the operations of history.ts. */
 export function toJsonLines(records: readonly object[]): string {
   return records.map((record) => `${JSON.stringify(record)}\n`).join('');
-}
-
-/** Parses a history. @throws FERRIS_INVALID_ARGUMENT with the number of the invalid line */
-export function fromJsonLines(text: string): TransactionRecord[] {
-  const lines = text.split('\n').filter((line) => line.trim() !== '');
-  return lines.map((line, i) => {
-    try {
-      const record = JSON.parse(line) as TransactionRecord;
-      if (Array.isArray(record.steps) && typeof record.beganOrder === 'number') return record;
-    } catch {
-      // Reported below.
-    }
-    const message = `line ${i + 1} is not a transaction; expected JSON with steps and beganOrder`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-  });
 }

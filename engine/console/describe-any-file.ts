@@ -4,7 +4,7 @@
 import type { Span } from '../base/layout.ts';
 import { describeDatabaseFile } from '../distributed/describe-file.ts';
 import type { DescribeOptions } from '../lsm/describe-file.ts';
-import { KEY_VALUE_FORMATS } from '../teaching/raft-kv/describe-server-file.ts';
+import { KEY_VALUE_FORMATS } from '../teaching/raft-kv/file-formats.ts';
 
 /** Describes the file called `name` as a tree of named byte ranges. Never throws. */
 export function describeAnyFile(name: string, bytes: Uint8Array, options?: DescribeOptions): Span {

@@ -1,6 +1,5 @@
 // The message codec of the distributed database, for both Raft's messages and its own.
 
-import type { Span } from '../base/layout.ts';
 import type { Message } from '../raft/message.ts';
 import { describeAppended, RAFT_BODIES } from '../replication/raft-messages.ts';
 import { EnvelopeHeader } from '../wire/envelope.ts';
@@ -17,9 +16,6 @@ export const DATABASE_CODEC = new MessageCodec<Message | DatabaseMessage>({
   },
   ...DATABASE_BODIES,
 });
-
-/** Labels the bytes of a message. */
-export const describeDatabaseMessage = (bytes: Uint8Array): Span => DATABASE_CODEC.describe(bytes);
 
 /** Reports whether the bytes are a Raft message. Raft's message kinds have the lowest numbers. */
 export function isOfRaft(bytes: Uint8Array): boolean {

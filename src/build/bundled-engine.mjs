@@ -2,10 +2,10 @@
 // while a build renders the pages. Otherwise Vite would transform over 600 modules one by one, and
 // the browser would request all of them for every page. The built site's scripts do not use it.
 //
-//     engine/index.ts   ─load─>   export * from 'node_modules/.cache/engine/…/index-HASH.mjs'
+//     src/kit/engine.ts   ─load─>   export * from 'node_modules/.cache/engine/…/engine-HASH.mjs'
 //
-// 1. Every engine module that the site imports is an entry point of one bundle, so that each class
-//    exists once.
+// 1. src/kit/engine.ts, and every engine module that the site imports directly, is an entry point of
+//    one bundle, so that each class exists once.
 // 2. The bundle is built again when an engine file changes, or a file that imports one directly.
 // 3. On the server, Node loads the bundle itself. Vite's module runner would turn each use of an
 //    import into a getter call, which slows the engine's inner loops.
@@ -18,9 +18,10 @@ import { normalizePath } from 'vite';
 const root = normalizePath(fileURLToPath(new URL('../..', import.meta.url)));
 const ENGINE = `${root}engine/`;
 const OUTPUT = `${root}node_modules/.cache/engine/`;
+const KIT = `${root}src/kit/engine.ts`;
 const WORKER = `${ENGINE}api/worker.ts`;
 /** The engine's modules, and the virtual modules that other plugins derive from them. */
-const FROM_ENGINE = /\/engine\/.+\.ts|virtual:(engine-|database-|.*workshop-judge)/;
+const FROM_ENGINE = /\/(engine\/.+|kit\/engine)\.ts|virtual:(engine-|database-|.*workshop-judge)/;
 /** The site also imports the benchmarks' workloads. */
 const IMPORTERS = ['src/**/*.{ts,svelte,astro}', 'bench/*.ts'];
 
@@ -43,13 +44,13 @@ export function bundledEngine() {
       bundle.catch(() => {}); // `load` reports the error
     },
     load: {
-      filter: { id: /\/engine\/[^?]+\.(ts|mjs)(\?(v=|worker_file).*)?$/ },
+      filter: { id: /\/(engine\/[^?]+|kit\/engine)\.(ts|mjs)(\?(v=|worker_file).*)?$/ },
       async handler(id) {
         const [path] = id.split('?');
         // The empty map keeps Vite from inlining the chunk's own, which is large.
         if (path.startsWith(OUTPUT))
           return { code: readFileSync(path, 'utf8'), map: { mappings: '' } };
-        if (!path.startsWith(ENGINE)) return undefined;
+        if (!path.startsWith(ENGINE) && path !== KIT) return undefined;
         const chunk = (await (bundle ??= buildBundle(directory))).get(path);
         if (!chunk) this.error(`Import ${path} through src/kit/engine.ts.`);
         return facadeOf(directory, chunk, this.environment.name === 'client');
@@ -81,9 +82,9 @@ function engineImportsOf(file) {
 
 /** @param {string} directory @returns {Promise<Bundle>} */
 async function buildBundle(directory) {
-  const imports = globSync(IMPORTERS, { cwd: root }).flatMap((file) =>
-    engineImportsOf(root + file),
-  );
+  const imports = globSync(IMPORTERS, { cwd: root })
+    .map((file) => normalizePath(root + file))
+    .flatMap((path) => (path === KIT ? [KIT] : engineImportsOf(path)));
   const { output } = await build({
     input: [...new Set([WORKER, ...imports])],
     tsconfig: false,

@@ -4,6 +4,7 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { hex } from '../../engine/base/bytes.ts';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
 import { SurvivingBatches } from '../../engine/distributed/recovery/batches.ts';
@@ -14,7 +15,7 @@ import {
   readServerFile,
   writeServerFile,
 } from '../../engine/drivers/tcp/server-file.ts';
-import { connect, hex, nodeFiles, serve, text } from '../../engine/node.ts';
+import { connect, nodeFiles, serve, text } from '../../engine/node.ts';
 import { expectStoredBatches } from '../support/commit-path.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
 import { plainJson } from './plain-json.ts';

@@ -2,7 +2,8 @@
 // open.test.ts, laid out as that version laid them out.
 
 import { expect, test } from 'vitest';
-import { idbFiles, open, opfsFiles, useDeflate } from '../../engine/index.ts';
+import { idbFiles, open, opfsFiles } from '../../engine/index.ts';
+import { useDeflate } from '../../engine/lsm/table/deflate.ts';
 import { isSystemFile } from '../support/system-files.ts';
 import { ownMerge } from './own-merge.ts';
 

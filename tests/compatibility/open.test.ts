@@ -5,30 +5,30 @@ import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { hex } from '../../engine/base/bytes.ts';
 import { OpfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { OpfsPool } from '../../engine/env/opfs/pool.ts';
+import type { Program } from '../../engine/env/program.ts';
+import { useDeflate } from '../../engine/lsm/table/deflate.ts';
 import {
-  BTree,
   client,
-  FIRST_CLIENT,
   type Files,
   type FilesSource,
-  hex,
-  MAP_MACHINE,
   memoryFiles,
   nodeFiles,
   open,
-  type Program,
-  type ReplicaView,
   replica,
   restore,
-  storeMachine,
   TICKS_PER_MS,
   text,
-  useDeflate,
   utf8,
-  World,
 } from '../../engine/node.ts';
+import { FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
+import { World } from '../../engine/sim/world.ts';
+import { BTree } from '../../engine/teaching/btree/tree.ts';
+import { MAP_MACHINE } from '../../engine/teaching/raft-kv/map-machine.ts';
+import type { ReplicaView } from '../../engine/teaching/raft-kv/replica.ts';
+import { storeMachine } from '../../engine/teaching/raft-kv/store-machine.ts';
 import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progress.ts';
 import type { Harness } from '../../src/kit/runner/harness.ts';
 import { byCode } from '../site/chapters/answers/table.ts';

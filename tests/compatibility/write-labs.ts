@@ -8,8 +8,6 @@ import type { Preset } from '../../src/labs/transactions/presets.ts';
 import { importFrom } from './checkout.ts';
 import { scenariosIn } from './scenarios.ts';
 
-type Engine = typeof import('../../engine/index.ts');
-
 const SITE = 'https://example.org/';
 const STORAGE_ACTIONS: readonly LsmAction[] = [
   { do: 'put', key: 'crab', value: 'red 🦀' },
@@ -85,7 +83,7 @@ async function labRun(
 
 /** Returns links to Raft clusters, by figure. */
 export async function raftLinks(checkout: string): Promise<Record<string, string>> {
-  const { ClusterConsole }: Engine = await importFrom(checkout, 'engine/index.ts');
+  const { ClusterConsole } = await importFrom(checkout, 'engine/console/cluster-console.ts');
   const { linkOf } = await importFrom(checkout, 'scripts/sim/story.ts');
   const cluster = new ClusterConsole({ nodes: 3, seed: 7 }, SITE);
   cluster.run(500);
@@ -163,7 +161,7 @@ async function linkAfter(
 export async function databaseLinks(
   checkout: string,
 ): Promise<{ moment: LiveMoment; link: string }[]> {
-  const { DatabaseConsole }: Engine = await importFrom(checkout, 'engine/index.ts');
+  const { DatabaseConsole } = await importFrom(checkout, 'engine/console/database-console.ts');
   const { linkOf } = await importFrom(checkout, 'scripts/sim/story.ts');
   const { openLiveLink, seedOfLink } = await importFrom(checkout, 'src/labs/live/run/live-link.ts');
   const { replaySetup } = await importFrom(checkout, 'src/labs/live/run/replays.ts');

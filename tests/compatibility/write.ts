@@ -43,7 +43,12 @@ const checkout = resolve(checkoutPath);
 const target = join(import.meta.dirname, '../fixtures/released', release);
 const from = <T>(path: string): Promise<T> => importFrom(checkout, path);
 
-const engine = await from<typeof import('../../engine/node.ts')>('engine/node.ts');
+const engine = {
+  ...(await from<typeof import('../../engine/node.ts')>('engine/node.ts')),
+  ...(await from<typeof import('../../src/kit/engine.ts')>('src/kit/engine.ts')),
+};
+const { MAP_MACHINE } = await importFrom(checkout, 'engine/teaching/raft-kv/map-machine.ts');
+const { storeMachine } = await importFrom(checkout, 'engine/teaching/raft-kv/store-machine.ts');
 const { open, nodeFiles, utf8, hex } = engine;
 engine.useDeflate();
 
@@ -225,7 +230,7 @@ function saveFiles(files: Files, name: string): void {
 /** The disks of three servers and their client, at a moment in the middle of their work. */
 function writeServers(name: string, machine: 'map' | 'store'): void {
   const { FIRST_CLIENT: node, TICKS_PER_MS } = engine;
-  const kind = machine === 'map' ? engine.MAP_MACHINE : engine.storeMachine();
+  const kind = machine === 'map' ? MAP_MACHINE : storeMachine();
   const replica = { machine: kind, snapshotEntries: 20 };
   const world = engine.clusterWorld({ seed: 7, servers: 3, replica });
   world.run(1000 * TICKS_PER_MS);

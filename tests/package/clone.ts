@@ -1,12 +1,11 @@
 // A fresh clone of the repository, and the versions of npm that a user may run in it.
 
 import { cpSync, existsSync, realpathSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { emptyFolder, install } from './installation.ts';
 import { environment, ROOT, run } from './project.ts';
 
-/** npm 10.8.2 comes with Node 20.19. */
-const NPM_VERSIONS = { 10: '10.8.2', 11: '11.19.1', 12: '12.2.3' };
+const NPM_VERSIONS = { 11: '11.19.1', 12: '12.2.3' };
 
 /** Copies the working tree, including uncommitted changes, to a path with a space and an apostrophe. */
 export function freshClone(): string {
@@ -17,10 +16,9 @@ export function freshClone(): string {
   return clone;
 }
 
-/** Installs a version of npm, and returns an environment that runs it on the system's Node. */
+/** Installs a version of npm, and returns an environment that runs it. */
 export function withNpm(major: keyof typeof NPM_VERSIONS): NodeJS.ProcessEnv {
   const npm = join(install(`npm@${NPM_VERSIONS[major]}`), 'node_modules/.bin');
   const path = process.env.PATH!.split(delimiter).filter((dir) => !dir.includes('node_modules'));
-  if (major >= 12) path.unshift(dirname(process.execPath)); // it does not support Node 20
   return environment([npm, ...path].join(delimiter));
 }

@@ -10,7 +10,7 @@ import { ROOT, run } from './project.ts';
 
 const OPTIONS = { timeout: TIMEOUT_MS, skip: !existsSync(join(ROOT, '.git')) };
 
-describe.each([10, 11, 12] as const)('npm %i', OPTIONS, (major) => {
+describe.each([11, 12] as const)('npm %i', OPTIONS, (major) => {
   test('installs from a Git URL', () => {
     const clone = freshClone();
     const git = (...args: string[]) =>

@@ -9,7 +9,7 @@ import { ROOT, run } from './project.ts';
 
 const OPTIONS = { timeout: TIMEOUT_MS, skip: !existsSync(join(ROOT, '.git')) };
 
-describe.each([10, 11, 12] as const)('npm %i', OPTIONS, (major) => {
+describe.each([11, 12] as const)('npm %i', OPTIONS, (major) => {
   test.skipIf(process.platform === 'win32')('runs the README’s commands and example', () => {
     const [commands, program, output] = blocksFrom('README.md', 'npm pack');
     const [clone, env] = [freshClone(), withNpm(major)];

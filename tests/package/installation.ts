@@ -1,15 +1,8 @@
 // Installs the package as a user would, and checks it.
 
-import {
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { ROOT, run } from './project.ts';
@@ -48,7 +41,7 @@ export function expectToWork(folder: string): void {
   writeFileSync(join(folder, 'job.mjs'), imported);
   writeFileSync(join(folder, 'job.cjs'), required);
   for (const job of ['job.mjs', 'job.cjs'])
-      expect(run(process.execPath, [job], folder)).toBe('two coffees true\n');
+    expect(run(process.execPath, [job], folder)).toBe('two coffees true\n');
   expect(run('npx', ['--no-install', 'ferrisdb', 'data', 'get', 'order 1'], folder)).toBe(
     'two coffees\n',
   );

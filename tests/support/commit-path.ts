@@ -4,15 +4,12 @@
 // unless the test's file has been included with `describeOnLogServers`.
 
 import { afterAll, beforeAll, describe, expect, vi } from 'vitest';
-import {
-  type ClusterDatabase,
-  type CoordinatorView,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-  type World,
-} from '../../engine/index.ts';
+import type { CoordinatorView } from '../../engine/distributed/coordinator/coordinator.ts';
+import { type ClusterDatabase, TICKS_PER_MS } from '../../engine/index.ts';
 import { connect } from '../../engine/node.ts';
+import { FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
 import { programOf } from '../../engine/sim/database/database-world.ts';
+import type { World } from '../../engine/sim/world.ts';
 
 type Client = ClusterDatabase<'utf8'>;
 

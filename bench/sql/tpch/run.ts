@@ -2,8 +2,10 @@
 // The workload is derived from TPC-H, and its results are not comparable with published ones.
 
 import { DatabaseSync } from 'node:sqlite';
-import { Committer, MemoryFiles, Store } from '../../../engine/index.ts';
+import { MemoryFiles } from '../../../engine/index.ts';
+import { Store } from '../../../engine/lsm/store.ts';
 import { SqlConnection } from '../../../engine/sql/drivers/store.ts';
+import { Committer } from '../../../engine/txn/committer.ts';
 import { generateScript } from './data.ts';
 import { QUERIES } from './queries.ts';
 

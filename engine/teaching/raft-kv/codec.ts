@@ -1,6 +1,5 @@
 // The message codec of the replicated key-value store, for both Raft and client messages.
 
-import type { Span } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
 import { describeAppended, RAFT_BODIES } from '../../replication/raft-messages.ts';
 import { MessageCodec } from '../../wire/message-codec.ts';
@@ -24,5 +23,3 @@ export const decodeMessage = (bytes: Uint8Array, from: NodeId, to: NodeId) =>
   CLUSTER_CODEC.decode(bytes, from, to);
 
 export const peekMessage = (bytes: Uint8Array) => CLUSTER_CODEC.peek(bytes);
-
-export const describeMessage = (bytes: Uint8Array): Span => CLUSTER_CODEC.describe(bytes);

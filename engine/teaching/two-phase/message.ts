@@ -9,19 +9,11 @@
 //       |                        | <-------- acknowledge  |
 //       |                        | <------------ inquire  |   if no decision arrives
 
-import { layout, type Span, u8, u32, u64 } from '../../base/layout.ts';
+import { layout, u8, u32, u64 } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
 import { ByteWriter } from '../../wire/byte-cursor.ts';
-import {
-  BODY_AT,
-  beginEnvelope,
-  describeEnvelope,
-  EnvelopeHeader,
-  isBetween,
-  kindOf,
-  sealEnvelope,
-} from '../../wire/envelope.ts';
-import { bodyOf, describeAs, type ObjectOf, readAs } from './tables.ts';
+import { BODY_AT, beginEnvelope, isBetween, kindOf, sealEnvelope } from '../../wire/envelope.ts';
+import { bodyOf, type ObjectOf, readAs } from './tables.ts';
 
 const request = u64('the request number', 'sequence');
 const run = u32('the run number of the coordinator', 'sequence');
@@ -98,17 +90,6 @@ export function decodeTwoPhase(
   const kind = kindOf(bytes);
   if (kind === undefined || !isBetween(bytes, from, to)) return undefined;
   return readAs(MESSAGES, kind, bytes, BODY_AT);
-}
-
-/** Describes the bytes of a message. */
-export function describeTwoPhase(bytes: Uint8Array): Span {
-  const size = bytes.length;
-  const doc = 'a two-phase commit message';
-  const span = { name: 'a message', kind: 'header', offset: 0, size, doc } as const;
-  if (size < BODY_AT) return { ...span, kind: 'corrupt', doc: 'truncated' };
-  const kind = bytes[EnvelopeHeader.at.kind] as number;
-  const children = [describeEnvelope(bytes), ...describeAs(MESSAGES, kind, bytes, BODY_AT)];
-  return { ...span, children };
 }
 
 /** Returns a short label for a message, shown in figures and traces. */

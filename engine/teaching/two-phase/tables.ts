@@ -5,7 +5,7 @@
 //    type Message = ObjectOf<typeof TABLES>;        { type: 'vote', transaction: 7, yes: 1 }
 
 import { isFerrisError } from '../../base/errors.ts';
-import { type Field, type Layout, type Span, viewOf } from '../../base/layout.ts';
+import { type Field, type Layout, viewOf } from '../../base/layout.ts';
 
 /** The kind number and field layout of one type. */
 export interface Table {
@@ -41,22 +41,6 @@ export function readAs<T extends Tables>(
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) return undefined;
     throw error;
   }
-}
-
-/** Describes the bytes that `readAs` decodes. */
-export function describeAs(
-  tables: Tables,
-  kind: number,
-  bytes: Uint8Array,
-  offset: number,
-): Span[] {
-  const [type, table] = find(tables, kind) ?? [];
-  const size = bytes.length - offset;
-  if (size === 0) return [];
-  if (type === undefined || table?.body.size !== size)
-    return [{ name: 'body', kind: 'corrupt', offset, size, doc: 'unknown kind or wrong size' }];
-  const children = table.body.spans(viewOf(bytes), offset);
-  return [{ name: type, kind: 'value', offset, size, doc: table.body.name, children }];
 }
 
 function find(tables: Tables, kind: number): [string, Table] | undefined {

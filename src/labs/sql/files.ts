@@ -1,9 +1,8 @@
 // Turns a file that the reader has chosen into an action. A file that is too large is rejected
 // after reading only its first bytes.
 
-import { fileText, previewText } from '../../../engine/base/file-text.ts';
 import { binaryProblem } from '../../../engine/sql/transfer/csv/binary.ts';
-import { crc32, FerrisError, utf8 } from '../../kit/engine.ts';
+import { crc32, FerrisError, fileText, previewText, utf8 } from '../../kit/engine.ts';
 import {
   FILE_NAME_LENGTH_MAX,
   type ImportAction,

@@ -1,7 +1,7 @@
 // A second console in the page, which runs the same code as the `ferrisdb` global but shares no
 // state with it. Its database is on a simulated disk, and its variables are not global.
 
-import type * as Engine from '../../kit/engine.ts';
+import type { Library } from '../../kit/engine.ts';
 import { defineConsole } from '../console-global.ts';
 
 export interface Statement {
@@ -28,8 +28,8 @@ export type Enter = (statement: Statement) => Promise<Printed[]>;
  * because the engine prints through the global `console`.
  */
 export async function withScratchConsole(
-  engine: Pick<typeof Engine, 'ConsoleCalls' | 'FerrisConsole'>,
-  findFigures: ConstructorParameters<typeof Engine.ConsoleCalls>[0],
+  engine: Pick<typeof Library, 'ConsoleCalls' | 'FerrisConsole'>,
+  findFigures: ConstructorParameters<typeof Library.ConsoleCalls>[0],
   use: (enter: Enter) => Promise<void>,
 ): Promise<void> {
   class ConsoleCalls extends engine.ConsoleCalls {

@@ -2,7 +2,7 @@
 // placed in the editor, and does not run until the reader presses Run.
 
 import { unzipSync } from 'fflate';
-import { fileText } from '../../../engine/base/file-text.ts';
+import { fileText } from '../../kit/engine.ts';
 import { PROJECTS, type ProjectKind } from './kinds.ts';
 
 /** Size limits, well above those of any handwritten program. */

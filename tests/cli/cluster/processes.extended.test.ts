@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { checkSerializable } from '../../../engine/index.ts';
+import { checkSerializable } from '../../../engine/check/serializable.ts';
 import { connect } from '../../../engine/node.ts';
 import { freePorts } from '../../engine/conformance/drivers/free-ports.ts';
 import { applyCommitPath } from '../../support/commit-path.ts';

@@ -1,12 +1,8 @@
 // Money that moves between accounts all the time, and what each transaction saw of it.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type ClusterDatabase,
-  isFerrisError,
-  type Step,
-  type TransactionRecord,
-} from '../../../engine/index.ts';
+import type { Step, TransactionRecord } from '../../../engine/check/transaction-history.ts';
+import { type ClusterDatabase, isFerrisError } from '../../../engine/index.ts';
 
 const ACCOUNTS = 6;
 const AMOUNT = 100;

@@ -8,7 +8,8 @@ import { SYSTEM_CLOCK } from '../../../engine/api/scheduling.ts';
 import { transact } from '../../../engine/api/transact.ts';
 import type { Transaction } from '../../../engine/api/transaction.ts';
 import type { ReadPoint } from '../../../engine/distributed/messages.ts';
-import { Batch, memoryFiles, open } from '../../../engine/index.ts';
+import { memoryFiles, open } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 
 const later = <T>(ms: number, value: T) =>
   new Promise<T>((resolve) => setTimeout(() => resolve(value), ms));

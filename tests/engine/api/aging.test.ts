@@ -6,7 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { agingStoreOf } from '../../../bench/aging/ferris.ts';
 import { keyOf, PATTERNS, type Pattern } from '../../../bench/aging/patterns.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { FIRST_STORAGE, SimulatedCluster } from '../../../engine/index.ts';
+import { SimulatedCluster } from '../../../engine/index.ts';
+import { FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
 import { oneIn, sampleSize } from '../../support/tiers.ts';
 import { Machine, SMALL } from './machine.ts';
 

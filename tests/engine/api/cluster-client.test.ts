@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
 import type { ClusterClient } from '../../../engine/api/cluster/cluster-client.ts';
+import { ClusterDatabase } from '../../../engine/api/cluster/cluster-database.ts';
 import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
 import {
   fromJsonRequest,
@@ -11,8 +12,6 @@ import {
 import type { ClientRequest } from '../../../engine/distributed/client/requests.ts';
 import { drive } from '../../../engine/drivers/driver.ts';
 import {
-  Batch,
-  ClusterDatabase,
   coordinator,
   joinCluster,
   memoryFiles,
@@ -20,6 +19,7 @@ import {
   TICKS_PER_MS,
   utf8,
 } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 import { connect } from '../../../examples/three-workers/channels.ts';
 import { Lender } from '../../support/lent-bytes.ts';
 

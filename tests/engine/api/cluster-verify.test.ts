@@ -5,15 +5,11 @@ import type { ClusterVerifyReport } from '../../../engine/api/cluster/cluster-ad
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { userKey } from '../../../engine/distributed/storage/keys.ts';
 import type { StorageView } from '../../../engine/distributed/storage/view.ts';
-import {
-  databaseMetrics,
-  FIRST_CLIENT,
-  SimulatedCluster,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import { SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import type { Store } from '../../../engine/lsm/store.ts';
-import { programOf } from '../../../engine/sim/database/database-world.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseMetrics, programOf } from '../../../engine/sim/database/database-world.ts';
 
 const stored = (key: string): Uint8Array => userKey(utf8(key));
 

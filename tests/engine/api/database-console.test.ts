@@ -1,7 +1,8 @@
 // The distributed database in the console: typical first commands and typical mistakes.
 
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ClusterConsole, DatabaseConsole } from '../../../engine/index.ts';
+import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
+import { DatabaseConsole } from '../../../engine/console/database-console.ts';
 import { letterOf } from '../../../src/kit/worlds/nodes.ts';
 
 const HOME = 'https://example.org/ferrisdb/';

@@ -3,10 +3,6 @@
 import { expect, test, vi } from 'vitest';
 import {
   type Database,
-  databaseMetrics,
-  databaseNodes,
-  FIRST_CLIENT,
-  FIRST_STORAGE,
   memoryFiles,
   open,
   Random,
@@ -14,6 +10,12 @@ import {
   SimulatedCluster,
   TICKS_PER_MS,
 } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import {
+  databaseMetrics,
+  databaseNodes,
+  FIRST_STORAGE,
+} from '../../../engine/sim/database/database-world.ts';
 
 /** Twice what a cluster remembers by itself. */
 const STEP_MS = 10_000;

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { OlderServers } from '../../../engine/api/cluster/older-servers.ts';
 import { isNews, type Members } from '../../../engine/distributed/identity/roster.ts';
-import { Batch, utf8 } from '../../../engine/index.ts';
+import { utf8 } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 import type { StoredOperator } from '../../../engine/lsm/operators.ts';
 
 const CURRENT = { incarnation: 1, hasCounters: true };

@@ -3,14 +3,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
 import { RangeWatches } from '../../../engine/distributed/storage/range-watches.ts';
-import {
-  databaseMetrics,
-  FIRST_CLIENT,
-  FIRST_STORAGE,
-  Random,
-  SimulatedCluster,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseMetrics, FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
 import { sampleSize } from '../../support/tiers.ts';
 import { nextTick } from './backends.ts';
 import { Subscriber, textOf } from './subscriber.ts';

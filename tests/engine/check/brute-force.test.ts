@@ -12,10 +12,10 @@ import {
   checkLinearizable,
   type Verdict,
 } from '../../../engine/check/linearizable.ts';
-import { printPicture } from '../../../engine/check/print-picture.ts';
 import { without } from '../../../engine/check/shrink.ts';
 import { isLinearizable, placedMax, replay } from './brute-force.ts';
 import { realHistory, type Shape, tampered } from './histories.ts';
+import { printPicture } from './print-picture.ts';
 
 const RUNS = Number(process.env['CHECK_RUNS'] ?? 4000);
 

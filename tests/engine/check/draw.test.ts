@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { drawHistory } from '../../../engine/check/draw.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
-import { printPicture } from '../../../engine/check/print-picture.ts';
+import { printPicture } from './print-picture.ts';
 import { historyOf } from './transcript.ts';
 
 const STALE = historyOf(`

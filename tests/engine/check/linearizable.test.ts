@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { drawHistory } from '../../../engine/check/draw.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
-import { printPicture } from '../../../engine/check/print-picture.ts';
 import { expectGolden } from '../../support/golden.ts';
 import { CASES } from './cases.ts';
+import { printPicture } from './print-picture.ts';
 import { historyOf } from './transcript.ts';
 
 describe('a history', () => {

@@ -7,9 +7,9 @@ import { drawHistory } from '../../../engine/check/draw.ts';
 import type { Call, Result } from '../../../engine/check/history.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
 import { type Model, REGISTER } from '../../../engine/check/model.ts';
-import { printPicture } from '../../../engine/check/print-picture.ts';
 import { type Interval, search } from '../../../engine/check/search.ts';
 import { realHistory, type Shape } from './histories.ts';
+import { printPicture } from './print-picture.ts';
 
 type QueueCall = { readonly push: string } | 'pop';
 type QueueResult = string | null | undefined;

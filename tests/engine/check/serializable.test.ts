@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkSerializable } from '../../../engine/check/serializable.ts';
 import {
-  fromJsonLines,
   type Step,
   type TransactionRecord,
   toJsonLines,
@@ -147,8 +146,8 @@ test('each edge of a cycle starts where the previous one ends', () => {
 
 test('a history survives a round trip through JSON Lines', () => {
   const records = history('a 0-3 sx-z:y1 wx1\n b 1-2 Rx12 ax3');
-  expect(fromJsonLines(toJsonLines(records))).toEqual(records);
-  expect(() => fromJsonLines('{"steps":[],"beganOrder":0}\nnonsense')).toThrow('line 2');
+  const lines = toJsonLines(records).trimEnd().split('\n');
+  expect(lines.map((line) => JSON.parse(line))).toEqual(records);
 });
 
 test('a value that is written twice is rejected because reads of it would be ambiguous', () => {

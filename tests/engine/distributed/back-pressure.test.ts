@@ -2,15 +2,11 @@
 // grows without bound, and transactions in flight continue when the server returns.
 
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_CLIENT,
-  FIRST_STORAGE,
-  type ProgramCall,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseWorld, FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
+import type { ProgramCall } from '../../../engine/sim/workload/programs.ts';
 
 const TAIL_BYTES_MAX = 20_000;
 

@@ -1,13 +1,10 @@
 // Automatic range splits and merges, and the distribution of reads across replicas.
 
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseNodes,
-  databaseWorld,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseNodes, databaseWorld } from '../../../engine/sim/database/database-world.ts';
 
 function rangesAfterSplit(balances: boolean): number {
   const world = databaseWorld({ seed: 1, coordinators: 1, coordinator: { balances } });

@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
 import type { CommitPath } from '../../../engine/distributed/records.ts';
-import { type CoordinatorView, TICKS_PER_MS } from '../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
 import { oneIn } from '../../support/tiers.ts';
 
 const HOUR_MS = 3_600_000;

@@ -1,13 +1,10 @@
 // Changes to the set of coordinators while the log is being written.
 
 import { expect, test } from 'vitest';
-import {
-  databaseWorld,
-  FIRST_CLIENT,
-  Recorder,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseWorld } from '../../../engine/sim/database/database-world.ts';
+import { Recorder } from '../../../engine/trace/recorder.ts';
 
 const none = { outgoing: [], learners: [], learnersNext: [], autoLeave: false };
 

@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_STORAGE,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { databaseWorld, FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
 
 test('two servers found the cluster when two suffice, and a third joins later', () => {
   const world = databaseWorld({ seed: 1, coordinator: { founders: 2 } });

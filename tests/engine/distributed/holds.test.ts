@@ -1,15 +1,13 @@
 // Holds, which pin a version on storage servers for a client: what a hold sees, and when it ends.
 
 import { expect, test } from 'vitest';
+import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
 import {
   type DatabaseSetup,
   databaseMetrics,
-  FIRST_CLIENT,
   FIRST_STORAGE,
-  Random,
-  SimulatedCluster,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+} from '../../../engine/sim/database/database-world.ts';
 
 /** Flushes and compactions come every few writes. */
 const SMALL = { memtableBytes: 1 << 11, tableBytes: 1 << 12 };

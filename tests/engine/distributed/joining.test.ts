@@ -1,12 +1,10 @@
 // Log retention for a server that is building a replica.
 
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseWorld } from '../../../engine/sim/database/database-world.ts';
 
 test('the log is not truncated until a server has the entries for its new replica', () => {
   const coordinator = { balances: false, silentTicks: 60_000 * TICKS_PER_MS };

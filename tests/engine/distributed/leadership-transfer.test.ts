@@ -1,14 +1,11 @@
 // The `transfer leadership` command, which a server runs before it stops.
 
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
 import { TRANSFER_LEADERSHIP } from '../../../engine/replication/leadership-transfer.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseWorld } from '../../../engine/sim/database/database-world.ts';
 
 const ELECTION_TIMEOUT_MS = 150;
 const HEARTBEAT_MS = 50;

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { Loads } from '../../../engine/distributed/storage/loads.ts';
 import { TICKS_PER_MS } from '../../../engine/env/program.ts';
-import { MemoryFiles, Store } from '../../../engine/index.ts';
+import { MemoryFiles } from '../../../engine/index.ts';
+import { Store } from '../../../engine/lsm/store.ts';
 
 /** The range begins with `a`; each letter is a read. */
 function cutOf(reads: string): string | undefined {

@@ -1,15 +1,13 @@
 // The coordinator's Raft log is bounded in bytes, with limits scaled down to a few commits.
 
 import { expect, test } from 'vitest';
-import type { CoordinatorOptions } from '../../../engine/distributed/coordinator/coordinator.ts';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_CLIENT,
-  FIRST_STORAGE,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import type {
+  CoordinatorOptions,
+  CoordinatorView,
+} from '../../../engine/distributed/coordinator/coordinator.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { databaseWorld, FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
 
 const VALUE_BYTES = 2_000;
 const LOG_BYTES_MAX = 20_000;

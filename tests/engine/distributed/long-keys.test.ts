@@ -5,8 +5,10 @@ import { readRecord } from '../../../engine/distributed/coordinator/read-record.
 import { encodeRecord, type LogRecord } from '../../../engine/distributed/records.ts';
 import { applyWrites } from '../../../engine/distributed/storage/apply-writes.ts';
 import { Loads } from '../../../engine/distributed/storage/loads.ts';
-import { Batch, MemoryFiles, Store, TICKS_PER_MS } from '../../../engine/index.ts';
+import { MemoryFiles, TICKS_PER_MS } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 import { KEY_BYTES_MAX } from '../../../engine/lsm/entry.ts';
+import { Store } from '../../../engine/lsm/store.ts';
 
 const ALL = [{ start: new Uint8Array(0), end: undefined }];
 const ONE = Uint8Array.of(1);

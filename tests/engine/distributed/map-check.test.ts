@@ -2,14 +2,10 @@
 // server.
 
 import { expect, test } from 'vitest';
-import {
-  DatabaseOracle,
-  databaseWorld,
-  FIRST_CLIENT,
-  FIRST_STORAGE,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { DatabaseOracle } from '../../../engine/sim/database/database-oracle.ts';
+import { databaseWorld, FIRST_STORAGE } from '../../../engine/sim/database/database-world.ts';
 
 /** A client reads, the range moves, another client writes, the first one reads with its old map. */
 function readWithOldMap(checksMap: boolean | undefined) {

@@ -2,19 +2,18 @@
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
+import { DatabaseConsole } from '../../../engine/console/database-console.ts';
+import type { AdminCall } from '../../../engine/distributed/client/admin.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
 import {
-  type AdminCall,
-  DatabaseConsole,
   databaseMetrics,
   databaseNodes,
   databaseWorld,
-  FIRST_CLIENT,
   FIRST_STORAGE,
-  type ProgramCall,
-  TICKS_PER_MS,
-  type World,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+} from '../../../engine/sim/database/database-world.ts';
+import type { ProgramCall } from '../../../engine/sim/workload/programs.ts';
+import type { World } from '../../../engine/sim/world.ts';
 
 const SETUP = {
   storage: 4,

@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
-import {
-  type CoordinatorView,
-  databaseNodes,
-  databaseWorld,
-  type StorageView,
-  TICKS_PER_MS,
-} from '../../../engine/index.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
+import type { StorageView } from '../../../engine/distributed/storage/view.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { databaseNodes, databaseWorld } from '../../../engine/sim/database/database-world.ts';
 
 const SETUP = { coordinators: 3, storage: 4 };
 /** To notice, to elect another, and for a pull that was under way to be given up: about a second. */

@@ -1,7 +1,8 @@
 // A delayed read returns the correct result or fails.
 
 import { expect, test } from 'vitest';
-import { databaseNodes, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
+import { SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
+import { databaseNodes } from '../../../engine/sim/database/database-world.ts';
 
 test('a value that was live at the read version is returned even if it has since expired', async () => {
   const setup = { seed: 4, storage: 3, server: { store: { memtableBytes: 1 << 11 } } };

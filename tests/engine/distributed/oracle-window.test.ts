@@ -1,13 +1,10 @@
 // An oracle that keeps only the newest versions still checks the reads of those versions.
 
 import { expect, test } from 'vitest';
-import {
-  DatabaseOracle,
-  databaseWorld,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
+import { DatabaseOracle } from '../../../engine/sim/database/database-oracle.ts';
+import { databaseWorld } from '../../../engine/sim/database/database-world.ts';
 
 test('accepts correct reads, reports a stale one, and skips forgotten versions', () => {
   const oracle = new DatabaseOracle();

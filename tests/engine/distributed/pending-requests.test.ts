@@ -1,7 +1,8 @@
 // Requests that a leader holds: resent commits, and pulls across a change of leader.
 
 import { expect, test } from 'vitest';
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
 import { TestCluster } from './test-cluster.ts';
 
 const PUT = { run: 'put', key: 'a', value: '1' };

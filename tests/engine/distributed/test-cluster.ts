@@ -1,18 +1,15 @@
 // A simulated cluster with shortcuts for tests of the coordinator.
 
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
+import type { CoordinatorView } from '../../../engine/distributed/coordinator/coordinator.ts';
 import type { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
 import type { DatabaseView } from '../../../engine/distributed/coordinator/view.ts';
 import type { DatabaseMessage, MessageOf } from '../../../engine/distributed/messages.ts';
-import {
-  type CoordinatorView,
-  databaseWorld,
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-  type World,
-  type WorldEvent,
-} from '../../../engine/index.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
 import type { DatabaseSetup } from '../../../engine/sim/database/database-world.ts';
+import { databaseWorld } from '../../../engine/sim/database/database-world.ts';
+import type { World } from '../../../engine/sim/world.ts';
 
 export class TestCluster {
   readonly world: World;

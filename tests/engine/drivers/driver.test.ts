@@ -2,14 +2,9 @@
 // program; program behavior is tested in the simulator.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  drive,
-  FaultyFiles,
-  memoryFiles,
-  type NodeInput,
-  type Program,
-  Random,
-} from '../../../engine/index.ts';
+import type { NodeInput, Program } from '../../../engine/env/program.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
+import { drive, memoryFiles, Random } from '../../../engine/index.ts';
 import { gossip, NOTHING } from '../sim/programs.ts';
 
 /** Ports between each two of three nodes. */

@@ -3,7 +3,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
-import { type Network, type NodeId, tabNetworks } from '../../../engine/index.ts';
+import { tabNetworks } from '../../../engine/drivers/tab-network.ts';
+import type { NodeId } from '../../../engine/env/program.ts';
+import type { Network } from '../../../engine/index.ts';
 
 const MIB = 1 << 20;
 const opened: { close(): void }[] = [];

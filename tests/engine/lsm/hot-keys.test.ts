@@ -3,7 +3,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { Xoshiro } from '../../../engine/base/xoshiro.ts';
-import { Batch, MemoryFiles, memoryFiles, open, Store } from '../../../engine/index.ts';
+import { MemoryFiles, memoryFiles, open } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
 import { SkipList } from '../../../engine/lsm/memtable/skip-list.ts';
 import {
   fold,
@@ -12,6 +13,7 @@ import {
   type UserMerge,
 } from '../../../engine/lsm/operators.ts';
 import type { StoreOptions } from '../../../engine/lsm/options.ts';
+import { Store } from '../../../engine/lsm/store.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
 import { TableCursor } from '../../../engine/lsm/table/table-cursor.ts';
 

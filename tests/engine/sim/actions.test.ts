@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseWorldAction, World, type WorldAction } from '../../../engine/index.ts';
+import { parseWorldAction, type WorldAction } from '../../../engine/sim/actions.ts';
+import { World } from '../../../engine/sim/world.ts';
 import { gossip } from './programs.ts';
 
 const VALID: WorldAction[] = [

@@ -1,7 +1,10 @@
 // Cases that check that a seed gives the same hash in Node and in every browser. Gossip and counter
 // programs run under every kind of fault, including disk faults.
 
-import { Random, Timeline, World, type WorldAction } from '../../../engine/index.ts';
+import { Random } from '../../../engine/index.ts';
+import type { WorldAction } from '../../../engine/sim/actions.ts';
+import { Timeline } from '../../../engine/sim/timeline.ts';
+import { World } from '../../../engine/sim/world.ts';
 import { behaviorHash } from '../../support/behavior-hash.ts';
 import { durableCounter, gossip, listener } from './programs.ts';
 

@@ -1,7 +1,8 @@
 // Simulated network links: latency, ordering, loss, bandwidth and partitions.
 
 import { expect, test } from 'vitest';
-import type { NetworkOptions, WorldAction } from '../../../engine/index.ts';
+import type { WorldAction } from '../../../engine/sim/actions.ts';
+import type { NetworkOptions } from '../../../engine/sim/link.ts';
 import { eventsOf, gossip, type Heard, listener, recorded } from './programs.ts';
 
 const SLOW: NetworkOptions = { latency: [[1, 1000, 1000]] };

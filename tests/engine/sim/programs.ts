@@ -1,15 +1,9 @@
 // Small programs for testing the simulator, and a world whose events are recorded.
 
-import type { WorldEvent } from '../../../engine/index.ts';
-import {
-  type File,
-  type NodeEffects,
-  type NodeInput,
-  type Program,
-  Recorder,
-  World,
-  type WorldOptions,
-} from '../../../engine/index.ts';
+import type { NodeEffects, NodeInput, Program } from '../../../engine/env/program.ts';
+import type { File, WorldEvent } from '../../../engine/index.ts';
+import { World, type WorldOptions } from '../../../engine/sim/world.ts';
+import { Recorder } from '../../../engine/trace/recorder.ts';
 
 export const NOTHING: NodeEffects = { send: [], wakeAtTicks: undefined };
 

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import type { WorldAction } from '../../../engine/index.ts';
-import { Random, Timeline, World } from '../../../engine/index.ts';
+import { Random } from '../../../engine/index.ts';
+import type { WorldAction } from '../../../engine/sim/actions.ts';
+import { Timeline } from '../../../engine/sim/timeline.ts';
+import { World } from '../../../engine/sim/world.ts';
 import { durableCounter, gossip } from './programs.ts';
 
 const PEERS = [1, 2, 3, 9];

@@ -1,7 +1,10 @@
 // Simulated nodes and time: the effects of each action.
 
 import { expect, test } from 'vitest';
-import { FerrisError, type Program, World, type WorldAction } from '../../../engine/index.ts';
+import type { Program } from '../../../engine/env/program.ts';
+import { FerrisError } from '../../../engine/index.ts';
+import type { WorldAction } from '../../../engine/sim/actions.ts';
+import { World } from '../../../engine/sim/world.ts';
 import { eventsOf, gossip, type Heard, listener, NOTHING, pingPong, recorded } from './programs.ts';
 
 const NETWORK = { latency: [[1, 1000, 1000]] } as const;

@@ -1,7 +1,7 @@
 // A program that uses only what the site serves: ferrisdb.js and its type declarations. It is
 // compiled but not run, and fails to compile if the types are missing, wrong, or resolve to `any`.
 
-import { crc32, type Database, isFerrisError, utf8 } from '../../../public/ferrisdb.js';
+import { type Database, isFerrisError, text } from '../../../public/ferrisdb.js';
 
 export async function use(db: Database): Promise<void> {
   await db.put('crab', 'orange');
@@ -12,7 +12,7 @@ export async function use(db: Database): Promise<void> {
 
   // @ts-expect-error: were the types `any`, this would compile.
   const wrong: number = await db.get('crab');
-  if (bytes && crc32(bytes) === crc32(utf8('orange'))) await db.put('wrong', String(wrong));
+  if (bytes && text(bytes) === 'orange') await db.put('wrong', String(wrong));
 }
 
 export const isClosed = (error: unknown): boolean => isFerrisError(error, 'FERRIS_CLOSED');

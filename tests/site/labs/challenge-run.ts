@@ -1,6 +1,6 @@
 // Helpers for the tests of the challenges.
 
-import { Fold } from '../../../engine/index.ts';
+import { Fold } from '../../../engine/trace/fold.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';

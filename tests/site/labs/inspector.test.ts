@@ -1,5 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
-import { MemoryFiles, Random, TableWriter, utf8, WAL_FORMAT } from '../../../engine/index.ts';
+import { MemoryFiles, Random, utf8 } from '../../../engine/index.ts';
+import { TableWriter } from '../../../engine/lsm/table/writer.ts';
+import { WAL_FORMAT } from '../../../engine/lsm/wal/format.ts';
 import {
   compressedBlock,
   partAt,

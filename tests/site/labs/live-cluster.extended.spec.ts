@@ -2,7 +2,8 @@
 // because a failover plays for ten seconds.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { type DatabaseConsole, drawDatabase } from '../../../engine/index.ts';
+import type { DatabaseConsole } from '../../../engine/console/database-console.ts';
+import { drawDatabase } from '../../../engine/sim/database/database-plan.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
 import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';

@@ -1,7 +1,8 @@
 // Tests that the live cluster replays the links that the console and `npm run sim` print.
 
 import { describe, expect, test, vi } from 'vitest';
-import { DatabaseConsole, drawDatabase } from '../../../engine/index.ts';
+import { DatabaseConsole } from '../../../engine/console/database-console.ts';
+import { drawDatabase } from '../../../engine/sim/database/database-plan.ts';
 import { swarmRun } from '../../../engine/sim/swarms.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
 import { figureOfLink } from '../../../src/kit/page/link-figure.ts';

@@ -1,7 +1,7 @@
 // Tests the live cluster's run, links, player and captions.
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { shareLink } from '../../../engine/index.ts';
+import { shareLink } from '../../../engine/console/share-link.ts';
 import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
 import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';

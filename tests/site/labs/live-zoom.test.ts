@@ -1,7 +1,8 @@
 // Tests the zoomed views of the live cluster: that they agree with the run, and never change it.
 
 import { expect, test } from 'vitest';
-import { Recorder, TICKS_PER_MS } from '../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { Recorder } from '../../../engine/trace/recorder.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import type { TransactionName, TransactionView } from '../../../src/kit/worlds/database/state.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';

@@ -1,6 +1,9 @@
 // The files of a store with a plain table, a compressed table and a long log, for the inspector.
 
-import { Batch, MemoryFiles, Store, useDeflate, utf8 } from '../../../engine/index.ts';
+import { MemoryFiles, utf8 } from '../../../engine/index.ts';
+import { Batch } from '../../../engine/lsm/batch.ts';
+import { Store } from '../../../engine/lsm/store.ts';
+import { useDeflate } from '../../../engine/lsm/table/deflate.ts';
 
 export function orderFiles(): Map<string, Uint8Array> {
   useDeflate();

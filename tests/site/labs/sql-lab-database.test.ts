@@ -1,7 +1,8 @@
 // The SQL lab on the reader's own database: loading, index advice, trials and replays.
 
 import { describe, expect, test } from 'vitest';
-import { Fold, utf8 } from '../../../engine/index.ts';
+import { utf8 } from '../../../engine/index.ts';
+import { Fold } from '../../../engine/trace/fold.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { firstMisestimate } from '../../../src/kit/worlds/sql/misestimate.ts';

@@ -1,7 +1,7 @@
 // The SQL lab: its guides, errors, imports and share links, on the simulated cluster.
 
 import { describe, expect, test } from 'vitest';
-import { Fold } from '../../../engine/index.ts';
+import { Fold } from '../../../engine/trace/fold.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';

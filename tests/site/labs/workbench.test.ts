@@ -2,16 +2,11 @@
 // settings, and its worker carries out the button commands, here on in-memory storage.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  Histogram,
-  isFerrisError,
-  memoryFiles,
-  opfsFiles,
-  Random,
-  Store,
-  type TuningOptions,
-  useDeflate,
-} from '../../../engine/index.ts';
+import { Histogram } from '../../../engine/base/histogram.ts';
+import { isFerrisError, memoryFiles, opfsFiles, Random } from '../../../engine/index.ts';
+import type { TuningOptions } from '../../../engine/lsm/options.ts';
+import { Store } from '../../../engine/lsm/store.ts';
+import { useDeflate } from '../../../engine/lsm/table/deflate.ts';
 import { Host } from '../../../src/labs/workbench/host.ts';
 import { latencyBars } from '../../../src/labs/workbench/latency-view.ts';
 import { levelBars } from '../../../src/labs/workbench/levels-view.ts';

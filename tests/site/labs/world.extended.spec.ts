@@ -2,7 +2,7 @@
 // Each run must have the same trace hash as in Node.
 
 import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
-import { ClusterConsole } from '../../../engine/index.ts';
+import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
 import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { ClusterConsole, planSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
+import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { isFailure, runSwarm } from '../../../engine/sim/run-swarm.ts';
+import { SWARM_SCENARIOS } from '../../../engine/sim/scenarios.ts';
+import { planSwarm } from '../../../engine/sim/swarm-world.ts';
 import { figureOfLink } from '../../../src/kit/page/link-figure.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';

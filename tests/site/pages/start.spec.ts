@@ -2,7 +2,7 @@
 // others in Node.
 
 import { expect, type Page, test } from '@playwright/test';
-import { ERROR_CODES } from '../../../engine/index.ts';
+import { ERROR_CODES } from '../../../engine/base/errors.ts';
 import { consoleOf, sample, typed } from '../../support/browser/samples.ts';
 import { mentioning } from '../../support/captions.ts';
 

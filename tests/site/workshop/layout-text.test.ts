@@ -3,7 +3,8 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MemoryFiles, type Span } from '../../../engine/index.ts';
+import type { Span } from '../../../engine/base/layout.ts';
+import { MemoryFiles } from '../../../engine/index.ts';
 import { leavesOf } from '../../../src/kit/draw/hex-grid.ts';
 import type { Program } from '../../../src/kit/runner/harness.ts';
 import { programOf } from '../../../src/kit/runner/program-in-node.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FaultyFiles } from '../../../engine/index.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { Files } from '../../../src/workshop/project/files/storage/ferrisdb.d.ts';
 import { codeIn } from '../../../src/workshop/project/load.ts';
 import { zipOf } from '../../../src/workshop/project/project.ts';

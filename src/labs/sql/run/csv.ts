@@ -1,11 +1,10 @@
 // Converts a CSV file into the statements that import it.
 
-import { fileText } from '../../../../engine/base/file-text.ts';
 import type { Remedies } from '../../../../engine/sql/transfer/column-survey.ts';
 import { type CsvReport, InputError } from '../../../../engine/sql/transfer/csv/options.ts';
 import { TableReader } from '../../../../engine/sql/transfer/csv/table-reader.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
-import { FerrisError } from '../../../kit/engine.ts';
+import { FerrisError, fileText } from '../../../kit/engine.ts';
 import type { ImportAction } from '../actions.ts';
 import { setField } from '../csv-settings.ts';
 import { CSV_ROWS_MAX } from '../limits.ts';

@@ -3,7 +3,7 @@
 
 import { Kysely } from 'kysely';
 import { describe, expect, test } from 'vitest';
-import { ClusterDatabase } from '../../../../engine/index.ts';
+import { ClusterDatabase } from '../../../../engine/api/cluster/cluster-database.ts';
 import { drizzle, migrate } from '../../../../engine/sql/adapters/drizzle.ts';
 import { FerrisDialect, subscribe } from '../../../../engine/sql/adapters/kysely.ts';
 import {

@@ -1,16 +1,12 @@
 // The rows for the classes of `ferrisdb/engine` that store a caller's keys and values.
 
-import {
-  Batch,
-  BTree,
-  Committer,
-  HashTable,
-  MemoryFiles,
-  type Scan,
-  Store,
-  StoreTransaction,
-  utf8,
-} from '../../../../engine/index.ts';
+import { HashTable, MemoryFiles, utf8 } from '../../../../engine/index.ts';
+import { Batch } from '../../../../engine/lsm/batch.ts';
+import type { Scan } from '../../../../engine/lsm/scan.ts';
+import { Store } from '../../../../engine/lsm/store.ts';
+import { BTree } from '../../../../engine/teaching/btree/tree.ts';
+import { Committer } from '../../../../engine/txn/committer.ts';
+import { StoreTransaction } from '../../../../engine/txn/store-transaction.ts';
 import { KEYS, rangeRows, type Subject, settle } from './subject.ts';
 
 function* entriesOf(scan: Scan): Generator<Uint8Array[]> {

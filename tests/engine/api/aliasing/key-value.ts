@@ -1,8 +1,9 @@
 // The rows for `ferrisdb`: databases, snapshots, transactions and tuples.
 
+import { ClusterDatabase } from '../../../../engine/api/cluster/cluster-database.ts';
 import { restoreCluster } from '../../../../engine/api/cluster/cluster-restore.ts';
 import { Transaction } from '../../../../engine/api/transaction.ts';
-import { ClusterDatabase, Database, utf8 } from '../../../../engine/index.ts';
+import { Database, utf8 } from '../../../../engine/index.ts';
 import * as ferrisdb from '../../../../package/node.ts';
 import {
   type Db,

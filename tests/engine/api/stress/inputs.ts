@@ -1,7 +1,8 @@
 // The random arguments of one run. Each seed uses a narrow selection, because a uniform mix seldom
 // lets a rare state build up (Groce et al., "Swarm Testing", 2012).
 
-import type { Random, TuningOptions } from '../../../../engine/index.ts';
+import type { Random } from '../../../../engine/index.ts';
+import type { TuningOptions } from '../../../../engine/lsm/options.ts';
 import { SYNC_MODES, type SyncMode } from '../../../../engine/lsm/options.ts';
 import { type Put, type Range, textOf, type Write } from './model.ts';
 import type { Profile } from './profiles.ts';

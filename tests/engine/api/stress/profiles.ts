@@ -1,7 +1,8 @@
 // Kinds of application, whose states a free choice of options seldom reaches. A profile fixes some
 // choices of a run, and the seed makes the others.
 
-import type { Random, TuningOptions } from '../../../../engine/index.ts';
+import type { Random } from '../../../../engine/index.ts';
+import type { TuningOptions } from '../../../../engine/lsm/options.ts';
 
 export interface Profile {
   /** The operations and their weights. */

@@ -1,7 +1,8 @@
 // The program that the driver conformance suite runs on every node. It executes commands and
 // reports the inputs that it receives.
 
-import { type File, type NodeEffects, type Program, text, utf8 } from '../../../../engine/index.ts';
+import type { NodeEffects, Program } from '../../../../engine/env/program.ts';
+import { type File, text, utf8 } from '../../../../engine/index.ts';
 
 /** What it may be told to do. */
 export interface Order {

@@ -1,4 +1,5 @@
-import { type NodeId, World } from '../../../../engine/index.ts';
+import type { NodeId } from '../../../../engine/env/program.ts';
+import { World } from '../../../../engine/sim/world.ts';
 import { scribe, type Told } from './scribe.ts';
 import type { Nodes } from './suite.ts';
 

@@ -1,15 +1,11 @@
 // Runs one node in a thread. Its channels may be replaced while it runs.
 
 import { parentPort } from 'node:worker_threads';
+import type { Channel } from '../../../../engine/drivers/channel-network.ts';
 import { channelNetwork } from '../../../../engine/drivers/channel-network.ts';
-import {
-  type Channel,
-  type Driven,
-  drive,
-  type Hear,
-  type Network,
-  tabNetworks,
-} from '../../../../engine/index.ts';
+import type { Hear } from '../../../../engine/drivers/network.ts';
+import { tabNetworks } from '../../../../engine/drivers/tab-network.ts';
+import { type Driven, drive, type Network } from '../../../../engine/index.ts';
 import { nodeFiles } from '../../../../engine/node.ts';
 import { scribe } from './scribe.ts';
 

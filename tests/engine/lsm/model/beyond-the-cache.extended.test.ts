@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
-import { Batch, Store } from '../../../../engine/index.ts';
+import { Batch } from '../../../../engine/lsm/batch.ts';
+import { Store } from '../../../../engine/lsm/store.ts';
 
 const KEYS = 30_000;
 const CACHE_BYTES = 1 << 20;

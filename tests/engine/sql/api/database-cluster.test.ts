@@ -1,7 +1,8 @@
 // The public SQL API on clusters: long reads, unknown outcomes, and real servers.
 
 import { expect, test } from 'vitest';
-import { FIRST_CLIENT, SimulatedCluster, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { SimulatedCluster, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import { type SqlDatabase, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { startCluster } from '../../../cli/servers.ts';
 import { outcomeOf } from '../../api/backends.ts';

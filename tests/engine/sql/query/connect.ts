@@ -1,7 +1,9 @@
 // Opens an in-memory database for the query tests.
 
-import { Committer, MemoryFiles, Store } from '../../../../engine/index.ts';
+import { MemoryFiles } from '../../../../engine/index.ts';
+import { Store } from '../../../../engine/lsm/store.ts';
 import { type ConnectionOptions, SqlConnection } from '../../../../engine/sql/drivers/store.ts';
+import { Committer } from '../../../../engine/txn/committer.ts';
 
 /** Returns a connection to a new database in which `script` has run. */
 export function connect(script: string, options: ConnectionOptions = {}): SqlConnection {

@@ -1,12 +1,14 @@
 // Checks the plans that depend on estimates: with statistics, with probes, and from the plan cache.
 
 import { describe, expect, test } from 'vitest';
-import { Committer, MemoryFiles, Store } from '../../../../engine/index.ts';
+import { MemoryFiles } from '../../../../engine/index.ts';
+import { Store } from '../../../../engine/lsm/store.ts';
 import { type ConnectionOptions, SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { positionBetween } from '../../../../engine/sql/plan/optimize/interpolate.ts';
 import { likeRanges } from '../../../../engine/sql/plan/optimize/patterns.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import type { SqlValue } from '../../../../engine/sql/values/value.ts';
+import { Committer } from '../../../../engine/txn/committer.ts';
 
 const numbers = (count: number): string =>
   `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})`;

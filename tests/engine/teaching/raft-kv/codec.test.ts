@@ -9,11 +9,7 @@ import { utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { encodeConfiguration } from '../../../../engine/raft/configuration.ts';
 import type { Configuration, Entry } from '../../../../engine/raft/message.ts';
-import {
-  CLUSTER_CODEC,
-  decodeMessage,
-  describeMessage,
-} from '../../../../engine/teaching/raft-kv/codec.ts';
+import { CLUSTER_CODEC, decodeMessage } from '../../../../engine/teaching/raft-kv/codec.ts';
 import { encodeCommand } from '../../../../engine/teaching/raft-kv/commands.ts';
 import type { ClusterMessage } from '../../../../engine/teaching/raft-kv/message.ts';
 import { nameMessage, nameSent } from '../../../../engine/teaching/raft-kv/name-message.ts';
@@ -160,7 +156,7 @@ test('arbitrary input never throws, and every byte is labeled', { tags: 'extende
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 90 })), (wire) => {
       decodeMessage(wire, 1, 2);
       expect(nameMessage(wire).name).not.toBe('');
-      const span = describeMessage(wire);
+      const span = CLUSTER_CODEC.describe(wire);
       if (wire.length > 0) expectTiled(span, 0, wire.length);
       expect(typeof hexdump(wire, span)).toBe('string');
     }),
@@ -172,7 +168,7 @@ test('a layout table names each encoded and decoded field', async () => {
   await fc.assert(
     fc.property(message, (sent) => {
       const wire = CLUSTER_CODEC.encode(1, 2, sent);
-      const [, body] = describeMessage(wire).children ?? [];
+      const [, body] = CLUSTER_CODEC.describe(wire).children ?? [];
       const fields = sent as unknown as Record<string, unknown>;
       for (const { name, value } of body?.children ?? []) {
         const field = fields[name];
@@ -233,7 +229,7 @@ test('golden: messages, byte by byte', () => {
   const dumps = Object.entries(EXAMPLES).map(([name, example]) => {
     const wire = CLUSTER_CODEC.encode(1, 2, example);
     const { name: called, note } = nameMessage(wire);
-    return `# ${name}: ${called}, ${note}\n${hexdump(wire, describeMessage(wire))}`;
+    return `# ${name}: ${called}, ${note}\n${hexdump(wire, CLUSTER_CODEC.describe(wire))}`;
   });
   expectGolden('cluster/messages.dump.txt', dumps.join('\n'));
 });
@@ -280,7 +276,7 @@ test('a cached label is not reused for a message with different numbers', async 
 test('golden: a message with a flipped bit', () => {
   const wire = CLUSTER_CODEC.encode(1, 2, EXAMPLES['append'] as ClusterMessage);
   wire[BODY_AT + 3]! ^= 1;
-  expectGolden('cluster/damaged_message.dump.txt', hexdump(wire, describeMessage(wire)));
+  expectGolden('cluster/damaged_message.dump.txt', hexdump(wire, CLUSTER_CODEC.describe(wire)));
 });
 
 test('version 1 of the messages stays readable', () => {

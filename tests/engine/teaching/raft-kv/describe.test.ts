@@ -4,12 +4,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
+import { describeAnyFile } from '../../../../engine/console/describe-any-file.ts';
 import { FaultyFiles } from '../../../../engine/env/simulated/files-faulty.ts';
 import { dumpLines } from '../../../../engine/lsm/dump-file.ts';
 import { RaftStorage } from '../../../../engine/replication/raft-storage.ts';
 import { SnapshotWriter } from '../../../../engine/replication/snapshot-files.ts';
 import { encodeCommand } from '../../../../engine/teaching/raft-kv/commands.ts';
-import { describeServerFile } from '../../../../engine/teaching/raft-kv/describe-server-file.ts';
 import { MAP_MACHINE } from '../../../../engine/teaching/raft-kv/map-machine.ts';
 import { storeMachine } from '../../../../engine/teaching/raft-kv/store-machine.ts';
 import { hexdump } from '../../../../engine/trace/hexdump.ts';
@@ -66,7 +66,7 @@ test('every byte of every file is labeled', () => {
   expect(NAMES.map((name) => name.replace(/^.*\./, '')).sort()).toContain('snp');
   for (const name of NAMES) {
     const bytes = DISK.bytesOf(name);
-    const span = describeServerFile(name, bytes);
+    const span = describeAnyFile(name, bytes);
     expectTiled(span, 0, bytes.length);
     expect(span.name, name).not.toBe('bytes');
     expect(JSON.stringify(span), name).not.toContain('"kind":"corrupt"');
@@ -87,7 +87,7 @@ test('every byte of a corrupt file is labeled, and nothing throws', {
         const bytes = DISK.bytesOf(name);
         bytes[at % bytes.length]! ^= mask;
         const damaged = cut % 3 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes;
-        const span = describeServerFile(name, damaged);
+        const span = describeAnyFile(name, damaged);
         if (damaged.length > 0) expectTiled(span, 0, damaged.length);
         expect(hexdump(damaged, span)).not.toBe(undefined);
       },
@@ -98,11 +98,11 @@ test('every byte of a corrupt file is labeled, and nothing throws', {
 
 test('golden: a snapshot of a map, byte by byte', () => {
   const bytes = DISK.bytesOf('000003.snp');
-  expectGolden('cluster/map_snapshot.dump.txt', hexdump(bytes, describeServerFile('', bytes)));
+  expectGolden('cluster/map_snapshot.dump.txt', hexdump(bytes, describeAnyFile('', bytes)));
 });
 
 test('dump recognizes the file types', () => {
-  const dump = (name: string) => [...dumpLines(name, DISK.bytesOf(name), true, describeServerFile)];
+  const dump = (name: string) => [...dumpLines(name, DISK.bytesOf(name), true, describeAnyFile)];
   expect(dump('000001.rft').map((line) => line.slice(0, 40))).toEqual([
     'a Raft log, 238 bytes',
     '00000000  header               64 bytes:',

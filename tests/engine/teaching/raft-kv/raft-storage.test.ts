@@ -5,13 +5,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { Random } from '../../../../engine/base/random.ts';
+import { describeAnyFile } from '../../../../engine/console/describe-any-file.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../../../engine/env/simulated/files-faulty.ts';
 import type { PersistRequest } from '../../../../engine/raft/effects.ts';
 import type { Configuration, Entry } from '../../../../engine/raft/message.ts';
 import { RaftImage } from '../../../../engine/replication/raft-record.ts';
 import { RaftStorage } from '../../../../engine/replication/raft-storage.ts';
-import { describeServerFile } from '../../../../engine/teaching/raft-kv/describe-server-file.ts';
 import { hexdump } from '../../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../../support/golden.ts';
 
@@ -224,7 +224,7 @@ test('golden: a Raft log, byte by byte', () => {
   const file = files.open('000001.rft');
   const bytes = new Uint8Array(file.size);
   file.read(0, bytes);
-  const span = describeServerFile('000001.rft', bytes);
+  const span = describeAnyFile('000001.rft', bytes);
   expectGolden('cluster/raft_log.dump.txt', hexdump(bytes, span));
 });
 

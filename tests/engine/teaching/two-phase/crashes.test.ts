@@ -1,7 +1,7 @@
 // Tests that two-phase commit preserves the total balance under any crashes and message loss.
 
 import { expect, test } from 'vitest';
-import type { Survival } from '../../../../engine/index.ts';
+import type { Survival } from '../../../../engine/sim/actions.ts';
 import { listened, randomRun } from './runs.ts';
 
 const SEEDS = 200;

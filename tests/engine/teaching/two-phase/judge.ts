@@ -1,6 +1,9 @@
 // Checks a run of two-phase commit, using the nodes' events and their final state.
 
-import type { ParticipantView, Recorded, World, WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { World } from '../../../../engine/sim/world.ts';
+import type { ParticipantView } from '../../../../engine/teaching/two-phase/participant.ts';
+import type { Recorded } from '../../../../engine/trace/recorder.ts';
 
 interface Asked {
   readonly client: number;

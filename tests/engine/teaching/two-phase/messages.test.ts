@@ -1,7 +1,6 @@
 // Tests the wire format of two-phase commit messages.
 
 import { expect, test } from 'vitest';
-import { describeTwoPhase, type Span } from '../../../../engine/index.ts';
 import {
   decodeTwoPhase,
   encodeTwoPhase,
@@ -42,29 +41,14 @@ test('a message is rejected if any bit is flipped or it is truncated', () => {
   for (let size = 0; size < bytes.length; size++) {
     expect(decodeTwoPhase(bytes.subarray(0, size), 1, 4), `${size} bytes`).toBeUndefined();
     expect(nameTwoPhase(bytes.subarray(0, size)).name).toBe('damaged');
-    expect(describeTwoPhase(bytes.subarray(0, size)).size).toBe(size);
   }
 });
 
-/** One line a span, children indented; fails where children don't tile their parent. */
-function linesOf(span: Span, depth = 0): string {
-  const { name, offset, size, value, doc, children = [] } = span;
-  let at = offset;
-  for (const child of children) {
-    expect(child.offset, child.name).toBe(at);
-    at += child.size;
-  }
-  if (children.length > 0) expect(at, name).toBe(offset + size);
-  const what = value === undefined ? name : `${name} = ${value}`;
-  const line = `${String(offset).padStart(3)} +${String(size).padEnd(3)}${'  '.repeat(depth)}${what} (${doc})\n`;
-  return line + children.map((child) => linesOf(child, depth + 1)).join('');
-}
-
-test('every byte of a message has a name', () => {
+test('the messages have their recorded names and bytes', () => {
   const lines = MESSAGES.map((message) => {
     const bytes = encodeTwoPhase(1, 4, message);
     const { name, note } = nameTwoPhase(bytes);
-    return `${`${name} ${note}`.trim()}\n${linesOf(describeTwoPhase(bytes))}`;
+    return `${`${name} ${note}`.trim()}\n${bytes.toHex()}\n`;
   });
   expectGolden('two-phase/messages.txt', lines.join('\n'));
 });

@@ -1,19 +1,17 @@
 // Simulated two-phase commit worlds with event recording, and random runs generated from a seed.
 
+import type { NodeId } from '../../../../engine/env/program.ts';
+import { Random, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import type { Survival } from '../../../../engine/sim/actions.ts';
+import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import {
   accountsOf,
-  FIRST_CLIENT,
-  type NodeId,
   participantsOf,
-  Random,
-  Recorder,
-  type Survival,
-  TICKS_PER_MS,
   type TwoPhaseSetup,
   twoPhaseWorld,
-  type WorldEvent,
-  type WorldOptions,
-} from '../../../../engine/index.ts';
+} from '../../../../engine/sim/two-phase-world.ts';
+import type { WorldOptions } from '../../../../engine/sim/world.ts';
+import { Recorder } from '../../../../engine/trace/recorder.ts';
 import { problemsOf } from './judge.ts';
 
 const SURVIVALS: readonly Survival[] = ['chance', 'nothing', 'everything', 'torn'];

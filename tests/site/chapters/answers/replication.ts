@@ -1,4 +1,4 @@
-import { FIRST_CLIENT } from '../../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import {
   KEEP_SOLUTION,
   keepsOne,

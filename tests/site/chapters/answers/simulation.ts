@@ -1,4 +1,4 @@
-import type { TimedRun } from '../../../../engine/index.ts';
+import type { TimedRun } from '../../../../engine/sim/shrink.ts';
 import { BUGS, type RuleId } from '../../../../src/chapters/operation/simulation/bugs.ts';
 import { namesRule } from '../../../../src/chapters/operation/simulation/names-rule.ts';
 import { runSeed, wholeRun } from '../../../../src/chapters/operation/simulation/search.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkLinearizable } from '../../../../engine/index.ts';
+import { checkLinearizable } from '../../../../engine/check/linearizable.ts';
 import {
   answersOf,
   type HistoryName,

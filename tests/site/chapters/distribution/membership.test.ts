@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { voteResult } from '../../../../engine/raft/configuration.ts';
 import { SOLUTION } from '../../../../src/chapters/distribution/membership/check.ts';
 import { currentOf } from '../../../../src/chapters/distribution/membership/quorums.ts';
 import {
@@ -8,7 +9,7 @@ import {
   membership,
   serverButtons,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import { type Founders, Random, voteResult } from '../../../../src/kit/engine.ts';
+import { type Founders, Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkRun } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

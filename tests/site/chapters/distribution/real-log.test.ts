@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import { describeServerFile, type EngineEvent } from '../../../../engine/index.ts';
+import { describeAnyFile } from '../../../../engine/console/describe-any-file.ts';
+import type { EngineEvent } from '../../../../engine/trace/events.ts';
 import { HOLDING } from '../../../../src/chapters/distribution/real-log/facts.ts';
 import {
   A,
@@ -67,7 +68,7 @@ describe('the figures of the page on the real log', () => {
         const bytes = new Uint8Array(real?.size ?? 0);
         real?.read(0, bytes);
         expect(bytesOf(file)).toEqual(bytes);
-        const { children = [] } = describeServerFile(file.name, bytes);
+        const { children = [] } = describeAnyFile(file.name, bytes);
         expect(children.at(-1)?.name).toBe('record');
       }
     }

@@ -1,7 +1,8 @@
 // The chapter's main result and its single commit. The long test checks the other load tests.
 
 import { expect, test } from 'vitest';
-import { databaseWorld, FIRST_CLIENT } from '../../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
+import { databaseWorld } from '../../../../engine/sim/database/database-world.ts';
 import {
   DIRECT,
   factorOf,

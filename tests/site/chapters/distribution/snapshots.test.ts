@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../../../engine/trace/events.ts';
 import { isCaughtUp } from '../../../../src/chapters/distribution/snapshots/check.ts';
 import {
   C,

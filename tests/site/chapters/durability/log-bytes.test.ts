@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RecoveryMode } from '../../../../engine/index.ts';
+import type { RecoveryMode } from '../../../../engine/lsm/wal/recovery-report.ts';
 import {
   losesNothing,
   losesTheLastTwo,

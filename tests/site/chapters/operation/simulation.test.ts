@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, swarmWorld, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { historyOf } from '../../../../engine/sim/swarm.ts';
+import { swarmWorld } from '../../../../engine/sim/swarm-world.ts';
 import { bugScenario } from '../../../../src/chapters/operation/simulation/bug-scenario.ts';
 import { BUGS } from '../../../../src/chapters/operation/simulation/bugs.ts';
 import {

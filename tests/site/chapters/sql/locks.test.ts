@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { searchDeadlocks } from '../../../../engine/index.ts';
+import { searchDeadlocks } from '../../../../engine/teaching/locks/schedule.ts';
 import { deadlock, step, TRANSFERS } from '../../../../src/chapters/sql/locks/scenario.ts';
 import { SOLUTION, threeTransfers } from '../../../../src/chapters/sql/locks/three-scenario.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';

@@ -2,7 +2,7 @@
 // prediction and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { shareLink } from '../../../../engine/index.ts';
+import { shareLink } from '../../../../engine/console/share-link.ts';
 import { askedFor, SOUGHT } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import {

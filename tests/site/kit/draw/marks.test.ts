@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Span } from '../../../../engine/index.ts';
+import type { Span } from '../../../../engine/base/layout.ts';
 import { layoutLanes } from '../../../../src/kit/draw/file-lanes.ts';
 import { leafAt, leavesOf, moveByKey } from '../../../../src/kit/draw/hex-grid.ts';
 import { layoutLog } from '../../../../src/kit/draw/log-row.ts';

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
+import { FIRST_STORAGE } from '../../../../engine/sim/database/database-world.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import {

@@ -3,14 +3,10 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  FaultyFiles,
-  type Files,
-  Random,
-  Recorder,
-  tracedFiles,
-  utf8,
-} from '../../../../../engine/index.ts';
+import { tracedFiles } from '../../../../../engine/env/files-traced.ts';
+import { FaultyFiles } from '../../../../../engine/env/simulated/files-faulty.ts';
+import { type Files, Random, utf8 } from '../../../../../engine/index.ts';
+import { Recorder } from '../../../../../engine/trace/recorder.ts';
 import {
   bytesOf,
   conceptAt,
