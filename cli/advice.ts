@@ -4,7 +4,7 @@
 // A server has up to two roles, and `drain` and `remove` retire only its storage node. A voter is
 // "leaving" if it is unreachable or its server is being drained; only `coordinate` replaces it.
 
-import type { ClusterStatus, CommitPath } from '../package/node.ts';
+import type { ClusterStatus, CommitPath } from '../engine/api/cluster/cluster-database.ts';
 import { commitPathOf, hasProxies, isDrained, isRunning } from './status-fields.ts';
 import { counted, shellQuoted } from './terminal.ts';
 

@@ -1,7 +1,7 @@
 // Declares the commands that administer a cluster, and implements those that change it.
 
 import { Argument, type Command, InvalidArgumentError } from 'commander';
-import type { ClusterDatabase, CommitPath } from '../package/node.ts';
+import type { ClusterDatabase, CommitPath } from '../engine/api/cluster/cluster-database.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import { showStatus } from './status.ts';

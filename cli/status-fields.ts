@@ -1,6 +1,6 @@
 // Facts about a cluster's status that both its table and its advice need.
 
-import type { ClusterStatus, CommitPath } from '../package/node.ts';
+import type { ClusterStatus, CommitPath } from '../engine/api/cluster/cluster-database.ts';
 
 export type Server = ClusterStatus['servers'][number];
 

@@ -1,6 +1,6 @@
 // `ferrisdb --cluster ADDRESS status`: a summary of the cluster's health, and one row per member.
 
-import type { ClusterStatus } from '../package/node.ts';
+import type { ClusterStatus } from '../engine/api/cluster/cluster-database.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import {
