@@ -171,7 +171,6 @@ test('containers that share a directory exclude each other, until one is killed'
   const inContainer = ['unshare', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const isPermitted = spawnSync(inContainer[0]!, [...inContainer.slice(1), 'true']).status === 0;
   context.skip(!isPermitted, 'no pid namespaces for this user, or not on this system');
-  context.skip(process.getBuiltinModule('node:sqlite') === undefined, 'this Node has no SQLite');
   const first = await opener(...inContainer);
   expect(first.said).toBe('opened');
   const refusal = /^FERRIS_LOCKED: .* is open in another container, by process 1;/;
